@@ -1,5 +1,5 @@
 /**
- * What a backend can do. The conformance suite tests that each flag is true.
+ * The abilities of a backend. The conformance suite holds a backend to the promises of its flags.
  */
 export interface DriverFeatures {
   /** Messages outlive the process that enqueued them. */
@@ -15,6 +15,11 @@ export interface DriverFeatures {
    * with its ack, and never has two.
    */
   readonly ordered: boolean
+  /**
+   * The store works on one request while the driver sends the next. So a consumer with many lanes keeps two claims on their way,
+   * and handles the messages of one while the store grants the other. Only speed depends on this flag.
+   */
+  readonly pipelined: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */
   readonly ownTransactions: boolean
   /**

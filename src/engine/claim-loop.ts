@@ -2,6 +2,9 @@
  * Claims messages for one consumer: one for each call of `next()` that waits, and again after a hint.
  *
  * The loop awaits the answer to every claim, also after a stop. Otherwise it could not release the granted messages.
+ *
+ * With one claim at a time, this process and the store would wait for each other. So while many lanes work off a backlog, a
+ * second claim travels beside that of the loop. It only fetches messages. The loop alone waits for hints and ends a source.
  */
 import type { Claim, ClaimReply } from '../contract/driver.js'
 import { BackendUnavailableError, TokenExpiredError } from '../contract/errors.js'
@@ -9,12 +12,14 @@ import type { Summary } from '../contract/events.js'
 import type { SourceOptions } from '../contract/queue.js'
 import type { Clock, Timer } from './clock.js'
 import { type Deferred, deferred } from './deferred.js'
-import type { AnyQueue } from './held-claim.js'
+import type { AnyQueue, Worker } from './held-claim.js'
 import type { GatedLoop, GrantedClaim } from './operator-gate.js'
 import type { Scope, ScopeMember } from './scope.js'
 import type { Request } from './store/request.js'
 
 const LARGEST_CLAIM = 1_000
+/** With fewer lanes, a second claim costs more than it saves. */
+export const MANY_LANES = 8
 /** How soon a source with `until` claims again. No hint tells it that another consumer has settled its last message. */
 const POLL_MS = 200
 
@@ -26,13 +31,13 @@ export interface ClaimLoopOwner extends ScopeMember {
   readonly demand: number
   /** The consumer holds a message, a claim is on its way, or a handler works. After a stop, handlers do not count. */
   readonly isBusy: boolean
-  onClaiming(): void
+  readonly workers: ReadonlySet<Worker>
   /** Takes over the granted claims. */
   receive(claims: readonly Claim[], sentAt: number): Promise<void>
   readonly summary: Summary & { abandoned: number }
   /** The store has refused a claim, and would refuse the next one too. */
   onBroken(error: unknown): void
-  /** The consumer was stopped, and no claim is on its way any more. */
+  /** The consumer was stopped, and the loop or the second claim has ended. */
   onLoopEnded(): void
 }
 
@@ -49,9 +54,17 @@ export class ClaimLoop implements GatedLoop {
   wasAnswered = false
   /** Stops the consumer when a claim grants nothing. */
   stopsWhenEmpty = false
+  /** Messages that were cancelled while a claim was on its way. The claim may have granted them. */
+  readonly cancelHints = new Set<string>()
   readonly #withdrawal = new AbortController()
   #isRunning = false
-  #request: Request<ClaimReply> | undefined
+  #hasSecondClaim = false
+  /** The last claim was granted in full. */
+  #hasBacklog = false
+  /** The claims on their way. */
+  readonly #requests = new Set<Request<ClaimReply>>()
+  /** How many calls of `next()` these claims will answer, if they are granted in full. */
+  #requested = 0
   #resumed: Deferred<void> | undefined
   /** A hint has woken this loop, and it has not claimed since. If it stops now, another consumer must get the hint. */
   #hasUnusedHint = false
@@ -62,12 +75,13 @@ export class ClaimLoop implements GatedLoop {
   constructor(readonly owner: ClaimLoopOwner) {}
 
   get isClaiming(): boolean {
-    return this.#request !== undefined
+    return this.#requests.size > 0
   }
 
   /** A call of `next()` waits for a message. */
   onDemand(): void {
     if (!this.#isRunning) void this.#run()
+    else if (!this.#hasSecondClaim && this.#mayClaimTwice) void this.#claimBeside()
   }
 
   get clock(): Clock {
@@ -98,24 +112,25 @@ export class ClaimLoop implements GatedLoop {
   stop(boundMs: number): void {
     this.#stopWaiting()
     this.#resumed?.resolve()
-    if (!this.#request) return
+    if (!this.isClaiming) return
     this.#withdrawal.abort()
     const { queue, options } = this.owner
-    // After the lease that the claim would grant, its answer is of no use.
-    const leaseEndsInMs = this.#request.sentAt + options.leaseMs - queue.clock.now()
-    this.#request.limit(Math.min(Math.max(0, leaseEndsInMs), boundMs))
+    for (const request of this.#requests) {
+      // After the lease that the claim would grant, its answer is of no use.
+      const leaseEndsInMs = request.sentAt + options.leaseMs - queue.clock.now()
+      request.limit(Math.min(Math.max(0, leaseEndsInMs), boundMs))
+    }
   }
 
   async #run(): Promise<void> {
     const { owner } = this
     this.#isRunning = true
-    while (owner.isOpen && owner.demand > 0) {
+    while (this.#wanted > 0) {
       try {
         if (!owner.queue.isReady) await owner.queue.ready()
         await this.#claim()
       } catch (error) {
-        // An unreachable backend is no reason to stop: the loop tries again.
-        if (!(error instanceof BackendUnavailableError) && owner.isOpen) owner.onBroken(error)
+        this.#onError(error)
       }
     }
     this.#isRunning = false
@@ -125,37 +140,63 @@ export class ClaimLoop implements GatedLoop {
     owner.onLoopEnded()
   }
 
+  /** An unreachable backend is no reason to stop: the loop tries again. */
+  #onError(error: unknown): void {
+    if (!(error instanceof BackendUnavailableError) && this.owner.isOpen) this.owner.onBroken(error)
+  }
+
+  /** How many messages the next claim should request. */
+  get #wanted(): number {
+    return this.owner.isOpen ? Math.min(this.owner.demand - this.#requested, LARGEST_CLAIM) : 0
+  }
+
   async #claim(): Promise<void> {
     const { owner } = this
-    const { hints, clock } = owner.queue
+    const { hints } = owner.queue
     // Waits for the end of this turn, so that one claim serves all lanes that become free in it.
     await undefined
-    const wanted = Math.min(owner.demand, LARGEST_CLAIM)
-    if (wanted === 0 || !owner.isOpen) return
-    const max = this.#admit(wanted)
+    const wanted = this.#wanted
+    if (wanted <= 0) return
+    const leavesHalf = this.#hasSecondClaim && !this.isClaiming && wanted >= MANY_LANES
+    const max = this.#admit(leavesHalf ? Math.ceil(wanted / 2) : wanted)
     if (max === 0) return this.#waitForGate()
     const hintsBefore = hints.count
     const endingsBefore = owner.scope.endings
-    const sentAt = clock.now()
     this.#expected = max
     for (const gate of owner.scope.gates) gate.onClaim?.(max, this)
-    owner.onClaiming()
-    const reply = await this.#send(max)
-    if (!reply) return
-    if (reply.losses) owner.queue.reportLosses(reply.losses)
-    const receiving = owner.receive(reply.claims, sentAt)
-    // Cleared after `receive`. Otherwise a stop in between sees neither the request nor its claims.
-    this.#request = undefined
-    const isFull = reply.claims.length >= max
-    // More messages may be ready, and the hint has woken this consumer alone.
-    if (isFull) hints.wakeNext()
-    hints.expectDue(reply.nextDueMs)
-    await receiving
-    if (isFull || reply.nextDueMs === 0 || !owner.isOpen) return
+    const reply = await this.#fetch(max)
+    if (!reply || reply.claims.length >= max || reply.nextDueMs === 0 || !owner.isOpen) return
     const wasBusy = owner.isBusy
     if (await this.#mustClaimAgain(reply, endingsBefore)) return
     const hasChanged = hints.count !== hintsBefore || (wasBusy && !owner.isBusy && owner.options.until !== undefined)
     if (owner.isOpen && !hasChanged) await this.#waitForHint()
+  }
+
+  /**
+   * After an outage the second claim may overtake the first, so the lanes must need no order. Gates count on one claim at a
+   * time. `cancelHints` can only be cleared while no claim is on its way.
+   */
+  get #mayClaimTwice(): boolean {
+    const { queue, scope, workers } = this.owner
+    if (!this.#hasBacklog || !queue.backend.features.pipelined) return false
+    const [worker] = workers
+    return worker?.isOneOfMany === true && scope.gates.length === 0 && this.cancelHints.size === 0
+  }
+
+  /** Claims for the lanes that the claim of the loop does not serve. */
+  async #claimBeside(): Promise<void> {
+    this.#hasSecondClaim = true
+    await undefined
+    try {
+      if (this.isClaiming && this.#wanted > 0) await this.#fetch(this.#wanted)
+    } catch (error) {
+      this.#onError(error)
+    }
+    this.#hasSecondClaim = false
+    if (!this.owner.isOpen) this.owner.onLoopEnded()
+    // The loop takes over the lanes that got nothing.
+    if (this.#isRunning) this.resume()
+    else void this.#run()
   }
 
   /** Returns how many messages all gates let this loop claim now. */
@@ -171,25 +212,45 @@ export class ClaimLoop implements GatedLoop {
     await this.#resumed.promise
   }
 
-  /** Fulfils with `undefined` when the answer was lost for good, so that nobody knows what it granted. */
-  async #send(max: number): Promise<ClaimReply | undefined> {
+  /** Sends a claim, and delivers its messages. Fulfils with `undefined` when the answer was lost for good. */
+  async #fetch(max: number): Promise<ClaimReply | undefined> {
     const { owner } = this
     const { autoAck: take, leaseMs, label: consumer } = owner.options
     const { signal } = this.#withdrawal
-    this.#request = owner.queue.send((driver, token) => driver.claim({ token, max, leaseMs, take, consumer, signal }))
+    owner.scope.onClaiming(owner)
+    if (this.#requested === 0 && this.cancelHints.size > 0) this.cancelHints.clear()
+    const request = owner.queue.send((driver, token) => driver.claim({ token, max, leaseMs, take, consumer, signal }))
+    const { sentAt } = request
+    this.#requests.add(request)
+    this.#requested += max
     try {
-      const reply = await this.#request.answer
-      this.wasAnswered ||= !reply.withdrawn
-      this.#hasUnusedHint &&= reply.withdrawn === true
+      const reply = await request.answer
+      this.#onReply(reply, max)
+      const receiving = owner.receive(reply.claims, sentAt)
+      // Deleted after `receive`. Otherwise a stop in between sees neither the request nor its claims.
+      this.#requests.delete(request)
+      // More messages may be ready, and the hint has woken this consumer alone.
+      if (this.#hasBacklog) owner.queue.hints.wakeNext()
+      owner.queue.hints.expectDue(reply.nextDueMs)
+      await receiving
       return reply
     } catch (error) {
-      this.#request = undefined
+      this.#requests.delete(request)
       this.answerGates()
       this.#hasUnusedHint = true
       if (!owner.isOpen) owner.summary.abandoned += max
       else if (!(error instanceof TokenExpiredError)) throw error
       return undefined
+    } finally {
+      this.#requested -= max
     }
+  }
+
+  #onReply({ claims, losses, withdrawn = false }: ClaimReply, max: number): void {
+    this.wasAnswered ||= !withdrawn
+    this.#hasUnusedHint &&= withdrawn
+    this.#hasBacklog = claims.length >= max
+    if (losses) this.owner.queue.reportLosses(losses)
   }
 
   /** Stops a source that has reached its end. Returns true when another claim must tell whether the queue is empty. */

@@ -9,6 +9,8 @@ import { deferred } from './deferred.js'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1
+/** Node keeps an empty list of timers until their delay is over. For longer delays such lists could pile up. */
+const SHORT_TIMER_MS = 5_000
 
 export interface Timer {
   /** A second call is harmless. */
@@ -46,7 +48,13 @@ function realTimer(delayMs: number, work: () => void): Timer {
     else timeout = setTimeout(arm, LONGEST_TIMER_MS, leftMs - LONGEST_TIMER_MS)
   }
   arm(delayMs)
-  return { stop: () => clearTimeout(timeout) }
+  return {
+    stop() {
+      // Node has a list of timers for each delay. Without `unref` it would drop that list, and build it anew for each request.
+      if (delayMs <= SHORT_TIMER_MS) timeout.unref?.()
+      clearTimeout(timeout)
+    },
+  }
 }
 
 function virtualClock(scheduler: SchedulerLike): Clock {

@@ -1,4 +1,5 @@
 import type { Delivery } from 'millrace'
+import type { TestQueue } from 'millrace/testing'
 import { delay, firstValueFrom, mergeMap, type Observable, of, throwError, timer } from 'rxjs'
 
 export async function frames(count: number): Promise<void> {
@@ -19,3 +20,9 @@ export function failsAfter(count: number): (delivery: unknown) => Observable<nev
 export const counts: Readonly<Record<string, number>> = Object.fromEntries(
   Array.from({ length: 10 }, (_, count) => [String(count), count]),
 )
+
+/** Makes the engine treat the backend of a queue as it treats Redis. */
+export function pipelined<T>(queue: TestQueue<T>): TestQueue<T> {
+  Object.assign(queue.backend, { features: { ...queue.backend.features, ordered: true, pipelined: true } })
+  return queue
+}

@@ -4,7 +4,7 @@ import { batch, circuitBreaker, type Delivery, filter, forEach, merge, mergeMap,
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
 import { IS_WHOLE } from '../support/whole.js'
-import { failsAfter, frames, takes } from './handlers.js'
+import { failsAfter, frames, pipelined, takes } from './handlers.js'
 
 const course = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')
 /** The store answers in the end. Otherwise the consumer would have to abandon messages. */
@@ -32,6 +32,12 @@ const acksAfter = (count: number) => async (delivery: Delivery<string>) => {
 const scenarios: Record<string, (lanes: number) => Scenario> = {
   source: () => ({ scenario: (source) => source, handle: acksAfter(3) }),
   handlers: (lanes) => ({ scenario: (source) => pipe(source, mergeMap(takes(2), lanes)) }),
+  'handlers on a pipelined backend': (lanes) => ({
+    scenario: (source, { queue }) => {
+      pipelined(queue)
+      return pipe(source, mergeMap(takes(1), lanes))
+    },
+  }),
   promises: (lanes) => ({
     scenario: (source) =>
       pipe(

@@ -7,6 +7,7 @@ import type { Observable } from 'rxjs'
 import type { Handler, MergeMapOptions } from '../../contract/handler.js'
 import { boolean, callable, checkOptions, integer } from '../../contract/options.js'
 import { handlerOptions } from '../../contract/rules.js'
+import { MANY_LANES } from '../claim-loop.js'
 import { type Deferred, deferred } from '../deferred.js'
 import { show } from '../delivery.js'
 import { Channel } from './channel.js'
@@ -79,6 +80,7 @@ class Lanes<V, R, O> implements Reader<O> {
     let slot: Slot<O> | undefined
     const emit = (result: O) => (slot ? this.#orderedResults?.add(slot, result) : this.#emit(result))
     const observer = {
+      isOneOfMany: this.count >= MANY_LANES && !this.options.ordered,
       ended: this.#ending.signal,
       onValue: (result: R) => ofValue && emit(ofValue(result)),
       onSettled: ofEnd && ((...end: End<R>) => emit(ofEnd(...end))),

@@ -14,6 +14,7 @@ const FEATURES: DriverFeatures = {
   // etcd has no clock that a client could read.
   serverTime: false,
   ordered: true,
+  pipelined: false,
   ownTransactions: false,
   claimLimits: false,
   // A publish would race with the consumers of all groups at once, and win ever less often with more of them.

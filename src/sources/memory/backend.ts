@@ -20,6 +20,7 @@ const FEATURES: DriverFeatures = {
   serverTime: true,
   // Each call is answered at once, so sending several in a row gains nothing.
   ordered: false,
+  pipelined: false,
   ownTransactions: false,
   claimLimits: true,
   topics: true,

@@ -74,11 +74,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   claim(request: ClaimRequest) {
-    const { token, max } = request
+    const { token, max, signal } = request
     const leaseMs = requests.whole(request.leaseMs)
     const label = replies.labelOf(request)
     const decode = (reply: replies.Reply) => replies.claimReply(reply, leaseMs, label)
-    return this.#request({ verb: 'claim', args: [max, leaseMs, label], decode, token, messages: max })
+    return this.#request({ verb: 'claim', args: [max, leaseMs, label], decode, token, signal, messages: max })
   }
 
   async settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {
@@ -235,10 +235,9 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return error ? { state: 'refused', error } : { state: replies.textIn(reply) as SettleState }
   }
 
-  async #request<T>(step: Step<T>): Promise<T> {
+  #request<T>(step: Step<T>): Promise<T> {
     const error = this.closedError()
-    if (error) throw error
-    return this.#turns.run(step)
+    return error ? Promise.reject(error) : this.#turns.run(step)
   }
 }
 

@@ -19,6 +19,7 @@ import type {
 } from '../../contract/driver.js'
 
 const FENCE_DIGITS = 14
+const HALF_FENCE = 16 ** (FENCE_DIGITS / 2)
 
 export type Reply = number | Buffer | null | readonly Reply[]
 
@@ -62,12 +63,12 @@ export function labelOf({ token, take, consumer, max }: ClaimRequest): string {
 
 /**
  * The reply has the time until the next message is due, the first fence (0 if the queue is paused), and the end of the
- * leases (negative if limits hold all ready messages back). Then come the ids and records of the messages, in turns.
+ * leases (negative if limits hold all ready messages back). Then come the ids of the messages, and their records.
  * A transient queue adds its losses.
  */
 export function claimReply(reply: Reply, leaseMs: number, label: string): ClaimReply {
   const row = arrayIn(reply)
-  if (row.length % 2 === 0) {
+  if (row.length === 6) {
     const [missed, generation] = arrayIn(row.at(-1), 2).map(numberIn) as [number, number]
     return { ...claimReply(row.slice(0, -1), leaseMs, label), losses: { missed, generation } }
   }
@@ -76,14 +77,16 @@ export function claimReply(reply: Reply, leaseMs: number, label: string): ClaimR
   const till = numberIn(row[2])
   const leaseExpiresAt = Math.abs(till)
   const claims: Claim[] = []
-  for (let index = 3; index < row.length; index += 2) {
-    const record = row[index + 1]
+  const ids = arrayIn(row[3])
+  const records = arrayIn(row[4], ids.length)
+  for (let index = 0; index < ids.length; index += 1) {
+    const record = records[index]
     // This is a repeated reply and the claim has ended since, or the server has evicted the message.
     if (record === null || bytesIn(record)[0] !== LIVE) continue
-    claims.push(claimIn(bytesIn(record), textIn(row[index]), fence + (index - 3) / 2, label, leaseMs, leaseExpiresAt))
+    claims.push(claimIn(bytesIn(record), textIn(ids[index]), fence + index, label, leaseMs, leaseExpiresAt))
   }
   // Claim again at once, because there may be more ready messages.
-  if (claims.length < (row.length - 3) / 2) return { claims, paused: false, nextDueMs: 0 }
+  if (claims.length < ids.length) return { claims, paused: false, nextDueMs: 0 }
   return { claims, paused: fence === 0, ...(till < 0 && { limited: true }), ...(nextDueMs >= 0 && { nextDueMs }) }
 }
 
@@ -98,10 +101,17 @@ function claimIn(
   const { deliveries, size, priority, attempt, enqueuedAt, bytes, key, headers } = recordIn(record)
   const deliveryCount = deliveries + 1
   // The token has the size, so that an ack need not read the message.
-  const token = `${size}:${fence.toString(16).padStart(FENCE_DIGITS, '0')}${label}`
+  const token = `${size}:${hexOf(fence)}${label}`
   const claim = { id, token, fence, bytes, attempt, deliveryCount, priority, enqueuedAt, leaseMs, leaseExpiresAt }
   if (key === undefined && headers === undefined) return claim
-  return { ...claim, ...(key !== undefined && { key }), ...(headers !== undefined && { headers }) }
+  return Object.assign(claim, key !== undefined && { key }, headers !== undefined && { headers })
+}
+
+/** Prints each half by itself, because `toString(16)` is slow for large numbers. */
+function hexOf(fence: number): string {
+  const high = Math.floor(fence / HALF_FENCE)
+  const digits = (half: number) => (half | 0).toString(16).padStart(FENCE_DIGITS / 2, '0')
+  return digits(high) + digits(fence - high * HALF_FENCE)
 }
 
 export function renewResult(reply: Reply, { leaseMs }: Renewal): RenewResult {
@@ -243,5 +253,5 @@ function recordIn(packed: Buffer): MessageRecord {
     bytes,
   }
   if (metaEnd === META) return record
-  return { ...record, ...(JSON.parse(packed.toString('utf8', META, metaEnd)) as object) }
+  return Object.assign(record, JSON.parse(packed.toString('utf8', META, metaEnd)))
 }

@@ -69,6 +69,7 @@ function featuresOf(target: Target): DriverFeatures {
     serverTime: true,
     ordered: true,
     // No other connection reaches a database in memory that the backend has opened.
+    pipelined: false,
     ownTransactions: isDurable || target.shared !== undefined,
     claimLimits: true,
     topics: true,

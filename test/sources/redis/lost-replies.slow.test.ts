@@ -1,5 +1,6 @@
 /** The server runs a call, but its reply is lost. The tests lose the reply to each call of a queue in turn. */
 import { Redis } from 'ioredis'
+import { drain, mergeMap, pipe } from 'millrace'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { COURSES, expectSameWithAnyLost, type Life, lived } from '../../support/lost-replies.js'
@@ -52,6 +53,26 @@ describe('after the reply to any one call is lost,', () => {
 
   it('a pipeline handles each message once, and ends [R4, A14]', () =>
     expectSameWithAnyLost(freshLife, COURSES.flowing))
+
+  it('ten lanes with two claims on their way handle each message once [R4]', () =>
+    inGroups([1, 2, 3, 4, 5, 6, 7, 8], 4, async (nth) => {
+      const { queue, lose, proxy } = await freshLife()
+      onTestFinished(() => proxy.stop())
+      const stored = await queue.enqueueAll(Array.from({ length: 60 }, () => ({ payload: 'x' })))
+      const { dropped } = lose(nth)
+      const handled: string[] = []
+
+      await drain(
+        pipe(
+          queue.source(),
+          mergeMap(({ id, attempt }) => handled.push(`${id} ${attempt}`), 10),
+        ),
+      )
+
+      await dropped
+      expect(handled.sort()).toEqual(stored.map(({ id }) => `${id} 1`).sort())
+      expect(await queue.stats()).toMatchObject({ ackedTotal: 60, claimed: 0 })
+    }))
 
   it('a stop releases all claims in time [R4, N11]', () => expectSameWithAnyLost(freshLife, COURSES.stopping))
 })

@@ -7,7 +7,7 @@
 -- The state of a message is the set that has its id. So a claim only moves the id, and does not write the message
 -- again.
 
-local A, call, pack, unpacked, sub = ARGV, redis.call, struct.pack, struct.unpack, string.sub
+local A, call, pack, unpacked, sub, format = ARGV, redis.call, struct.pack, struct.unpack, string.sub, string.format
 
 local clock = call('TIME')
 local micros = clock[1] * 1000000 + clock[2]
@@ -42,7 +42,7 @@ end
 -- Deletes the oldest outcomes if there are too many.
 local function trim(q)
   if q[ROOM] >= 0 then return end
-  local gone = call('LPOP', q[ENDS], math.min(-q[ROOM], STEP))
+  local gone = call('LPOP', q[ENDS], format('%d', math.min(-q[ROOM], STEP)))
   call('HDEL', q[RECORDS], unpack(gone))
   q[ROOM] = q[ROOM] + #gone
 end

@@ -1,6 +1,9 @@
 -- The fast functions for the most common requests: an enqueue of messages with only a payload, a claim, and an ack
 -- without a result. They call the functions in `life` for everything else. A reply of 1 means that each message had the
 -- usual result.
+--
+-- Lists begin with room for one message, because Lua is slow to grow a table. Numbers go to commands as text, because Redis
+-- would print them as fractions, which is slow too.
 
 function enqueue(q, at)
   local count, priority, ids = tonumber(A[at]), A[at + 1], at + 1
@@ -15,7 +18,7 @@ function enqueue(q, at)
   local latest, bytes = q[LATEST], 0
   local head = pack('MESSAGE', LIVE, 0, priority, 1, 0, now, 0, 0, 0)
   for from = 1, count, STEP do
-    local records, places, last = {}, {}, 0
+    local records, places, last = { '', '' }, { '', '' }, 0
     for i = from, math.min(count, from + STEP - 1) do
       local id, payload = A[ids + i], A[ids + count + i]
       latest = latest + APART
@@ -34,23 +37,22 @@ end
 
 -- The name of a claim is its fence, the label from the client, and the id of the message. The reply has the time until
 -- the next message is due, the first fence (0 if the queue is paused), and the end of the leases (negative if limits
--- hold all ready messages back). Then come ids and records in turns.
+-- hold all ready messages back). Then come the ids, and the records.
 local function claim(q, at)
   local wanted, lease, label = tonumber(A[at]), tonumber(A[at + 1]), A[at + 2]
   local max, fence, till = math.min(wanted, STEP), math.max(q[FENCE] + 1, micros), math.min(ahead + lease, FOREVER)
-  local reply, granted = { 0, fence, till }, 0
   local isPlain = bit.band(q[RARE], AGED + TIMED + PAUSED + GATED + LINED) == 0
-  local members = max == 0 and {} or isPlain and call('ZRANGE', q[READY], 0, max - 1) or life().take_ready(q, max, fence)
-  if members[1] then
-    granted = #members
-    if isPlain then call('ZREMRANGEBYRANK', q[READY], 0, granted - 1) end
-    local ids, claims, score, format = {}, {}, string.format('%.0f', till), string.format
+  local last = format('%d', max - 1)
+  local ids = max == 0 and {} or isPlain and call('ZRANGE', q[READY], '0', last) or life().take_ready(q, max, fence)
+  local reply, granted = { 0, fence, till, ids, ids }, #ids
+  if granted > 0 then
+    if isPlain then call('ZREMRANGEBYRANK', q[READY], '0', last) end
+    local claims, score = { '', '' }, format('%d', till)
     for i = 1, granted do
-      local id = sub(members[i], 9)
+      local id = sub(ids[i], 9)
       ids[i], claims[2 * i - 1], claims[2 * i] = id, score, format('%014x', fence + i - 1) .. label .. id
     end
-    local records = call('HMGET', q[RECORDS], unpack(ids))
-    for i = 1, granted do reply[2 * i + 2], reply[2 * i + 3] = ids[i], records[i] end
+    reply[5] = call('HMGET', q[RECORDS], unpack(ids))
     call('ZADD', q[CLAIMS], unpack(claims))
     q[FENCE] = fence + granted - 1
     if lease > q[LEASE] then q[LEASE] = lease end
@@ -73,7 +75,7 @@ local function ack(q, at, count)
     if not till then return life().ack(q, first, last) end
   end
   if call('ZREM', q[CLAIMS], unpack(A, first, last)) == 0 then return { 'stale' } end
-  local ids, ended, outcome, find = {}, {}, pack('OUTCOME', DONE, 0, now), string.find
+  local ids, ended, outcome, find = { '' }, { '', '' }, pack('OUTCOME', DONE, 0, now), string.find
   for i = 1, count - 1 do
     local claim = A[at + i]
     local id = sub(claim, find(claim, '\n', 1, true) + 1)

@@ -21,9 +21,10 @@ end
 if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().do_what_is_due(q, STEP) end
 if q[TIDY_AT] <= now and not isShowing then life().tidy(q) end
 
+-- `answers` has the old answers as one text, and then the new ones.
 local low, high = 0, -1
 if kept then low, high = unpacked('KEPT', kept) end
-local floor, top, replies, fresh, at = math.max(low, tonumber(A[2])), high, {}, {}, 3
+local floor, top, replies, answers, at = math.max(low, tonumber(A[2])), high, {}, { '' }, 3
 while at < #A do
   local verb, seq, count, from = A[at], tonumber(A[at + 1]), tonumber(A[at + 2]), at + 3
   local reply, keep
@@ -32,7 +33,7 @@ while at < #A do
     reply, keep = (verbs[verb] or life()[verb])(q, from, count)
     if seq > 0 then
       keep = keep or reply == 1 and '' or cmsgpack.pack(reply)
-      fresh[#fresh + 1] = pack('ANSWER', seq, #keep, keep)
+      answers[#answers + 1] = pack('ANSWER', seq, #keep, keep)
       top = math.max(top, seq)
     end
   -- A repeat writes the numbers again, because `WAIT` only waits for writes of the same client.
@@ -48,6 +49,15 @@ if A[3] == 'enqueue' and not q[WAKE] then call('HDEL', q[QUEUE], '') end
 if queues then
   for _, other in pairs(queues) do if other ~= q then save(other) end end
 end
-if fresh[1] and floor <= high then table.insert(fresh, 1, life().still_asked(kept, floor, low)) end
-save(q, session, fresh[1] and pack('KEPT', floor, top, now) .. table.concat(fresh))
+if answers[2] and floor <= high then
+  -- Keep the old answers from the first one that the session may still request.
+  local from = KEPT_SIZE + 1
+  while from <= #kept do
+    local seq, _, following = unpacked('ANSWER', kept, from)
+    if seq >= floor then break end
+    from = following
+  end
+  answers[1] = sub(kept, from)
+end
+save(q, session, answers[2] and pack('KEPT', floor, top, now) .. table.concat(answers))
 return replies

@@ -138,27 +138,16 @@ end
 
 -- Rebuilds the reply to a repeated claim from the claims that are still live. The client skips the gaps.
 function life.claims_of(q, nextDueMs, fence, till, count, missed)
-  local reply = { nextDueMs, fence, till }
-  for i = 1, count do reply[2 * i + 2], reply[2 * i + 3] = '', false end
+  local ids, records = {}, {}
+  local reply = { nextDueMs, fence, till, ids, records }
+  for i = 1, count do ids[i], records[i] = '', false end
   for _, claim in ipairs(call('ZRANGE', q[CLAIMS], 0, -1)) do
     local i = tonumber(sub(claim, 1, 14), 16) - fence + 1
     if i >= 1 and i <= count then
-      reply[2 * i + 2] = life.id_of(claim)
-      reply[2 * i + 3] = call('HGET', q[RECORDS], reply[2 * i + 2])
+      ids[i] = life.id_of(claim)
+      records[i] = call('HGET', q[RECORDS], ids[i])
     end
   end
   if life.has(q, EPHEMERAL + GROUP) then life.add_losses(q, reply, missed) end
   return reply
-end
-
--- The answers that the session may still request. To save time, removes the others only if the text is long.
-function life.still_asked(kept, floor, low)
-  if #kept < 400 or floor == low then return sub(kept, KEPT_SIZE + 1) end
-  local at, left = KEPT_SIZE + 1, {}
-  while at <= #kept do
-    local seq, _, following = unpacked('ANSWER', kept, at)
-    if seq >= floor then left[#left + 1] = sub(kept, at, following - 1) end
-    at = following
-  end
-  return table.concat(left)
 end

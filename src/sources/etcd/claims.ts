@@ -22,6 +22,13 @@ interface EtcdClaim extends ClaimRecord {
   readonly extender?: string | undefined
 }
 
+export function claimOf([holder, row]: HeldClaim): EtcdClaim {
+  const { fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, lease, extender } = row
+  const token = `${holder}.${fence}`
+  const progress = row.progress === undefined ? undefined : Buffer.from(row.progress, 'base64')
+  return { token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress, lease, extender }
+}
+
 export class Claims {
   /** How many claims the plan has granted. */
   granted = 0

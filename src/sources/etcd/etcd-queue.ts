@@ -14,9 +14,9 @@ import { isRequest } from '../../contract/names.js'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { type Numbers, newNumbers } from '../lifecycle/numbers.js'
-import { type Listed, placeOf } from '../lifecycle/order.js'
+import { byArrival, type Listed, placeOf } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
-import { Claims, type HeldClaim } from './claims.js'
+import { Claims, claimOf, type HeldClaim } from './claims.js'
 import { grantable } from './leases.js'
 import { Messages } from './messages.js'
 import { Outcomes } from './outcomes.js'
@@ -38,6 +38,7 @@ export class EtcdQueue extends QueueStore {
   readonly #time = performance.timeOrigin + performance.now()
   readonly numbers: Numbers
   named: Partial<SharedSettings>
+  settings: SharedSettings
   isPaused: boolean
   readonly claims: Claims
   readonly #messages: Messages
@@ -60,6 +61,7 @@ export class EtcdQueue extends QueueStore {
     const { value: head, news } = stored ? decodeHead(stored, keys) : {}
     this.numbers = { ...newNumbers(), ...head?.numbers }
     this.named = head?.named ?? {}
+    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
     this.isPaused = head?.isPaused ?? false
     this.#dueAt = head?.dueAt ?? NEVER
     this.claims = new Claims(keys, plan, this.now)
@@ -74,10 +76,6 @@ export class EtcdQueue extends QueueStore {
     return this.keys.queue
   }
 
-  get settings(): SharedSettings {
-    return { ...DEFAULT_SETTINGS, ...this.named }
-  }
-
   override get nowRoundedUp(): number {
     return Math.ceil(this.#time)
   }
@@ -86,7 +84,7 @@ export class EtcdQueue extends QueueStore {
     return this.plan.bytes > FULL_BYTES || this.plan.writes.size > FULL_KEYS
   }
 
-  override holderOf(): string {
+  override tokenPrefix(): string {
     return this.plan.holder
   }
 
@@ -108,6 +106,7 @@ export class EtcdQueue extends QueueStore {
     }
     const ready = isOrderChanged ? this.list('ready', this.numbers.ready) : []
     this.named = { ...this.named, ...changes }
+    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
     this.#outcomes.forgetAfter(0)
     for (const message of ready) {
       this.detach(message)
@@ -150,7 +149,7 @@ export class EtcdQueue extends QueueStore {
     const first = isShort
       ? this.#messages.list('ready', Math.min(ready || 1, AGED_ROWS))
       : this.#messages.firstOfEachPriority()
-    return first.sort((a, b) => a.arrivedAt - b.arrivedAt || a.arrival - b.arrival)[0]
+    return first.sort(byArrival)[0]
   }
 
   override get nextDueAt(): number {
@@ -234,15 +233,10 @@ export class EtcdQueue extends QueueStore {
   #claimed(held: HeldClaim | undefined): Message | undefined {
     const message = held && this.#messages.read(held[1].id)
     if (!message) return undefined
-    const [holder, { id: _, dueAt, progress, ...claim }] = held
     message.state = 'claimed'
     message.deliveryCount += 1
-    message.dueAt = dueAt
-    message.claim = {
-      ...claim,
-      token: `${holder}.${claim.fence}`,
-      progress: progress === undefined ? undefined : Buffer.from(progress, 'base64'),
-    }
+    message.dueAt = held[1].dueAt
+    message.claim = claimOf(held)
     return message
   }
 }

@@ -3,7 +3,7 @@
  */
 import { BackendError, StoreVersionError } from '../../contract/errors.js'
 import type { SharedSettings } from '../../contract/settings.js'
-import { type Message, NEVER } from '../lifecycle/message.js'
+import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.js'
 import type { News } from '../lifecycle/news.js'
 import type { Numbers } from '../lifecycle/numbers.js'
 
@@ -133,10 +133,10 @@ export interface EndedPage {
 
 /** A stored value is the length of its JSON, the JSON, and then bytes. */
 export function encode(value: object, bytes?: Uint8Array): Buffer {
-  const text = Buffer.from(JSON.stringify(value))
-  const length = Buffer.allocUnsafe(4)
-  length.writeUInt32BE(text.length)
-  return Buffer.concat(bytes === undefined ? [length, text] : [length, text, bytes])
+  // The four spaces make room for the length.
+  const text = Buffer.from(`    ${JSON.stringify(value)}`)
+  text.writeUInt32BE(text.length - 4)
+  return bytes === undefined ? text : Buffer.concat([text, bytes])
 }
 
 export function decode<T>(stored: Buffer): { readonly value: T; readonly bytes: Buffer } {
@@ -161,24 +161,14 @@ export function decodeHead(stored: Buffer, { root }: Keys): { readonly value: He
   return { value, news: { ...news, dueAt: news.dueAt ?? NEVER } }
 }
 
-/** A stored message leaves out the fields that have these values. */
-const BLANK = {
-  priority: 0,
-  enqueuedAt: 0,
-  size: 0,
-  key: undefined,
-  headers: undefined,
-  ttlMs: undefined,
-  whenExpired: 'drop',
-  dueAt: NEVER,
-  arrivedAt: 0,
-  arrival: 0,
-  rank: 0,
-  place: 0,
-  attempt: 1,
-  deliveryCount: 0,
-  returns: 0,
-} as const satisfies Partial<Message>
+/** Not made by a spread: Node 20 would give each message a shape of its own, which makes all code that reads it slow. */
+function blankMessage(): Message {
+  return newMessage({ id: '', priority: 0, delayMs: 0, bytes: NO_BYTES }, 0)
+}
+
+/** A stored message leaves out the fields that a blank one has too. */
+const BLANK = blankMessage()
+const FIELDS = (Object.keys(BLANK) as (keyof Message)[]).filter((field) => field !== 'bytes')
 
 interface MessageRecord extends Partial<Omit<Message, 'ending'>> {
   readonly ending?: NonNullable<Message['ending']> & { readonly hasResult?: true }
@@ -189,26 +179,21 @@ export function hasSeparatePayload({ size }: Message): boolean {
 }
 
 export function encodeMessage(message: Message): Buffer {
-  const { id, state, bytes, errors, ending } = message
-  const record: Record<string, unknown> = { id, state }
-  if (errors.length > 0) record['errors'] = errors
-  for (const [field, blank] of Object.entries(BLANK)) {
-    const value = message[field as keyof typeof BLANK]
-    if (value !== blank) record[field] = value
-  }
-  if (ending) record['ending'] = ending
-  return encode(record, hasSeparatePayload(message) ? undefined : bytes)
+  const record: Record<string, unknown> = { state: message.state }
+  for (const field of FIELDS) if (message[field] !== BLANK[field]) record[field] = message[field]
+  return encode(record, hasSeparatePayload(message) ? undefined : message.bytes)
 }
 
 export function encodeOutcome({ id, state, ending }: Message): Buffer {
-  const { result, ...rest } = ending ?? {}
-  return encode({ id, state, ending: { ...rest, ...(result && { hasResult: true }) } }, result)
+  if (!ending?.result) return encode({ id, state, ending })
+  return encode({ id, state, ending: { ...ending, result: undefined, hasResult: true } }, ending.result)
 }
 
 /** The message without a separate payload. */
 export function decodeMessage(stored: Buffer): Message {
   const { value, bytes } = decode<MessageRecord>(stored)
-  const message = { ...BLANK, errors: [], bytes, claim: undefined, ending: undefined, ...value } as unknown as Message
+  const message: Message = Object.assign(blankMessage(), value)
+  message.bytes = bytes
   if (value.ending?.hasResult) message.ending = { ...value.ending, result: bytes }
   return message
 }
@@ -218,6 +203,7 @@ export function encodeRow(id: string, stored?: Buffer): Buffer {
   return stored && stored.length <= ROW_BYTES ? stored : encode({ id })
 }
 
+/** Whether a row has the whole message. Arrivals are counted from 1. */
 export function isCopy(row: Message): boolean {
-  return row.state !== undefined
+  return row.arrival > 0
 }

@@ -45,7 +45,7 @@ function grantClaim(queue: QueueStore, message: Message, { token, consumer, take
   // The fence rises with the time. So it is new even if the store has lost its last claims.
   numbers.fence = Math.max(numbers.fence + 1, now * MICROSECONDS)
   const claim: ClaimRecord = {
-    token: `${queue.holderOf(token.session)}.${numbers.fence}`,
+    token: `${queue.tokenPrefix(token.session, message)}.${numbers.fence}`,
     fence: numbers.fence,
     claimedAt: now,
     consumer,

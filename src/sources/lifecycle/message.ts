@@ -22,6 +22,7 @@ export const NEVER = Number.POSITIVE_INFINITY
 /** A longer reason is cut. */
 const REASON_CHARACTERS = 2_000
 export const NO_ERRORS: readonly string[] = []
+export const NO_BYTES = new Uint8Array(0)
 
 /** Instants are epoch milliseconds. */
 export interface Message {

@@ -47,3 +47,8 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
       return [message.ending?.number ?? 0]
   }
 }
+
+/** Sorts messages by their arrival, whatever their priorities. */
+export function byArrival(a: Message, b: Message): number {
+  return a.arrivedAt - b.arrivedAt || a.arrival - b.arrival
+}

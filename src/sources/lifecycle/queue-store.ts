@@ -30,6 +30,7 @@ import {
   keepsOutcome,
   type Message,
   NEVER,
+  NO_BYTES,
   NO_ERRORS,
   newMessage,
   type State,
@@ -40,7 +41,6 @@ import { type Listed, placeOf } from './order.js'
 
 /** The last instant that every store can keep. */
 const LAST_INSTANT = Number.MAX_SAFE_INTEGER
-const NO_BYTES = new Uint8Array(0)
 
 export abstract class QueueStore {
   news = noNews()
@@ -118,7 +118,7 @@ export abstract class QueueStore {
   }
 
   /** The first part of the tokens of claims. */
-  holderOf(session: string): string {
+  tokenPrefix(session: string, _message: Message): string {
     return session
   }
 

@@ -3,7 +3,7 @@ import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.j
 import { HintBoard } from '../backend/hint-board.js'
 import { type Message, NEVER, type State } from '../lifecycle/message.js'
 import { newNumbers } from '../lifecycle/numbers.js'
-import { type Listed, placeOf, positionIn } from '../lifecycle/order.js'
+import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import { MemoryLines } from './memory-lines.js'
 import { SortedList } from './sorted-list.js'
@@ -37,7 +37,7 @@ export class MemoryQueue extends QueueStore {
     ended: new SortedList(byEnding),
   } satisfies Record<Listed, SortedList<Message>>
   /** The ready messages by arrival, whatever their priorities. */
-  readonly #arrivals = new SortedList<Message>((a, b) => a.arrivedAt - b.arrivedAt || a.arrival - b.arrival)
+  readonly #arrivals = new SortedList(byArrival)
   /** All messages with a `dueAt`. */
   readonly #due = new SortedList(byDueAt)
   readonly #lines = new MemoryLines(byPlace)

@@ -7,7 +7,7 @@ import { clientPackage } from '../backend/client-package.js'
 import { isInTransaction } from './errors.js'
 
 export interface SqliteStatement {
-  run(...values: unknown[]): unknown
+  run(...values: unknown[]): { readonly changes: number | bigint }
   get(...values: unknown[]): unknown
   all(...values: unknown[]): unknown[]
   /** Whether integers come as bigints, in better-sqlite3. */

@@ -1,7 +1,7 @@
 /**
  * Converts messages to rows and back. Each statement writes only the columns that the new state needs.
  */
-import { type Ending, type Message, NEVER, type State } from '../lifecycle/message.js'
+import { type Ending, type Message, NEVER, NO_BYTES, NO_ERRORS, type State } from '../lifecycle/message.js'
 import type { Statements } from './database.js'
 
 /** The number of a state in the table is its index here. The statements and the partial indexes use the numbers. */
@@ -15,8 +15,6 @@ export const STATES: readonly State[] = [
   'cancelled',
   'expired',
 ]
-const NO_ERRORS: readonly string[] = []
-const NO_BYTES = new Uint8Array(0)
 
 /** A message that has a row. */
 export interface StoredRow extends Message {
@@ -39,9 +37,10 @@ const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount 
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 const DIE = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, progress = NULL WHERE seq = ?`
-export const END = `UPDATE millrace_messages SET state = ?, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, result = ?,
-  errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL, headers = NULL, bytes = NULL
-  WHERE seq = ?`
+const SET_OUTCOME = `UPDATE millrace_messages SET state = ?, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, result = ?,
+  errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL, headers = NULL, bytes = NULL`
+const END = `${SET_OUTCOME} WHERE seq = ?`
+export const END_LIVE_CLAIM = `${SET_OUTCOME} WHERE queue = ? AND id = ? AND state = 2 AND token = ? AND dueAt > ?`
 
 /** Stores a message in its new state. */
 export function update(statements: Statements, message: StoredRow): void {
@@ -80,9 +79,9 @@ function errorsOf({ errors }: Message): string | null {
   return errors.length > 0 ? JSON.stringify(errors) : null
 }
 
-/** The columns of a waiting message. */
-const WAITING = `seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt, arrival, rank,
-  place, ttlMs, attempt, deliveryCount, returns, errors`
+/** The columns of a waiting message. One JSON text reaches JavaScript faster than so many values. */
+const WAITING = `json_array(seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt,
+  arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors)`
 const OTHERS = `token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress,
   endNumber, endedAt, reason, attempts, result`
 export const READ_WAITING = `SELECT ${WAITING}, bytes FROM millrace_messages`
@@ -93,12 +92,12 @@ export const READ_RECORD = `SELECT ${WAITING}, NULL AS bytes, ${OTHERS} FROM mil
 type Text = string | null
 
 /** The columns as `READ_ANY` names them. */
-type Row = [
+type Row = [waiting: string, bytes: Uint8Array | null, ...Others]
+type Waiting = [
   ...[seq: number, id: string, priority: number, enqueuedAt: number, size: number],
   ...[whenExpired: Message['whenExpired'], key: Text, headers: Text, state: number, dueAt: number | null],
   ...[arrivedAt: number, arrival: number, rank: number, place: number, ttlMs: number | null],
-  ...[attempt: number, deliveryCount: number, returns: number, errors: Text, bytes: Uint8Array | null],
-  ...Others,
+  ...[attempt: number, deliveryCount: number, returns: number, errors: Text],
 ]
 type Others = [
   ...[token: string, fence: number, claimedAt: number, consumer: string],
@@ -107,8 +106,10 @@ type Others = [
 ]
 
 export function messageOf(row: readonly unknown[]): StoredRow {
-  const [seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, ...moved] = row as Row
-  const [arrivedAt, arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors, bytes, ...others] = moved
+  const [text, bytes, ...others] = row as Row
+  const waiting: Waiting = JSON.parse(text)
+  const [seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, ...moved] = waiting
+  const [arrivedAt, arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors] = moved
   return {
     seq,
     id,

@@ -10,7 +10,7 @@ export const VERSION = 2
 /**
  * A message is one row, from its enqueue until its outcome is forgotten. `state` is an index into `STATES`. Each
  * partial index has the messages of one state in their order, so the next message costs the same in a queue of any
- * length.
+ * length. `millrace_oldest` leaves out the usual rank, because `millrace_ready` has its messages by arrival already.
  *
  * The keys of a queue may take turns: see `lifecycle/lines.ts`. Only then each of them has a row in `millrace_lines`, and
  * each ready message has its position in `millrace_places`. An index for that would slow down all other queues.
@@ -96,7 +96,7 @@ CREATE TABLE millrace_places (
 
 CREATE UNIQUE INDEX millrace_by_id ON millrace_messages (queue, id);
 CREATE INDEX millrace_ready ON millrace_messages (queue, rank, place, arrival) WHERE state = 0;
-CREATE INDEX millrace_oldest ON millrace_messages (queue, arrivedAt, arrival) WHERE state = 0;
+CREATE INDEX millrace_oldest ON millrace_messages (queue, arrivedAt, arrival) WHERE state = 0 AND rank <> 0;
 CREATE INDEX millrace_due ON millrace_messages (queue, state, dueAt, arrival) WHERE dueAt IS NOT NULL;
 CREATE INDEX millrace_dead ON millrace_messages (queue, endNumber) WHERE state = 3;
 CREATE INDEX millrace_ended ON millrace_messages (queue, endNumber) WHERE state > 3;

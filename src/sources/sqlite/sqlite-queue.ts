@@ -5,11 +5,11 @@ import { isNewGate, newGate } from '../lifecycle/gate.js'
 import type { Role } from '../lifecycle/lines.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { NUMBERS, type Numbers, newNumbers } from '../lifecycle/numbers.js'
-import { AGEING_RANK, type Listed, stepOf } from '../lifecycle/order.js'
+import { AGEING_RANK, byArrival, type Listed, stepOf } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import type { Statements } from './database.js'
 import {
-  END,
+  END_LIVE_CLAIM,
   INSERT,
   insertedValues,
   messageOf,
@@ -47,8 +47,11 @@ const DELETE_CONTENT = ['messages', 'lines', 'places'].map((table) => `DELETE FR
 const GROUPS = `SELECT name FROM millrace_queues WHERE name > ? || '/' AND name < ? || '0'`
 
 const READ = `${READ_RECORD} WHERE queue = ? AND id = ?`
-const OLDEST_READY = `${READ_RECORD} WHERE queue = ? AND state = 0
-  ORDER BY arrivedAt, arrival LIMIT 1`
+/** The oldest ready message is the first of one of two indexes. */
+const OLDEST_READY = [
+  `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank = 0 ORDER BY place, arrival LIMIT 1`,
+  `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank <> 0 ORDER BY arrivedAt, arrival LIMIT 1`,
+]
 const COUNT_AHEAD = `SELECT count(*) FROM millrace_messages
   WHERE queue = ? AND state = 0 AND (rank, place, arrival) < (?, ?, ?)`
 /** The earliest `dueAt` of the ready, the delayed and the claimed messages. Each takes one seek in an index. */
@@ -57,9 +60,6 @@ const NEXT_DUE_AT = `SELECT ${[0, 1, 2].map(
     WHERE queue = q.id AND state = ${state} AND dueAt IS NOT NULL) AS dueAt${state}`,
 )} FROM millrace_queues q WHERE id = ?`
 const DUE_AT = `${READ_RECORD} WHERE queue = ? AND state IN (0, 1, 2) AND dueAt = ? LIMIT 1`
-/** The two columns of a live claim that an ack needs. */
-const LIVE_CLAIM = `SELECT seq, size FROM millrace_messages
-  WHERE queue = ? AND id = ? AND state = 2 AND token = ? AND dueAt > ?`
 const DONE = STATES.indexOf('done')
 const DELETE = 'DELETE FROM millrace_messages WHERE seq = ?'
 const OLDEST_OUTCOME = `SELECT id, endNumber, endedAt FROM millrace_messages WHERE queue = ? AND state > 3
@@ -192,7 +192,7 @@ export class SqliteQueue extends QueueStore {
   }
 
   oldestReady(): Message | undefined {
-    return this.#get(OLDEST_READY, this.numbers.id)
+    return OLDEST_READY.flatMap((sql) => this.#get(sql, this.numbers.id) ?? []).sort(byArrival)[0]
   }
 
   nextDue(): Message | undefined {
@@ -206,19 +206,22 @@ export class SqliteQueue extends QueueStore {
     return this.numbers.nextDueAt
   }
 
-  /** Does the same as `end`, but reads only two columns. Nearly all claims end here. */
+  /** A token begins with the size of its message, so that an ack need not read the row. */
+  override tokenPrefix(session: string, { size }: Message): string {
+    return `${size}.${session}`
+  }
+
+  /** Does the same as `end` with one statement. Nearly all claims end here. */
   override ack(command: { readonly id: string; readonly token: string; readonly result?: Uint8Array }): boolean {
     if (this.lines || isRequest(command.id)) return super.ack(command)
     const { id, token, result = null } = command
     const { numbers, now, statements } = this
-    const [claim] = statements.rows(LIVE_CLAIM, numbers.id, id, token, now) as [seq: number, size: number][]
-    if (!claim) return false
-    const [seq, size] = claim
+    const outcome = [DONE, numbers.ends + 1, now, null, result]
+    if (statements.of(END_LIVE_CLAIM).run(...outcome, numbers.id, id, token, now).changes < 1) return false
     numbers.ends += 1
     numbers.acked += 1
     numbers.claimed -= 1
-    numbers.bytes -= size
-    statements.of(END).run(DONE, numbers.ends, now, null, result, seq)
+    numbers.bytes -= Number.parseInt(token, 10)
     this.news.ended.push(id)
     return true
   }

@@ -1,6 +1,6 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD } from '../messages.js'
-import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
+import { type Contender, type Sample, type Scenario, timed, warm } from '../scenario.js'
 import { scaled, withConnection } from '../trial.js'
 import { Raw } from './raw.js'
 import type { Server } from './server.js'
@@ -57,9 +57,10 @@ function measured(
     name: product.name,
     run: async () => {
       await server.clear()
-      return withConnection(product, server.url, async (connection) =>
-        run(await connection.open('bench'), scaled(messages)),
-      )
+      return withConnection(product, server.url, async (connection) => {
+        const store = await connection.open('bench')
+        return warm(scaled(messages), (count) => run(store, count))
+      })
     },
   }
 }

@@ -1,6 +1,6 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
-import type { Sample, Scenario } from '../scenario.js'
+import { type Sample, type Scenario, warm } from '../scenario.js'
 import { scaled, withConnection } from '../trial.js'
 import { byHand, byHandGrouped } from './by-hand.js'
 import { type Server, timedWith } from './server.js'
@@ -53,9 +53,10 @@ function scenario(
     name: product.name,
     run: async () => {
       await server.clear()
-      return withConnection(product, server.address, async (connection) =>
-        run(await connection.open('bench'), count, (work) => timedWith(server, count, work)),
-      )
+      return withConnection(product, server.address, async (connection) => {
+        const store = await connection.open('bench')
+        return warm(count, (part) => run(store, part, (work) => timedWith(server, part, work)))
+      })
     },
   }))
   if (ratio === undefined || products.every(({ name }) => name !== PEER))

@@ -96,7 +96,7 @@ async function scriptsIn(root: string): Promise<string[]> {
     .filter(
       (path) =>
         path.endsWith('.js') &&
-        !statSync(join(folder, path), { throwIfNoEntry: false })?.isDirectory() &&
+        !statSync(join(root, path), { throwIfNoEntry: false })?.isDirectory() &&
         !path.startsWith('.'),
     )
     .sort()

@@ -12,14 +12,14 @@ import type { Summary } from '../contract/events.js'
 import type { SourceOptions } from '../contract/queue.js'
 import type { Clock, Timer } from './clock.js'
 import { type Deferred, deferred } from './deferred.js'
-import type { AnyQueue, Worker } from './held-claim.js'
+import type { AnyQueue } from './held-claim.js'
 import type { GatedLoop, GrantedClaim } from './operator-gate.js'
 import type { Scope, ScopeMember } from './scope.js'
 import type { Request } from './store/request.js'
 
 const LARGEST_CLAIM = 1_000
 /** With fewer lanes, a second claim costs more than it saves. */
-export const MANY_LANES = 8
+const MANY_LANES = 8
 /** How soon a source with `until` claims again. No hint tells it that another consumer has settled its last message. */
 const POLL_MS = 200
 
@@ -31,7 +31,6 @@ export interface ClaimLoopOwner extends ScopeMember {
   readonly demand: number
   /** The consumer holds a message, a claim is on its way, or a handler works. After a stop, handlers do not count. */
   readonly isBusy: boolean
-  readonly workers: ReadonlySet<Worker>
   /** Takes over the granted claims. */
   receive(claims: readonly Claim[], sentAt: number): Promise<void>
   readonly summary: Summary & { abandoned: number }
@@ -157,6 +156,7 @@ export class ClaimLoop implements GatedLoop {
     await undefined
     const wanted = this.#wanted
     if (wanted <= 0) return
+    // If a second claim is about to follow, it takes the other half.
     const leavesHalf = this.#hasSecondClaim && !this.isClaiming && wanted >= MANY_LANES
     const max = this.#admit(leavesHalf ? Math.ceil(wanted / 2) : wanted)
     if (max === 0) return this.#waitForGate()
@@ -173,14 +173,13 @@ export class ClaimLoop implements GatedLoop {
   }
 
   /**
-   * After an outage the second claim may overtake the first, so the lanes must need no order. Gates count on one claim at a
-   * time. `cancelHints` can only be cleared while no claim is on its way.
+   * The second claim may overtake the first, so the lanes must need no order. Gates count on one claim at a time. After a
+   * cancel hint, claims go one by one until `cancelHints` is cleared. Otherwise that set would grow for ever.
    */
   get #mayClaimTwice(): boolean {
-    const { queue, scope, workers } = this.owner
+    const { queue, scope } = this.owner
     if (!this.#hasBacklog || !queue.backend.features.pipelined) return false
-    const [worker] = workers
-    return worker?.isOneOfMany === true && scope.gates.length === 0 && this.cancelHints.size === 0
+    return scope.lanes >= MANY_LANES && scope.gates.length === 0 && this.cancelHints.size === 0
   }
 
   /** Claims for the lanes that the claim of the loop does not serve. */
@@ -219,6 +218,8 @@ export class ClaimLoop implements GatedLoop {
     const { signal } = this.#withdrawal
     owner.scope.onClaiming(owner)
     if (this.#requested === 0 && this.cancelHints.size > 0) this.cancelHints.clear()
+    // Otherwise the claim could overtake the ack that makes room for it.
+    if (owner.queue.backend.features.ordered) owner.queue.settlements.flush()
     const request = owner.queue.send((driver, token) => driver.claim({ token, max, leaseMs, take, consumer, signal }))
     const { sentAt } = request
     this.#requests.add(request)
@@ -248,7 +249,8 @@ export class ClaimLoop implements GatedLoop {
 
   #onReply({ claims, losses, withdrawn = false }: ClaimReply, max: number): void {
     this.wasAnswered ||= !withdrawn
-    this.#hasUnusedHint &&= withdrawn
+    // With two claims on their way, the hint may have caused the other one.
+    this.#hasUnusedHint &&= withdrawn || this.#requests.size > 1
     this.#hasBacklog = claims.length >= max
     if (losses) this.owner.queue.reportLosses(losses)
   }

@@ -36,8 +36,6 @@ export type AnyQueue = Omit<OpenQueue<never>, 'codec' | 'options' | 'configure'>
 
 /** A handler at work on a message. */
 export interface Worker {
-  /** The handler is one of many that run side by side, and their results need no order. */
-  readonly isOneOfMany: boolean
   /** Stops waiting for the handler, because its consumer has closed. */
   giveUp(): void
 }

@@ -1,7 +1,8 @@
 /** On a pipelined backend, many lanes keep two claims on their way. */
+import * as fc from 'fast-check'
 import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type QueueSource } from 'millrace'
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
-import { NEVER, type Observable } from 'rxjs'
+import { NEVER, type Observable, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, pipelined, takes } from './handlers.js'
 
@@ -30,6 +31,7 @@ describe('eight lanes with a backlog', () => {
 
   it.each<[string, number, (source: QueueSource<string>) => Observable<unknown>]>([
     ['nothing else', 2, (source) => pipe(source, mergeMap(takes(1), 8))],
+    ['an operator of RxJS', 1, (source) => pipe(source.pipe(tap(() => {})), mergeMap(takes(1), 8))],
     ['a lane less', 1, (source) => pipe(source, mergeMap(takes(1), 7))],
     ['ordered results', 1, (source) => pipe(source, mergeMap(takes(1), 8, { ordered: true }))],
     [
@@ -51,7 +53,7 @@ describe('eight lanes with a backlog', () => {
     marbles(async ({ testQueue }) => {
       const queue = pipelined(testQueue(BACKLOG, undefined, { latencies: { claim: ['r', '9ms r'] } }))
       await frames(1)
-      flowOf(queue.source()).subscribe()
+      flowOf(queue.source({ credit: 8 })).subscribe()
 
       await frames(8)
       expect(claimsSent(queue)).toBe(1 + claims)
@@ -82,6 +84,25 @@ describe('eight lanes with a backlog', () => {
       await frames(20)
       expect(results.join('')).toBe('abcdefghz')
     }))
+
+  it('never hold more than eight claims, at whatever step of a turn their handlers end', () =>
+    fc.assert(
+      fc.asyncProperty(fc.array(fc.nat(5), { minLength: 20, maxLength: 20 }), (steps) =>
+        marbles(async ({ testQueue }) => {
+          const queue = pipelined(testQueue(BACKLOG, undefined, { latencies: { claim: '-sr', settle: '-sr' } }))
+          const held: number[] = []
+          queue.onStep(() => held.push(queue.inspect().stats.claimed))
+          const handle = async (_: unknown, index: number) => {
+            for (let left = steps[index] ?? 0; left > 0; left -= 1) await undefined
+          }
+
+          await frames(1)
+          await drain(pipe(queue.source(), mergeMap(handle, 8)))
+
+          expect(Math.max(...held)).toBe(8)
+        }),
+      ),
+    ))
 
   it('stop in time while a schema hangs and the second claim grants nothing', () =>
     marbles(async ({ testQueue }) => {

@@ -21,7 +21,7 @@ import { TimeLimit } from './time-limit.js'
 export type End<R> = [delivery: DeliveryHandle<unknown>, as: SettledAs, value: R | undefined, error: unknown]
 
 /** The lane that runs a handler. */
-export interface WorkObserver<R> extends Pick<Worker, 'isOneOfMany'> {
+export interface WorkObserver<R> {
   /** Aborts when the flow has ended. It ends a handler whose value has no delivery, and so no signal of its own. */
   readonly ended: AbortSignal
   onValue(value: R): void
@@ -66,10 +66,6 @@ export class Work<V, R> implements Worker {
         resolve()
       }, reject)
     })
-  }
-
-  get isOneOfMany(): boolean {
-    return this.observer.isOneOfMany && !this.#isBatch
   }
 
   giveUp(): void {

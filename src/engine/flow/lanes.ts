@@ -7,9 +7,9 @@ import type { Observable } from 'rxjs'
 import type { Handler, MergeMapOptions } from '../../contract/handler.js'
 import { boolean, callable, checkOptions, integer } from '../../contract/options.js'
 import { handlerOptions } from '../../contract/rules.js'
-import { MANY_LANES } from '../claim-loop.js'
 import { type Deferred, deferred } from '../deferred.js'
 import { show } from '../delivery.js'
+import type { Scope } from '../scope.js'
 import { Channel } from './channel.js'
 import { type End, Work } from './handler.js'
 import { OrderedResults, type Slot } from './ordered-results.js'
@@ -80,7 +80,6 @@ class Lanes<V, R, O> implements Reader<O> {
     let slot: Slot<O> | undefined
     const emit = (result: O) => (slot ? this.#orderedResults?.add(slot, result) : this.#emit(result))
     const observer = {
-      isOneOfMany: this.count >= MANY_LANES && !this.options.ordered,
       ended: this.#ending.signal,
       onValue: (result: R) => ofValue && emit(ofValue(result)),
       onSettled: ofEnd && ((...end: End<R>) => emit(ofEnd(...end))),
@@ -148,6 +147,7 @@ export function handlerOperator<V, R, O>(
   checkOptions(options, name, RULES)
   return (source) => {
     const flow = asFlow(source)
-    return new DerivedFlow(flow.clock, (scope) => new Lanes(flow.read(scope), handler, lanes, options, emissions), true)
+    const read = (scope: Scope) => flow.read(scope.feeding(options.ordered ? 1 : lanes))
+    return new DerivedFlow(flow.clock, (scope) => new Lanes(read(scope), handler, lanes, options, emissions), true)
   }
 }

@@ -47,7 +47,8 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
   #push(subscriber: Subscriber<T>): void {
     let reader: Reader<T>
     try {
-      reader = this.read(scopeOf(subscriber))
+      // An operator of RxJS may count on the order, whatever comes behind it.
+      reader = this.read(scopeOf(subscriber).feeding(1))
     } catch (error) {
       return this.#endWith(subscriber, error)
     }

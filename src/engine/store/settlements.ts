@@ -8,6 +8,7 @@ import {
   SettlementUnknownError,
   TokenExpiredError,
 } from '../../contract/errors.js'
+import { type Deferred, deferred } from '../deferred.js'
 import type { Verb } from './request.js'
 
 /** How long a settlement waits for its confirmation. */
@@ -16,41 +17,43 @@ const LARGEST_BATCH = 1_000
 
 interface Batch {
   readonly commands: SettleCommand[]
-  readonly results: Promise<readonly SettleResult[]>
+  readonly results: Deferred<readonly SettleResult[]>
 }
 
 export class Settlements {
-  #batch: Batch | undefined
+  readonly #batches: Batch[] = []
 
   constructor(readonly send: <R>(verb: Verb<R>, boundMs: number) => Promise<R>) {}
 
   /** Fulfils with the store's answer. Rejects when the store may have carried out the settlement or not. */
   settle(command: SettleCommand): Promise<SettleResult> {
-    const batch = this.#batch ?? this.#newBatch()
+    const last = this.#batches.at(-1)
+    const batch = last && last.commands.length < LARGEST_BATCH ? last : this.#newBatch()
     const index = batch.commands.push(command) - 1
-    if (index + 1 === LARGEST_BATCH) this.#batch = undefined
-    return batch.results.then((results) => results[index] as SettleResult)
+    return batch.results.promise.then((results) => results[index] as SettleResult)
+  }
+
+  /** Sends the waiting settlements now. */
+  flush(): void {
+    for (const batch of this.#batches.splice(0)) void this.#send(batch)
   }
 
   #newBatch(): Batch {
-    const commands: SettleCommand[] = []
-    this.#batch = { commands, results: this.#sendAfterTurn(commands) }
-    return this.#batch
+    const batch: Batch = { commands: [], results: deferred() }
+    if (this.#batches.push(batch) === 1) void Promise.resolve().then(() => this.flush())
+    return batch
   }
 
-  async #sendAfterTurn(commands: readonly SettleCommand[]): Promise<readonly SettleResult[]> {
-    await undefined
-    this.#batch = undefined
+  async #send({ commands, results }: Batch): Promise<void> {
     try {
-      return await this.send((driver, token) => driver.settle(commands, token), SETTLE_BOUND_MS)
+      results.resolve(await this.send((driver, token) => driver.settle(commands, token), SETTLE_BOUND_MS))
     } catch (error) {
       if (error instanceof BackendUnavailableError) {
         const message = `the backend did not confirm a settlement within ${SETTLE_BOUND_MS} ms: ${error.message}`
-        throw new SettlementUnknownError(message, { cause: error })
-      }
-      if (error instanceof ClosedError || error instanceof TokenExpiredError) throw error
+        results.reject(new SettlementUnknownError(message, { cause: error }))
+      } else if (error instanceof ClosedError || error instanceof TokenExpiredError) results.reject(error)
       // Any other error is an answer of the store, which has changed nothing.
-      return commands.map(() => ({ state: 'refused', error: error as Error }))
+      else results.resolve(commands.map(() => ({ state: 'refused', error: error as Error })))
     }
   }
 }

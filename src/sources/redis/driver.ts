@@ -74,11 +74,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   claim(request: ClaimRequest) {
-    const { token, max, signal } = request
+    const { token, max, signal: consumer } = request
     const leaseMs = requests.whole(request.leaseMs)
     const label = replies.labelOf(request)
     const decode = (reply: replies.Reply) => replies.claimReply(reply, leaseMs, label)
-    return this.#request({ verb: 'claim', args: [max, leaseMs, label], decode, token, signal, messages: max })
+    return this.#request({ verb: 'claim', args: [max, leaseMs, label], decode, token, consumer, messages: max })
   }
 
   async settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {

@@ -23,8 +23,8 @@ export interface Step<T> {
   /** How many messages the step reads or changes. Default 1. */
   readonly messages?: number
   readonly bytes?: number
-  /** The signal of the consumer that claims. */
-  readonly signal?: AbortSignal | undefined
+  /** The same object in all claims of one consumer. */
+  readonly consumer?: object | undefined
   /** The key prefixes of the other queues that the step changes. */
   readonly others?: readonly string[]
 }
@@ -150,10 +150,10 @@ class Group {
    * refuses a whole call by its first write, and only enqueues may fail then. The second claim of a consumer begins a new
    * call, so that the consumer can work on the first reply meanwhile.
    */
-  hasRoomFor({ verb, token, others, signal, messages = 1, bytes = 0 }: Step<unknown>): boolean {
+  hasRoomFor({ verb, token, others, consumer, messages = 1, bytes = 0 }: Step<unknown>): boolean {
     const first = this.steps[0]?.step
     if (first === undefined) return true
-    if (signal && signal === this.steps.at(-1)?.step.signal) return false
+    if (consumer && consumer === this.steps.at(-1)?.step.consumer) return false
     if ((verb === 'enqueue') !== (first.verb === 'enqueue') || others?.length || first.others?.length) return false
     if (token && (token.seq <= this.#seq || token.session !== (this.session ?? token.session))) return false
     return this.#messages + messages <= MOST_MESSAGES && this.bytes + bytes <= MOST_BYTES

@@ -68,8 +68,8 @@ function featuresOf(target: Target): DriverFeatures {
     exactHints: true,
     serverTime: true,
     ordered: true,
-    // No other connection reaches a database in memory that the backend has opened.
     pipelined: false,
+    // No other connection reaches a database in memory that the backend has opened.
     ownTransactions: isDurable || target.shared !== undefined,
     claimLimits: true,
     topics: true,

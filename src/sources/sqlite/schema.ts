@@ -5,12 +5,12 @@ import { BackendError, StoreVersionError } from '../../contract/errors.js'
 import { NUMBERS } from '../lifecycle/numbers.js'
 import { inTransaction, pathOf, type SqliteDatabase } from './database.js'
 
-export const VERSION = 2
+export const VERSION = 3
 
 /**
  * A message is one row, from its enqueue until its outcome is forgotten. `state` is an index into `STATES`. Each
  * partial index has the messages of one state in their order, so the next message costs the same in a queue of any
- * length. `millrace_oldest` leaves out the usual rank, because `millrace_ready` has its messages by arrival already.
+ * length. `millrace_oldest` leaves out rank 0, because `millrace_ready` has its messages by arrival already.
  *
  * The keys of a queue may take turns: see `lifecycle/lines.ts`. Only then each of them has a row in `millrace_lines`, and
  * each ready message has its position in `millrace_places`. An index for that would slow down all other queues.

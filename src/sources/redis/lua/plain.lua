@@ -44,6 +44,7 @@ local function claim(q, at)
   local isPlain = bit.band(q[RARE], AGED + TIMED + PAUSED + GATED + LINED) == 0
   local last = format('%d', max - 1)
   local ids = max == 0 and {} or isPlain and call('ZRANGE', q[READY], '0', last) or life().take_ready(q, max, fence)
+  -- Without messages, the empty list of ids stands for the records too.
   local reply, granted = { 0, fence, till, ids, ids }, #ids
   if granted > 0 then
     if isPlain then call('ZREMRANGEBYRANK', q[READY], '0', last) end

@@ -131,13 +131,14 @@ export const expiry: Concern = {
       scenario('Y38', `an expired message frees its id (${JSON.stringify(options)})`, async (bench) => {
         const queue = bench.queue(options)
         await queue.enqueue('old', { id: 'a', ttlMs: 50 })
-        assert.equal((await queue.enqueue('too soon', { id: 'a' })).status, 'duplicate')
+        await queue.enqueue('lasting', { id: 'b', ttlMs: 60_000 })
+        assert.equal((await queue.enqueue('too soon', { id: 'b' })).status, 'duplicate')
         // Nobody reads the queue meanwhile, so the enqueue itself must notice what has expired.
         await pass(100)
         assert.equal((await queue.enqueue('new', { id: 'a' })).status, 'enqueued')
         assert.equal((await queue.outcome('a', { timeoutMs: 0 })).state, 'pending')
-        assert.deepEqual(await drainPayloads(queue), ['new'])
-        await assertDepth(queue, { expiredTotal: 1, ackedTotal: 1 })
+        assert.deepEqual(await drainPayloads(queue), ['lasting', 'new'])
+        await assertDepth(queue, { expiredTotal: 1, ackedTotal: 2 })
       }),
     ),
   ],

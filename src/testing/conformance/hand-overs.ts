@@ -4,7 +4,7 @@ import type { SettleCommand } from '../../contract/driver.js'
 import type { Queue } from '../../queue.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { assertDepth, nextNow, receive, stopwatch } from './steps.js'
-import { range } from './wait.js'
+import { pass, range } from './wait.js'
 
 /** A message that goes back without a failure loses no attempt. Only the live claim can settle. */
 export const handOvers: Concern = {
@@ -30,8 +30,13 @@ export const handOvers: Concern = {
         await queue.enqueue('a')
         const clock = stopwatch()
         let returns = 0
+        for (; returns <= 10; returns += 1) {
+          // The first returns cause no pause, except for the millisecond that the consumer may ask for.
+          await pass(5)
+          await back(await nextNow(queue))
+        }
         for (; clock() < 500; returns += 1) await back(await receive(queue))
-        assert.ok(returns > 10 && returns <= 17, `it came back ${returns} times in ${clock()} ms`)
+        assert.ok(returns <= 17, `it came back ${returns} times in ${clock()} ms`)
       }),
     ),
 

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../contract/delivery.js'
 import type { Queue } from '../../queue.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, makeDeadLetters, nextNow } from './steps.js'
@@ -187,7 +186,8 @@ export const listing: Concern = {
         const page = bench.backend.inject({ verb: 'deadLetters', kind: 'hold-request', nth: 2 })
         const requeued = queue.deadLetters.requeueAll()
         await soon('the first page is requeued', page.reached)
-        for (const delivery of await received(peer, 100)) await delivery.deadLetter('again')
+        // All at once, because the engine repeats a request that is held for five seconds.
+        await Promise.all(range(100).map(async () => (await nextNow(peer)).deadLetter('again')))
         await assertDepth(peer, { ready: 0, dead: 250 })
         page.release()
         assert.equal(await soon('it ends', requeued), 250)
@@ -231,10 +231,4 @@ async function dead(bench: Bench, count: number) {
 async function firstOf(queue: Queue<string>): Promise<string | undefined> {
   const [first] = await all(queue.peek({ limit: 1 }))
   return first?.payload
-}
-
-async function received(queue: Queue<string>, count: number) {
-  const deliveries: Delivery<string>[] = []
-  for (const _ of range(count)) deliveries.push(await nextNow(queue))
-  return deliveries
 }

@@ -38,8 +38,12 @@ export const payloads: Concern = {
       'receive() finds a queue of undecodable messages empty, and neither spins nor hangs',
       async (bench) => {
         const { queue } = await poisoned(bench, 5)
-        assert.equal(await within(5_000, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
+        const abort = new AbortController()
+        const waiting = assert.rejects(queue.receive({ signal: abort.signal }), { name: 'AbortError' })
         await until('all are dead letters', async () => (await queue.stats()).dead === 5)
+        abort.abort()
+        await waiting
+        assert.equal(await within(5_000, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
         const claims = callsOf(bench.backend, 'claim')
         assert.ok(claims <= 12, `${claims} claims for 5 messages`)
         assert.equal(await queue.tryReceive(), undefined)

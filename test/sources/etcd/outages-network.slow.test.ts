@@ -42,8 +42,9 @@ describe.concurrent('a network under load', () => {
       let resets = 0
       for (let before = -1; !isOver; resets += 1) {
         await pause(50 + Math.random() * 350)
-        // Waits for progress. On a slow machine, resets without progress would count as an outage and fail calls.
+        // Waits until each client got on. On a slow machine, resets without progress would count as an outage and fail calls.
         await until('it got on', () => isOver || effects.size > before, 30_000)
+        await Promise.all(queues.map((queue) => queue.stats()))
         before = effects.size
         line.resetAll()
       }
@@ -321,6 +322,8 @@ describe.concurrent('a watch', () => {
       while (!isOver) {
         proxy.resetAll()
         await pause(40)
+        // Otherwise a slow machine confirms no ack between two cuts.
+        await queue.stats()
       }
     })()
     for (let from = 0; from < count; from += 2) {

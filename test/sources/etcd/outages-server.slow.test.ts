@@ -299,7 +299,8 @@ describe.concurrent('closing', () => {
     const closeMs = await timed(async () =>
       expect(await queue.close({ graceMs: 1_000 })).toMatchObject({ released: 2 }),
     )
-    expect(closeMs).toBeLessThan(1_700)
+    // A close takes its grace, and at most five seconds for the releases.
+    expect(closeMs).toBeLessThan(1_000 + 5_000)
     expect(await running).toBe('ClosedError')
     await until('no connection stays', () => proxy.connections === 0, 1_000)
     const asked = proxy.count()

@@ -99,7 +99,7 @@ it(`${KILLS} kills at any instant lose, repeat and damage nothing [S6, N25, N26,
   expectNoneTwice(notes)
 
   // The messages of the killed processes come back, and this consumer gets them.
-  const source = queue.source({ until: 'idle' })
+  const source = queue.source({ until: 'idle', leaseMs: 30_000 })
   const seen: string[] = []
   for await (const delivery of source) {
     seen.push(delivery.id)

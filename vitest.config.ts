@@ -12,6 +12,8 @@ import { IS_WHOLE } from './test/support/whole.js'
 
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
+/** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
+const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
 
 export default defineConfig({
   // `millrace` and its subpaths mean src, as they do for the compiler.
@@ -38,11 +40,9 @@ export default defineConfig({
           name: 'conformance',
           include: conformance,
           exclude: slow,
-          testTimeout: 30_000,
+          testTimeout: 60_000,
           hookTimeout: 60_000,
-          // They spend most of their time waiting for leases and delays. With more at once, the busiest tests of all of them meet.
-          maxWorkers: 5,
-          sequence: { groupOrder: 1 },
+          ...inRealTime,
         },
       },
       {
@@ -54,14 +54,18 @@ export default defineConfig({
           hookTimeout: 120_000,
           // A file's imports cost as much as many of its tests.
           isolate: false,
-          // One waits while two work: outages take their time.
-          maxWorkers: 3,
-          sequence: { groupOrder: 2 },
+          ...inRealTime,
         },
       },
     ],
-    // Thousands of tests fail a message on purpose, and each failure warns.
-    execArgv: ['--no-warnings'],
+    execArgv: [
+      // Thousands of tests fail a message on purpose, and each failure warns.
+      '--no-warnings',
+      // All cores are busy, so more threads only cost time. The same holds for etcd.
+      '--single-threaded-gc',
+      '--min-semi-space-size=16',
+    ],
+    env: { GOMAXPROCS: '1', GOGC: '400' },
     restoreMocks: true,
     unstubGlobals: true,
     coverage: {

@@ -40,7 +40,7 @@ const WORDS: Readonly<Record<string, string | number>> = {
   ...Object.fromEntries(FIELDS.map((name, index) => [name, index + 1])),
   NEW_QUEUE: Object.values(NUMBERS).join(', '),
   DEFAULTS: JSON.stringify(DEFAULT_SETTINGS),
-  FORMAT: 4,
+  FORMAT: 5,
   /** The body of `keys_of` in `transient.lua`. */
   KEYS_OF_PREFIX: SUFFIXES.map((suffix) => `prefix .. ':${suffix}'`).join(', '),
   REQUEST,
@@ -62,7 +62,6 @@ const WORDS: Readonly<Record<string, string | number>> = {
   OUTCOME: '<BBd',
   KEPT: '<ddd',
   KEPT_SIZE: 24,
-  ANSWER: '<dI4c0',
   /** The stored reply to a claim: the time until more is due, the first fence, the end of the leases, their number, the missed messages. */
   CLAIMED: '<ddddd',
   /** The kinds of records. From `DONE` on they are outcomes. From `CANCELLED` on their ids are free. */

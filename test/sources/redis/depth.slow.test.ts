@@ -3,6 +3,7 @@ import type { Ageing, Paged } from '../../../src/contract/driver.js'
 import { conserved } from '../../../src/testing/conserved.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { pause, until } from '../../support/wait.js'
+import { message } from '../memory/harness.js'
 import { backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 
 const server = await startRedis()
@@ -164,6 +165,16 @@ describe('a change of the ageing with five thousand ready messages', () => {
 })
 
 describe('large numbers', () => {
+  it('of repeated requests get their first answers, and the server does not fall silent over them [Y51]', async () => {
+    const { driver } = new Client(backendOn((await freshServer()).url))
+    const enqueueAll = () =>
+      Promise.all(
+        names(15_000).map((id, index) => driver.enqueue([message({ id })], { session: 's', seq: index + 1, floor: 1 })),
+      )
+    const first = await enqueueAll()
+    expect(await enqueueAll()).toEqual(first)
+  })
+
   it('of expired claims return in small steps, and none blocks the server for long [R15]', async () => {
     const server = await freshServer()
     const redis = inspect(server)

@@ -38,7 +38,7 @@ describe('a queue that a newer version has written', () => {
     const before = await dumped(redis)
     const error = await failureOf(() => VERBS[verb]?.(queue, queue.token()))
     expect(error).toBeInstanceOf(StoreVersionError)
-    expect(error).toMatchObject({ code: 'ERR_MILLRACE_STORE_VERSION', version: 99, supported: 4 })
+    expect(error).toMatchObject({ code: 'ERR_MILLRACE_STORE_VERSION', version: 99, supported: 5 })
     expect(await dumped(redis)).toEqual(before)
   })
 

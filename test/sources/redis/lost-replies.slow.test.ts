@@ -8,6 +8,7 @@ import { inGroups, timed } from '../../support/rig.js'
 import { type RedisProxy, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
+import { Client } from './harness.js'
 import { isScript, Rig } from './rig.js'
 
 let server: RedisServer
@@ -137,5 +138,27 @@ describe('a cancel while no replies come any more', () => {
     expect(again).toMatchObject({ id: 'a', attempt: 2 })
     await again?.ack()
     expect(conserved(await direct.stats())).toBe(true)
+  })
+})
+
+describe('a repeated claim', () => {
+  const tokenOf = (seq: number) => ({ session: 's', seq, floor: 1 })
+
+  it('gets its own answer, although another answer has bytes that look like its beginning [R4]', async () => {
+    const queue = new Client(rig.backend(server.url))
+    await queue.enqueue('a', 'b')
+    // An answer has the time until the lease ends, as the bytes of a double.
+    const leaseMs = Buffer.from('\0\0\0\n2 pB').readDoubleLE()
+    const claimBoth = () => Promise.all([1, 2].map((seq) => queue.one({ leaseMs, token: tokenOf(seq) })))
+    const first = await claimBoth()
+    expect(await claimBoth()).toEqual(first)
+  })
+
+  it('gets its message also after a renewal [R4]', async () => {
+    const queue = new Client(rig.backend(server.url))
+    await queue.enqueue('a')
+    const { id, token } = await queue.one({ token: tokenOf(1) })
+    await queue.driver.renew([{ id, token, leaseMs: 60_000 }])
+    expect(await queue.one({ token: tokenOf(1) })).toMatchObject({ id, token })
   })
 })

@@ -1,7 +1,10 @@
 -- Runs the steps of one call in order. A repeated step gets its first answer and does not run again.
 --
 -- For this, the queue keeps four things for each session: the lowest request number that it may repeat, the highest
--- number that has an answer, the time of its last call, and the answers with their numbers.
+-- number that has an answer, the time of its last call, and the answers.
+--
+-- Each answer begins a new line with its number. Its own further lines begin with a space. So one search finds an answer
+-- among thousands. A loop in Lua would block the server for many seconds if a client repeated them all.
 
 local q = own
 local verbs = { enqueue = enqueue, claim = claim, ack = ack }
@@ -33,7 +36,7 @@ while at < #A do
     reply, keep = (verbs[verb] or life()[verb])(q, from, count)
     if seq > 0 then
       keep = keep or reply == 1 and '' or cmsgpack.pack(reply)
-      answers[#answers + 1] = pack('ANSWER', seq, #keep, keep)
+      answers[#answers + 1] = '\n' .. A[at + 1] .. ' ' .. keep:gsub('\n', '\n ')
       top = math.max(top, seq)
     end
   -- A repeat writes the numbers again, because `WAIT` only waits for writes of the same client.
@@ -51,12 +54,8 @@ if queues then
 end
 if answers[2] and floor <= high then
   -- Keep the old answers from the first one that the session may still request.
-  local from = KEPT_SIZE + 1
-  while from <= #kept do
-    local seq, _, following = unpacked('ANSWER', kept, from)
-    if seq >= floor then break end
-    from = following
-  end
+  local from, seq = KEPT_SIZE, nil
+  repeat from, seq = kept:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
   answers[1] = sub(kept, from)
 end
 save(q, session, answers[2] and pack('KEPT', floor, top, now) .. table.concat(answers))

@@ -121,19 +121,15 @@ function life.renew(q, at)
   return replies
 end
 
--- The stored answer to a repeated request, if there is one.
+-- The stored answer to a repeated request, if there is one. `run.lua` describes the text in `kept`.
 function life.recall(q, kept, verb, seq, floor)
   if seq < floor then return { '!', 'expired' } end
-  local at = KEPT_SIZE + 1
-  while at <= #kept do
-    local number, answer, following = unpacked('ANSWER', kept, at)
-    if number == seq then
-      if answer == '' then return 1 end
-      if verb == 'claim' then return life.claims_of(q, unpacked('CLAIMED', answer)) end
-      return cmsgpack.unpack(answer)
-    end
-    at = following
-  end
+  local _, at = kept:find(format('\n%d ', seq), KEPT_SIZE + 1, true)
+  if not at then return end
+  local answer = sub(kept, at + 1, (kept:find('\n%d', at) or 0) - 1):gsub('\n ', '\n')
+  if answer == '' then return 1 end
+  if verb == 'claim' then return life.claims_of(q, unpacked('CLAIMED', answer)) end
+  return cmsgpack.unpack(answer)
 end
 
 -- Rebuilds the reply to a repeated claim from the claims that are still live. The client skips the gaps.
@@ -141,13 +137,19 @@ function life.claims_of(q, nextDueMs, fence, till, count, missed)
   local ids, records = {}, {}
   local reply = { nextDueMs, fence, till, ids, records }
   for i = 1, count do ids[i], records[i] = '', false end
-  for _, claim in ipairs(call('ZRANGE', q[CLAIMS], 0, -1)) do
-    local i = tonumber(sub(claim, 1, 14), 16) - fence + 1
-    if i >= 1 and i <= count then
-      ids[i] = life.id_of(claim)
-      records[i] = call('HGET', q[RECORDS], ids[i])
+  local function collect(from, to)
+    local found = 0
+    for _, claim in ipairs(call('ZRANGEBYSCORE', q[CLAIMS], from, to)) do
+      local i = tonumber(sub(claim, 1, 14), 16) - fence + 1
+      if i >= 1 and i <= count then
+        ids[i], found = life.id_of(claim), found + 1
+        records[i] = call('HGET', q[RECORDS], ids[i])
+      end
     end
+    return found
   end
+  -- A client that has lost the reply has renewed nothing, so the script seldom has to read all claims of the queue.
+  if collect(till, till) < count then collect('-inf', '+inf') end
   if life.has(q, EPHEMERAL + GROUP) then life.add_losses(q, reply, missed) end
   return reply
 end

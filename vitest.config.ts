@@ -8,12 +8,21 @@
  * `npx vitest run --project fast` runs one lane, `npx vitest run` all.
  */
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { IS_WHOLE } from './test/support/whole.js'
 
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
 const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
+
+/** The cancel sweeps compute for long. They begin first, and use the cores while the conformance suites wait. */
+class SweepsFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rankOf = ({ moduleId }: TestSpecification) => (moduleId.endsWith('-sweep.slow.test.ts') ? 0 : 1)
+    return (await super.sort(files)).toSorted((one, other) => rankOf(one) - rankOf(other))
+  }
+}
 
 export default defineConfig({
   // `millrace` and its subpaths mean src, as they do for the compiler.
@@ -58,6 +67,7 @@ export default defineConfig({
         },
       },
     ],
+    sequence: { sequencer: SweepsFirst },
     execArgv: [
       // Thousands of tests fail a message on purpose, and each failure warns.
       '--no-warnings',

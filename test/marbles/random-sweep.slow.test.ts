@@ -97,7 +97,8 @@ const scenarios: Record<string, (lanes: number) => Scenario> = {
 it.each(Object.entries(scenarios))('%s', (_name, scenarioOf) => {
   const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
   const property = fc.asyncProperty(
-    fc.oneof(few, many),
+    // A sweep over many messages takes many times as long.
+    fc.oneof({ arbitrary: few, weight: IS_WHOLE ? 1 : 4 }, many),
     latencies,
     bounds,
     async ([arrivals, lanes], delays, source) => {

@@ -3,7 +3,8 @@ import { fill, replaceAll } from '../messages.js'
 import { type Contender, type Scenario, timed } from '../scenario.js'
 import { type Durability, type Product, type Store, temporaryStore } from './store.js'
 
-const MESSAGES = 5_000
+/** Enough for several checkpoints of the log. A shorter run depends on whether one falls into it. */
+const MESSAGES = 25_000
 const LANES = 10
 const DEPTHS = [1_000, 100_000, 1_000_000]
 

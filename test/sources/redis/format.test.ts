@@ -8,10 +8,10 @@ import { VERBS } from './tour.js'
 const server = await startRedis()
 afterAll(() => server.stop())
 
-/** Raises the format version, which is the first byte of the state. */
-async function makeNewer(redis: ReturnType<typeof inspect>, queue: string): Promise<void> {
+/** Changes the format version, which is the first byte of the state. */
+async function setVersion(redis: ReturnType<typeof inspect>, queue: string, version = 99): Promise<void> {
   const state = (await redis.hgetBuffer(`millrace:{${queue}}:queue`, 'state')) as Buffer
-  state[0] = 99
+  state[0] = version
   await redis.hset(`millrace:{${queue}}:queue`, 'state', state)
 }
 
@@ -21,7 +21,7 @@ async function newerQueue(url: string, redis: ReturnType<typeof inspect>): Promi
   await queue.enqueue('a', 'b', 'c', { id: 'later', delayMs: 1, ttlMs: 2 })
   const [, b] = await queue.claim(2, { leaseMs: 1 })
   if (b) await queue.deadLetter(b)
-  await makeNewer(redis, queue.name)
+  await setVersion(redis, queue.name)
   return queue
 }
 
@@ -30,7 +30,7 @@ async function dumped(redis: ReturnType<typeof inspect>): Promise<unknown[]> {
   return Promise.all(keys.map(async (key) => [key, await redis.dumpBuffer(key), await redis.pttl(key)]))
 }
 
-describe('a queue that a newer version has written', () => {
+describe('a queue that another version has written', () => {
   it.each(Object.keys(VERBS))('is refused by %s and not changed [N88]', async (verb) => {
     const redis = inspect(server)
     await redis.flushall()
@@ -42,20 +42,21 @@ describe('a queue that a newer version has written', () => {
     expect(await dumped(redis)).toEqual(before)
   })
 
-  it('gets no message from a forward, and the claim of that message stays live [N88]', async () => {
+  it.each([1, 99])('gets no message from a forward, whose claim stays live (version %i) [N88]', async (version) => {
     const redis = inspect(server)
     await redis.flushall()
-    const newer = await newerQueue(server.url, redis)
+    const to = await newerQueue(server.url, redis)
+    await setVersion(redis, to.name, version)
     const from = new Client(backendOn(server.url))
     await from.enqueue('x')
     const { id, token } = await from.one()
-    const before = (await dumped(redis)).filter((each) => String((each as [string])[0]).includes(`{${newer.name}}`))
+    const before = (await dumped(redis)).filter((each) => String((each as [string])[0]).includes(`{${to.name}}`))
     const message = { id: 'carried', bytes: Buffer.from('1'), priority: 0, delayMs: 0 }
-    const command = { kind: 'ack', id, token, carry: [{ queue: newer.name, message }] } as const
+    const command = { kind: 'ack', id, token, carry: [{ queue: to.name, message }] } as const
     const [result] = await from.driver.settle([command], from.token())
     expect(result?.state).toBe('refused')
     expect(result?.error).toBeInstanceOf(StoreVersionError)
-    const after = (await dumped(redis)).filter((each) => String((each as [string])[0]).includes(`{${newer.name}}`))
+    const after = (await dumped(redis)).filter((each) => String((each as [string])[0]).includes(`{${to.name}}`))
     expect(after).toEqual(before)
     expect(await from.ack({ id, token })).toEqual(['acked'])
   })
@@ -64,7 +65,7 @@ describe('a queue that a newer version has written', () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
     await new Client(backendOn(fresh.url), 'q').enqueue('a')
-    await makeNewer(redis, 'q')
+    await setVersion(redis, 'q')
     const before = await dumped(redis)
     const queue = queueOn(backendOn(fresh.url), {}, 'q')
     for (const act of [() => queue.enqueue('a'), () => queue.stats(), () => queue.tryReceive(), () => queue.purge()])

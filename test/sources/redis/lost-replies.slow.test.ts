@@ -147,7 +147,7 @@ describe('a repeated claim', () => {
   it('gets its own answer, although another answer has bytes that look like its beginning [R4]', async () => {
     const queue = new Client(rig.backend(server.url))
     await queue.enqueue('a', 'b')
-    // An answer has the time until the lease ends, as the bytes of a double.
+    // An answer has the time until the lease ends, as a double. `\n2 ` imitates answer 2, and `pB` is the exponent.
     const leaseMs = Buffer.from('\0\0\0\n2 pB').readDoubleLE()
     const claimBoth = () => Promise.all([1, 2].map((seq) => queue.one({ leaseMs, token: tokenOf(seq) })))
     const first = await claimBoth()

@@ -3,8 +3,8 @@
 -- For this, the queue keeps four things for each session: the lowest request number that it may repeat, the highest
 -- number that has an answer, the time of its last call, and the answers.
 --
--- Each answer begins a new line with its number. Its own further lines begin with a space. So one search finds an answer
--- among thousands. A loop in Lua would block the server for many seconds if a client repeated them all.
+-- Each answer is stored as `\n<number> <bytes>`, with a space after each `\n` in the bytes. So one search finds an answer
+-- among thousands. A loop in Lua for each repeat would block the server for many seconds if a client repeated them all.
 
 local q = own
 local verbs = { enqueue = enqueue, claim = claim, ack = ack }
@@ -53,7 +53,7 @@ if queues then
   for _, other in pairs(queues) do if other ~= q then save(other) end end
 end
 if answers[2] and floor <= high then
-  -- Keep the old answers from the first one that the session may still request.
+  -- Keep the old answers from the first one that the session may still request. The answer to `high` is such a one.
   local from, seq = KEPT_SIZE, nil
   repeat from, seq = kept:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
   answers[1] = sub(kept, from)

@@ -10,7 +10,7 @@ end
 local function opened(keys, at)
   if not queues[keys[at]] then
     local other = open(keys, at, '')
-    if other[VERSION] > FORMAT then return nil, { '!', 'format', other[VERSION], FORMAT } end
+    if other[VERSION] ~= FORMAT and other[VERSION] ~= 0 then return nil, { '!', 'format', other[VERSION], FORMAT } end
     if other[NEXT_AT] <= now then life.do_what_is_due(other, STEP) end
     queues[keys[at]] = other
   end
@@ -124,9 +124,10 @@ end
 -- The stored answer to a repeated request, if there is one. `run.lua` describes the text in `kept`.
 function life.recall(q, kept, verb, seq, floor)
   if seq < floor then return { '!', 'expired' } end
-  local _, at = kept:find(format('\n%d ', seq), KEPT_SIZE + 1, true)
+  local _, at = kept:find(format('\n%.0f ', seq), KEPT_SIZE + 1, true)
   if not at then return end
-  local answer = sub(kept, at + 1, (kept:find('\n%d', at) or 0) - 1):gsub('\n ', '\n')
+  local following = kept:find('\n%d', at) or #kept + 1
+  local answer = sub(kept, at + 1, following - 1):gsub('\n ', '\n')
   if answer == '' then return 1 end
   if verb == 'claim' then return life.claims_of(q, unpacked('CLAIMED', answer)) end
   return cmsgpack.unpack(answer)
@@ -148,8 +149,8 @@ function life.claims_of(q, nextDueMs, fence, till, count, missed)
     end
     return found
   end
-  -- A client that has lost the reply has renewed nothing, so the script seldom has to read all claims of the queue.
-  if collect(till, till) < count then collect('-inf', '+inf') end
+  -- Read all claims of the queue only if one of these was renewed or has ended. `plain.lua` says why `till` has a sign.
+  if collect(math.abs(till), math.abs(till)) < count then collect('-inf', '+inf') end
   if life.has(q, EPHEMERAL + GROUP) then life.add_losses(q, reply, missed) end
   return reply
 end

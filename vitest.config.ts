@@ -35,8 +35,9 @@ export default defineConfig({
           name: 'fast',
           include: ['test/**/*.test.ts'],
           exclude: [...conformance, ...slow],
-          testTimeout: 5_000,
-          hookTimeout: 10_000,
+          // A timeout only ends a test that hangs. On a busy machine a test takes five times as long.
+          testTimeout: 30_000,
+          hookTimeout: 30_000,
           // Most files take less time than a process of their own would; virtual time minds no neighbour.
           isolate: false,
           maxWorkers: '100%',

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import type { Claim, DriverFeatures, NewMessage, Rate, SharedSettings } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { type Concern, type Scenario, scenario } from './kit.js'
 import { onStage, type Stage } from './lifecycle-stage.js'
 import { pass, range } from './wait.js'
@@ -12,6 +13,7 @@ export const canLimitClaims = (features: DriverFeatures) => features.claimLimits
 
 const TURNS = { perKey: { concurrency: null, whenFailed: 'wait' } } as const
 const IN_ORDER = { perKey: { concurrency: 1, whenFailed: 'wait' } } as const
+const DROPPING = { ...TURNS, limits: { ...DEFAULT_SETTINGS.limits, maxLength: 3, whenFull: 'dropOldest' } } as const
 const HOUR_MS = 3_600_000
 
 function limited(
@@ -61,6 +63,22 @@ const TURNS_OF_KEYS: readonly Scenario[] = [
     await stage.claim(50)
     await put(stage, ['b1', 'b2', 'c1'])
     assert.deepEqual(await claimIds(stage, 5), ['a50', 'b1', 'c1', 'a51', 'b2'])
+  }),
+
+  limited('a key keeps its turn when its new message pushes out its only one', DROPPING, async (stage) => {
+    await put(stage, ['a1', 'b1', 'a2'])
+    await stage.claim(1)
+    await put(stage, ['b2'])
+    assert.deepEqual(await claimIds(stage), ['b2', 'a2'])
+  }),
+
+  limited('a key keeps its turn when its requeued dead letter pushes out its only message', DROPPING, async (stage) => {
+    await put(stage, ['b0'])
+    await stage.settle(await stage.one(), { kind: 'dead-letter', reason: 'bad' })
+    await put(stage, ['a1', 'b1', 'a2'])
+    await stage.claim(1)
+    await stage.driver.requeueDead(['b0'], stage.token())
+    assert.deepEqual(await claimIds(stage), ['b0', 'a2'])
   }),
 
   limited('a key whose single messages follow each other does not hold up another key', TURNS, async (stage) => {

@@ -52,7 +52,7 @@ const sketch: fc.Arbitrary<Sketch> = fc
     ttlMs: maybe(SHORT_MS, HOUR_MS),
     whenExpired: maybe('dead-letter' as const),
     ifExists: maybe('replace' as const, 'keep' as const),
-    key: maybe('k', 'l'),
+    key: fc.constantFrom(undefined, undefined, 'k', 'l'),
     headers: maybe({ h: 'v' }),
   })
   .map((fields) => Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)))
@@ -222,7 +222,9 @@ const claimLimits: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
     { limit: 4, perMs: HOUR_MS, perKey: false },
     { limit: 2, perMs: HOUR_MS, perKey: true },
   ),
-  limits: fc.constantFrom(null, 2, 3).map((maxClaimed) => ({ ...DEFAULT_SETTINGS.limits, maxClaimed })),
+  limits: fc
+    .tuple(fc.oneof(limits, fc.constant(DEFAULT_SETTINGS.limits)), fc.constantFrom(null, 2, 3))
+    .map(([bounds, maxClaimed]) => ({ ...bounds, maxClaimed })),
 })
 
 const changeClaimLimits = step('configure', claimLimits, (player, chosen, by) => player.driver(by).configure(chosen))

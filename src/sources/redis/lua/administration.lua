@@ -170,10 +170,12 @@ end
 -- Lists claims in the order of their grants. The set has them in the order of their leases, which change.
 local function claims_after(q, after, limit)
   local found, entries = call('ZRANGE', q[CLAIMS], 0, -1, 'WITHSCORES'), {}
+  local last = life.fence_of(after) or 0
   for i = 1, #found, 2 do
-    if found[i] > after then entries[#entries + 1] = { found[i], found[i + 1] } end
+    local fence = life.fence_of(found[i])
+    if fence > last then entries[#entries + 1] = { found[i], found[i + 1], fence = fence } end
   end
-  table.sort(entries, function(one, other) return one[1] < other[1] end)
+  table.sort(entries, function(one, other) return one.fence < other.fence end)
   local page = {}
   for i = 1, math.min(limit, #entries) do page[2 * i - 1], page[2 * i] = entries[i][1], entries[i][2] end
   return page
@@ -219,7 +221,7 @@ end
 
 function life.requeueDead(q, at)
   local found, answers, bytes = dead_letters(q, at)
-  local refusal = life.make_room(q, #found, bytes, {})
+  local refusal, pushedOut = life.make_room(q, #found, bytes, {})
   if refusal then return refusal end
   for _, m in ipairs(found) do
     call('ZREM', q[LETTERS], m.id)
@@ -227,6 +229,7 @@ function life.requeueDead(q, at)
     m.kind, m.attempt, m.deliveries, m.more = LIVE, 1, 0, {}
     life.arrive(q, m, 0)
   end
+  life.drop_all(q, pushedOut)
   return answers
 end
 

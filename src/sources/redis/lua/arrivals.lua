@@ -40,15 +40,16 @@ function life.oldest_ready(q)
   if life.has(q, AGED) then return call('ZRANGE', q[ARRIVALS], 0, 0)[1] end
   local oldest, first = nil, call('ZRANGE', q[READY], 0, 0, 'WITHSCORES')
   while first[1] do
-    if not oldest or sub(first[1], 1, 8) < sub(oldest, 1, 8) then oldest = first[1] end
+    if not oldest or unpacked('>d', first[1]) < unpacked('>d', oldest) then oldest = first[1] end
     first = call('ZRANGEBYSCORE', q[READY], '(' .. first[2], '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
   end
   return oldest
 end
 
--- Drops old messages until `length` messages of `bytes` fit. If they cannot fit, drops nothing and returns the error.
+-- Takes old messages out until `length` messages of `bytes` fit. If they cannot fit, takes none and returns the error.
+-- The second result is for `drop_all`.
 --
--- Never drops the messages in `kept`, because the same step replaces them. `phase` is as in `store`.
+-- Never takes the messages in `kept`, because the same step replaces them. `phase` is as in `store`.
 function life.make_room(q, length, bytes, kept, phase)
   local limits, taken, bound = life.rules(q).limits, {}, nil
   local held = call('ZCARD', q[READY]) + call('ZCARD', q[DELAYED]) + call('ZCARD', q[CLAIMS])
@@ -69,10 +70,16 @@ function life.make_room(q, length, bytes, kept, phase)
     if not m or not kept[m.id] then held, charge = held - 1, charge - (m and m.size or 0) end
   end
   if phase == 'store' then bound = nil end
+  local pushedOut = {}
   for _, m in ipairs(taken) do
-    if bound or phase == 'check' or kept[m.id] then life.enter(q, m) else life.drop(q, m, 'dropped') end
+    if bound or phase == 'check' or kept[m.id] then life.enter(q, m) else pushedOut[#pushedOut + 1] = m end
   end
-  return bound and { '!', 'full', q[QUEUE], bound, limits[bound] } or nil
+  return bound and { '!', 'full', q[QUEUE], bound, limits[bound] } or nil, pushedOut
+end
+
+-- Call it after the new messages have arrived. Otherwise their key could be without a line for a moment, and lose its turn.
+function life.drop_all(q, pushedOut)
+  for _, m in ipairs(pushedOut) do life.drop(q, m, 'dropped') end
 end
 
 -- The error if a payload of a batch is too large.
@@ -115,7 +122,8 @@ function life.store(q, at, count, priority, phase, leaving)
   local areCopies = q.getsCopies or count > 0 and batch[1].isCopy
   if areCopies and phase == 'check' then return end
   if areCopies then phase = nil end
-  if not refusal and life.has(q, BOUND) then refusal = life.make_room(q, length, bytes, kept, phase) end
+  local pushedOut = {}
+  if not refusal and life.has(q, BOUND) then refusal, pushedOut = life.make_room(q, length, bytes, kept, phase) end
   if phase == 'check' or (refusal and not areCopies) then return refusal end
   if life.has(q, RESTING) then life.wake_up(q) end
   local isUsual = true
@@ -136,6 +144,7 @@ function life.store(q, at, count, priority, phase, leaving)
     end
     isUsual = isUsual and fates[i] == 'enqueued'
   end
+  life.drop_all(q, pushedOut)
   return isUsual and 1 or fates
 end
 

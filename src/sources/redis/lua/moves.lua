@@ -177,6 +177,7 @@ local function expire(q, m)
 end
 
 function life.id_of(claim) return sub(claim, string.find(claim, '\n', 1, true) + 1) end
+function life.fence_of(claim) return tonumber(sub(claim, 1, 14), 16) end
 
 local function end_lease(q, m, claim)
   call('ZREM', q[CLAIMS], claim)

@@ -141,7 +141,7 @@ function life.claims_of(q, nextDueMs, fence, till, count, missed)
   local function collect(from, to)
     local found = 0
     for _, claim in ipairs(call('ZRANGEBYSCORE', q[CLAIMS], from, to)) do
-      local i = tonumber(sub(claim, 1, 14), 16) - fence + 1
+      local i = life.fence_of(claim) - fence + 1
       if i >= 1 and i <= count then
         ids[i], found = life.id_of(claim), found + 1
         records[i] = call('HGET', q[RECORDS], ids[i])

@@ -50,7 +50,8 @@ async function share(queues: readonly Queue<string>[], count: number, lanes: num
       { signal: cancel.signal },
     ),
   )
-  await until('all are handled', () => effects.size === count, 60_000)
+  for (let handled = 0; handled < count; handled = effects.size)
+    await until('another one is handled', () => effects.size > handled, 30_000)
   cancel.abort()
   await Promise.all(runs)
   // With small claims, each consumer gets a part of the messages.

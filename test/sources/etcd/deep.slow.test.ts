@@ -198,6 +198,8 @@ describe('waiting', () => {
       }
     }
     await until('all watch', async () => (await own.gateway.watchers()) >= 20, 10_000)
+    // A queue answers in order, so its first claims are over after this.
+    for (const queue of queues) await queue.stats()
     await quiet(proxy)
     const cost = await costOf(proxy, () => pause(6_000))
     console.log(

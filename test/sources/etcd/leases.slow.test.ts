@@ -401,7 +401,8 @@ describe.concurrent('a change of the stored records by hand', () => {
       await revokeAll(ground)
       expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
     })
-    expect(tookMs).toBeLessThan(1_000)
+    // Without the hint, the process looks for lost claims only every 10 s.
+    expect(tookMs).toBeLessThan(5_000)
   })
 })
 

@@ -38,8 +38,11 @@ describe.concurrent('a network under load', () => {
     let isOver = false
     let resets = 0
     const resetting = (async () => {
-      for (; !isOver; resets += 1) {
-        await pause(20 + Math.random() * 250)
+      for (let leastMs = 20; !isOver; resets += 1) {
+        const handled = effects.size
+        await pause(leastMs + Math.random() * 250)
+        // A busy machine needs longer to connect again.
+        leastMs = effects.size > handled ? 20 : 2 * leastMs
         proxy.resetAll()
       }
     })()

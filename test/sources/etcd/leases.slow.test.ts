@@ -401,8 +401,7 @@ describe.concurrent('a change of the stored records by hand', () => {
       await revokeAll(ground)
       expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
     })
-    // Without the hint, the process looks for lost claims only every 10 s.
-    expect(tookMs).toBeLessThan(5_000)
+    expect(tookMs).toBeLessThan(1_000)
   })
 })
 

@@ -44,11 +44,14 @@ export class Hints {
     if (state === 'expired' && this.#isWatching) this.board.hints.next({ kind: 'up' })
   }
 
-  /** Lets a process without consumers see when it is its turn to write. */
+  /** Lets a process without consumers see when it is its turn to write, for as long as it competes. */
   watchBriefly(): void {
     if (this.#listeners > 0) return
     const watch = this.stream.subscribe()
-    setTimeout(() => watch.unsubscribe(), BRIEF_WATCH_MS).unref()
+    const timer = setTimeout(() => {
+      if (this.store.isCompeting) timer.refresh()
+      else watch.unsubscribe()
+    }, BRIEF_WATCH_MS).unref()
   }
 
   #join(listener: Subscriber<Hint>): () => void {

@@ -39,6 +39,8 @@ import { WriterLine } from './writer-line.js'
 /** etcd takes requests of 1.5 MiB. The rest is for keys and framing. */
 const MOST_TXN_BYTES = 1_450_000
 const MOST_TXN_STEPS = 500
+/** Other processes may change the queue faster than this one reads it. After so many plans, reads need a turn too. */
+const MOST_PLANS_WITHOUT_TURN = 4
 /** How often a process looks for the claims of dead processes: without a watch, and with one that reports their end. */
 const RECOVER_MS = 1_500
 const RECOVER_WATCHED_MS = 10_000
@@ -99,6 +101,11 @@ export class Store {
       this.#pending.push({ step, signal, resolve, reject })
       this.#loop ??= this.#runAll()
     })
+  }
+
+  /** Whether steps wait while other processes write. */
+  get isCompeting(): boolean {
+    return this.#loop !== undefined && this.line.hasRivals
   }
 
   /** Makes the next step look for claims of dead processes. */
@@ -167,14 +174,14 @@ export class Store {
     const isRecovering = now > this.#recoveredAt + (this.line.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
     if (isRecovering) this.#recoveredAt = now
     try {
-      for (let isRetry = false; ; isRetry = true) {
+      for (let plans = 1; ; plans += 1) {
         remaining = remaining.filter(({ signal, reject }) => !signal?.aborted || reject(this.#outage ?? signal.reason))
         if (remaining.length === 0) return []
         await this.line.awaitTurn()
         this.#replica.applyChanges()
         const planned = this.#plan(remaining, isRecovering)
         for (const [key, get] of planned.plan.reads) reads.set(key, get)
-        if (!(await this.#apply(planned, reads, isRetry))) continue
+        if (!(await this.#apply(planned, reads, plans))) continue
         for (const answer of planned.answers) answer()
         return remaining.slice(planned.answers.length)
       }
@@ -184,7 +191,7 @@ export class Store {
   }
 
   /** Fulfils with `false` if the steps must be planned again, with new values or with a new lease. */
-  async #apply(planned: Planned, reads: ReadonlyMap<string, Get>, isRetry: boolean): Promise<boolean> {
+  async #apply(planned: Planned, reads: ReadonlyMap<string, Get>, plans: number): Promise<boolean> {
     const { plan } = planned
     const [grantLease] = plan.leaseGrants
     if (grantLease) {
@@ -192,7 +199,7 @@ export class Store {
       return false
     }
     const isChange = plan.isComplete && plan.writes.size > 0
-    return isChange ? this.#commit(planned, reads) : this.#read(plan, reads, isRetry)
+    return isChange ? this.#commit(planned, reads) : this.#read(plan, reads, plans)
   }
 
   /** Runs the steps on the known values until the transaction is full. Each sees the changes of those before it. */
@@ -239,8 +246,7 @@ export class Store {
     const onConflict = [...again, ...line.opsOnConflict, line.readOp]
     const reply = await this.#send(plan, onCommit, onConflict).catch((error) => this.#onRefusal(error, planned))
     if (!reply) return false
-    line.update(reply.found.at(-1) ?? [], reply.succeeded)
-    if (line.needsWatch) this.watchBriefly()
+    this.#updateLine(reply)
     if (reply.succeeded) {
       this.#replica.onCommit(plan, queues.get(this.keys.queue)?.claims.own.keys() ?? [], reply.revision)
       this.#replica.onRead(prefetches, reply.found.slice(changes.length))
@@ -253,16 +259,25 @@ export class Store {
   }
 
   /** Reads the values that a plan lacks. Fulfils with `true` if it lacked none and no head has changed. */
-  async #read(plan: Plan, reads: ReadonlyMap<string, Get>, isRetry: boolean): Promise<boolean> {
+  async #read(plan: Plan, reads: ReadonlyMap<string, Get>, plans: number): Promise<boolean> {
     // The first plan rests on the replica, which may be behind. So even a complete plan compares the heads once.
-    if (plan.isComplete && isRetry && !plan.hasAssumptions) return true
+    if (plan.isComplete && plans > 1 && !plan.hasAssumptions) return true
     const missing = plan.isComplete ? [] : plan.missing
     const again = [...reads.values()]
+    const needsTurn = plans > MOST_PLANS_WITHOUT_TURN
+    const onConflict = needsTurn ? [...again, ...this.line.opsOnConflict, this.line.readOp] : again
     // The first try may fail only because the connection was cut while it was idle.
-    const { succeeded, found } = await this.#txn(plan, missing, again).catch(() => this.#txn(plan, missing, again))
+    const reply = await this.#txn(plan, missing, onConflict).catch(() => this.#txn(plan, missing, onConflict))
+    const { succeeded, found } = reply
+    if (!succeeded && needsTurn) this.#updateLine(reply)
     if (!succeeded) this.#replica.forget()
     this.#replica.onRead(succeeded ? missing : again, found)
     return succeeded && plan.isComplete
+  }
+
+  #updateLine({ found, succeeded }: TxnReply): void {
+    this.line.update(found.at(-1) ?? [], succeeded)
+    if (this.line.hasRivals) this.watchBriefly()
   }
 
   /** Repeats a transaction until etcd answers. etcd stores it only once, because that changes the compared heads. */

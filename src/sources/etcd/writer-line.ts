@@ -5,13 +5,14 @@
  * a conflict. The line saves them from more conflicts:
  *
  *   after a conflict  the process enters the line
- *   in the line       it sends its transaction when the process ahead of it has written
+ *   in the line       it sends its transaction when all processes ahead of it have written
  *   after a commit    it goes to the end of the line, or leaves if it is the only one there
  *
- * Only a watch shows when the process ahead has written. A process without consumers has none, so it tries again at
+ * Only a watch shows when the others have written. A process without consumers has none, so it tries again at
  * once. If that does not help, it starts a watch.
  *
- * The line is only for speed. A process that has waited too long writes out of turn, and removes the process ahead.
+ * A process that has waited too long writes out of turn, and removes the first of the line. That is safe, because the
+ * head decides. A process far from etcd needs longer than the others, so each place says how long to wait for it.
  */
 import type { Get, KeyValue, Op } from './client.js'
 import { endOf, type Keys } from './records.js'
@@ -31,12 +32,14 @@ export class WriterLine {
   readonly #own: string
   /** The key that is our place in the line. */
   #place: KeyValue | undefined
-  /** The place directly ahead of ours. */
-  #ahead: KeyValue | undefined
+  /** The places ahead of ours, the first of the line first. */
+  #ahead: readonly KeyValue[] = []
+  /** The revisions of places that have changed since our last wait. The watch may be faster than an answer. */
+  readonly #changed = new Map<string, number>()
   /** How many other processes are in the line. */
   others = 0
-  /** The places of processes that did not write in time. Most likely they are gone. */
-  readonly #overdue = new Set<string>()
+  /** The place of a process that did not write in time. Most likely it is gone. */
+  #overdue: string | undefined
   /** How long a transaction takes, on average. */
   #txnMs = 1
   /** How many transactions in a row had a conflict. */
@@ -53,9 +56,9 @@ export class WriterLine {
     return this.#place !== undefined
   }
 
-  /** Whether this process has to wait for others, but cannot see when they write. */
-  get needsWatch(): boolean {
-    return !this.isWatched && (this.others > 0 || this.#conflicts > 1)
+  /** Whether this process has to wait for others. It then needs a watch. */
+  get hasRivals(): boolean {
+    return this.others > 0 || this.#conflicts > 1
   }
 
   /** Reads the line. `update` wants the answer, so this is the last operation of each transaction. */
@@ -65,7 +68,7 @@ export class WriterLine {
 
   /** Moves to the end of the line, or leaves it if no other process is there. */
   get opsOnCommit(): Op[] {
-    const removals = [...this.#overdue].map((key): Op => ({ delete: key }))
+    const removals = this.#overdue === undefined ? [] : [{ delete: this.#overdue }]
     if (!this.isInLine) return removals
     return [...removals, this.others > 0 ? this.#enterOp : this.leaveOp]
   }
@@ -80,7 +83,12 @@ export class WriterLine {
 
   /** Places are in the order of their revisions, so a new put is a place at the end. */
   get #enterOp(): Op {
-    return { put: this.#own, value: Buffer.alloc(0) }
+    return { put: this.#own, value: Buffer.from(this.#waitMs.toFixed()) }
+  }
+
+  /** How long to wait for a process that is as fast as this one. */
+  get #waitMs(): number {
+    return Math.max(SHORTEST_WAIT_MS, LONGEST_WAIT_TXNS * this.#txnMs)
   }
 
   /** How long a process needs to write, and all others to see it. */
@@ -95,36 +103,43 @@ export class WriterLine {
   /** Takes over the places that a transaction has read. */
   update(places: readonly KeyValue[], hasCommitted: boolean): void {
     this.#conflicts = hasCommitted ? 0 : this.#conflicts + 1
-    this.#overdue.clear()
+    this.#overdue = undefined
     this.#place = places.find(({ key }) => key === this.#own)
     const others = places.filter(({ key }) => key !== this.#own)
     this.others = others.length
     const { revision: ours = Number.POSITIVE_INFINITY } = this.#place ?? {}
-    const before = others.filter(({ revision }) => revision < ours)
-    this.#ahead = before.sort((a, b) => b.revision - a.revision)[0]
+    this.#ahead = others
+      .filter((place) => place.revision < ours && !this.#hasChanged(place))
+      .sort((a, b) => a.revision - b.revision)
   }
 
   /** The watch shows that a process has changed its place, so it has written. */
   onChange(key: string, revision: number): void {
-    // The line moves, so the process ahead may only be waiting for its own turn.
-    this.#waitTimer?.refresh()
-    if (key !== this.#ahead?.key || revision <= this.#ahead.revision) return
-    this.#ahead = undefined
-    this.#endWait?.()
+    this.#changed.set(key, revision)
+    const ahead = this.#ahead.filter((place) => !this.#hasChanged(place))
+    if (ahead.length === this.#ahead.length) return
+    this.#ahead = ahead
+    if (ahead.length === 0) this.#endWait?.()
+    else this.#waitTimer?.refresh()
   }
 
-  /** Fulfils when the process ahead has written, or has taken too long. */
+  /** Fulfils when all processes ahead have written, or when one of them has taken too long. */
   async awaitTurn(): Promise<void> {
-    const ahead = this.#ahead
-    if (!ahead || !this.isWatched) return
+    this.#changed.clear()
+    if (this.#ahead.length === 0 || !this.isWatched) return
+    const waitMs = Math.max(this.#waitMs, ...this.#ahead.map(({ value }) => Number(value)))
     await new Promise<void>((resolve) => {
-      this.#waitTimer = setTimeout(resolve, Math.max(SHORTEST_WAIT_MS, LONGEST_WAIT_TXNS * this.#txnMs))
+      this.#waitTimer = setTimeout(resolve, waitMs)
       this.#endWait = resolve
     })
     clearTimeout(this.#waitTimer)
     this.#waitTimer = undefined
     this.#endWait = undefined
-    if (this.#ahead) this.#overdue.add(ahead.key)
-    this.#ahead = undefined
+    this.#overdue = this.#ahead[0]?.key
+    this.#ahead = []
+  }
+
+  #hasChanged({ key, revision }: KeyValue): boolean {
+    return (this.#changed.get(key) ?? 0) > revision
   }
 }

@@ -5,6 +5,7 @@ import { expectStats } from '../../support/queues.js'
 import { Effects } from '../../support/rig.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { isTxn, lostIn, Rig } from './rig.js'
@@ -34,7 +35,12 @@ async function rivals(): Promise<Rivals> {
 }
 
 /** Consumes with all queues until each message is handled. */
-async function share(queues: readonly Queue<string>[], count: number, lanes: number): Promise<Effects> {
+async function share(
+  queues: readonly Queue<string>[],
+  count: number,
+  lanes: number,
+  work = async () => {},
+): Promise<Effects> {
   const effects = new Effects()
   const cancel = new AbortController()
   const shares = queues.map(() => 0)
@@ -45,6 +51,7 @@ async function share(queues: readonly Queue<string>[], count: number, lanes: num
         mergeMap(async ({ id }) => {
           effects.note(id)
           shares[index] = (shares[index] ?? 0) + 1
+          await work()
         }, lanes),
       ),
       { signal: cancel.signal },
@@ -83,7 +90,12 @@ describe('eight consumers of one queue', () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
     const ids = idsOf(300)
-    const sharing = share(queues, ids.length, 1)
+    // One quick consumer could keep up with the producer. So each stays busy until all others have woken.
+    let started = 0
+    const sharing = share(queues, ids.length, 1, async () => {
+      started += 1
+      if (started < CONSUMERS) await until('each consumer has a message', () => started >= CONSUMERS, 30_000)
+    })
     for (const id of ids) await producer.enqueue(id, { id })
     const effects = await sharing
     expect(effects.doubled).toEqual([])
@@ -110,4 +122,52 @@ describe('eight producers of one queue', () => {
     // If all tried again at once after each conflict, a message would lose 3.5 times on average.
     expect(lostIn(proxy) / 200).toBeLessThan(2)
   })
+})
+
+describe('a process far from etcd, beside two near ones that write without a pause', () => {
+  /** Too large for a row, so a reader needs a second call. By then another message is the first. */
+  const LARGE = 'x'.repeat(2_000)
+
+  async function besideNearOnes(work: (far: Queue<string>) => Promise<void>): Promise<void> {
+    const rig = new Rig(onTestFinished)
+    const network = await rig.use(startTcpProxy(server.port))
+    network.delay(100)
+    const far = rig.queue(rig.backend(`http://127.0.0.1:${network.port}`))
+    await far.enqueueAll(idsOf(10).map(() => ({ payload: LARGE })))
+    const cancel = new AbortController()
+    let replaced = 0
+    const replaceMessages = () => {
+      const near = rig.queue(rig.backend(server.url), {}, far.name)
+      const replace = async () => {
+        await near.enqueue(LARGE)
+        replaced += 1
+      }
+      return run(pipe(near.source(), mergeMap(replace, 1)), { signal: cancel.signal })
+    }
+    const running = Promise.all([replaceMessages(), replaceMessages()])
+    try {
+      await until('the near ones write', () => replaced > 10)
+      await work(far)
+    } finally {
+      cancel.abort()
+      await running
+    }
+  }
+
+  it('gets its turn to enqueue [E17]', () =>
+    besideNearOnes(async (far) => {
+      for (const id of idsOf(3)) expect(await far.enqueue('far', { id })).toMatchObject({ id })
+    }))
+
+  it('gets its turn to read [E17]', () =>
+    besideNearOnes(async (far) => {
+      expect((await far.stats()).ready).toBeGreaterThan(0)
+    }))
+
+  it('gets its turn to claim and to ack [E17]', () =>
+    besideNearOnes(async (far) => {
+      const delivery = await far.receive({ timeoutMs: 20_000 })
+      await delivery?.ack()
+      expect(await far.outcome(delivery?.id ?? '')).toMatchObject({ state: 'done' })
+    }))
 })

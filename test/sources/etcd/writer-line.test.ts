@@ -1,37 +1,67 @@
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import type { KeyValue } from '../../../src/sources/etcd/client.js'
 import { Keys } from '../../../src/sources/etcd/records.js'
 import { WriterLine } from '../../../src/sources/etcd/writer-line.js'
 
-afterEach(() => void vi.useRealTimers())
+const keys = new Keys('orders')
+let line: WriterLine
 
-it('a process waits for the one ahead of it for a second at most, also after a long outage', async () => {
+beforeEach(() => {
   vi.useFakeTimers()
-  const keys = new Keys('orders')
-  const line = new WriterLine(keys, 'own')
+  line = new WriterLine(keys, 'own')
   line.isWatched = true
-  const other = { key: `${keys.line}other`, value: Buffer.alloc(0), revision: 1 }
-  for (let outages = 0; outages < 5; outages += 1) line.recordDuration(10_000)
-  line.update([other], false)
-  const onTurn = vi.fn()
-  void line.awaitTurn().then(onTurn)
-  await vi.advanceTimersByTimeAsync(1_000)
-  expect(onTurn).toHaveBeenCalled()
 })
 
-it('a process keeps its place while the line moves, however slow the others are', async () => {
-  vi.useFakeTimers()
-  const keys = new Keys('orders')
-  const line = new WriterLine(keys, 'own')
-  line.isWatched = true
-  const place = (name: string, revision: number) => ({ key: keys.line + name, value: Buffer.alloc(0), revision })
-  line.update([place('first', 1), place('second', 2), place('own', 3)], true)
-  const onTurn = vi.fn()
-  void line.awaitTurn().then(onTurn)
-  await vi.advanceTimersByTimeAsync(15)
-  line.onChange(`${keys.line}first`, 4)
-  await vi.advanceTimersByTimeAsync(15)
-  expect(onTurn).not.toHaveBeenCalled()
-  line.onChange(`${keys.line}second`, 5)
-  await vi.advanceTimersByTimeAsync(0)
-  expect(onTurn).toHaveBeenCalled()
+afterEach(() => void vi.useRealTimers())
+
+function place(name: string, revision: number, waitMs = 20): KeyValue {
+  return { key: keys.line + name, value: Buffer.from(String(waitMs)), revision }
+}
+
+/** Waits in this line. The returned function lets time pass, and says whether our turn has come. */
+function waitIn(...places: KeyValue[]): (ms: number) => Promise<boolean> {
+  line.update(places, true)
+  let isTurn = false
+  void line.awaitTurn().then(() => {
+    isTurn = true
+  })
+  return (ms) => vi.advanceTimersByTimeAsync(ms).then(() => isTurn)
+}
+
+it('a process waits for the one ahead of it for a second at most, also after a long outage', async () => {
+  for (let outages = 0; outages < 5; outages += 1) line.recordDuration(10_000)
+  const isTurnAfter = waitIn(place('other', 1))
+  expect(await isTurnAfter(1_000)).toBe(true)
+})
+
+it.each([
+  ['first', 'second'],
+  ['second', 'first'],
+])('a process keeps its place until the %s and then the %s have written, however slowly', async (early, late) => {
+  const isTurnAfter = waitIn(place('first', 1), place('second', 2), place('own', 3))
+  expect(await isTurnAfter(15)).toBe(false)
+  line.onChange(keys.line + early, 4)
+  expect(await isTurnAfter(15)).toBe(false)
+  line.onChange(keys.line + late, 5)
+  expect(await isTurnAfter(0)).toBe(true)
+})
+
+it('a process waits as long as a place asks, and then removes the first of the line', async () => {
+  const isTurnAfter = waitIn(place('far', 1, 500), place('near', 2))
+  expect(await isTurnAfter(499)).toBe(false)
+  expect(await isTurnAfter(1)).toBe(true)
+  expect(line.opsOnCommit).toEqual([{ delete: `${keys.line}far` }])
+})
+
+it('a process does not wait longer because those behind it write', async () => {
+  const isTurnAfter = waitIn(place('gone', 1), place('own', 2), place('behind', 3))
+  expect(await isTurnAfter(15)).toBe(false)
+  line.onChange(`${keys.line}behind`, 4)
+  expect(await isTurnAfter(5)).toBe(true)
+})
+
+it('a process does not wait for a write that the watch has shown before the answer of its own transaction', async () => {
+  line.onChange(`${keys.line}other`, 3)
+  const isTurnAfter = waitIn(place('other', 1))
+  expect(await isTurnAfter(0)).toBe(true)
 })

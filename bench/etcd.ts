@@ -1,5 +1,6 @@
 /** Calls of the etcd backend, beside one transaction per message and beside what the server can do at most. */
 import { contentionScenarios } from './etcd/contention.js'
+import { depthScenario } from './etcd/depth.js'
 import { latencyScenarios } from './etcd/latency.js'
 import { millrace } from './etcd/millrace.js'
 import { recipe } from './etcd/recipe.js'
@@ -20,6 +21,7 @@ const scenarios = [
   ...claimScenarios(server, products),
   ...latencyScenarios(server, products),
   ...contentionScenarios(server, products),
+  depthScenario(),
 ]
 
 await runBench({

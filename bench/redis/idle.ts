@@ -1,8 +1,8 @@
 /** The cost of idle consumers. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { cpuUsOf, numberIn } from '../../test/support/servers/redis-info.js'
 import type { Sample, Scenario } from '../scenario.js'
 import { scaled, withConnection } from '../trial.js'
-import { cpuUsOf, numberIn } from './info.js'
 import type { Server } from './server.js'
 import type { Product } from './store.js'
 

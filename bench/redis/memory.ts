@@ -1,9 +1,10 @@
 /** The memory of a message on the server, and of a worker after many messages. */
+
+import { numberIn } from '../../test/support/servers/redis-info.js'
 import { fill } from '../messages.js'
 import type { Sample, Scenario } from '../scenario.js'
 import { scaled, withConnection } from '../trial.js'
 import { ChildConsumer } from './child.js'
-import { numberIn } from './info.js'
 import type { Server } from './server.js'
 import type { Product, Store } from './store.js'
 

@@ -1,8 +1,8 @@
 /** A throwaway server that all contenders of a run share. */
 import { Redis } from 'ioredis'
+import { cpuUsOf, type Info, infoOf } from '../../test/support/servers/redis-info.js'
 import { type RedisServer, startRedis } from '../../test/support/servers/redis-server.js'
 import { type Sample, timed } from '../scenario.js'
-import { cpuUsOf, type Info, infoOf } from './info.js'
 import type { Address } from './store.js'
 
 export class Server {

@@ -29,6 +29,18 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
+/** Runs work while no new timer fires. So work that sleeps never ends, and slow work ends on any machine. */
+export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
+  const { setTimeout } = globalThis
+  const never = () => setTimeout(() => {}, 3_600_000).unref()
+  globalThis.setTimeout = never as unknown as typeof setTimeout
+  try {
+    return await work()
+  } finally {
+    globalThis.setTimeout = setTimeout
+  }
+}
+
 /** One turn of the event loop. */
 export function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))

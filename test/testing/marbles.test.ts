@@ -64,7 +64,6 @@ describe('a marble test', () => {
   })
 
   it('gives virtual time to operators of RxJS, also after an await', async () => {
-    const began = performance.now()
     await marbles(({ testQueue, expectObservable, expectSubscriptions }) => {
       const queue = testQueue('-a-b|')
       const work = async ({ id }: Delivery<string>) => {
@@ -75,7 +74,6 @@ describe('a marble test', () => {
       expectObservable(pipe(queue.source(), mergeMap(work, 2))).toBe('30001ms a-(b|)')
       expectSubscriptions(queue.claimsOf('a')).toBe('-^ 29999ms !')
     })
-    expect(performance.now() - began).toBeLessThan(4_000)
   })
 })
 

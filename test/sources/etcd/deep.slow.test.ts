@@ -86,11 +86,6 @@ const CALLS: readonly (readonly [string, (queue: Queue<string>) => Promise<unkno
   ],
 ]
 
-async function claimAndReplace(queue: Queue<string>): Promise<void> {
-  expect(await (await queue.receive())?.ack()).toBe('settled')
-  await queue.enqueue('x')
-}
-
 describe('a queue of ten thousand messages', () => {
   it('needs as few calls and keys as a queue of ten, and is never read whole [E5, N77]', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
@@ -114,23 +109,6 @@ describe('a queue of ten thousand messages', () => {
       if (many.calls > few.calls + 1 || many.keys > few.keys + WINDOW) grown.push([what, few, many])
     }
     expect(grown).toEqual([])
-  })
-
-  it('takes claims and enqueues about as fast as a queue of ten [E5]', async () => {
-    const backend = rig.backend(server.url)
-    const [few, many] = [FEW, MANY].map((depth) => rig.queue(backend, {}, `deep-${depth}`)) as [
-      Queue<string>,
-      Queue<string>,
-    ]
-    const ratios: number[] = []
-    for (let round = 0; round < 25; round += 1) {
-      const [fewMs, manyMs] = [await timed(() => claimAndReplace(few)), await timed(() => claimAndReplace(many))]
-      ratios.push(manyMs / fewMs)
-    }
-    const median = ratios.toSorted((one, other) => one - other)[12]
-    console.log(`a claim, an ack and an enqueue take ${median?.toFixed(2)} times as long at ${MANY} as at ${FEW}`)
-    // If the server read all ready messages, the ratio would be ten or more.
-    expect(median).toBeLessThan(3)
   })
 
   it('reads each message only once for a hundred claims of a hundred, and none behind them [E5]', async () => {

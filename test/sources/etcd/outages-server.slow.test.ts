@@ -9,7 +9,7 @@ import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects, expectAllOnce, followed, idsOf, nameOf } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { pause, until, withoutTimers } from '../../support/wait.js'
 import { Rig, urlOf } from './rig.js'
 
 describe.concurrent('a server that is down for 10 s', () => {
@@ -309,8 +309,10 @@ describe.concurrent('closing', () => {
     expect(await server.gateway.leases()).toEqual([])
     await expectStats(rig.queue(rig.backend(server.url), {}, queue.name), { ready: 2, claimed: 0 })
   })
+})
 
-  it('a queue with an idle source takes no time [D3]', async ({ onTestFinished }) => {
+describe('closing a queue with an idle source', () => {
+  it('waits for no timer, and leaves no connection [D3]', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const proxy = await rig.use(startEtcdProxy(server.port))
@@ -318,7 +320,7 @@ describe.concurrent('closing', () => {
     const running = run(queue.source()).catch(nameOf)
     await queue.stats()
     await until('it watches', () => proxy.messagesIn('Watch/Watch') > 0)
-    expect(await timed(() => queue.close())).toBeLessThan(300)
+    await withoutTimers(() => queue.close())
     expect(await running).toBe('ClosedError')
     await until('no connection stays', () => proxy.connections === 0, 1_000)
   })

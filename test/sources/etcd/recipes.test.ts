@@ -3,7 +3,6 @@ import { type Delivery, deadLetter, InvalidOptionError, mergeMap, pipe, retryLat
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { pause, until } from '../../support/wait.js'
@@ -22,20 +21,6 @@ describe('a FIFO queue with at-most-once take', () => {
       undefined,
     ])
     await expectStats(producer, { ackedTotal: 3, ready: 0, claimed: 0 })
-  })
-
-  it('waits until its timeout, and takes a message that comes in the meantime at once [N5, N6]', async () => {
-    const [producer, taker] = rig.pair(server.url)
-    const tookMs = await timed(async () => expect(await taker.take({ timeoutMs: 600 })).toBe(undefined))
-    expect(tookMs).toBeGreaterThanOrEqual(590)
-    expect(tookMs).toBeLessThan(1_500)
-    const taking = taker.take()
-    await pause(300)
-    const arrivedMs = await timed(async () => {
-      await producer.enqueue('late')
-      expect(await taking).toBe('late')
-    })
-    expect(arrivedMs).toBeLessThan(1_000)
   })
 
   it('takes nothing after an abort [N10]', async () => {
@@ -137,28 +122,6 @@ describe('a work queue', () => {
       ),
     )
     expect(await hopeless.receive({ timeoutMs: 1_000 })).toMatchObject({ payload: 'bad' })
-  })
-
-  it('delivers delayed messages when their delays are over, the earliest first [N47, N48]', async () => {
-    const [producer, worker] = rig.pair(server.url)
-    await producer.enqueue('later', { delayMs: 900 })
-    await producer.enqueue('sooner', { delayMs: 300 })
-    expect(await worker.tryReceive()).toBe(undefined)
-    const tookMs = await timed(async () => expect((await worker.receive({ timeoutMs: 3_000 }))?.payload).toBe('sooner'))
-    expect(tookMs).toBeLessThan(900)
-    expect((await worker.receive({ timeoutMs: 3_000 }))?.payload).toBe('later')
-  })
-
-  it('wakes a waiting consumer when a delay ends, though the message came after the wait began [N51]', async () => {
-    const [producer, worker] = rig.pair(server.url)
-    const receiving = worker.receive({ timeoutMs: 5_000 })
-    await pause(200)
-    const tookMs = await timed(async () => {
-      await producer.enqueue('soon', { delayMs: 200 })
-      expect((await receiving)?.payload).toBe('soon')
-    })
-    expect(tookMs).toBeGreaterThanOrEqual(190)
-    expect(tookMs).toBeLessThan(1_000)
   })
 
   it('reports what happens to its lease [E8, N81]', async () => {

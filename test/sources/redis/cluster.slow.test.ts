@@ -44,20 +44,8 @@ describe('a cluster', () => {
 
   it('sends hints to the consumers of queues on all nodes [R3]', async () => {
     const [consumers, producers] = [backendOn(client), backendOn(client)]
-    const waits = NAMES.map(async (name) => {
-      const delivery = await queueOn(consumers, {}, `wake-${name}`).receive({ timeoutMs: 8_000 })
-      return [name, delivery?.payload, performance.now()] as const
-    })
-    await until('all are subscribed', async () => {
-      const lists = await Promise.all(cluster.servers.map((server) => server.command('PUBSUB', 'CHANNELS', '*wake*')))
-      return (lists.flat() as unknown[]).length === NAMES.length
-    })
-    const askedAt = performance.now()
-    await Promise.all(NAMES.map((name) => queueOn(producers, {}, `wake-${name}`).enqueue(name)))
-    for (const [name, payload, at] of await Promise.all(waits)) {
-      expect(payload).toBe(name)
-      expect(at - askedAt).toBeLessThan(1_500)
-    }
+    for (const name of NAMES.map((each) => `wake-${each}`))
+      await new Client(consumers, name).expectHintAfter(() => queueOn(producers, {}, name).enqueue(name))
   })
 })
 

@@ -2,10 +2,9 @@
 import { Cluster, Redis } from 'ioredis'
 import { run } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { timed } from '../../support/rig.js'
 import { startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
-import { turn, until } from '../../support/wait.js'
+import { turn, until, withoutTimers } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 let server: RedisServer
@@ -46,7 +45,7 @@ describe('closing', () => {
     await expect.poll(clients).toBe(1)
   })
 
-  it('a queue with an idle source takes no time, and leaves no connection [D3]', async () => {
+  it('a queue with an idle source waits for no timer, and leaves no connection [D3]', async () => {
     const rig = freshRig()
     const proxy = await rig.use(startProxy(server.port))
     const before = resources()
@@ -54,9 +53,8 @@ describe('closing', () => {
     const running = run(queue.source()).catch(({ name }: Error) => name)
     await queue.stats()
     await until('it waits on two connections', () => proxy.connections === 2)
-    const tookMs = await timed(() => queue.close())
+    await withoutTimers(() => queue.close())
     expect(await running).toBe('ClosedError')
-    expect(tookMs).toBeLessThan(50)
     await until('no connection stays', () => proxy.connections === 0, 1_000)
     await until('nothing is open', () => resources() <= before, 1_000)
   })

@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Ageing, Paged } from '../../../src/contract/driver.js'
 import { conserved } from '../../../src/testing/conserved.js'
+import { cpuUsOf, infoOf, numberIn } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { pause, until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
@@ -10,8 +11,8 @@ const server = await startRedis()
 afterAll(() => server.stop())
 
 const HOUR_MS = 3_600_000
-/** No call may block the server for longer. */
-const SLOW_MICROS = 20_000
+/** The most messages of one sweep. */
+const SWEEP_LIMIT = 256
 
 function names(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `m${index}`)
@@ -164,6 +165,28 @@ describe('a change of the ageing with five thousand ready messages', () => {
   })
 })
 
+/** Lets `count` leases end at once, and sweeps them. Returns what one sweep costs the server, on average. */
+async function costOfSweeps(count: number): Promise<{ commands: number; cpuUs: number }> {
+  const server = await freshServer()
+  const redis = inspect(server)
+  const queue = new Client(backendOn(server.url), 'q')
+  await fill(queue, names(count))
+  for (let left = count; left > 0; ) left -= (await queue.claim(1_000, { leaseMs: HOUR_MS })).length
+  // Sets the end of each lease to 0. If the test waited for short leases, its own claims would sweep the first ones.
+  await redis.zunionstore('millrace:{q}:claimed', 1, 'millrace:{q}:claimed', 'WEIGHTS', 0)
+  const sweeps = count / SWEEP_LIMIT
+  const before = infoOf(await redis.info())
+  for (let sweep = 0; sweep < sweeps; sweep += 1)
+    expect((await queue.driver.sweep(SWEEP_LIMIT)).moved).toBe(SWEEP_LIMIT)
+  const after = infoOf(await redis.info())
+  expect(await redis.info('commandstats')).not.toMatch(/cmdstat_(hgetall|keys|smembers|hvals|sort):/)
+  const stats = await queue.stats()
+  expect(stats).toMatchObject({ claimed: 0, ready: count })
+  expect(conserved(stats)).toBe(true)
+  const commands = numberIn(after, 'total_commands_processed') - numberIn(before, 'total_commands_processed')
+  return { commands: commands / sweeps, cpuUs: (cpuUsOf(after) - cpuUsOf(before)) / sweeps }
+}
+
 describe('large numbers', () => {
   it('of repeated requests get their first answers, and the server does not fall silent over them [Y51]', async () => {
     const { driver } = new Client(backendOn((await freshServer()).url))
@@ -175,34 +198,12 @@ describe('large numbers', () => {
     expect(await enqueueAll()).toEqual(first)
   })
 
-  it('of expired claims return in small steps, and none blocks the server for long [R15]', async () => {
-    const server = await freshServer()
-    const redis = inspect(server)
-    const queue = new Client(backendOn(server.url), 'q')
-    const count = 100_000
-    for (let from = 0; from < count; from += 10_000)
-      await queue.enqueue(...Array.from({ length: 10_000 }, (_, index) => `m${from + index}`))
-    // All leases end at the same time, and no call sweeps the queue before the test does.
-    const leaseEndsAt = performance.now() + 10_000
-    for (let from = 0; from < count; from += 1_000)
-      expect(await queue.claim(1_000, { leaseMs: leaseEndsAt - performance.now() })).toHaveLength(1_000)
-    expect(await redis.zcard('millrace:{q}:claimed')).toBe(count)
-    await pause(leaseEndsAt - performance.now() + 100)
-    await redis.config('SET', 'slowlog-log-slower-than', String(SLOW_MICROS))
-    await redis.slowlog('RESET')
-    await redis.config('RESETSTAT')
-    let sweeps = 0
-    for (let moved = 1; moved > 0; sweeps += 1) {
-      moved = (await queue.driver.sweep(256)).moved
-      expect(moved).toBeLessThanOrEqual(256)
-    }
-    expect(sweeps).toBeGreaterThanOrEqual(count / 256)
-    // A busy machine delays a call now and then.
-    expect(Number(await redis.slowlog('LEN'))).toBeLessThan(sweeps / 10)
-    const commands = await redis.info('commandstats')
-    expect(commands).not.toMatch(/cmdstat_(hgetall|keys|smembers|hvals|sort):/)
-    expect(await queue.stats()).toMatchObject({ claimed: 0, ready: count })
-    expect(conserved(await queue.stats())).toBe(true)
+  it('of expired claims return in steps that cost as much as those of a small number [R15]', async () => {
+    const few = await costOfSweeps(10 * SWEEP_LIMIT)
+    const many = await costOfSweeps(400 * SWEEP_LIMIT)
+    expect(many.commands).toBeLessThan(1.1 * few.commands)
+    // One command can read a whole set. Only the processor time shows that, and other processes do not add to it.
+    expect(many.cpuUs).toBeLessThan(5 * few.cpuUs)
   })
 
   it('of delayed messages, one for each millisecond, cost an idle consumer few commands [F10]', async () => {

@@ -1,10 +1,11 @@
 import { Redis, type RedisOptions } from 'ioredis'
 import { type Backend, Queue, type QueueOptions } from 'millrace'
 import { type RedisBackendOptions, type RedisTarget, redisBackend } from 'millrace/redis'
-import { onTestFinished } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
 import type { Claim, NewMessage, SettleCommand, SettleState } from '../../../src/contract/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { type RedisServer, type RedisServerOptions, startRedis } from '../../support/servers/redis-server.js'
+import { until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 
 /** Starts a server for one test. It is stopped when the test ends. */
@@ -94,6 +95,17 @@ export class Client extends DriverClient {
       await this.ack(...claims)
     }
     return ids
+  }
+
+  /** Finds the queue empty, calls `enqueue`, and waits for the hint. A consumer would also find the message by its poll. */
+  async expectHintAfter(enqueue: () => Promise<unknown>): Promise<void> {
+    const kinds = new Set<string>()
+    const subscription = this.driver.arrivals().subscribe(({ kind }) => kinds.add(kind))
+    onTestFinished(() => subscription.unsubscribe())
+    await until('it listens', () => kinds.has('up'))
+    expect(await this.claim()).toEqual([])
+    await enqueue()
+    await until('the hint has come', () => kinds.has('ready'))
   }
 
   /** Sweeps the queue, and then calls `look`. For polling. */

@@ -137,13 +137,9 @@ describe('the script', () => {
     await Promise.all([group.request('a'), group.receive().then((delivery) => delivery?.ack()), topic.groups()])
     await topic.publish('b')
     await topic.removeGroup('g')
-    const consumer = queueOn(backendOn(target), {}, 'three')
-    const waiting = consumer.receive({ timeoutMs: 4_000 })
-    await expect.poll(async () => redis.pubsub('CHANNELS', '*')).toEqual(['millrace:{three}:hints'])
-    const askedAt = performance.now()
-    await queueOn(backendOn(target), {}, 'three').enqueue('x')
-    expect((await waiting)?.payload).toBe('x')
-    expect(performance.now() - askedAt).toBeLessThan(1_000)
+    await new Client(backendOn(target), 'three').expectHintAfter(() =>
+      queueOn(backendOn(target), {}, 'three').enqueue('x'),
+    )
     const denied = (await redis.acl('LOG')) as unknown[][]
     // The client checks with INFO whether the server is ready, and we read its version. Both work without it.
     expect(denied.map((entry) => String(entry[7])).filter((what) => !/^(info|client)/.test(what))).toEqual([])

@@ -112,16 +112,10 @@ describe('a key prefix', () => {
     const server = await freshServer()
     const redis = inspect(server)
     const target = targetOf(server.url) as string
-    const waiting = queueOn(backendOn(target), {}, 'q').receive({ timeoutMs: 4_000 })
-    await expect
-      .poll(async () => (await redis.pubsub('CHANNELS', '*')) as string[])
-      .toEqual([`${ours}millrace:{q}:hints`])
     const queue = queueOn(backendOn(target), {}, 'q')
-    const askedAt = performance.now()
-    await queue.enqueue('x')
-    const delivery = await waiting
-    // A hint woke the consumer. The slow poll would have come two seconds after the wait began.
-    expect(performance.now() - askedAt).toBeLessThan(1_000)
+    await new Client(backendOn(target), 'q').expectHintAfter(() => queue.enqueue('x'))
+    expect(await redis.pubsub('CHANNELS', '*')).toEqual([`${ours}millrace:{q}:hints`])
+    const delivery = await queue.tryReceive()
     expect(await allKeys(redis)).toSatisfy((keys: string[]) => {
       return keys.length === 3 && keys.every((key) => key.startsWith(`${ours}millrace:{q}:`))
     })

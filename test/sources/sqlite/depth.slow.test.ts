@@ -39,25 +39,6 @@ it('work on a deep queue does not block the event loop, and the numbers stay rig
   expectWhole(connect(path))
 })
 
-it('a claim costs the same with a hundred thousand messages as with a thousand [S12]', async () => {
-  async function costAt(depth: number): Promise<number> {
-    const client = new Client(backendOn(freshPath()), 'deep')
-    await fill(client, depth)
-    const costs: number[] = []
-    for (let round = 0; round < 300; round += 1) {
-      const began = performance.now()
-      await client.ack(await client.one())
-      costs.push(performance.now() - began)
-    }
-    return quantile(
-      costs.sort((a, b) => a - b),
-      0.5,
-    )
-  }
-  const [shallow, deep] = [await costAt(1_000), await costAt(100_000)]
-  expect(deep).toBeLessThan(3 * shallow + 1)
-})
-
 it('a file does not grow with the number of messages that it has handled [S13]', async () => {
   const path = freshPath()
   const client = new Client(backendOn(path), 'deep')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cpuUsOf, infoOf, numberIn } from '../../../bench/redis/info.js'
+import { cpuUsOf, infoOf, numberIn } from '../support/servers/redis-info.js'
 
 const TEXT = [
   '# Memory',

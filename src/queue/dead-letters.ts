@@ -1,4 +1,5 @@
-import type { RequestToken, StoredDeadLetter } from '../contract/driver.js'
+import type { StoredDeadLetter } from '../contract/driver.js'
+import { LimitError } from '../contract/errors.js'
 import { callable, name } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -70,8 +71,15 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   }
 
   async #apply(verb: Verb, ids: readonly string[]): Promise<number> {
-    const changed = await this.#queue.call((driver, token: RequestToken) => driver[verb](ids, token))
-    return changed.filter(Boolean).length
+    try {
+      const changed = await this.#queue.call((driver, token) => driver[verb](ids, token))
+      return changed.filter(Boolean).length
+    } catch (error) {
+      if (!(error instanceof LimitError) || ids.length === 1) throw error
+      // The store cannot change so many large letters in one step, and has changed none.
+      const half = Math.ceil(ids.length / 2)
+      return (await this.#apply(verb, ids.slice(0, half))) + (await this.#apply(verb, ids.slice(half)))
+    }
   }
 
   #letter(stored: StoredDeadLetter): DeadLetter<T> {

@@ -16,19 +16,19 @@ export class QueueRig {
   queue<T = string>(backend: Backend, options: Partial<QueueOptions<T>> = {}, name?: string): Queue<T> {
     this.#names += 1
     const queue = new Queue<T>(name ?? `q${this.#names}-${Math.random()}`, { backend, ...options })
-    this.#defer(() => queue.close({ graceMs: 0 }))
+    this.defer(() => queue.close({ graceMs: 0 }))
     return queue
   }
 
   /** Stops `resource` when the test ends. */
   async use<S extends { stop(): Promise<unknown> }>(starting: Promise<S>): Promise<S> {
     const started = await starting
-    this.#defer(() => started.stop())
+    this.defer(() => started.stop())
     return started
   }
 
   /** Runs `work` when the test ends. */
-  #defer(work: () => Promise<unknown>): void {
+  protected defer(work: () => Promise<unknown>): void {
     this.#finished(async () => void (await work()))
   }
 }

@@ -127,8 +127,16 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#once(token, (queue) => administration.purgeDead(queue, ids))
   }
 
-  purge(states: readonly PurgeState[], limit: number, token: RequestToken) {
-    return this.#once(token, (queue) => administration.purge(queue, states, limit))
+  /** Goes on in further steps while the store cuts a step short. */
+  async purge(states: readonly PurgeState[], limit: number, token: RequestToken) {
+    let purged = 0
+    for (let part = 0; ; part += 1) {
+      const left = limit - purged
+      const step = (queue: QueueStore) => ({ count: administration.purge(queue, states, left), isFull: queue.isFull })
+      const { count, isFull } = await this.#once(token, step, part)
+      purged += count
+      if (!isFull || count === left) return purged
+    }
   }
 
   pause(key?: string) {
@@ -144,6 +152,8 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   async outcome(id: string, watch: boolean) {
+    const error = this.closedError()
+    if (error) throw error
     const watched = this.runner.watchedIn(this.queue)
     // Add the id before reading the outcome. Otherwise the message could end in between, without a hint.
     if (watch) watched.add(id)

@@ -1,5 +1,5 @@
 import type { DriverFeatures, QueueDriver } from '../../contract/driver.js'
-import { BaseBackend } from '../backend/base-backend.js'
+import { BaseBackend, type BaseDriver } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import type { EtcdClient } from './client.js'
 import { Hints } from './hints.js'
@@ -32,6 +32,8 @@ const CLOSE_MS = 800
 interface OpenQueue {
   readonly store: Store
   readonly hints: Hints
+  /** The open drivers of the queue. They share the store. */
+  readonly drivers: Set<QueueDriver>
 }
 
 /** The queues on one etcd cluster. Connects at first use, and disconnects when the last queue closes. */
@@ -39,7 +41,7 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
   readonly name = 'etcd'
   readonly features = FEATURES
   readonly hasSmallSteps = true
-  #queues = new Map<string, OpenQueue>()
+  readonly #queues = new Map<string, OpenQueue>()
   #client: EtcdClient | undefined
 
   constructor(readonly connect: () => EtcdClient) {
@@ -58,16 +60,25 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     return this.#queueOf(queue).hints.board.watched
   }
 
+  /** Closes the store of a queue with its last driver. */
+  override async release(driver: QueueDriver & BaseDriver): Promise<void> {
+    const { store, hints, drivers } = this.#queueOf(driver.queue)
+    drivers.delete(driver)
+    if (drivers.size === 0) {
+      this.#queues.delete(driver.queue)
+      await store.close(CLOSE_MS)
+      hints.stop()
+    }
+    await super.release(driver)
+  }
+
   protected createDriver(queue: string): QueueDriver {
-    return new StoreDriver(queue, this)
+    const driver = new StoreDriver(queue, this)
+    this.#queueOf(queue).drivers.add(driver)
+    return driver
   }
 
   protected async disconnect(): Promise<void> {
-    const queues = this.#queues
-    this.#queues = new Map()
-    await Promise.all([...queues.values()].map(({ store }) => store.close(CLOSE_MS)))
-    for (const { hints } of queues.values()) hints.stop()
-    if (this.#queues.size > 0) return
     this.#client?.close()
     this.#client = undefined
   }
@@ -102,7 +113,7 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
       () => hints.watchBriefly(),
     )
     const hints = new Hints(client, store)
-    const queue = { store, hints }
+    const queue = { store, hints, drivers: new Set<QueueDriver>() }
     this.#queues.set(name, queue)
     return queue
   }

@@ -12,7 +12,7 @@ export class ClaimOrder {
 
   constructor(readonly own: string) {}
 
-  /** Follows a change of the queue by this process. The change was a claim if the fence has risen. */
+  /** Records a change that `holder` has made. The change was a claim if the fence has risen. */
   update(holder: string, fence: number): void {
     if (fence === this.#fence) return
     this.#fence = fence

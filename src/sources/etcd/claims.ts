@@ -35,7 +35,7 @@ export class Claims {
   readonly #byHolder = new Map<string, Map<string, ClaimRow>>()
   readonly #changed = new Set<string>()
   #expired: readonly HeldClaim[] | undefined
-  /** The end of the claim that was deleted last. If it is stored again with the same end, that was no renewal. */
+  /** A change of a claim deletes it and puts it again. If its end is still this one, it keeps its lease. */
   #detachedDueAt: number | undefined
 
   constructor(
@@ -75,6 +75,11 @@ export class Claims {
     return claim && String(claim.fence) === fence && this.#isLive(holder, claim) ? [holder, claim] : undefined
   }
 
+  /** Whether the plan has found expired claims, and has not ended all of them. */
+  get hasExpired(): boolean {
+    return this.#expired !== undefined && this.firstExpired(0) !== undefined
+  }
+
   /** An expired claim. `claimed` is the number of claims in the queue. */
   firstExpired(claimed: number): HeldClaim | undefined {
     this.#expired ??= this.#findExpired(claimed)
@@ -88,7 +93,7 @@ export class Claims {
     if (rest.lease === undefined) this.granted += 1
     // No process can prolong the lease of another. So a renewal moves the claim to a lease of this one.
     const keepsLease = rest.lease !== undefined && dueAt === this.#detachedDueAt
-    const lease = keepsLease ? (rest.lease as string) : this.#leaseFor(ms, rest.lease)
+    const lease = keepsLease ? (rest.lease as string) : this.#leaseFor(ms, holder, rest.lease)
     const extender = keepsLease ? rest.extender : holder === this.plan.holder ? undefined : this.plan.holder
     const encoded = progress && Buffer.from(progress).toString('base64')
     this.#change(holder).set(id, { id, ...rest, dueAt, lease, extender, progress: encoded })
@@ -139,14 +144,19 @@ export class Claims {
     return dueAt > this.now && this.plan.leases.isLive(lease)
   }
 
-  /** The present lease of a claim, or another one if the present lease would end too early. */
-  #leaseFor(ms: number, present: string | undefined): string {
-    const { leases, leaseGrants } = this.plan
+  /**
+   * The present lease of a claim, or another one if the present lease would end too early.
+   *
+   * Only the holder ends a claim by its clock. So the claim of another process never gets a lease that we keep alive.
+   */
+  #leaseFor(ms: number, holder: string, present: string | undefined): string {
+    const { leases } = this.plan
     if (present !== undefined && leases.covers(present, ms)) return present
-    const isRenewed = present === undefined
-    const lease = leases.find(ms, isRenewed)
+    const isNew = present === undefined
+    const keptAlive = holder === this.plan.holder ? leases.findKeptAlive(ms) : undefined
+    const lease = keptAlive ?? (isNew ? undefined : leases.findEndingIn(ms))
     if (lease === undefined) {
-      leaseGrants.push(() => leases.grant(ms, isRenewed))
+      this.plan.grantLease ??= () => leases.grant(ms, isNew)
       return ''
     }
     const isMarked = [...this.own.values()].some((claim) => claim.lease === lease)

@@ -118,6 +118,7 @@ export class EtcdClient {
       revision: Number(reply.header.revision),
       found: found.map(({ response_range }) => {
         const { kvs = [], count = '0' } = response_range ?? {}
+        // A count comes back as one row, whose value is the number.
         if (kvs.length === 0 && count !== '0') return [{ key: '', value: Buffer.from(count), revision: 0 }]
         return kvs.map((kv) => this.#keyValue(kv))
       }),

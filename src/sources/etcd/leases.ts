@@ -19,7 +19,7 @@ const EXTRA_MS = 1_000
 interface KeptLease {
   readonly id: string
   readonly ttlMs: number
-  readonly isRenewed: boolean
+  readonly isKeptAlive: boolean
   readonly lease: Lease
   /** When the lease ends, by the monotonic clock. */
   until: number
@@ -51,24 +51,15 @@ export class Leases {
     return this.#live.has(id)
   }
 
-  /**
-   * A live lease for a claim that lasts `ms` from now. All claims of one length share a lease, which this class renews.
-   *
-   * An extension by a handler gets a lease that is not renewed. Otherwise its message would come back too late if the
-   * process dies.
-   */
-  find(ms: number, isRenewed: boolean): string | undefined {
-    for (const kept of this.#live.values()) {
-      if (!this.isLive(kept.id)) continue
-      const leftMs = kept.until - performance.now()
-      const fits = kept.isRenewed
-        ? kept.ttlMs === grantable(ms)
-        : !isRenewed && leftMs >= ms && leftMs <= ms + 2 * EXTRA_MS
-      if (!fits) continue
-      kept.usedAt = performance.now()
-      return kept.id
-    }
-    return undefined
+  /** The lease that all claims of this length share. This class keeps it alive. */
+  findKeptAlive(ms: number): string | undefined {
+    return this.#find(({ isKeptAlive, ttlMs }) => isKeptAlive && ttlMs === grantable(ms))
+  }
+
+  /** A lease for an extension, which ends by itself. Otherwise the message of a dead process would come back too late. */
+  findEndingIn(ms: number): string | undefined {
+    const earliest = performance.now() + ms
+    return this.#find(({ isKeptAlive, until }) => !isKeptAlive && until >= earliest && until <= earliest + 2 * EXTRA_MS)
   }
 
   /** Whether this lease keeps a claim alive for `ms` from now. */
@@ -76,11 +67,11 @@ export class Leases {
     const kept = this.#live.get(id)
     if (!kept) return false
     kept.usedAt = performance.now()
-    return ms <= (kept.isRenewed ? kept.ttlMs : kept.until - performance.now())
+    return ms <= (kept.isKeptAlive ? kept.ttlMs : kept.until - performance.now())
   }
 
-  async grant(ms: number, isRenewed: boolean): Promise<void> {
-    const ttlMs = grantable(ms) + (isRenewed ? 0 : EXTRA_MS)
+  async grant(ms: number, isKeptAlive: boolean): Promise<void> {
+    const ttlMs = grantable(ms) + (isKeptAlive ? 0 : EXTRA_MS)
     const sentAt = performance.now()
     const lease = this.client().lease(ttlMs / 1_000)
     lease.on('lost', () => {})
@@ -88,7 +79,7 @@ export class Leases {
       if (this.#hasLost) this.onState('failed')
       throw this.client().asError(error)
     })
-    const kept: KeptLease = { id, ttlMs, isRenewed, lease, until: sentAt + ttlMs, usedAt: sentAt }
+    const kept: KeptLease = { id, ttlMs, isKeptAlive, lease, until: sentAt + ttlMs, usedAt: sentAt }
     lease.on('lost', () => this.lose(id))
     kept.timer = setInterval(() => this.#check(kept), Math.min(ttlMs / CHECKS, 1_000)).unref()
     this.#live.set(id, kept)
@@ -102,7 +93,7 @@ export class Leases {
     if (!kept) return
     this.#forget(kept)
     kept.lease.release()
-    if (!kept.isRenewed) return
+    if (!kept.isKeptAlive) return
     this.#hasLost = true
     this.onState('expired')
   }
@@ -111,8 +102,14 @@ export class Leases {
     await Promise.allSettled([...this.#live.values()].map((kept) => this.#revoke(kept)))
   }
 
+  #find(fits: (kept: KeptLease) => boolean): string | undefined {
+    const kept = [...this.#live.values()].find((each) => this.isLive(each.id) && fits(each))
+    if (kept) kept.usedAt = performance.now()
+    return kept?.id
+  }
+
   #check(kept: KeptLease): void {
-    if (!this.isLive(kept.id) || !kept.isRenewed) return
+    if (!this.isLive(kept.id) || !kept.isKeptAlive) return
     const now = performance.now()
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
     else if (kept.until - now <= (kept.ttlMs * 2) / 3) void this.#renew(kept)

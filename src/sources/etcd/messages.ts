@@ -65,7 +65,11 @@ export class Messages {
   }
 
   countAhead(message: Message): number {
-    return this.plan.count(this.#storedFront, this.#rowOf(message, 'ready'))
+    return this.plan.count(
+      `ahead of ${this.keys.message(message.id)}`,
+      this.#storedFront,
+      this.#rowOf(message, 'ready'),
+    )
   }
 
   firstOfEachPriority(): Message[] {

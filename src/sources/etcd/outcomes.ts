@@ -59,7 +59,8 @@ export class Outcomes {
     const start = this.keys.rows('ended')
     let ids = 0
     let next: EndedPage | undefined
-    for (const { key, value } of this.plan.range(start, endOf(start), PAGES)) {
+    const pages = this.plan.range(start, endOf(start), PAGES)
+    for (const { key, value } of pages) {
       next = decode<EndedPage>(value).value
       ids += next.ids.length
       const isRetained = next.at + outcomesMs > now && next.ends > numbers.ends - maxOutcomes
@@ -69,7 +70,8 @@ export class Outcomes {
       this.#forgotten = next.ends
       next = undefined
     }
-    this.#forgetAt = next ? Math.max(next.at + outcomesMs, now + outcomesMs / 20) : NEVER
+    if (next) this.#forgetAt = Math.max(next.at + outcomesMs, now + outcomesMs / 20)
+    else this.#forgetAt = pages.length < PAGES ? NEVER : now
   }
 
   /** Deletes an outcome, unless a newer message has its id. */

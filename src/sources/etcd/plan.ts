@@ -12,6 +12,8 @@ import type { Leases } from './leases.js'
 /** A transaction can compare only so many keys. If more are assumed absent, the store reads them first. */
 const MOST_ASSUMED_ABSENT = 50
 const FEWEST_ROWS = 32
+/** Writes let a known range grow up to this length. Otherwise a producer would keep its whole queue in memory. */
+const MOST_ADDED_ROWS = 256
 
 /** The known part of a range of keys: all rows between `from` and `end`. */
 interface Range {
@@ -83,7 +85,9 @@ export class Known {
       next.#revisions.set(key, isWritten ? revision : this.revisionOf(key))
     }
     const range = this.#ranges.get(start) ?? NO_ROWS
-    next.#ranges.set(start, { ...range, rows: merged(range, start, writes) })
+    const rows = merged(range, start, writes)
+    const [firstUnknown] = rows.splice(Math.max(range.rows.length, MOST_ADDED_ROWS))
+    next.#ranges.set(start, { ...range, rows, ...(firstUnknown && { end: firstUnknown.key, isAll: false }) })
     return next
   }
 }
@@ -113,12 +117,14 @@ export class Plan {
   readonly reads = new Map<string, Get>()
   /** Reads for the next plan, which the transaction does after its writes. */
   readonly prefetches = new Map<string, Get>()
-  /** Functions that grant the leases which the plan lacks. */
-  readonly leaseGrants: (() => Promise<unknown>)[] = []
+  /** Grants a lease that the plan lacks. */
+  grantLease: (() => Promise<void>) | undefined
   /** The heads of all queues that the steps have opened. */
   readonly heads = new Set<string>()
   readonly #unknown = new Map<string, Get>()
   readonly #assumedAbsent = new Set<string>()
+  /** The keys whose first write was a put. For a row that means that etcd does not have it. */
+  readonly #created = new Set<string>()
   /** The approximate size of the transaction. */
   bytes = 0
 
@@ -133,9 +139,9 @@ export class Plan {
     readonly rivals: number,
   ) {}
 
-  /** Whether the transaction can be sent. Otherwise the store reads or grants what is missing, and plans again. */
+  /** Whether the plan knows all values that it has read. Otherwise the store reads the others, and plans again. */
   get isComplete(): boolean {
-    return this.#unknown.size === 0 && this.#assumedAbsent.size <= MOST_ASSUMED_ABSENT && this.leaseGrants.length === 0
+    return this.#unknown.size === 0 && this.#assumedAbsent.size <= MOST_ASSUMED_ABSENT
   }
 
   /** Whether the plan takes keys for free that nobody has read. */
@@ -165,11 +171,15 @@ export class Plan {
     return this.writes.has(key) ? this.writes.get(key) : this.#read({ get: key }, isLikelyThere)
   }
 
-  /** Counts the keys from `from` to before `end`. */
-  count(from: string, end: string): number {
-    const counted = this.#read({ get: `${from} to ${end}`, from, countTo: end })
-    let count = Number(counted ?? 0)
-    for (const [key, value] of this.writes) if (key >= from && key < end) count += value ? 1 : -1
+  /**
+   * Counts the rows from `from` to before `end`. `name` must be the same in the next plan, so that it finds the count.
+   * `end` need not be: the row of a message that arrives in the plan has the time in its key.
+   */
+  count(name: string, from: string, end: string): number {
+    let count = Number(this.#read({ get: name, from, countTo: end }) ?? 0)
+    for (const [key, value] of this.writes) {
+      if (key >= from && key < end) count += (value ? 1 : 0) - (this.#created.has(key) ? 0 : 1)
+    }
     return count
   }
 
@@ -202,6 +212,7 @@ export class Plan {
   }
 
   put(key: string, value: Buffer, lease?: string): void {
+    if (!this.writes.has(key)) this.#created.add(key)
     this.writes.set(key, value)
     if (lease !== undefined) this.markers.set(key, lease)
     this.bytes += key.length + value.length

@@ -10,7 +10,7 @@
  */
 import type { Get, KeyValue, TxnReply } from './client.js'
 import { Known, type Plan } from './plan.js'
-import type { HeadNews, Keys } from './records.js'
+import { type ClaimRow, decode, type HeadNews, type HolderRecord, type Keys } from './records.js'
 
 const MOST_HEADS = 20
 
@@ -32,6 +32,12 @@ export class Replica {
   /** The key under which this process stores its claims. */
   get ownRecord(): string {
     return this.keys.holders + this.holder
+  }
+
+  /** `undefined` if this process has no record, or has not read it. */
+  get ownClaims(): readonly ClaimRow[] | undefined {
+    const stored = this.known.value(this.ownRecord)
+    return stored && decode<HolderRecord>(stored).value.claims
   }
 
   forget(): void {

@@ -6,7 +6,7 @@
  *
  *     wait for our turn to write  ◀───────────────────┐   writer-line.ts
  *        ▼                                            │
- *     run the steps on the known values               │   plan.ts, replica.ts
+ *     run the steps on the known values               │   planning.ts, plan.ts, replica.ts
  *        ├── a value is unknown: read it ─────────────┤
  *        ├── a claim needs a lease: grant it ─────────┤   leases.ts
  *        ▼                                            │
@@ -29,19 +29,17 @@ import type { Step } from '../backend/store-driver.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import { type EtcdClient, type Get, isGet, type KeyValue, type Op, type TxnReply } from './client.js'
 import { isLeaseGone, isOutOfSpace } from './errors.js'
-import { EtcdQueue } from './etcd-queue.js'
 import { Leases } from './leases.js'
 import { Plan } from './plan.js'
+import { MOST_TXN_BYTES, type PendingStep, type Planned, planSteps } from './planning.js'
 import { decode, type HeadNews, type HolderRecord, Keys } from './records.js'
 import { Replica } from './replica.js'
 import { WriterLine } from './writer-line.js'
 
-/** etcd takes requests of 1.5 MiB. The rest is for keys and framing. */
-const MOST_TXN_BYTES = 1_450_000
 const MOST_TXN_STEPS = 500
-/** Other processes may change the queue faster than this one reads it. After so many plans, reads need a turn too. */
-const MOST_PLANS_WITHOUT_TURN = 4
-/** How often a process looks for the claims of dead processes: without a watch, and with one that reports their end. */
+/** Other processes may change the queue faster than this one reads it. After so many conflicts, a read needs a turn too. */
+const MOST_CONFLICTS_WITHOUT_TURN = 2
+/** How often a process looks for claims of dead processes. A watch reports their end, so with one it looks less often. */
 const RECOVER_MS = 1_500
 const RECOVER_WATCHED_MS = 10_000
 const RECOVER_SPREAD_MS = 60
@@ -51,18 +49,13 @@ const LONGEST_PAUSE_MS = 1_000
 const IDLE_IN_LINE_MS = 5
 const LONGEST_TIMER_MS = 2 ** 31 - 1
 
-interface PendingStep {
-  readonly step: Step<unknown>
-  readonly signal: AbortSignal | undefined
-  readonly resolve: (value: never) => void
-  readonly reject: (error: unknown) => void
-}
-
-/** A plan, the queues that it changes, and the functions that settle the promises of its steps. */
-interface Planned {
-  readonly plan: Plan
-  readonly queues: ReadonlyMap<string, EtcdQueue>
-  readonly answers: readonly (() => void)[]
+/** The history of the plans for the same steps. */
+interface Tries {
+  /** Everything that the plans have read. After a conflict the store reads it again. */
+  readonly reads: Map<string, Get>
+  conflicts: number
+  /** A transaction has compared the heads. Until then the known values may be out of date. */
+  hasCompared: boolean
 }
 
 export class Store {
@@ -125,30 +118,23 @@ export class Store {
    */
   onLeaseGone(lease: string): void {
     if (this.leases.isOwn(lease)) return this.leases.lose(lease)
-    setTimeout(() => {
-      if (this.#isClosed) return
-      this.recoverSoon()
-      this.#sweep()
-    }, Math.random() * RECOVER_SPREAD_MS).unref()
+    setTimeout(() => this.#recover(), Math.random() * RECOVER_SPREAD_MS).unref()
   }
 
-  /** Waits for the running steps, at most `boundMs`, and revokes the leases. */
+  /** Waits for the running steps, at most `boundMs`. Then deletes the keys of this process, and revokes its leases. */
   async close(boundMs: number): Promise<void> {
     clearTimeout(this.#sweepTimer)
     await Promise.race([this.#loop, sleep(boundMs, undefined, { ref: false })])
+    const closing = this.#outage ? [] : [this.#deleteRecord(), this.#leaveLine()]
     this.#isClosed = true
-    await Promise.all([this.#deleteRecord(), this.leases.close()])
+    await Promise.allSettled([...closing, this.leases.close()])
   }
 
   /** Deletes the record of our claims if it is empty. */
   async #deleteRecord(): Promise<void> {
-    const key = this.#replica.ownRecord
-    const own = this.#replica.known.value(key)
-    if (!own || this.#outage || decode<HolderRecord>(own).value.claims.length > 0) return
-    const removals = [{ delete: key }, this.line.leaveOp]
-    await this.client()
-      .txn([[key, this.#replica.known.revisionOf(key)]], removals, [])
-      .catch(() => {})
+    const { ownRecord, ownClaims, known } = this.#replica
+    if (ownClaims?.length !== 0) return
+    await this.#openClient().txn([[ownRecord, known.revisionOf(ownRecord)]], [{ delete: ownRecord }], [])
   }
 
   async #runAll(): Promise<void> {
@@ -161,27 +147,27 @@ export class Store {
     }
     this.#loop = undefined
     this.#scheduleSweep()
-    if (this.line.isInLine) setTimeout(() => this.#leaveLine(), IDLE_IN_LINE_MS).unref()
+    if (this.line.isInLine) setTimeout(() => this.#loop ?? this.#leaveLine(), IDLE_IN_LINE_MS).unref()
   }
 
   /** Runs and answers the first steps, as many as fit in one transaction. Returns the others. */
   async #runSome(steps: readonly PendingStep[]): Promise<readonly PendingStep[]> {
-    const reads = new Map<string, Get>()
+    const tries: Tries = { reads: new Map(), conflicts: 0, hasCompared: false }
     let remaining = steps
     // etcd deletes a marker when its lease ends, and does not write the head.
     this.#replica.known.forget(this.keys.markers)
     const now = performance.now()
     const isRecovering = now > this.#recoveredAt + (this.line.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
     if (isRecovering) this.#recoveredAt = now
+    const newPlan = () => new Plan(this.#replica.known, this.holder, this.leases, isRecovering, this.line.others)
     try {
-      for (let plans = 1; ; plans += 1) {
-        remaining = remaining.filter(({ signal, reject }) => !signal?.aborted || reject(this.#outage ?? signal.reason))
-        if (remaining.length === 0) return []
+      for (;;) {
         await this.line.awaitTurn()
+        remaining = this.#rejectAborted(remaining)
+        if (remaining.length === 0) return []
         this.#replica.applyChanges()
-        const planned = this.#plan(remaining, isRecovering)
-        for (const [key, get] of planned.plan.reads) reads.set(key, get)
-        if (!(await this.#apply(planned, reads, plans))) continue
+        const planned = planSteps(this.keys, remaining, newPlan, this.#txnNumber + 1)
+        if (!(await this.#apply(planned, tries))) continue
         for (const answer of planned.answers) answer()
         return remaining.slice(planned.answers.length)
       }
@@ -190,42 +176,25 @@ export class Store {
     }
   }
 
-  /** Fulfils with `false` if the steps must be planned again, with new values or with a new lease. */
-  async #apply(planned: Planned, reads: ReadonlyMap<string, Get>, plans: number): Promise<boolean> {
-    const { plan } = planned
-    const [grantLease] = plan.leaseGrants
-    if (grantLease) {
-      await grantLease()
-      return false
-    }
-    const isChange = plan.isComplete && plan.writes.size > 0
-    return isChange ? this.#commit(planned, reads) : this.#read(plan, reads, plans)
+  /** Returns the other steps. */
+  #rejectAborted(steps: readonly PendingStep[]): readonly PendingStep[] {
+    for (const { signal, reject } of steps) if (signal?.aborted) reject(this.#outage ?? signal.reason)
+    return steps.filter(({ signal }) => !signal?.aborted)
   }
 
-  /** Runs the steps on the known values until the transaction is full. Each sees the changes of those before it. */
-  #plan(steps: readonly PendingStep[], isRecovering: boolean): Planned {
-    const plan = new Plan(this.#replica.known, this.holder, this.leases, isRecovering, this.line.others)
-    const queues = new Map<string, EtcdQueue>()
-    const open = (name: string): EtcdQueue => {
-      const queue = queues.get(name) ?? new EtcdQueue(name === this.keys.queue ? this.keys : new Keys(name), plan, open)
-      queues.set(name, queue)
-      return queue
+  /** Fulfils with `false` if the steps must be planned again, with new values or with a new lease. */
+  async #apply(planned: Planned, tries: Tries): Promise<boolean> {
+    const { plan, queue } = planned
+    for (const [key, get] of plan.reads) tries.reads.set(key, get)
+    if (plan.grantLease) {
+      await plan.grantLease().catch((error) => this.#onRefusal(error, planned))
+      return false
     }
-    const queue = open(this.keys.queue)
-    const answers: (() => void)[] = []
-    for (const { step, resolve, reject } of steps) {
-      try {
-        const value = step(queue)
-        answers.push(() => resolve(value as never))
-      } catch (error) {
-        answers.push(() => reject(error))
-      }
-      if (plan.bytes > MOST_TXN_BYTES && answers.length > 1)
-        return this.#plan(steps.slice(0, answers.length - 1), isRecovering)
-      if (queue.isFull) break
-    }
-    for (const each of queues.values()) each.finish(each === queue ? this.#txnNumber + 1 : undefined)
-    return { plan, queues, answers }
+    if (!plan.isComplete || plan.writes.size === 0) return this.#read(plan, tries)
+    if (!(await this.#commit(planned, tries))) return false
+    // The claims of a dead process may not have fitted into one transaction.
+    if (queue.claims.hasExpired) this.#recover()
+    return true
   }
 
   /**
@@ -234,50 +203,59 @@ export class Store {
    * A conflict may be with ourselves: etcd stored the first try, its answer was lost, and the second try failed on the
    * changed head. The number of the transaction in our own record tells the two apart.
    */
-  async #commit(planned: Planned, reads: ReadonlyMap<string, Get>): Promise<boolean> {
-    const { plan, queues } = planned
+  async #commit(planned: Planned, tries: Tries): Promise<boolean> {
+    const { plan, queue } = planned
     if (plan.bytes > MOST_TXN_BYTES) throw new LimitError('etcd max-request-bytes', MOST_TXN_BYTES, plan.bytes)
     this.#txnNumber += 1
     const { line } = this
     const { changes } = plan
     const prefetches = [...plan.prefetches.values()]
-    const again = [{ get: this.#replica.ownRecord }, ...reads.values()]
+    const rereads = [{ get: this.#replica.ownRecord }, ...tries.reads.values()]
     const onCommit = [...changes, ...prefetches, ...line.opsOnCommit, line.readOp]
-    const onConflict = [...again, ...line.opsOnConflict, line.readOp]
+    const onConflict = [...rereads, ...line.opsOnConflict, line.readOp]
     const reply = await this.#send(plan, onCommit, onConflict).catch((error) => this.#onRefusal(error, planned))
     if (!reply) return false
     this.#updateLine(reply)
     if (reply.succeeded) {
-      this.#replica.onCommit(plan, queues.get(this.keys.queue)?.claims.own.keys() ?? [], reply.revision)
+      this.#replica.onCommit(plan, queue.claims.own.keys(), reply.revision)
       this.#replica.onRead(prefetches, reply.found.slice(changes.length))
       return true
     }
-    this.#replica.forget()
-    this.#replica.onRead(again, reply.found)
+    this.#onConflict(tries, rereads, reply)
     const [own] = reply.found[0] ?? []
     return own !== undefined && decode<HolderRecord>(own.value).value.txnNumber === this.#txnNumber
   }
 
   /** Reads the values that a plan lacks. Fulfils with `true` if it lacked none and no head has changed. */
-  async #read(plan: Plan, reads: ReadonlyMap<string, Get>, plans: number): Promise<boolean> {
-    // The first plan rests on the replica, which may be behind. So even a complete plan compares the heads once.
-    if (plan.isComplete && plans > 1 && !plan.hasAssumptions) return true
-    const missing = plan.isComplete ? [] : plan.missing
-    const again = [...reads.values()]
-    const needsTurn = plans > MOST_PLANS_WITHOUT_TURN
-    const onConflict = needsTurn ? [...again, ...this.line.opsOnConflict, this.line.readOp] : again
-    // The first try may fail only because the connection was cut while it was idle.
-    const reply = await this.#txn(plan, missing, onConflict).catch(() => this.#txn(plan, missing, onConflict))
-    const { succeeded, found } = reply
-    if (!succeeded && needsTurn) this.#updateLine(reply)
-    if (!succeeded) this.#replica.forget()
-    this.#replica.onRead(succeeded ? missing : again, found)
-    return succeeded && plan.isComplete
+  async #read(plan: Plan, tries: Tries): Promise<boolean> {
+    const needsTurn = tries.conflicts > MOST_CONFLICTS_WITHOUT_TURN
+    if (!plan.isComplete || !tries.hasCompared || plan.hasAssumptions) {
+      const missing = plan.isComplete ? [] : plan.missing
+      const rereads = [...tries.reads.values()]
+      const onConflict = needsTurn ? [...rereads, ...this.line.opsOnConflict, this.line.readOp] : rereads
+      // The first try may fail only because the connection was cut while it was idle.
+      const reply = await this.#txn(plan, missing, onConflict).catch(() => this.#txn(plan, missing, onConflict))
+      tries.hasCompared = true
+      if (reply.succeeded) this.#replica.onRead(missing, reply.found)
+      else this.#onConflict(tries, rereads, reply)
+      if (!reply.succeeded && needsTurn) this.#updateLine(reply)
+      if (!reply.succeeded || !plan.isComplete) return false
+    }
+    // Only a commit moves a process to the end of the line. So the others would go on waiting for a reader.
+    if (needsTurn) await this.#leaveLine()
+    return true
+  }
+
+  #onConflict(tries: Tries, rereads: readonly Get[], { found }: TxnReply): void {
+    tries.conflicts += 1
+    tries.hasCompared = true
+    this.#replica.forget()
+    this.#replica.onRead(rereads, found)
   }
 
   #updateLine({ found, succeeded }: TxnReply): void {
     this.line.update(found.at(-1) ?? [], succeeded)
-    if (this.line.hasRivals) this.watchBriefly()
+    if (this.line.hasRivals && !this.#isClosed) this.watchBriefly()
   }
 
   /** Repeats a transaction until etcd answers. etcd stores it only once, because that changes the compared heads. */
@@ -288,7 +266,7 @@ export class Store {
       } catch (error) {
         if (!(error instanceof BackendUnavailableError)) {
           if (failures === 0) throw error
-          // etcd refused this try, but it may have stored an earlier one. Then a head has changed.
+          // etcd refused this try, but it may have stored an earlier one. Send only the compares: if they hold, it has not.
           const reply = await this.#send(plan, [], onConflict.filter(isGet))
           if (reply.succeeded) throw error
           return reply
@@ -304,14 +282,13 @@ export class Store {
   }
 
   /** Returns if the steps can be planned again. Throws if etcd would refuse the next plan too. */
-  #onRefusal(error: unknown, { plan, queues }: Planned): undefined {
+  #onRefusal(error: unknown, { plan, hasArrivals }: Planned): undefined {
     if (isLeaseGone(error)) {
       // The next plan takes another lease.
       for (const lease of plan.markers.values()) this.leases.lose(lease)
       return undefined
     }
-    const isEnqueue = [...queues.values()].some((queue) => queue.hasArrivals)
-    if (isEnqueue || !isOutOfSpace(error)) throw error
+    if (hasArrivals || !isOutOfSpace(error)) throw error
     // A producer gets the refusal. A consumer waits as in an outage, until there is space again.
     throw new BackendUnavailableError('etcd has no space left', { cause: error })
   }
@@ -349,26 +326,32 @@ export class Store {
     return remaining
   }
 
-  /** Leaves the line if no step has come in the meantime. */
-  #leaveLine(): void {
-    if (this.#loop || this.#isClosed || !this.line.isInLine) return
-    this.line.update([], true)
-    this.client()
-      .txn([], [this.line.leaveOp], [])
-      .catch(() => {})
+  async #leaveLine(): Promise<void> {
+    if (this.#isClosed || !this.line.isInLine) return
+    this.line.forgetPlaces()
+    try {
+      await this.client().txn([], [this.line.leaveOp], [])
+    } catch {
+      // Our place stays, and the next writer removes it.
+    }
   }
 
   /** Sets a timer for the end of our next claim. Otherwise its message would wait until a request comes. */
   #scheduleSweep(): void {
     clearTimeout(this.#sweepTimer)
-    const own = this.#replica.known.value(this.#replica.ownRecord)
-    const dueAt = Math.min(...(own ? decode<HolderRecord>(own).value.claims.map((claim) => claim.dueAt) : []))
+    const dueAt = Math.min(...(this.#replica.ownClaims ?? []).map((claim) => claim.dueAt))
     if (dueAt === Number.POSITIVE_INFINITY || this.#isClosed) return
     const ms = Math.max(1, dueAt - performance.timeOrigin - performance.now() + 1)
     this.#sweepTimer = setTimeout(() => this.#sweep(), Math.min(ms, LONGEST_TIMER_MS)).unref()
   }
 
+  #recover(): void {
+    this.recoverSoon()
+    this.#sweep()
+  }
+
   #sweep(): void {
+    if (this.#isClosed) return
     this.run((queue) => doWhatIsDue(queue)).catch(() => {})
   }
 }

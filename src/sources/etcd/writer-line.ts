@@ -4,7 +4,7 @@
  * Each transaction compares the head of the queue. If several processes write at once, one commits and the others have
  * a conflict. The line saves them from more conflicts:
  *
- *   after a conflict  the process enters the line
+ *   after a conflict  the process enters the line, if it has a watch
  *   in the line       it sends its transaction when all processes ahead of it have written
  *   after a commit    it goes to the end of the line, or leaves if it is the only one there
  *
@@ -17,8 +17,8 @@
 import type { Get, KeyValue, Op } from './client.js'
 import { endOf, type Keys } from './records.js'
 
-/** How long a process waits for the one ahead of it, in transactions. */
-const LONGEST_WAIT_TXNS = 20
+/** How long a process waits for those ahead of it, in transactions. With `LONGEST_TXN_MS` that is a second at most. */
+const WAIT_TXNS = 20
 const SHORTEST_WAIT_MS = 20
 const SHORTEST_TURN_MS = 3
 /** A slower transaction was held up by an outage. It must not make the processes wait longer for each other. */
@@ -56,12 +56,12 @@ export class WriterLine {
     return this.#place !== undefined
   }
 
-  /** Whether this process has to wait for others. It then needs a watch. */
+  /** Whether others stand in the line, or our last two transactions had conflicts. The process then needs a watch. */
   get hasRivals(): boolean {
     return this.others > 0 || this.#conflicts > 1
   }
 
-  /** Reads the line. `update` wants the answer, so this is the last operation of each transaction. */
+  /** Reads the line. Must be the last operation of a transaction, because the store passes the last result to `update`. */
   get readOp(): Get {
     return { get: this.#prefix, end: endOf(this.#prefix) }
   }
@@ -88,7 +88,7 @@ export class WriterLine {
 
   /** How long to wait for a process that is as fast as this one. */
   get #waitMs(): number {
-    return Math.max(SHORTEST_WAIT_MS, LONGEST_WAIT_TXNS * this.#txnMs)
+    return Math.max(SHORTEST_WAIT_MS, WAIT_TXNS * this.#txnMs)
   }
 
   /** How long a process needs to write, and all others to see it. */
@@ -113,6 +113,11 @@ export class WriterLine {
       .sort((a, b) => a.revision - b.revision)
   }
 
+  /** This process leaves the line. */
+  forgetPlaces(): void {
+    this.update([], true)
+  }
+
   /** The watch shows that a process has changed its place, so it has written. */
   onChange(key: string, revision: number): void {
     this.#changed.set(key, revision)
@@ -123,7 +128,7 @@ export class WriterLine {
     else this.#waitTimer?.refresh()
   }
 
-  /** Fulfils when all processes ahead have written, or when one of them has taken too long. */
+  /** Fulfils when all processes ahead have written, or when none of them has for the longest wait that they ask for. */
   async awaitTurn(): Promise<void> {
     this.#changed.clear()
     if (this.#ahead.length === 0 || !this.isWatched) return

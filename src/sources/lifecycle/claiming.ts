@@ -76,7 +76,7 @@ export function renew(queue: QueueStore, { id, token, leaseMs, progress }: Renew
   const message = queue.findClaim(id, token)
   if (!message) return { state: 'stale', leaseMs: 0, leaseExpiresAt: 0 }
   const granted = queue.leaseFor(leaseMs)
-  const leaseExpiresAt = queue.nowRoundedUp + granted
+  const leaseExpiresAt = queue.instantIn(granted)
   queue.updateClaim(message, progress ? { progress } : {}, leaseExpiresAt)
   return { state: message.claim?.isCancelRequested ? 'cancelled' : 'renewed', leaseMs: granted, leaseExpiresAt }
 }

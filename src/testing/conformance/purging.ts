@@ -94,7 +94,7 @@ export const purging: Concern = {
 
     scenario('X14', 'a purge deletes and counts thousands of messages', async (bench) => {
       const queue = bench.queue()
-      const count = bench.features.maxBatch >= 1_000 ? 2_500 : 300
+      const count = 2_500
       await enqueueMany(
         queue,
         bench.features,

@@ -164,6 +164,15 @@ describe('a process far from etcd, beside two near ones that write without a pau
       expect((await far.stats()).ready).toBeGreaterThan(0)
     }))
 
+  it('gives up its place in the line when it has read [E17]', () =>
+    besideNearOnes(async (far) => {
+      const line = `millrace/${far.name}/w/line/`
+      // The far process asks the others to wait for a whole second.
+      const isInLine = async () => (await server.gateway.list(line)).some(({ value }) => Number(value) > 900)
+      await far.stats()
+      expect(await isInLine()).toBe(false)
+    }))
+
   it('gets its turn to claim and to ack [E17]', () =>
     besideNearOnes(async (far) => {
       const delivery = await far.receive({ timeoutMs: 20_000 })

@@ -131,6 +131,15 @@ describe('a queue of ten thousand messages', () => {
     expect(proxy.count(isUnary) / acked).toBeLessThan(0.2)
   })
 
+  it('is not read whole by the process that has filled it, after a change by another process [E5]', async () => {
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const queue = rig.queue(rig.backend(proxy.url))
+    expect(await queue.size()).toBe(0)
+    await fill(queue, 3_000)
+    await rig.queue(rig.backend(server.url), {}, queue.name).enqueue('x')
+    expect((await costOf(proxy, () => queue.tryTake())).keys).toBeLessThan(2 * WINDOW)
+  })
+
   it('is read from behind the handled messages, over which the server would have to walk [E5]', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue(rig.backend(proxy.url))

@@ -205,6 +205,9 @@ describe.concurrent('a server without free space', () => {
     const waiting = followed(rig.queue(rig.backend(server.url)))
     await queue.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
     const a = await queue.receive()
+    // To claim from it, a process needs a new lease. To count it, a process needs a read for each priority.
+    const unread = rig.queue(rig.backend(server.url))
+    await unread.enqueueAll(idsOf(40).map((id, index) => ({ payload: id, priority: index % 8 })))
     const filling = async () => {
       for (let index = 0; ; index += 1) await gateway.put(`fill/${index}`, Buffer.alloc(200_000))
     }
@@ -220,8 +223,11 @@ describe.concurrent('a server without free space', () => {
     // Reads still work.
     expect(await other.stats()).toMatchObject({ ready: 1, claimed: 1 })
     const settling = a?.ack().catch((error: Error) => error.name)
+    const late = followed(unread)
+    await until('the late consumer waits', () => connects(late.events).includes('reconnecting'))
+    expect(await unread.stats()).toMatchObject({ ready: 40 })
     await pause(1_000)
-    expect(await Promise.race([waiting.ended, pause(100).then(() => 'waits')])).toBe('waits')
+    expect(await Promise.race([waiting.ended, late.ended, pause(100).then(() => 'waits')])).toBe('waits')
 
     await gateway.deletePrefix('fill/')
     await gateway.compact()
@@ -238,6 +244,7 @@ describe.concurrent('a server without free space', () => {
       await delivery?.ack()
     }
     expect(left).toEqual(['b', 'c'])
+    await until('the late consumer has all messages', () => late.seen.length === 40, 20_000)
     await waiting.stop()
     expect(waiting.events.filter(({ type }) => type === 'reconnecting').length).toBeLessThan(3)
     await queue.close({ graceMs: 0 })

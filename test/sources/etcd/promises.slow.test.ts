@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { timed } from '../../support/rig.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
-import { pause } from '../../support/wait.js'
+import { pause, until } from '../../support/wait.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -173,6 +173,35 @@ describe('an ack of a live claim is settled', () => {
   })
 })
 
+describe('a claim that another process has extended', () => {
+  it('ends with the extension, although its holder is gone [Y53]', async () => {
+    const [queue] = rig.pair(server.url)
+    await queue.enqueueAll(['extended', 'own'].map((id) => ({ payload: id, id })))
+    const [holder, extender] = [rig.client(server.url, queue.name), rig.client(server.url, queue.name)]
+    const claim = await holder.one()
+    // The extender keeps a lease of the same length alive, for claims of its own.
+    await extender.one({ leaseMs: 2_000 })
+    expect(await extender.driver.renew([{ ...claim, leaseMs: 2_000 }])).toMatchObject([{ state: 'renewed' }])
+    await holder.driver.close()
+    await until('it is ready again', async () => (await queue.explain('extended')).state === 'ready', 20_000)
+  })
+})
+
+describe('a backend with several open queues', () => {
+  it('revokes the lease of a queue when its last object closes [Y51]', async () => {
+    const backend = rig.backend(server.url)
+    const [first, last] = [rig.queue(backend, {}, 'closing'), rig.queue(backend, {}, 'closing')]
+    await Promise.all([rig.queue(backend).size(), first.enqueue('a')])
+    const delivery = await last.receive()
+    await first.close()
+    expect(await delivery?.ack()).toBe('settled')
+    const markers = () => server.gateway.count('millrace/closing/w/lease/')
+    expect(await markers()).toBe(1)
+    await last.close()
+    await until('the lease is gone', async () => (await markers()) === 0)
+  })
+})
+
 describe('a transaction', () => {
   it('is never too large for what is stored [Y43]', { timeout: 60_000 }, async () => {
     const [queue] = rig.pair(server.url, { maxDeliveries: 6 })
@@ -189,6 +218,14 @@ describe('a transaction', () => {
     let handled = 0
     for (; await queue.tryTake(); handled += 1);
     expect(handled).toBe(101)
+  })
+
+  it('counts the messages ahead of one after the changes of its earlier steps', async () => {
+    const [queue] = rig.pair(server.url)
+    await queue.size()
+    const enqueuing = ['a', 'b'].map((id) => queue.enqueue(id, { id }))
+    const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('b'), ...enqueuing])
+    expect(explanation).toMatchObject({ state: 'ready', ahead: 0 })
   })
 
   it('that refuses one request stores the others of its turn', async () => {

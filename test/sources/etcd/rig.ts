@@ -1,6 +1,7 @@
 import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
 import { type EtcdOptions, etcdBackend } from 'millrace/etcd'
 import { afterAll, onTestFinished } from 'vitest'
+import { DriverClient } from '../../support/driver-client.js'
 import { QueueRig } from '../../support/rig.js'
 import { type EtcdProxy, ofMethod, type SeenCall } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
@@ -30,6 +31,13 @@ export class Rig extends QueueRig {
   pair(url: string, options: Partial<QueueOptions<string>> = {}): readonly [Queue<string>, Queue<string>] {
     const queue = this.queue(this.backend(url), options)
     return [queue, this.queue(this.backend(url), {}, queue.name)]
+  }
+
+  /** Opens a driver with its own client, as in another process. */
+  client(url: string, queue: string): DriverClient {
+    const client = new DriverClient(this.backend(url), queue)
+    this.defer(() => client.driver.close())
+    return client
   }
 
   backend(hosts: string | string[], options: Omit<EtcdOptions, 'hosts'> = {}): Backend {

@@ -1,0 +1,61 @@
+/**
+ * Decides which of the waiting steps go into the next transaction.
+ */
+import type { Step } from '../backend/store-driver.js'
+import { doWhatIsDue } from '../lifecycle/upkeep.js'
+import { EtcdQueue } from './etcd-queue.js'
+import type { Plan } from './plan.js'
+import { Keys } from './records.js'
+
+/** etcd takes requests of 1.5 MiB. The rest is for keys and framing. */
+export const MOST_TXN_BYTES = 1_450_000
+
+export interface PendingStep {
+  readonly step: Step<unknown>
+  readonly signal: AbortSignal | undefined
+  readonly resolve: (value: never) => void
+  readonly reject: (error: unknown) => void
+}
+
+export interface Planned {
+  readonly plan: Plan
+  /** The queue of the steps. */
+  readonly queue: EtcdQueue
+  /** Whether the plan stores new messages, in this queue or in another. */
+  readonly hasArrivals: boolean
+  /** The functions that settle the promises of the steps in the plan. */
+  readonly answers: readonly (() => void)[]
+}
+
+/**
+ * Runs the steps on the known values until the transaction is full. Each sees the changes of those before it.
+ *
+ * Each step begins with the upkeep of the queue. If the two do not fit into one transaction, the plan has only the upkeep.
+ */
+export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: () => Plan, txnNumber: number): Planned {
+  const plan = newPlan()
+  const queues = new Map<string, EtcdQueue>()
+  const open = (name: string): EtcdQueue => {
+    const queue = queues.get(name) ?? new EtcdQueue(name === keys.queue ? keys : new Keys(name), plan, open)
+    queues.set(name, queue)
+    return queue
+  }
+  const queue = open(keys.queue)
+  const answers: (() => void)[] = []
+  if (steps.length === 0) doWhatIsDue(queue)
+  for (const { step, resolve, reject } of steps) {
+    try {
+      const value = step(queue)
+      answers.push(() => resolve(value as never))
+    } catch (error) {
+      answers.push(() => reject(error))
+    }
+    if (queue.isFull) break
+  }
+  for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
+  if (plan.bytes > MOST_TXN_BYTES && answers.length > 0) {
+    const shorter = planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
+    if (shorter.answers.length > 0 || shorter.plan.writes.size > 0) return shorter
+  }
+  return { plan, queue, hasArrivals: [...queues.values()].some(({ hasArrivals }) => hasArrivals), answers }
+}

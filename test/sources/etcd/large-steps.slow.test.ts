@@ -1,0 +1,60 @@
+/** Work that does not fit into one transaction goes on in the next ones, until all of it is done. */
+import type { Queue } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { expectStats } from '../../support/queues.js'
+import { until } from '../../support/wait.js'
+import { startRig } from './rig.js'
+
+const { server, rig } = await startRig()
+
+/** The largest payloads that each change of their message writes again. A hundred do not fit into one transaction. */
+const LARGE = 'x'.repeat(16_000)
+const COUNT = 100
+
+async function filled(): Promise<Queue<string>> {
+  const queue = rig.queue(rig.backend(server.url))
+  for (const half of [COUNT / 2, COUNT / 2]) await queue.enqueueAll(new Array(half).fill({ payload: LARGE }))
+  return queue
+}
+
+/** Lets another process claim all messages, and ends its lease. */
+async function loseClaims(queue: Queue<string>): Promise<void> {
+  expect(await rig.client(server.url, queue.name).claim(COUNT)).toHaveLength(COUNT)
+  for (const lease of await server.gateway.leases()) await server.gateway.revoke(lease)
+}
+
+describe('a hundred large messages', () => {
+  it('of a dead process all return after one request [Y43]', async () => {
+    const queue = await filled()
+    await loseClaims(queue)
+    await rig.client(server.url, queue.name).stats()
+    const readyKeys = `millrace/${queue.name}/r/`
+    await until('all are ready', async () => (await server.gateway.count(readyKeys)) === COUNT, 20_000)
+  })
+
+  it('that are due leave room for the largest enqueue [Y43]', async () => {
+    const queue = await filled()
+    await loseClaims(queue)
+    const client = rig.client(server.url, queue.name)
+    const message = { id: 'largest', bytes: new Uint8Array(1_024 * 1_024), priority: 0, delayMs: 0 }
+    expect(await client.driver.enqueue([message], client.token())).toEqual(['enqueued'])
+  })
+
+  it('that are dead letters are all requeued [Y43]', async () => {
+    const queue = await filled()
+    const deliveries = await Promise.all(Array.from({ length: COUNT }, () => queue.receive()))
+    await Promise.all(deliveries.map((delivery) => delivery?.deadLetter('bad')))
+    expect(await queue.deadLetters.requeueAll()).toBe(COUNT)
+    await expectStats(queue, { ready: COUNT, dead: 0 })
+  })
+})
+
+it('the outcomes of more transactions than one step deletes are all deleted', async () => {
+  const queue = rig.queue(rig.backend(server.url))
+  await queue.enqueueAll(new Array(500).fill({ payload: 'x' }))
+  await queue.enqueueAll(new Array(10).fill({ payload: 'x' }))
+  while (await queue.tryTake());
+  await queue.configure({ retention: { outcomesMs: 1 } })
+  const stored = () => queue.size().then(() => server.gateway.count(`millrace/${queue.name}/m/`))
+  await until('no outcome is stored', async () => (await stored()) === 0, 20_000)
+})

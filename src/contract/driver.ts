@@ -281,7 +281,8 @@ export type PurgeState = 'ready' | 'delayed' | 'claimed' | 'dead'
 
 /**
  * Runs requests inside a transaction that the caller has begun on its own connection. They are committed or rolled back with
- * it. Each method returns at once. If it throws, it has changed nothing.
+ * it. Each method returns at once. If it throws, it has changed nothing. But a store that fails, on a full disk say, may roll
+ * back the whole transaction.
  */
 export interface OwnTransaction {
   settings(connection: object, proposed: Partial<SharedSettings>): SharedSettings

@@ -41,7 +41,12 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     return (await this.#apply('purgeDead', [id])) === 1
   }
 
-  /** Requeues the present dead letters for which `filter` returns true. Default: all. Fulfils with their number. */
+  /**
+   * Requeues the present dead letters for which `filter` returns true. Default: all. Fulfils with their number.
+   *
+   * Works in pages of up to a hundred, and each arrives as an `enqueueAll` would. Rejects with `QueueFullError` at the first page
+   * that has no room; the earlier ones stay ready. With `whenFull: 'dropOldest'`, a page may push out earlier ones.
+   */
   requeueAll(filter?: DeadLetterFilter<T>): Promise<number> {
     return this.#applyToAll('requeueDead', filter)
   }

@@ -67,6 +67,7 @@ export class OpenQueue<T> implements RequestOwner {
   #settingsReadAt = Number.NEGATIVE_INFINITY
   #isClosing = false
   #ready: Promise<void> | undefined
+  #lastChange: Promise<void> | undefined
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
 
@@ -153,18 +154,20 @@ export class OpenQueue<T> implements RequestOwner {
 
   async configure(changes: SettingChanges<T>): Promise<void> {
     checkSupport(this.backend, changes)
-    await this.ready()
-    checkRetention('retention', changes.retention, this.settings?.ephemeral)
-    // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
-    const stored = await this.request((driver) => driver.settings({}))
-    this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
-    if (changes.codec) this.codec = changes.codec
+    return this.#changeInOrder(async () => {
+      await this.ready()
+      checkRetention('retention', changes.retention, this.settings?.ephemeral)
+      // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
+      const stored = await this.request((driver) => driver.settings({}))
+      this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
+      if (changes.codec) this.codec = changes.codec
+    })
   }
 
   /** Pauses or resumes the queue, or one key. */
   async setPaused(verb: 'pause' | 'resume', key: string | undefined): Promise<void> {
     if (key !== undefined) requireFeature(this.backend, 'claimLimits')
-    return this.call((driver) => driver[verb](key))
+    return this.#changeInOrder(() => this.call((driver) => driver[verb](key)))
   }
 
   /** Emits a gap if the answer to a claim shows one. */
@@ -178,6 +181,17 @@ export class OpenQueue<T> implements RequestOwner {
   close(graceMs?: number): Promise<Released> {
     this.#closed ??= this.#close(graceMs)
     return this.#closed
+  }
+
+  /** These changes have no token, so a repeat runs again. If a later change were on its way, the repeat would undo it. */
+  #changeInOrder(change: () => Promise<void>): Promise<void> {
+    const changing = this.#lastChange?.then(change, change) ?? change()
+    const forget = () => {
+      if (this.#lastChange === changing) this.#lastChange = undefined
+    }
+    this.#lastChange = changing
+    changing.then(forget, forget)
+    return changing
   }
 
   async #agree(): Promise<void> {

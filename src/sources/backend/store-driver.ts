@@ -12,10 +12,11 @@ import type {
   Renewal,
   RequestToken,
   SettleCommand,
+  SettleResult,
   SharedSettings,
   StoredMessage,
 } from '../../contract/driver.js'
-import { LimitError } from '../../contract/errors.js'
+import { BackendError, LimitError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import * as administration from '../lifecycle/administration.js'
 import { claim, renew } from '../lifecycle/claiming.js'
@@ -48,7 +49,7 @@ export interface StepRunner extends BaseBackend {
 
 export class StoreDriver extends BaseDriver implements QueueDriver {
   readonly #replies = new ReplyCache()
-  /** The last settings of a transient queue. If the store has deleted the queue, the next step makes it again with them. */
+  /** The last settings of the queue. If the store has deleted or lost the queue, the next step makes it again with them. */
   #named: Partial<SharedSettings> | undefined
 
   constructor(
@@ -93,10 +94,15 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#replies.once(token, () => this.#run(step, UPKEEP_LIMIT, signal).catch(withdraw))
   }
 
-  settle(commands: readonly SettleCommand[], token: RequestToken) {
-    if (!this.runner.hasSmallSteps)
-      return this.#once(token, (queue) => commands.map((command) => settle(queue, command)))
-    return Promise.all(commands.map((command, part) => this.#once(token, (queue) => settle(queue, command), part)))
+  /** Settles in one step. If the store refuses that, each command gets a step of its own, so that only the faulty one fails. */
+  settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {
+    const settleOne = (command: SettleCommand, index: number) =>
+      this.#once(token, (queue) => settle(queue, command), 1 + index).catch(asRefusal)
+    if (this.runner.hasSmallSteps) return Promise.all(commands.map(settleOne))
+    return this.#once(token, (queue) => commands.map((command) => settle(queue, command))).catch((error) => {
+      if (commands.length === 1 || !isRefusal(error)) throw error
+      return Promise.all(commands.map(settleOne))
+    })
   }
 
   renew(renewals: readonly Renewal[]) {
@@ -191,7 +197,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
       try {
         return runStep(queue, work, limit)
       } finally {
-        if (isTransient(this.queue, queue.named)) this.#named = queue.named
+        this.#named = queue.named
         queue.onUse?.()
       }
     }, signal)
@@ -201,4 +207,13 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     const error = this.closedError()
     return error ? Promise.reject(error) : this.runner.run(this.queue, step, signal)
   }
+}
+
+function isRefusal(error: unknown): error is BackendError | LimitError {
+  return error instanceof BackendError || error instanceof LimitError
+}
+
+function asRefusal(error: unknown): SettleResult {
+  if (!isRefusal(error)) throw error
+  return { state: 'refused', error }
 }

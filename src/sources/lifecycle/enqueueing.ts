@@ -6,7 +6,7 @@ import { LimitError, QueueFullError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
 import { type Message, sizeOf } from './message.js'
 import type { QueueStore } from './queue-store.js'
-import { doWhatIsDue } from './upkeep.js'
+import { doWhatIsDue, expireIfDue } from './upkeep.js'
 
 /** What a batch adds to the length and the size of a queue. */
 interface Charge {
@@ -36,6 +36,7 @@ export function planEnqueue(
 
 function planWithinLimits(queue: QueueStore, batch: readonly NewMessage[], leaving?: Message) {
   checkSizes(queue, batch)
+  if (queue.nextDueAt <= queue.now) for (const { id } of batch) expireIfDue(queue, id)
   const { charge, replaced } = isBounded(queue) ? chargeOf(queue, batch, leaving) : FREE
   checkRoom(queue, charge, leaving, replaced)
   return () => {
@@ -164,6 +165,7 @@ export function checkRoom(queue: QueueStore, charge: Charge, leaving?: Message, 
 
 /** Drops the oldest ready messages until the queue is within its limits. Call it after the charge was stored. */
 export function dropOldest(queue: QueueStore, charge: Charge): void {
+  // The numbers of the queue include the charge, so it is its own relief. It only selects the limits to check.
   while (exceededBound(queue, charge, charge)) {
     const oldest = queue.oldestReady()
     if (!oldest) return

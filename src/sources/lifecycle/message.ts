@@ -107,7 +107,7 @@ export function newMessage(source: NewMessage, now: number): Message {
     bytes,
     key,
     headers,
-    ttlMs: ttlMs && Math.ceil(ttlMs),
+    ttlMs: ttlMs && Math.min(Math.ceil(ttlMs), Number.MAX_SAFE_INTEGER),
     whenExpired,
     state: 'ready',
     dueAt: NEVER,

@@ -340,7 +340,8 @@ export abstract class QueueStore {
   get #forgotten(): Pick<Numbers, 'forgotten' | 'forgottenBefore'> {
     const { numbers, now, settings } = this
     const { maxOutcomes, outcomesMs } = settings.retention
-    // Without a time, the number decides. More may end in this millisecond, after the retention has grown.
+    // With `outcomesMs: 0`, forget by number. An instant would also hide the outcomes that end later in this millisecond,
+    // after the retention has grown.
     const kept = outcomesMs > 0 ? maxOutcomes : 0
     return {
       forgotten: Math.max(numbers.forgotten, numbers.ends - kept),

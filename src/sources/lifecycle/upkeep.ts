@@ -18,7 +18,7 @@ const LONGEST_PAUSE_MS = 1_000
 /**
  * Runs one request on a queue, after what is due. `moved` is how much that was.
  *
- * Corrects the hint that consumers get: none while limits hold all ready messages back, and one when they do not any more.
+ * Consumers get no hint while limits hold all ready messages back. They get one when the request ends that hold.
  */
 export function runStep<T>(queue: QueueStore, work: (queue: QueueStore, moved: number) => T, limit?: number): T {
   const moved = doWhatIsDue(queue, limit)
@@ -58,6 +58,13 @@ export function nextDueOf(queue: QueueStore): { readonly nextDueMs?: number } {
 function nextDueAtOf(queue: QueueStore): number {
   const opensAt = queue.numbers.ready > 0 ? holdOnQueue(queue)?.until : undefined
   return Math.min(queue.nextDueAt, queue.lines?.nextDue()?.dueAt ?? NEVER, opensAt ?? NEVER)
+}
+
+/** Upkeep stops at its limit. So a message may still hold its id, although its time to live is over. */
+export function expireIfDue(queue: QueueStore, id: string): void {
+  const message = queue.read(id)
+  if (message?.state === 'delayed' && message.dueAt <= queue.now) queue.restore(message)
+  if (message?.state === 'ready' && message.dueAt <= queue.now) expire(queue, message)
 }
 
 /** Ends a message that nobody has claimed within its time to live. */

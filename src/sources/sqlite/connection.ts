@@ -3,7 +3,14 @@
  */
 import { statSync } from 'node:fs'
 import { BackendError } from '../../contract/errors.js'
-import { installedSqlite, pathOf, type SqliteConstructor, type SqliteDatabase, Statements } from './database.js'
+import {
+  installedSqlite,
+  packageOf,
+  pathOf,
+  type SqliteConstructor,
+  type SqliteDatabase,
+  Statements,
+} from './database.js'
 import { asBackendError } from './errors.js'
 import { checkTables, createTables, namesIn } from './schema.js'
 
@@ -20,6 +27,8 @@ export type Durability = 'full' | 'normal'
 
 export interface Target {
   readonly path: string
+  /** The package with which the backend opens the file. */
+  readonly packageName: string
   readonly open: () => SqliteDatabase
   /** The caller's own database in memory, which no other connection can reach. */
   readonly shared?: SqliteDatabase
@@ -31,12 +40,16 @@ export function targetOf(database: string | SqliteDatabase): Target {
   const Sqlite = typeof database === 'string' ? installedSqlite() : (database.constructor as SqliteConstructor)
   const readonly = (database as { readonly readonly?: boolean }).readonly === true
   // No timeout: SQLite would wait for locks on this thread, and block everything else in the process.
-  const target = { path, open: () => new Sqlite(path, { timeout: 0, readonly }) }
+  const target = {
+    path,
+    packageName: packageOf(Sqlite.prototype),
+    open: () => new Sqlite(path, { timeout: 0, readonly }),
+  }
   return typeof database === 'object' && isInMemory(target) ? { ...target, shared: database } : target
 }
 
 /** Whether the messages are lost when the connection closes. */
-export function isInMemory({ path }: Target): boolean {
+export function isInMemory({ path }: Pick<Target, 'path'>): boolean {
   return path === ':memory:'
 }
 
@@ -81,12 +94,14 @@ export class Connection {
   checkFile(): void {
     if (!this.#statements || this.#file === fileAt(this.target)) return
     this.close()
-    throw new BackendError(`${this.target.path} was deleted or replaced while it was open`)
+    throw fileIsGone(this.target)
   }
 
   #open(): SqliteDatabase {
     const { target, durability } = this
     if (target.shared) {
+      // Throws during a transaction of the caller. Its rollback would take our tables along.
+      target.shared.exec('BEGIN; COMMIT')
       createTables(target.shared)
       return target.shared
     }
@@ -106,8 +121,12 @@ export class Connection {
   }
 }
 
+export function fileIsGone({ path }: Target): BackendError {
+  return new BackendError(`${path} was deleted or replaced while it was open`)
+}
+
 /** Identifies the file that is at a path now. */
-function fileAt(target: Target): string | undefined {
+export function fileAt(target: Pick<Target, 'path'>): string | undefined {
   const file = isInMemory(target) ? undefined : statSync(target.path, { throwIfNoEntry: false })
   return file && `${file.dev}:${file.ino}`
 }

@@ -46,6 +46,11 @@ export function installedSqlite(): SqliteConstructor {
   }
 }
 
+/** The package that has made a database, or its prototype. */
+export function packageOf(database: object): string {
+  return 'createSession' in database ? 'node:sqlite' : 'better-sqlite3'
+}
+
 /** The absolute path of a database, or `':memory:'` if it has no file. */
 export function pathOf(database: SqliteDatabase): string {
   const files = database.prepare('PRAGMA database_list').all() as { readonly name: string; readonly file: string }[]

@@ -14,9 +14,9 @@ const PROBLEMS: readonly (readonly [code: string, number: number, problem: strin
   ['SQLITE_NOTADB', 26, 'is not a SQLite database'],
 ]
 
-/** Another connection holds the lock. The statement changed nothing, and a later try may succeed. */
+/** Another connection holds the lock, or the caller uses this one. The statement changed nothing, and a later try may succeed. */
 export function isBusy(error: unknown): boolean {
-  if (error instanceof BackendUnavailableError) return true
+  if (isInTransaction(error)) return true
   return hasCode(error, 'SQLITE_BUSY', 5) || hasCode(error, 'SQLITE_LOCKED', 6) || isInUse(error)
 }
 
@@ -28,6 +28,8 @@ export function isInTransaction(error: unknown): boolean {
 /** `BackendUnavailableError` if the database is locked, and otherwise `BackendError`. */
 export function asBackendError(error: unknown, path: string): MillraceError {
   if (error instanceof MillraceError) return error
+  if (isInTransaction(error))
+    return new BackendUnavailableError(`${path} is in a transaction of its owner`, { cause: error })
   if (isBusy(error)) return new BackendUnavailableError(`${path} is locked by another connection`, { cause: error })
   const problem = PROBLEMS.find(([code, number]) => hasCode(error, code, number))?.[2] ?? 'cannot be used'
   const detail = error instanceof Error ? error.message : String(error)

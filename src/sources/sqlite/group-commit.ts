@@ -7,11 +7,11 @@
  * SQLite blocks this thread. So a transaction commits after {@link SLICE_MS}, and timers and sockets run before the
  * next one. For the same reason this file waits for locks with timers, never inside SQLite.
  */
-import { BackendUnavailableError, MillraceError } from '../../contract/errors.js'
+import { MillraceError } from '../../contract/errors.js'
 import type { Step } from '../backend/store-driver.js'
 import type { Connection } from './connection.js'
 import { rollBack } from './database.js'
-import { asBackendError, isBusy, isInTransaction } from './errors.js'
+import { asBackendError, isBusy } from './errors.js'
 import { Transaction } from './transaction.js'
 
 /** After this time a transaction starts no further step. */
@@ -85,13 +85,8 @@ export class GroupCommit {
   }
 
   #begin(): Transaction {
-    const { statements, target } = this.connection
-    try {
-      statements.of('BEGIN IMMEDIATE').run()
-    } catch (error) {
-      if (!isInTransaction(error)) throw error
-      throw new BackendUnavailableError(`${target.path} is in a transaction of its owner`, { cause: error })
-    }
+    const { statements } = this.connection
+    statements.of('BEGIN IMMEDIATE').run()
     try {
       return new Transaction(statements)
     } catch (error) {
@@ -133,7 +128,7 @@ export class GroupCommit {
     }
   }
 
-  /** Called after a rollback of `count` steps. A single step has failed. Several steps run again one by one. */
+  /** Called after a rollback of `count` steps. Rejects a single step. Runs each of several again alone, to find the faulty one. */
   #retry(count: number, error: unknown): void {
     if (isBusy(error)) return this.#waitForLock(error)
     if (count > 1) {

@@ -1,7 +1,6 @@
 /**
  * Enqueues and acks on a connection of the caller, inside its transaction.
  */
-import { statSync } from 'node:fs'
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import type { Step } from '../backend/store-driver.js'
@@ -9,8 +8,8 @@ import { proposeSettings } from '../lifecycle/administration.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { settle } from '../lifecycle/settling.js'
 import { runStep } from '../lifecycle/upkeep.js'
-import type { Target } from './connection.js'
-import { inTransaction, pathOf, rollBack, type SqliteDatabase, Statements } from './database.js'
+import { fileAt, fileIsGone, type Target } from './connection.js'
+import { inTransaction, packageOf, pathOf, rollBack, type SqliteDatabase, Statements } from './database.js'
 import { asBackendError } from './errors.js'
 import { createTables } from './schema.js'
 import { Transaction } from './transaction.js'
@@ -20,10 +19,13 @@ const prepared = new WeakMap<object, Statements>()
 
 /** The requests that one queue takes inside a transaction of the caller. */
 export function ownTransactionOf(queue: string, target: Target): OwnTransaction {
-  const known = new WeakSet<object>()
+  /** The file that each connection had at its first request. */
+  const files = new WeakMap<object, string | undefined>()
   function run<T>(connection: object, step: Step<T>): T {
-    if (!known.has(connection)) checkConnection(connection, target)
-    known.add(connection)
+    const file = fileAt(target)
+    if (!files.has(connection)) checkConnection(connection, target)
+    else if (files.get(connection) !== file) throw fileIsGone(target)
+    files.set(connection, file)
     const database = connection as SqliteDatabase
     try {
       return inTransaction(database, () => inSavepoint(database, queue, step))
@@ -60,15 +62,16 @@ function inSavepoint<T>(database: SqliteDatabase, queue: string, step: Step<T>):
 }
 
 /** Throws unless the connection is to the file of the backend. No consumer would find a message in another file. */
-function checkConnection(connection: object, { path, shared }: Target): void {
-  if (connection === shared) return
+function checkConnection(connection: object, target: Target): void {
+  if (connection === target.shared) return
   const { prepare, exec } = connection as Partial<SqliteDatabase>
   const isDatabase = typeof prepare === 'function' && typeof exec === 'function'
-  if (!isDatabase || !isSameFile(pathOf(connection as SqliteDatabase), path))
-    throw new InvalidOptionError('connection', connection, `an open SQLite connection to ${path}`)
-}
-
-function isSameFile(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((path) => statSync(path, { throwIfNoEntry: false }))
-  return a !== undefined && a.ino === b?.ino && a.dev === b.dev
+  const file = isDatabase && fileAt({ path: pathOf(connection as SqliteDatabase) })
+  if (!file || file !== fileAt(target))
+    throw new InvalidOptionError('connection', connection, `an open SQLite connection to ${target.path}`)
+  // Each package has its own copy of SQLite, and two copies in one process do not see each other's locks.
+  if (packageOf(connection) !== target.packageName) {
+    const expected = `a connection of ${target.packageName}, or the one that you have passed to sqliteBackend()`
+    throw new InvalidOptionError('connection', connection, expected)
+  }
 }

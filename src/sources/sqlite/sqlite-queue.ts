@@ -62,11 +62,13 @@ const NEXT_DUE_AT = `SELECT ${[0, 1, 2].map(
 const DUE_AT = `${READ_RECORD} WHERE queue = ? AND state IN (0, 1, 2) AND dueAt = ? LIMIT 1`
 const DONE = STATES.indexOf('done')
 const DELETE = 'DELETE FROM millrace_messages WHERE seq = ?'
-const OLDEST_OUTCOME = `SELECT id, endNumber, endedAt FROM millrace_messages WHERE queue = ? AND state > 3
-  ORDER BY endNumber LIMIT 1`
-/** The same rule as `isForgotten`. */
+/** A reply stays for as long as its requester may wait, whatever the retention. */
+const IS_NOT_AWAITED = `(id NOT GLOB '${REQUEST}*' OR endedAt + CAST(substr(id, ${REQUEST.length + 1}) AS INTEGER) <= ?)`
+const OLDEST_OUTCOME = `SELECT id, endNumber, endedAt FROM millrace_messages WHERE queue = ? AND ${IS_NOT_AWAITED}
+  AND state > 3 ORDER BY endNumber LIMIT 1`
+/** Deletes the outcomes up to a number and an instant. */
 const FORGET = `DELETE FROM millrace_messages WHERE queue = ? AND state > 3 AND endNumber <= ? AND endedAt <= ?
-  AND (id NOT GLOB '${REQUEST}*' OR endedAt + CAST(substr(id, ${REQUEST.length + 1}) AS INTEGER) <= ?)`
+  AND ${IS_NOT_AWAITED}`
 /** The same rule as `placeOf`. */
 const PLACE_ALL = `UPDATE millrace_messages SET rank = iif(priority > ?, priority, ${AGEING_RANK}),
   place = arrivedAt + iif(priority > ?, 0, CAST(round(priority * ?) AS INTEGER)) WHERE queue = ? AND state = 0`
@@ -226,14 +228,14 @@ export class SqliteQueue extends QueueStore {
     return true
   }
 
-  /** Runs once in a transaction, because in a busy queue each ack makes another old outcome superfluous. */
+  /** Runs only once in a transaction. In a busy queue each ack pushes one outcome out, and one `DELETE` for all is cheaper. */
   override forgetOutcomes(limit: number): void {
     if (this.#hasForgotten) return
     this.#hasForgotten = true
     const { id, ends } = this.numbers
-    const oldest = this.statements.of(OLDEST_OUTCOME).get(id) as OutcomeRow | undefined
+    const oldest = this.statements.of(OLDEST_OUTCOME).get(id, this.now) as OutcomeRow | undefined
     if (!oldest) return
-    if (isRequest(oldest.id)) return super.forgetOutcomes(limit)
+    if (isRequest(oldest.id)) return this.forget(this.read(oldest.id) as Message)
     const { maxOutcomes, outcomesMs } = this.settings.retention
     const last = oldest.endNumber + limit
     const forget = this.statements.of(FORGET)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type Concern, scenario } from './kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive } from './steps.js'
+import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from './steps.js'
 import { all, pass, range, soon, until } from './wait.js'
 
 /** A message expires when nobody claims it within its time to live. A claimed message does not expire. */
@@ -36,6 +36,22 @@ export const expiry: Concern = {
       await pass(100)
       assert.equal(await queue.tryReceive(), undefined)
       await assertDepth(queue, { ready: 0, expiredTotal: 1 })
+    }),
+
+    scenario('Y34', 'an expired message frees its id, although a thousand have expired before it', async (bench) => {
+      const queue = bench.queue()
+      // The delay keeps the second enqueue from sweeping the first. Its end and the expiry are two moves for each message.
+      const entries = range(1_000).map((n) => ({ payload: 'old', id: `m${n}`, delayMs: 500, ttlMs: 1 }))
+      await enqueueMany(queue, bench.features, entries)
+      await pass(550)
+      assert.equal((await queue.enqueue('new', { id: 'm999' })).status, 'enqueued')
+      assert.equal((await receive(queue)).payload, 'new')
+    }),
+
+    scenario('X23', 'the longest time to live never ends', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueue('a', { ttlMs: Number.MAX_VALUE })
+      assert.equal((await nextNow(queue)).payload, 'a')
     }),
 
     scenario('X23', 'a message does not expire before its time', async (bench) => {

@@ -10,6 +10,14 @@ import { pass, range, shortLeaseMs, soon, until, within } from './wait.js'
 export const pausing: Concern = {
   name: 'pausing',
   scenarios: [
+    scenario('N69', 'a pause that has to be repeated does not undo the resume that follows it', async (bench) => {
+      const queue = bench.queue()
+      await queue.size()
+      bench.backend.inject({ verb: 'pause', kind: 'fail-reply', times: 1 })
+      await Promise.all([queue.pause(), queue.resume()])
+      assert.equal((await queue.stats()).paused, false)
+    }),
+
     scenario('N69', 'no process can claim from a paused queue, in any way', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { timed } from '../../support/rig.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
+import { nameOf } from '../../support/traffic.js'
 import { pause, until } from '../../support/wait.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
@@ -226,6 +227,14 @@ describe('a transaction', () => {
     const enqueuing = ['a', 'b'].map((id) => queue.enqueue(id, { id }))
     const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('b'), ...enqueuing])
     expect(explanation).toMatchObject({ state: 'ready', ahead: 0 })
+  })
+
+  it('that has no room for the result of one ack confirms the other acks of its turn', async () => {
+    const [queue] = rig.pair(server.url)
+    await queue.enqueueAll([{ payload: 'large' }, { payload: 'plain' }])
+    const [large, plain] = [await queue.receive(), await queue.receive()]
+    const answers = await Promise.all([large?.ack('x'.repeat(1_500_000)).catch(nameOf), plain?.ack().catch(nameOf)])
+    expect(answers).toEqual(['LimitError', 'settled'])
   })
 
   it('that refuses one request stores the others of its turn', async () => {

@@ -1,6 +1,7 @@
 /** A database in memory that the caller has opened, and its only connection. */
 import { BackendError } from 'millrace'
 import { describe, expect, it } from 'vitest'
+import { turn } from '../../support/wait.js'
 import { backendOn, clientOn, connect, expectWhole, queueOn } from './rig.js'
 
 describe('a database in memory', () => {
@@ -21,6 +22,31 @@ describe('a database in memory', () => {
     expect(database.prepare('SELECT count(*) FROM mine').pluck().get()).toBe(0)
     expect((await client.claim(9)).map(({ id }) => id)).toEqual(['a', 'b'])
     expectWhole(database)
+  })
+
+  it('gets its tables after a transaction of the caller, which may be rolled back [S14]', async () => {
+    const database = connect(':memory:')
+    database.exec('BEGIN')
+    const enqueuing = clientOn(database).enqueue('a')
+    await turn()
+    database.exec('ROLLBACK')
+    expect(await enqueuing).toEqual(['enqueued'])
+  })
+
+  it('that has no room for the result of one ack stores the other acks of its request', async () => {
+    const database = connect(':memory:')
+    const client = clientOn(database)
+    await client.enqueue('large', 'plain')
+    const [large, plain] = [await client.one(), await client.one()]
+    database.pragma(`max_page_count = ${database.pragma('page_count', { simple: true })}`)
+    const acks = [
+      { ...large, kind: 'ack', result: new Uint8Array(60_000) },
+      { ...plain, kind: 'ack' },
+    ] as const
+    expect(await client.driver.settle(acks, client.token())).toEqual([
+      { state: 'refused', error: expect.any(BackendError) },
+      { state: 'acked' },
+    ])
   })
 
   it('is unavailable while the caller is in a transaction, and then works again [S10]', async () => {

@@ -24,6 +24,34 @@ it('confirms nothing in a deleted file, and goes on in a new one [Y47]', async (
   expect((await clientOn(path).claim(9)).map(({ id }) => id)).toEqual(['d'])
 })
 
+it('confirms no enqueue in a transaction of the caller on a deleted file [Y47]', async () => {
+  const path = freshPath()
+  const queue = queueOn(backendOn(path))
+  await queue.size()
+  const own = connect(path)
+  queue.enqueueIn(own, 'a')
+  removeFiles(path)
+  expect(() => queue.enqueueIn(own, 'lost')).toThrow('was deleted or replaced')
+})
+
+it('stores the settings of an open queue again in the new file [Y45, Y47]', async () => {
+  const path = freshPath()
+  const queue = queueOn(backendOn(path), { limits: { maxLength: 1 } })
+  await queue.size()
+  removeFiles(path)
+  await expect(queue.size()).rejects.toThrow('was deleted or replaced')
+  await queue.enqueue('a')
+  await expect(queue.enqueue('b')).rejects.toMatchObject({ name: 'QueueFullError' })
+})
+
+it('refuses a connection of the other SQLite package, whose locks the backend would not see', () => {
+  const path = freshPath()
+  const queue = queueOn(backendOn(connect(path)))
+  // Node 20 has no `node:sqlite`. This method is how the backend recognises it.
+  const other = Object.assign(connect(path), { createSession() {} })
+  expect(() => queue.enqueueIn(other, 'a')).toThrow('a connection of better-sqlite3')
+})
+
 it('confirms nothing in a replaced file, and does not damage the new one [Y47]', async () => {
   const [path, other] = [freshPath(), freshPath()]
   const client = clientOn(path)

@@ -1,6 +1,7 @@
 /** Ended messages leave only the outcomes that the retention keeps. */
 import { statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { requestId } from '../../../src/contract/names.js'
 import { until } from '../../support/wait.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
@@ -24,6 +25,19 @@ function rowsOf(path: string): unknown {
 }
 
 describe('outcomes', () => {
+  it('are deleted behind the reply to a requester that was killed [S13]', async () => {
+    const path = freshPath()
+    const client = clientOn(path)
+    await client.driver.configure({ retention: KEEP_TEN })
+    const id = requestId(3_600_000, 'killed')
+    await client.enqueue(id)
+    await client.ack(await client.one())
+    await runThrough(client, 2_000)
+    await client.stats()
+    expect(rowsOf(path)).toBe(10 + 1)
+    expect(await client.driver.outcome(id, false)).toEqual({ state: 'done' })
+  })
+
   it('beyond the limit are forgotten, and the newest are known [S13]', async () => {
     const path = freshPath()
     const client = clientOn(path)

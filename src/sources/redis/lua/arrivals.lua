@@ -109,6 +109,7 @@ function life.store(q, at, count, priority, phase, leaving)
     if refusal or phase == 'check' then return refusal end
     return life.fan_out(q, at, count, priority)
   end
+  if q[NEXT_AT] <= now then for i = 1, count do life.expire_if_due(q, A[at + i]) end end
   local batch, fates, seen, kept, length, bytes = {}, {}, {}, {}, 0, 0
   for i = 1, count do
     local m = given(at, count, i, priority)

@@ -200,6 +200,15 @@ local function end_time_to_live(q, m)
   expire(q, m)
 end
 
+-- `do_what_is_due` stops at its limit. So a message may still hold its id, although its time to live is over.
+function life.expire_if_due(q, id)
+  local m = life.read(q, id)
+  if not m or m.kind ~= LIVE then return end
+  local member = m.arrival .. id
+  if tonumber(call('ZSCORE', q[DELAYED], member) or FOREVER) <= now then end_delay(q, m, member) end
+  if tonumber(call('ZSCORE', q[EXPIRING], member) or FOREVER) <= now then end_time_to_live(q, m) end
+end
+
 -- Ends up to `limit` leases, delays and times to live whose time has come. Returns how many.
 function life.do_what_is_due(q, limit)
   local moved, nextAt = 0, FOREVER

@@ -123,8 +123,11 @@ export class PipelineError extends MillraceError {
 export class ClosedError extends MillraceError {
   readonly code = 'ERR_MILLRACE_CLOSED'
 
-  constructor(readonly what: string) {
-    super(`${what} is closed`)
+  constructor(
+    readonly what: string,
+    detail?: string,
+  ) {
+    super(`${what} is closed${detail ? `: ${detail}` : ''}`)
   }
 }
 

@@ -27,6 +27,8 @@ import * as replies from './replies.js'
 import * as requests from './requests.js'
 import { type Call, type Step, Turns } from './turn.js'
 
+/** How long a closing queue waits for the replies to its requests. */
+const CLOSE_MS = 500
 const CURSOR = /^([0-9a-f]{14}[-!]|[\d.e+]+:)/s
 
 export interface RedisHost extends BaseBackend {
@@ -179,11 +181,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ verb: 'removeGroup', args: [this.#host.prefixOf(queue)], decode, token })
   }
 
-  /** Lets the server delete the queue later if it has no messages. Does not wait for the reply. */
+  /** Lets the server delete the queue later if it has no messages. Waits a moment for the replies that are on their way. */
   override async close(): Promise<void> {
-    const mayRest = Object.keys(this.#named).length > 0 && !isTransient(this.queue, this.#named)
-    if (mayRest) this.#request({ verb: 'rest', args: [], decode: () => {} }).catch(() => {})
-    await this.#turns.sent()
+    const mayExpire = Object.keys(this.#named).length > 0 && !isTransient(this.queue, this.#named)
+    if (mayExpire) this.#request({ verb: 'beginIdle', args: [], decode: () => {} }).catch(() => {})
+    await this.#turns.awaitReplies(CLOSE_MS)
     await super.close()
   }
 

@@ -67,7 +67,7 @@ const WORDS: Readonly<Record<string, string | number>> = {
   /** The kinds of records. From `DONE` on they are outcomes. From `CANCELLED` on their ids are free. */
   ...{ LIVE: 0, DEAD: 1, DONE: 2, ELSEWHERE: 3, CANCELLED: 4, EXPIRED: 5 },
   /** The bits of `RARE`. */
-  ...{ NOTED: 1, BOUND: 2, AGED: 4, TIMED: 8, PAUSED: 16, RESTING: 32, EPHEMERAL: 64, GROUP: 128, TOPIC: 256 },
+  ...{ NOTED: 1, BOUND: 2, AGED: 4, TIMED: 8, PAUSED: 16, IDLE: 32, EPHEMERAL: 64, GROUP: 128, TOPIC: 256 },
   /** The highest bits, so that one comparison tests them. `LINED`: the keys have lines. `GATED`: the queue has a limit. */
   ...{ GATED: 512, LINED: 1024 },
   /** The end of the queue's rest, the last turn of a key, the ready messages in closed lines, and the lines in `opening`. */
@@ -102,6 +102,7 @@ function textOf(file: string): string {
   return readFileSync(new URL(`./lua/${file}.lua`, import.meta.url), 'utf8')
 }
 
+/** `life()` makes the table of the rare functions at its first call. Inside their files, `life` is that table. */
 const TEXT = `local life, enqueue
 ${textOf('head')}
 local session, own, kept = A[1], open(KEYS, 1, A[1])

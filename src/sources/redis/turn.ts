@@ -49,6 +49,8 @@ export class Turns {
   readonly #keys: readonly string[]
   readonly #call: Call
   #steps: PendingStep[] = []
+  /** The calls that wait for their replies. They never reject. */
+  readonly #calls = new Set<Promise<unknown>>()
 
   constructor(
     readonly queue: string,
@@ -67,15 +69,24 @@ export class Turns {
     }) as Promise<T>
   }
 
-  /** Fulfils when all steps of this turn were sent, if there is a connection. */
-  async sent(): Promise<void> {
+  /** Fulfils when all steps so far have their replies, or after `boundMs`. */
+  async awaitReplies(boundMs: number): Promise<void> {
     await NOW
+    let timer: NodeJS.Timeout | undefined
+    await new Promise((resolve) => {
+      timer = setTimeout(resolve, boundMs)
+      void Promise.all(this.#calls).then(resolve)
+    })
+    clearTimeout(timer)
   }
 
   readonly #flush = (): void => {
     const steps = this.#steps
     this.#steps = []
-    for (const group of grouped(steps)) void this.#send(group)
+    for (const group of grouped(steps)) {
+      const call: Promise<unknown> = this.#send(group).then(() => this.#calls.delete(call))
+      this.#calls.add(call)
+    }
   }
 
   async #send(group: Group): Promise<void> {
@@ -97,7 +108,9 @@ export class Turns {
 
   /** Sends the settings first, because the server has lost the queue with everything in it. */
   async #restoreSettingsAndSend(group: Group): Promise<void> {
-    await this.#call(this.#keys, ['', 0, 'settings', 0, this.settings.length, ...this.settings], 0)
+    const replies = await this.#call(this.#keys, ['', 0, 'settings', 0, this.settings.length, ...this.settings], 0)
+    const refusal = refusalIn(Array.isArray(replies) ? replies[0] : undefined, () => this.queue)
+    if (refusal) throw refusal
     await this.#send(group)
   }
 

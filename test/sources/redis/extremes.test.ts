@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, inspect } from './harness.js'
+import { backendOn, Client, inspect, queueOn } from './harness.js'
 
 const server = await startRedis()
 afterAll(() => server.stop())
@@ -84,4 +84,14 @@ describe('another database', () => {
     await expect(refused.enqueue('x')).rejects.toMatchObject({ code: 'ERR_MILLRACE_BACKEND' })
     expect(await inspect(server).exists(`millrace:{${refused.name}}:messages`)).toBe(0)
   })
+})
+
+it('a header that ends in half a character does not disturb a queue whose keys take turns', async () => {
+  const queue = queueOn(backendOn(server.url), { perKey: { concurrency: 1 } })
+  const headers = { subject: 'hi 😀'.slice(0, 4) }
+  await queue.enqueueAll(['a', 'b'].map((payload) => ({ payload, key: 'k,"headers":', headers })))
+  await queue.enqueue('c', { headers })
+  expect(await queue.tryReceive()).toMatchObject({ payload: 'a', headers })
+  expect(await queue.tryReceive()).toMatchObject({ payload: 'c', headers })
+  expect(await queue.tryReceive()).toBeUndefined()
 })

@@ -1,4 +1,6 @@
 /** A server that loses data, or sends invalid replies. */
+
+import type { Queue } from 'millrace'
 import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
@@ -168,7 +170,40 @@ describe('a server that was never there', () => {
   })
 })
 
+describe('a server that has lost the settings of a queue, and refuses to take them again', () => {
+  it('makes the call reject with that refusal [Y45]', async () => {
+    const fresh = await freshServer()
+    const queue = queueOn(backendOn(fresh.url), { ageing: { stepMs: 5 } }, 'q')
+    for (const _ of [1, 2, 3]) await queue.enqueueAll(new Array(7_000).fill({ payload: 'a' }))
+    await inspect(fresh).del('millrace:{q}:queue')
+    await expect(queue.enqueue('b')).rejects.toMatchObject({ name: 'UnsupportedError', feature: 'ageing' })
+  })
+})
+
 describe('a closing client', () => {
+  it('waits for the answer to an enqueue that it has sent [Y50]', async () => {
+    const queue = queueOn(backendOn((await freshServer()).url))
+    await queue.size()
+    const [enqueued] = await Promise.all([queue.enqueue('a'), queue.close()])
+    expect(enqueued.status).toBe('enqueued')
+  })
+
+  it.each([
+    ['a pause', (queue: Queue<string>) => queue.pause()],
+    ['a longer retention', (queue: Queue<string>) => queue.configure({ retention: { outcomesMs: 86_400_000 } })],
+  ])('lets no keys expire that a later client keeps by %s [Y51]', async (_, change) => {
+    const fresh = await freshServer()
+    const first = queueOn(backendOn(fresh.url), {}, 'q')
+    await first.enqueue('a')
+    await first.take()
+    await first.close()
+    const redis = inspect(fresh)
+    const expiries = async () => Promise.all((await allKeys(redis)).map((key) => redis.pttl(key)))
+    await expect.poll(expiries).not.toContain(-1)
+    await change(queueOn(backendOn(fresh.url), {}, 'q'))
+    expect(await expiries()).toEqual([-1, -1, -1])
+  })
+
   it('leaves few keys of an empty queue, which expire unless the queue is used again [Y51]', async () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)

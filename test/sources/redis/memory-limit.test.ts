@@ -2,7 +2,8 @@ import { BackendError } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { turn } from '../../support/wait.js'
+import { pause, turn } from '../../support/wait.js'
+import { message } from '../memory/harness.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
 
 /** Sets a memory limit that the server already exceeds. */
@@ -23,6 +24,29 @@ function warnings(): Error[] {
 }
 
 describe('a server whose memory is full', () => {
+  it('refuses an enqueue although other messages are due [R8]', async () => {
+    const server = await freshServer()
+    const queue = new Client(backendOn(server.url))
+    await queue.enqueue({ id: 'due', delayMs: 1 })
+    await fillUp(server)
+    await pause(5)
+    await expect(queue.enqueue('b')).rejects.toThrow('OOM')
+  })
+
+  it('answers the repeat of an enqueue that it has stored before [R8]', async () => {
+    const server = await freshServer()
+    const queue = new Client(backendOn(server.url))
+    const token = queue.token()
+    const enqueue = () => queue.driver.enqueue([message({ id: 'a', delayMs: 1 })], token)
+    await enqueue()
+    await fillUp(server)
+    for (const _ of ['while a message is due', 'while nothing is due']) {
+      // The script tidies the queue once a second, which writes.
+      await pause(1_001)
+      expect(await enqueue()).toEqual(['enqueued'])
+    }
+  })
+
   it('refuses an enqueue with a typed error, and stores nothing of it [R8, G10]', async () => {
     const server = await freshServer()
     const redis = inspect(server)

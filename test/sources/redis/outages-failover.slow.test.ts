@@ -10,6 +10,7 @@ import { type RedisCluster, startCluster } from '../../support/servers/redis-clu
 import { type RedisSentinel, startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
 import { pause, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
@@ -267,6 +268,18 @@ describe('a cluster', async () => {
       const { length } = confirmed
       await expectStats(queues[index] as Queue<string>, { ackedTotal: length, enqueuedTotal: length, claimed: 0 })
     }
+  })
+
+  it('lists its queues although the scan takes longer than a connection may be silent', async ({ onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const node = await cluster.nodeOf('{far}')
+    const far = await rig.use(startTcpProxy(node.port))
+    const natMap = { [`127.0.0.1:${node.port}`]: { host: '127.0.0.1', port: far.port } }
+    const backend = rig.backend(new Cluster([...cluster.nodes], { natMap, lazyConnect: true }))
+    await rig.queue(backend, {}, 'far').size()
+    await node.command('EVAL', "for i = 1, 30000 do redis.call('SET', KEYS[1] .. i, '') end", 1, '{far}')
+    far.delay(100)
+    expect(await backend.queues()).toContain('far')
   })
 
   it('finds a half-open connection to one node, however busy the connections to the others are [A10, B22]', async ({

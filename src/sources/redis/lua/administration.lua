@@ -39,7 +39,7 @@ function life.store_settings(q, args, isReplacing)
   local before, refusal = life.rules(q), life.limits().refuse_lines(q, changes)
   if refusal then return refusal end
   -- A longer retention must not bring back forgotten outcomes.
-  if changes.retention then life.delete_outcomes(q) end
+  if changes.retention then life.delete_outcomes(q, FOREVER) end
   for name, text in pairs(changes) do
     named[name] = text
     call('HSET', q[QUEUE], name, text)
@@ -63,11 +63,13 @@ end
 
 function life.configure(q, at, count)
   q[WAKE] = 'all'
+  life.end_idle(q)
   return life.store_settings(q, { unpack(A, at, at + count - 1) }, true) or life.readSettings(q)
 end
 
 -- Pauses the queue, or a key.
 function life.pause(q, at, count)
+  life.end_idle(q)
   if count > 0 then return life.limits().pause_key(q, A[at], true) end
   life.set(q, PAUSED, true)
   return 1

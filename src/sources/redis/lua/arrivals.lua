@@ -18,7 +18,8 @@ local function given(at, count, i, priority)
 end
 
 -- Decides what happens to a new message. Also returns the message or outcome that has its id. The ids of cancelled and
--- expired messages are free, and that of the `leaving` message if its outcome is not kept.
+-- expired messages are free. `leaving` is the id of the message that the same settlement ends. That id is free only if the
+-- queue keeps no outcomes.
 local function fate_of(q, m, leaving)
   if m.id == leaving then
     local kept = life.rules(q).retention
@@ -57,10 +58,14 @@ function life.make_room(q, length, bytes, kept, phase)
   if held == 0 then q[BYTES] = 0 end
   local charge = q[BYTES] + bytes
   held = held + length
+  -- A batch that is larger than a limit can never fit. Take no message out then. To name the bound, count as if all were gone.
+  local isHopeless = limits.whenFull == 'dropOldest' and not next(kept) and
+    (limits.maxLength ~= cjson.null and length > limits.maxLength or limits.maxBytes ~= cjson.null and bytes > limits.maxBytes)
+  if isHopeless then held = held - call('ZCARD', q[READY]) end
   while true do
     bound = length > 0 and limits.maxLength ~= cjson.null and held > limits.maxLength and 'maxLength' or
       bytes > 0 and limits.maxBytes ~= cjson.null and charge > limits.maxBytes and 'maxBytes' or nil
-    local oldest = bound and limits.whenFull == 'dropOldest' and life.oldest_ready(q)
+    local oldest = bound and not isHopeless and limits.whenFull == 'dropOldest' and life.oldest_ready(q)
     if not oldest then break end
     local m = life.message_of(q, oldest)
     if m then
@@ -126,13 +131,13 @@ function life.store(q, at, count, priority, phase, leaving)
   local pushedOut = {}
   if not refusal and life.has(q, BOUND) then refusal, pushedOut = life.make_room(q, length, bytes, kept, phase) end
   if phase == 'check' or (refusal and not areCopies) then return refusal end
-  if life.has(q, RESTING) then life.wake_up(q) end
-  local isUsual = true
+  life.end_idle(q)
+  local isUsual, outcomes = true, {}
   for i, m in ipairs(batch) do
     if fates[i] ~= 'duplicate' then
       local present = life.read(q, m.id)
       if fates[i] == 'enqueued' then
-        if present then life.forget_outcome(q, present) end
+        outcomes[#outcomes + 1] = present
         q[ENQUEUED] = q[ENQUEUED] + 1
       else
         life.leave(q, present)
@@ -145,6 +150,7 @@ function life.store(q, at, count, priority, phase, leaving)
     end
     isUsual = isUsual and fates[i] == 'enqueued'
   end
+  life.blank_outcomes(q, outcomes)
   life.drop_all(q, pushedOut)
   return isUsual and 1 or fates
 end

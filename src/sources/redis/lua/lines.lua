@@ -11,7 +11,8 @@ local FORGET_EVERY = 10000
 
 -- The key of a message. Messages without a key have one line together.
 local function key_of(m)
-  m.key = m.key or m.meta ~= '' and cjson.decode(m.meta).key or ''
+  -- Decodes the key without the headers. They may have half of a surrogate pair, which `cjson` refuses.
+  m.key = m.key or cjson.decode(m.meta:match('^{"key":(.-"),"headers":') or m.meta:match('^{"key":(.*)}$') or '""')
   return m.key
 end
 

@@ -100,10 +100,17 @@ function life.find(q, id)
   return m and not is_forgotten(q, m) and m or nil
 end
 
--- Frees the id of an old outcome for a new message. Only blanks its entry, so that the list keeps its length.
-function life.forget_outcome(q, m)
-  -- An old outcome is near the head of the list, a new one near the end.
-  call('LSET', q[ENDS], call('LPOS', q[ENDS], m.id, 'RANK', m.at + 60000 < now and 1 or -1), '')
+-- Takes outcomes out of their list, because new messages have taken their ids. Only blanks the entries: `ROOM` counts
+-- them, so they count towards `maxOutcomes` until they are the oldest.
+function life.blank_outcomes(q, outcomes)
+  -- Each search walks the list. For many outcomes it is cheaper to read the list once.
+  local indexes = #outcomes > 10 and {}
+  for i, id in ipairs(indexes and call('LRANGE', q[ENDS], 0, -1) or {}) do indexes[id] = i - 1 end
+  for _, m in ipairs(outcomes) do
+    -- An old outcome is near the head of the list, a new one near the end.
+    local index = indexes and indexes[m.id] or call('LPOS', q[ENDS], m.id, 'RANK', m.at + 60000 < now and 1 or -1)
+    if index then call('LSET', q[ENDS], index, '') end
+  end
 end
 
 -- Deletes the answers of sessions that have not sent a request for a long time.
@@ -116,9 +123,9 @@ local function forget_sessions(q)
   call('HSET', q[QUEUE], 'scanned', found[1])
 end
 
--- Deletes forgotten outcomes, the oldest first. Returns how many.
-function life.delete_outcomes(q)
-  local ids, gone = call('LRANGE', q[ENDS], 0, STEP - 1), 0
+-- Deletes the forgotten outcomes among the oldest `count`. Returns whether that were all of them.
+local function delete_oldest(q, count)
+  local ids, gone = call('LRANGE', q[ENDS], 0, count - 1), 0
   for i, packed in ipairs(ids[1] and call('HMGET', q[RECORDS], unpack(ids)) or {}) do
     if packed and not is_forgotten(q, life.read(q, ids[i], packed)) then break end
     gone = i
@@ -128,30 +135,43 @@ function life.delete_outcomes(q)
     call('LPOP', q[ENDS], gone)
     q[ROOM] = q[ROOM] + gone
   end
-  return gone
+  return gone == count
+end
+
+-- Deletes forgotten outcomes, about `limit` at most. Returns whether more may be left. Reads more each time, and only one
+-- at first, because outcomes may have large results.
+function life.delete_outcomes(q, limit)
+  local count, gone = 1, 0
+  while gone < limit do
+    if not delete_oldest(q, count) then return false end
+    count, gone = math.min(2 * count, STEP), gone + count
+  end
+  return true
 end
 
 -- Called when a client closes the queue. If the queue has no messages, Redis deletes its outcomes after their
 -- retention, and its settings after a month.
-function life.rest(q)
+function life.beginIdle(q)
   if life.has(q, PAUSED) or call('EXISTS', q[READY], q[DELAYED], q[CLAIMS], q[LETTERS]) > 0 then return 1 end
   local outcomesMs = math.min(life.rules(q).retention.outcomesMs, LONGEST_EXPIRY)
   for _, key in ipairs({ q[RECORDS], q[ENDS] }) do call('PEXPIRE', key, outcomesMs + 1000) end
   call('PEXPIRE', q[QUEUE], math.max(outcomesMs + 1000, MONTH))
   if q[RARE] >= GATED then life.limits().expire_lines(q, math.max(outcomesMs + 1000, MONTH)) end
-  life.set(q, RESTING, true)
+  life.set(q, IDLE, true)
   return 1
 end
 
-function life.wake_up(q)
+-- Keeps the keys of a queue that is used again.
+function life.end_idle(q)
+  if not life.has(q, IDLE) then return end
   for _, key in ipairs({ q[QUEUE], q[RECORDS], q[ENDS] }) do call('PERSIST', key) end
   if q[RARE] >= GATED then life.limits().expire_lines(q) end
   q[ROOM] = life.rules(q).retention.maxOutcomes - call('LLEN', q[ENDS])
-  life.set(q, RESTING, false)
+  life.set(q, IDLE, false)
 end
 
 -- Deletes old answers and outcomes, once a second at most.
 function life.tidy(q)
   forget_sessions(q)
-  q[TIDY_AT] = life.delete_outcomes(q) == STEP and now or now + 1000
+  q[TIDY_AT] = life.delete_outcomes(q, STEP) and now or now + 1000
 end

@@ -7,7 +7,7 @@
 
 function enqueue(q, at)
   local count, priority, ids = tonumber(A[at]), A[at + 1], at + 1
-  if priority == '' or bit.band(q[RARE], BOUND + AGED + RESTING + TOPIC + LINED) ~= 0 then return life().enqueue(q, at) end
+  if priority == '' or bit.band(q[RARE], BOUND + AGED + IDLE + TOPIC + LINED) ~= 0 then return life().enqueue(q, at) end
   for from = 1, count, STEP do
     local to = math.min(count, from + STEP - 1)
     for _, held in ipairs(call('HMGET', q[RECORDS], unpack(A, ids + from, ids + to))) do
@@ -69,22 +69,22 @@ end
 
 -- The arguments are the total size of the messages, and then the claims without duplicates.
 local function ack(q, at, count)
-  local first, last = at + 1, at + count - 1
-  if count > STEP or q[NEXT_AT] <= now or q[RARE] >= LINED then return life().ack(q, first, last) end
+  local first, last, acked = at + 1, at + count - 1, count - 1
+  if acked > STEP or q[NEXT_AT] <= now or q[RARE] >= LINED then return life().ack(q, first, last) end
   -- Check several claims before any is removed. For a single claim, `ZREM` itself shows whether it was live.
-  for _, till in ipairs(count > 2 and call('ZMSCORE', q[CLAIMS], unpack(A, first, last)) or {}) do
+  for _, till in ipairs(acked > 1 and call('ZMSCORE', q[CLAIMS], unpack(A, first, last)) or {}) do
     if not till then return life().ack(q, first, last) end
   end
   if call('ZREM', q[CLAIMS], unpack(A, first, last)) == 0 then return { 'stale' } end
   local ids, ended, outcome, find = { '' }, { '', '' }, pack('OUTCOME', DONE, 0, now), string.find
-  for i = 1, count - 1 do
+  for i = 1, acked do
     local claim = A[at + i]
     local id = sub(claim, find(claim, '\n', 1, true) + 1)
     ids[i], ended[2 * i - 1], ended[2 * i] = id, id, outcome
   end
   call('HSET', q[RECORDS], unpack(ended))
   call('RPUSH', q[ENDS], unpack(ids))
-  q[ACKED], q[BYTES], q[ROOM] = q[ACKED] + count - 1, q[BYTES] - tonumber(A[at]), q[ROOM] - count + 1
+  q[ACKED], q[BYTES], q[ROOM] = q[ACKED] + acked, q[BYTES] - tonumber(A[at]), q[ROOM] - acked
   if bit.band(q[RARE], NOTED) ~= 0 then for _, id in ipairs(ids) do life().forget_notes(q, id) end end
   trim(q)
   return 1

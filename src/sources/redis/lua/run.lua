@@ -21,12 +21,16 @@ local isShowing = q[VERSION] == 0 and life().only_shows()
 if q[VERSION] == 0 and not (isShowing or life().make_again(q) or A[3] == 'settings') then
   return { '!', 'format', 0, FORMAT }
 end
-if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().do_what_is_due(q, STEP) end
-if q[TIDY_AT] <= now and not isShowing then life().tidy(q) end
 
--- `answers` has the old answers as one text, and then the new ones.
 local low, high = 0, -1
 if kept then low, high = unpacked('KEPT', kept) end
+if q[NEXT_AT] <= now and A[3] ~= 'sweep' then
+  -- What is due begins with a delete, after which a full server would take the enqueue too. A repeat must get its answer.
+  if A[3] == 'enqueue' and tonumber(A[4]) > high then call('HSET', q[QUEUE], 'state', q[STORED]) end
+  life().do_what_is_due(q, STEP)
+end
+
+-- `answers` has the old answers as one text, and then the new ones.
 local floor, top, replies, answers, at = math.max(low, tonumber(A[2])), high, {}, { '' }, 3
 while at < #A do
   local verb, seq, count, from = A[at], tonumber(A[at + 1]), tonumber(A[at + 2]), at + 3
@@ -39,21 +43,24 @@ while at < #A do
       answers[#answers + 1] = '\n' .. A[at + 1] .. ' ' .. keep:gsub('\n', '\n ')
       top = math.max(top, seq)
     end
-  -- A repeat writes the numbers again, because `WAIT` only waits for writes of the same client.
-  else q[STORED] = false end
+  else
+    -- Makes `save` write, so that a `WAIT` on this connection also covers the first try.
+    q[STORED] = false
+  end
   replies[#replies + 1] = reply
   at = from + count
 end
 
 if isShowing then return replies end
 
--- An enqueue that has stored nothing must still store its answer.
+-- An enqueue that has made no message ready may not have written yet. After this delete, a full server stores its answer.
 if A[3] == 'enqueue' and not q[WAKE] then call('HDEL', q[QUEUE], '') end
+if q[TIDY_AT] <= now then life().tidy(q) end
 if queues then
   for _, other in pairs(queues) do if other ~= q then save(other) end end
 end
 if answers[2] and floor <= high then
-  -- Keep the old answers from the first one that the session may still request. The answer to `high` is such a one.
+  -- Keep the old answers from the first one that the session may still request. The loop ends at `high` at the latest.
   local from, seq = KEPT_SIZE, nil
   repeat from, seq = kept:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
   answers[1] = sub(kept, from)

@@ -65,12 +65,3 @@ export async function timed(operations: number, work: () => Promise<unknown>): P
   const { user, system } = process.cpuUsage(before)
   return { operations, elapsedMs, cpuUs: user + system }
 }
-
-/**
- * Runs half of `count` without a sample first. When the runner collects the garbage of a closed connection, Node throws away
- * the optimised code for its objects. So the first second on a new connection measures the compiler.
- */
-export async function warm(count: number, run: (count: number) => Promise<Sample>): Promise<Sample> {
-  await run(Math.ceil(count / 2))
-  return run(count)
-}

@@ -1,5 +1,5 @@
 /** Options of all benches: fewer messages for a trial, and the choice of scenarios. */
-import type { Scenario } from './scenario.js'
+import type { Sample, Scenario } from './scenario.js'
 
 /** `BENCH_SHARE=0.01 npm run bench -- redis` is a trial: a hundredth of the messages, in one round. */
 const SHARE = Number(process.env['BENCH_SHARE'] ?? 1)
@@ -16,6 +16,19 @@ export function chosen(scenarios: readonly Scenario[], words = process.argv.slic
   return scenarios
     .filter(({ title }) => words.every((word) => title.includes(word)))
     .map((scenario) => (isTrial ? { ...scenario, rounds: 1 } : scenario))
+}
+
+/** The same for all contenders. By a number of messages, a fast one would get less time than the compiler needs. */
+const WARM_UP_MS = scaled(2_000)
+
+/**
+ * Works without a sample first. When the runner collects the garbage of a closed connection, Node throws away the optimised
+ * code for its objects. So the first seconds on a new connection measure the compiler.
+ */
+export async function warm(count: number, run: (count: number) => Promise<Sample>): Promise<Sample> {
+  const endsAt = performance.now() + WARM_UP_MS
+  while (performance.now() < endsAt) await run(Math.ceil(count / 2))
+  return run(count)
 }
 
 /** Runs with a new connection. */

@@ -1,7 +1,7 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD } from '../messages.js'
-import { type Contender, type Sample, type Scenario, timed, warm } from '../scenario.js'
-import { scaled, withConnection } from '../trial.js'
+import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
+import { scaled, warm, withConnection } from '../trial.js'
 import { Raw } from './raw.js'
 import type { Server } from './server.js'
 import { BATCH, type Product, type Store } from './store.js'

@@ -1,7 +1,7 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
-import { type Sample, type Scenario, warm } from '../scenario.js'
-import { scaled, withConnection } from '../trial.js'
+import type { Sample, Scenario } from '../scenario.js'
+import { scaled, warm, withConnection } from '../trial.js'
 import { byHand, byHandGrouped } from './by-hand.js'
 import { type Server, timedWith } from './server.js'
 import type { Product, Store } from './store.js'

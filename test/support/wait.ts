@@ -1,3 +1,6 @@
+import { syncBuiltinESMExports } from 'node:module'
+import timers from 'node:timers/promises'
+
 /** Waits until the condition holds. Fails with its name if that takes too long. */
 export async function until(
   what: string,
@@ -32,12 +35,23 @@ export function pause(ms: number): Promise<void> {
 /** Runs work while no new timer fires. So work that sleeps never ends, and slow work ends on any machine. */
 export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
   const { setTimeout } = globalThis
-  const never = () => setTimeout(() => {}, 3_600_000).unref()
-  globalThis.setTimeout = never as unknown as typeof setTimeout
+  const { setTimeout: sleep } = timers
+  const install = (callbacks: unknown, promises: unknown) => {
+    Object.assign(globalThis, { setTimeout: callbacks })
+    Object.assign(timers, { setTimeout: promises })
+    syncBuiltinESMExports()
+  }
+  install(
+    () => setTimeout(() => {}, 3_600_000).unref(),
+    () => new Promise(() => {}),
+  )
+  const hang = gate<never>()
+  const timer = setTimeout(() => hang.fail(new Error('the work waits for a timer')), 20_000)
   try {
-    return await work()
+    return await Promise.race([work(), hang.promise])
   } finally {
-    globalThis.setTimeout = setTimeout
+    clearTimeout(timer)
+    install(setTimeout, sleep)
   }
 }
 

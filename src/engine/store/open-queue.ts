@@ -63,11 +63,12 @@ export class OpenQueue<T> implements RequestOwner {
   isClosed = false
   /** The topic of a group. A new group takes the settings that its options leave out from there. */
   topic: Pick<OpenQueue<never>, 'ready' | 'settings'> | undefined
+  /** For each key, the verb of the last call of `setPaused`, while any call waits for its answer. */
+  readonly #pauseWishes = new Map<string | undefined, { verb: 'pause' | 'resume'; calls: number }>()
   #generation: number | undefined
   #settingsReadAt = Number.NEGATIVE_INFINITY
   #isClosing = false
   #ready: Promise<void> | undefined
-  #lastChange: Promise<void> | undefined
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
 
@@ -154,20 +155,25 @@ export class OpenQueue<T> implements RequestOwner {
 
   async configure(changes: SettingChanges<T>): Promise<void> {
     checkSupport(this.backend, changes)
-    return this.#changeInOrder(async () => {
-      await this.ready()
-      checkRetention('retention', changes.retention, this.settings?.ephemeral)
-      // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
-      const stored = await this.request((driver) => driver.settings({}))
-      this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
-      if (changes.codec) this.codec = changes.codec
-    })
+    await this.ready()
+    checkRetention('retention', changes.retention, this.settings?.ephemeral)
+    // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
+    const stored = await this.request((driver) => driver.settings({}))
+    this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
+    if (changes.codec) this.codec = changes.codec
   }
 
-  /** Pauses or resumes the queue, or one key. */
+  /** Pauses or resumes the queue, or one key. Each try sends the latest wish. Otherwise a repeat could undo a later call. */
   async setPaused(verb: 'pause' | 'resume', key: string | undefined): Promise<void> {
     if (key !== undefined) requireFeature(this.backend, 'claimLimits')
-    return this.#changeInOrder(() => this.call((driver) => driver[verb](key)))
+    const wish = this.#pauseWishes.get(key) ?? { verb, calls: 0 }
+    this.#pauseWishes.set(key, Object.assign(wish, { verb, calls: wish.calls + 1 }))
+    try {
+      await this.call((driver) => driver[wish.verb](key))
+    } finally {
+      wish.calls -= 1
+      if (wish.calls === 0) this.#pauseWishes.delete(key)
+    }
   }
 
   /** Emits a gap if the answer to a claim shows one. */
@@ -181,17 +187,6 @@ export class OpenQueue<T> implements RequestOwner {
   close(graceMs?: number): Promise<Released> {
     this.#closed ??= this.#close(graceMs)
     return this.#closed
-  }
-
-  /** These changes have no token, so a repeat runs again. If a later change were on its way, the repeat would undo it. */
-  #changeInOrder(change: () => Promise<void>): Promise<void> {
-    const changing = this.#lastChange?.then(change, change) ?? change()
-    const forget = () => {
-      if (this.#lastChange === changing) this.#lastChange = undefined
-    }
-    this.#lastChange = changing
-    changing.then(forget, forget)
-    return changing
   }
 
   async #agree(): Promise<void> {

@@ -158,8 +158,6 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   async outcome(id: string, watch: boolean) {
-    const error = this.closedError()
-    if (error) throw error
     const watched = this.runner.watchedIn(this.queue)
     // Add the id before reading the outcome. Otherwise the message could end in between, without a hint.
     if (watch) watched.add(id)

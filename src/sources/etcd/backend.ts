@@ -57,7 +57,8 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
   }
 
   watchedIn(queue: string): Set<string> {
-    return this.#queueOf(queue).hints.board.watched
+    // A step may still run after its queue has closed. That must not open the queue again.
+    return this.#queues.get(queue)?.hints.board.watched ?? new Set()
   }
 
   /** Closes the store of a queue with its last driver. */

@@ -123,7 +123,7 @@ export class Plan {
   readonly heads = new Set<string>()
   readonly #unknown = new Map<string, Get>()
   readonly #assumedAbsent = new Set<string>()
-  /** The keys whose first write was a put. For a row that means that etcd does not have it. */
+  /** The keys that the plan has put without deleting them first. Such a row is new to etcd. */
   readonly #created = new Set<string>()
   /** The approximate size of the transaction. */
   bytes = 0
@@ -171,14 +171,11 @@ export class Plan {
     return this.writes.has(key) ? this.writes.get(key) : this.#read({ get: key }, isLikelyThere)
   }
 
-  /**
-   * Counts the rows from `from` to before `end`. `name` must be the same in the next plan, so that it finds the count.
-   * `end` need not be: the row of a message that arrives in the plan has the time in its key.
-   */
-  count(name: string, from: string, end: string): number {
+  /** Counts the rows from `start` to before `end`. etcd has none before `from`. `name` identifies the count among the known values. */
+  count(name: string, start: string, end: string, from: string): number {
     let count = Number(this.#read({ get: name, from, countTo: end }) ?? 0)
     for (const [key, value] of this.writes) {
-      if (key >= from && key < end) count += (value ? 1 : 0) - (this.#created.has(key) ? 0 : 1)
+      if (key >= start && key < end) count += (value ? 1 : 0) - (this.#created.has(key) ? 0 : 1)
     }
     return count
   }

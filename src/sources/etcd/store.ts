@@ -147,7 +147,10 @@ export class Store {
     }
     this.#loop = undefined
     this.#scheduleSweep()
-    if (this.line.isInLine) setTimeout(() => this.#loop ?? this.#leaveLine(), IDLE_IN_LINE_MS).unref()
+    if (!this.line.isInLine) return
+    setTimeout(() => {
+      if (!this.#loop) void this.#leaveLine()
+    }, IDLE_IN_LINE_MS).unref()
   }
 
   /** Runs and answers the first steps, as many as fit in one transaction. Returns the others. */

@@ -128,7 +128,7 @@ export class WriterLine {
     else this.#waitTimer?.refresh()
   }
 
-  /** Fulfils when all processes ahead have written, or when none of them has for the longest wait that they ask for. */
+  /** Fulfils when all processes ahead have written, or when the line has stood still for longer than any of them needs. */
   async awaitTurn(): Promise<void> {
     this.#changed.clear()
     if (this.#ahead.length === 0 || !this.isWatched) return

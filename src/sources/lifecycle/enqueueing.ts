@@ -165,7 +165,7 @@ export function checkRoom(queue: QueueStore, charge: Charge, leaving?: Message, 
 
 /** Drops the oldest ready messages until the queue is within its limits. Call it after the charge was stored. */
 export function dropOldest(queue: QueueStore, charge: Charge): void {
-  // The numbers of the queue include the charge, so it is its own relief. It only selects the limits to check.
+  // The queue already counts the charge. Passing it twice adds nothing, and checks only the limits that it touches.
   while (exceededBound(queue, charge, charge)) {
     const oldest = queue.oldestReady()
     if (!oldest) return

@@ -16,16 +16,17 @@ import { Transaction } from './transaction.js'
 
 /** The prepared statements of each connection. */
 const prepared = new WeakMap<object, Statements>()
+/** The file that was at the path of each connection at its first request. */
+const files = new WeakMap<object, string | undefined>()
 
 /** The requests that one queue takes inside a transaction of the caller. */
 export function ownTransactionOf(queue: string, target: Target): OwnTransaction {
-  /** The file that each connection had at its first request. */
-  const files = new WeakMap<object, string | undefined>()
+  const checked = new WeakSet<object>()
   function run<T>(connection: object, step: Step<T>): T {
-    const file = fileAt(target)
-    if (!files.has(connection)) checkConnection(connection, target)
-    else if (files.get(connection) !== file) throw fileIsGone(target)
-    files.set(connection, file)
+    if (!checked.has(connection)) checkConnection(connection, target)
+    checked.add(connection)
+    if (!files.has(connection)) files.set(connection, fileAt(target))
+    else if (files.get(connection) !== fileAt(target)) throw fileIsGone(target)
     const database = connection as SqliteDatabase
     try {
       return inTransaction(database, () => inSavepoint(database, queue, step))
@@ -71,7 +72,7 @@ function checkConnection(connection: object, target: Target): void {
     throw new InvalidOptionError('connection', connection, `an open SQLite connection to ${target.path}`)
   // Each package has its own copy of SQLite, and two copies in one process do not see each other's locks.
   if (packageOf(connection) !== target.packageName) {
-    const expected = `a connection of ${target.packageName}, or the one that you have passed to sqliteBackend()`
+    const expected = `a connection of ${target.packageName}, which the backend uses (or pass yours to sqliteBackend)`
     throw new InvalidOptionError('connection', connection, expected)
   }
 }

@@ -69,6 +69,7 @@ const OLDEST_OUTCOME = `SELECT id, endNumber, endedAt FROM millrace_messages WHE
 /** Deletes the outcomes up to a number and an instant. */
 const FORGET = `DELETE FROM millrace_messages WHERE queue = ? AND state > 3 AND endNumber <= ? AND endedAt <= ?
   AND ${IS_NOT_AWAITED}`
+const FORGET_REPLIES = `${FORGET} AND id GLOB '${REQUEST}*'`
 /** The same rule as `placeOf`. */
 const PLACE_ALL = `UPDATE millrace_messages SET rank = iif(priority > ?, priority, ${AGEING_RANK}),
   place = arrivedAt + iif(priority > ?, 0, CAST(round(priority * ?) AS INTEGER)) WHERE queue = ? AND state = 0`
@@ -235,9 +236,9 @@ export class SqliteQueue extends QueueStore {
     const { id, ends } = this.numbers
     const oldest = this.statements.of(OLDEST_OUTCOME).get(id, this.now) as OutcomeRow | undefined
     if (!oldest) return
-    if (isRequest(oldest.id)) return this.forget(this.read(oldest.id) as Message)
     const { maxOutcomes, outcomesMs } = this.settings.retention
     const last = oldest.endNumber + limit
+    if (isRequest(oldest.id)) this.statements.of(FORGET_REPLIES).run(id, last, this.now, this.now)
     const forget = this.statements.of(FORGET)
     if (oldest.endNumber <= ends - maxOutcomes) forget.run(id, Math.min(ends - maxOutcomes, last), this.now, this.now)
     if (oldest.endedAt <= this.now - outcomesMs) forget.run(id, last, this.now - outcomesMs, this.now)

@@ -128,12 +128,14 @@ describe('a process far from etcd, beside two near ones that write without a pau
   /** Too large for a row, so a reader needs a second call. By then another message is the first. */
   const LARGE = 'x'.repeat(2_000)
 
-  async function besideNearOnes(work: (far: Queue<string>) => Promise<void>): Promise<void> {
+  async function besideNearOnes(work: (far: Queue<string>, farPlace: string) => Promise<void>): Promise<void> {
     const rig = new Rig(onTestFinished)
     const network = await rig.use(startTcpProxy(server.port))
     network.delay(100)
     const far = rig.queue(rig.backend(`http://127.0.0.1:${network.port}`))
     await far.enqueueAll(idsOf(10).map(() => ({ payload: LARGE })))
+    // So far only the far process has a record. Its place in the line has the same name.
+    const [record = ''] = await server.gateway.keys(`millrace/${far.name}/s/`)
     const cancel = new AbortController()
     let replaced = 0
     const replaceMessages = () => {
@@ -147,7 +149,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
     const running = Promise.all([replaceMessages(), replaceMessages()])
     try {
       await until('the near ones write', () => replaced > 10)
-      await work(far)
+      await work(far, record.replace('/s/', '/w/line/'))
     } finally {
       cancel.abort()
       await running
@@ -165,12 +167,9 @@ describe('a process far from etcd, beside two near ones that write without a pau
     }))
 
   it('gives up its place in the line when it has read [E17]', () =>
-    besideNearOnes(async (far) => {
-      const line = `millrace/${far.name}/w/line/`
-      // The far process asks the others to wait for a whole second.
-      const isInLine = async () => (await server.gateway.list(line)).some(({ value }) => Number(value) > 900)
+    besideNearOnes(async (far, farPlace) => {
       await far.stats()
-      expect(await isInLine()).toBe(false)
+      expect(await server.gateway.keys(farPlace)).toEqual([])
     }))
 
   it('gets its turn to claim and to ack [E17]', () =>

@@ -49,6 +49,15 @@ describe('a hundred large messages', () => {
   })
 })
 
+it('a request that is too large by itself is refused before the upkeep, of which there may always be more', async () => {
+  const queue = await filled()
+  await loseClaims(queue)
+  const client = rig.client(server.url, queue.name)
+  const tooLarge = client.driver.configure({ codec: 'x'.repeat(1_500_000) })
+  await expect(tooLarge).rejects.toMatchObject({ name: 'LimitError' })
+  expect(await server.gateway.count(`millrace/${queue.name}/r/`)).toBe(0)
+})
+
 it('the outcomes of more transactions than one step deletes are all deleted', async () => {
   const queue = rig.queue(rig.backend(server.url))
   await queue.enqueueAll(new Array(500).fill({ payload: 'x' }))

@@ -222,10 +222,10 @@ describe.concurrent('a server without free space', () => {
     expect(tookMs).toBeLessThan(3_000)
     // Reads still work.
     expect(await other.stats()).toMatchObject({ ready: 1, claimed: 1 })
-    const settling = a?.ack().catch((error: Error) => error.name)
     const late = followed(unread)
     await until('the late consumer waits', () => connects(late.events).includes('reconnecting'))
     expect(await unread.stats()).toMatchObject({ ready: 40 })
+    const settling = a?.ack().catch((error: Error) => error.name)
     await pause(1_000)
     expect(await Promise.race([waiting.ended, late.ended, pause(100).then(() => 'waits')])).toBe('waits')
 

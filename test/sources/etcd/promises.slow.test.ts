@@ -224,9 +224,12 @@ describe('a transaction', () => {
   it('counts the messages ahead of one after the changes of its earlier steps', async () => {
     const [queue] = rig.pair(server.url)
     await queue.size()
-    const enqueuing = ['a', 'b'].map((id) => queue.enqueue(id, { id }))
-    const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('b'), ...enqueuing])
-    expect(explanation).toMatchObject({ state: 'ready', ahead: 0 })
+    const enqueuing = ['a', 'b', 'c'].map((id) => queue.enqueue(id, { id }))
+    const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('c'), ...enqueuing])
+    expect(explanation).toMatchObject({ state: 'ready', ahead: 1 })
+    expect(await queue.explain('b')).toMatchObject({ ahead: 0 })
+    const [, moved] = await Promise.all([queue.enqueue('b', { id: 'b', ifExists: 'replace' }), queue.explain('b')])
+    expect(moved).toMatchObject({ ahead: 1 })
   })
 
   it('that has no room for the result of one ack confirms the other acks of its turn', async () => {

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { timed } from '../../support/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { pause, turn } from '../../support/wait.js'
+import { pause, turn, withoutTimers } from '../../support/wait.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
 import { startLiar } from './rig.js'
 
@@ -184,7 +184,7 @@ describe('a closing client', () => {
   it('waits for the answer to an enqueue that it has sent [Y50]', async () => {
     const queue = queueOn(backendOn((await freshServer()).url))
     await queue.size()
-    const [enqueued] = await Promise.all([queue.enqueue('a'), queue.close()])
+    const [enqueued] = await withoutTimers(() => Promise.all([queue.enqueue('a'), queue.close()]))
     expect(enqueued.status).toBe('enqueued')
   })
 

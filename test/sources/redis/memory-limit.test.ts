@@ -1,4 +1,4 @@
-import { BackendError } from 'millrace'
+import { BackendError, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
@@ -31,6 +31,16 @@ describe('a server whose memory is full', () => {
     await fillUp(server)
     await pause(5)
     await expect(queue.enqueue('b')).rejects.toThrow('OOM')
+  })
+
+  it('refuses a publish although messages of a group are due [R8]', async () => {
+    const server = await freshServer()
+    const topic = new Topic('news', { backend: backendOn(server.url) })
+    await topic.group('mail')
+    await topic.publish('due', { delayMs: 1 })
+    await fillUp(server)
+    await pause(5)
+    await expect(topic.publish('b')).rejects.toThrow('OOM')
   })
 
   it('answers the repeat of an enqueue that it has stored before [R8]', async () => {

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { requestId } from '../../../src/contract/names.js'
-import { until } from '../../support/wait.js'
+import { pause, until } from '../../support/wait.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }
@@ -36,6 +36,16 @@ describe('outcomes', () => {
     await client.stats()
     expect(rowsOf(path)).toBe(10 + 1)
     expect(await client.driver.outcome(id, false)).toEqual({ state: 'done' })
+  })
+
+  it('of requests are deleted together when no requester waits any more [S13]', async () => {
+    const path = freshPath()
+    const client = clientOn(path)
+    await client.enqueue(...Array.from({ length: 50 }, (_, index) => requestId(1_500, `killed-${index}`)))
+    await Promise.all((await client.claim(50)).map((claim) => client.ack(claim)))
+    await pause(1_510)
+    await client.stats()
+    expect(rowsOf(path)).toBe(0)
   })
 
   it('beyond the limit are forgotten, and the newest are known [S13]', async () => {

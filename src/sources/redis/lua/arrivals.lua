@@ -58,7 +58,8 @@ function life.make_room(q, length, bytes, kept, phase)
   if held == 0 then q[BYTES] = 0 end
   local charge = q[BYTES] + bytes
   held = held + length
-  -- A batch that is larger than a limit can never fit. Take no message out then. To name the bound, count as if all were gone.
+  -- A batch above a limit never fits, so take nothing out. Leave the ready messages out of `held`, so that the error names
+  -- the limit that dropping cannot meet.
   local isHopeless = limits.whenFull == 'dropOldest' and not next(kept) and
     (limits.maxLength ~= cjson.null and length > limits.maxLength or limits.maxBytes ~= cjson.null and bytes > limits.maxBytes)
   if isHopeless then held = held - call('ZCARD', q[READY]) end

@@ -123,7 +123,7 @@ local function forget_sessions(q)
   call('HSET', q[QUEUE], 'scanned', found[1])
 end
 
--- Deletes the forgotten outcomes among the oldest `count`. Returns whether that were all of them.
+-- Deletes the forgotten outcomes among the oldest `count`. Returns true if it has deleted `count`, so more may follow.
 local function delete_oldest(q, count)
   local ids, gone = call('LRANGE', q[ENDS], 0, count - 1), 0
   for i, packed in ipairs(ids[1] and call('HMGET', q[RECORDS], unpack(ids)) or {}) do
@@ -138,8 +138,8 @@ local function delete_oldest(q, count)
   return gone == count
 end
 
--- Deletes forgotten outcomes, about `limit` at most. Returns whether more may be left. Reads more each time, and only one
--- at first, because outcomes may have large results.
+-- Deletes forgotten outcomes, about `limit` at most. Returns whether more may be left. Reads 1, 2, 4 … at a time,
+-- because outcomes may have large results.
 function life.delete_outcomes(q, limit)
   local count, gone = 1, 0
   while gone < limit do

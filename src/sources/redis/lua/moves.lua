@@ -233,6 +233,13 @@ function life.do_what_is_due(q, limit)
   return moved
 end
 
+-- Does what is due before the steps of a call. That begins with a delete, after which a full server takes every write. So a
+-- new enqueue writes first, to be refused. A repeated one does not, because it must get its stored answer.
+function life.catch_up(q, isNewEnqueue)
+  if isNewEnqueue then call('HSET', q[QUEUE], 'state', q[STORED]) end
+  life.do_what_is_due(q, STEP)
+end
+
 -- Takes the first ready messages of a queue that has ageing or times to live.
 local function take_first(q, max)
   local taken = {}

@@ -24,11 +24,7 @@ end
 
 local low, high = 0, -1
 if kept then low, high = unpacked('KEPT', kept) end
-if q[NEXT_AT] <= now and A[3] ~= 'sweep' then
-  -- What is due begins with a delete, after which a full server would take the enqueue too. A repeat must get its answer.
-  if A[3] == 'enqueue' and tonumber(A[4]) > high then call('HSET', q[QUEUE], 'state', q[STORED]) end
-  life().do_what_is_due(q, STEP)
-end
+if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().catch_up(q, A[3] == 'enqueue' and tonumber(A[4]) > high) end
 
 -- `answers` has the old answers as one text, and then the new ones.
 local floor, top, replies, answers, at = math.max(low, tonumber(A[2])), high, {}, { '' }, 3

@@ -11,7 +11,7 @@ local function opened(keys, at)
   if not queues[keys[at]] then
     local other = open(keys, at, '')
     if other[VERSION] ~= FORMAT and other[VERSION] ~= 0 then return nil, { '!', 'format', other[VERSION], FORMAT } end
-    if other[NEXT_AT] <= now then life.do_what_is_due(other, STEP) end
+    if other[NEXT_AT] <= now then life.catch_up(other, A[3] == 'enqueue') end
     queues[keys[at]] = other
   end
   return queues[keys[at]]

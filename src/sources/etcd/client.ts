@@ -16,6 +16,8 @@ export interface Get {
   readonly end?: string
   /** Reads from here. The caller knows that the range has nothing before it, which spares etcd a walk. */
   readonly from?: string
+  /** Reads only to before here, which spares etcd a walk too. The rest of the range stays unknown. */
+  readonly until?: string | undefined
   readonly limit?: number
   /** Counts the keys between `from` and this one instead. `get` is then only a name for the result. */
   readonly countTo?: string
@@ -181,7 +183,7 @@ export class EtcdClient {
       return { request_put: { key: this.#key(op.put), value: op.value, ...(op.lease && { lease: op.lease }) } }
     }
     if ('delete' in op) return { request_delete_range: { key: this.#key(op.delete) } }
-    const { get, end, from = get, limit = 0, countTo } = op
+    const { get, from = get, until: end = op.end, limit = 0, countTo } = op
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }
     }

@@ -21,7 +21,7 @@ import { grantable } from './leases.js'
 import { Messages } from './messages.js'
 import { Outcomes } from './outcomes.js'
 import type { Plan } from './plan.js'
-import { decodeHead, encodeHead, endOf, type Head, type Keys, VERSION } from './records.js'
+import { decodeHead, encodeHead, type Head, type Keys, VERSION } from './records.js'
 import { Replies } from './replies.js'
 
 /** Upkeep stops when the plan has this size. */
@@ -65,7 +65,7 @@ export class EtcdQueue extends QueueStore {
     this.isPaused = head?.isPaused ?? false
     this.#dueAt = head?.dueAt ?? NEVER
     this.claims = new Claims(keys, plan, this.now)
-    this.#messages = new Messages(keys, plan, news?.front)
+    this.#messages = new Messages(keys, plan, { ...this.numbers }, news?.front)
     this.#outcomes = new Outcomes(keys, plan, this, head)
     this.#replies = new Replies(keys, plan, head)
     this.#enqueued = this.numbers.enqueued
@@ -185,8 +185,7 @@ export class EtcdQueue extends QueueStore {
     const { front } = this.#messages
     if (!claims.isChanged && JSON.stringify(this.#head) === this.#storedHead) return
     // A consumer that has claimed messages will soon claim more. Its rivals claim as many before.
-    const ready = keys.rows('ready')
-    if (claims.granted > 0) plan.prefetch(ready, endOf(ready), claims.granted * (1 + plan.rivals), front)
+    if (claims.granted > 0) this.#messages.prefetch(claims.granted * (1 + plan.rivals))
     for (const [key, value] of claims.records(txnNumber)) plan.put(key, value)
     this.#outcomes.putPage()
     const rows = claims.hasForeignChanges ? undefined : this.#messages.changedRows

@@ -5,9 +5,10 @@
  * stored in the record of its process. So a claim does not write the message again.
  */
 import { type Message, NEVER } from '../lifecycle/message.js'
+import type { Numbers } from '../lifecycle/numbers.js'
 import { positionIn } from '../lifecycle/order.js'
 import type { KeyValue } from './client.js'
-import type { Plan } from './plan.js'
+import type { Plan, Whereabouts } from './plan.js'
 import {
   decodeMessage,
   encodeMessage,
@@ -23,6 +24,9 @@ import {
 
 const MOST_PRIORITIES = 64
 const DUE_AT_ONCE = 200
+/** The first read of a long queue spans about so many rows. If they are not there, each further read spans `WIDER` times more. */
+const SPANNED_ROWS = 256
+const WIDER = 8
 /** The head shows the changed rows to other processes, up to this many characters. */
 const MOST_SHOWN_CHARACTERS = 4_096
 
@@ -34,14 +38,19 @@ export class Messages {
   front: string
   /** `front` before the plan. */
   readonly #storedFront: string
+  /** No message was ready before the plan, and the plan has not made one ready yet. */
+  #isEmpty: boolean
 
   constructor(
     readonly keys: Keys,
     readonly plan: Plan,
+    /** The numbers before the plan. */
+    readonly stored: Readonly<Numbers>,
     front = keys.rows('ready'),
   ) {
     this.front = front
     this.#storedFront = front
+    this.#isEmpty = stored.ready === 0
   }
 
   /** The message or the outcome of an id, without a separate payload. */
@@ -58,10 +67,17 @@ export class Messages {
   list(list: RowList, limit: number, after?: readonly number[]): Message[] {
     const prefix = this.keys.rows(list)
     const end = endOf(prefix)
-    if (after) return this.#messagesOf(this.plan.range(`${this.keys.row(list, after)}\0`, end, limit))
-    const rows = this.plan.range(prefix, end, limit, list === 'ready' ? this.#storedFront : prefix)
-    if (list === 'ready' && rows[0]) this.front = rows[0].key
+    const start = after ? `${this.keys.row(list, after)}\0` : prefix
+    if (list !== 'ready') return this.#messagesOf(this.plan.range(start, end, limit))
+    const rows = this.plan.range(start, end, limit, this.#whereabouts(after ? start : this.#storedFront, limit))
+    if (!after && rows[0]) this.front = rows[0].key
     return this.#messagesOf(rows)
+  }
+
+  /** Lets the transaction read the next ready messages, if the plan leaves fewer than `count` known. */
+  prefetch(count: number): void {
+    const start = this.keys.rows('ready')
+    this.plan.prefetch(start, endOf(start), count, this.#whereabouts(this.front, count))
   }
 
   countAhead(message: Message): number {
@@ -77,7 +93,7 @@ export class Messages {
     const end = endOf(start)
     let from = this.#storedFront
     while (first.length < MOST_PRIORITIES) {
-      const [next] = this.#messagesOf(this.plan.range(start, end, 1, from))
+      const [next] = this.#messagesOf(this.plan.range(start, end, 1, this.#whereabouts(from, 1)))
       if (!next) break
       first.push(next)
       start = this.keys.row('ready', [next.rank + 1])
@@ -118,7 +134,8 @@ export class Messages {
     this.plan.put(this.keys.message(id), stored)
     this.plan.put(row, encodeRow(id, stored))
     if (state !== 'ready') return
-    if (row < this.front) this.front = row
+    if (this.#isEmpty || row < this.front) this.front = row
+    this.#isEmpty = false
     if (dueAt !== NEVER) this.plan.put(this.#expiryOf(message), encodeRow(id))
   }
 
@@ -148,6 +165,19 @@ export class Messages {
       message.bytes = this.plan.get(this.keys.payload(message.id)) ?? message.bytes
     }
     return message
+  }
+
+  /** Estimates where `count` ready messages behind a key end, as if all had arrived evenly since that one. */
+  #whereabouts(from: string, count: number): Whereabouts {
+    const [rank, place] = this.keys.positionIn('ready', from)
+    const { ready, latestArrivalAt } = this.stored
+    const likelyEnds: string[] = []
+    if (rank === undefined || place === undefined || place > latestArrivalAt) return { from, likelyEnds }
+    for (let rows = Math.max(SPANNED_ROWS, WIDER * count); rows < ready; rows *= WIDER) {
+      const spanMs = Math.floor(((latestArrivalAt - place) * rows) / ready)
+      likelyEnds.push(this.keys.row('ready', [rank, place + spanMs + 1]))
+    }
+    return { from, likelyEnds }
   }
 
   #rowOf(message: Message, state: Waiting): string {

@@ -24,6 +24,14 @@ interface Range {
   readonly isAll: boolean
 }
 
+/** Where the first rows of a range are. etcd walks over all keys that a read spans, deleted ones too, whatever its limit. */
+export interface Whereabouts {
+  /** The range has no row before this key. */
+  readonly from: string
+  /** Rising keys before which the rows most likely are. Each read ends at the first that is beyond the known rows. */
+  readonly likelyEnds: readonly string[]
+}
+
 const NO_ROWS: Range = { rows: [], end: '', isAll: false, from: '' }
 
 /** Values and revisions of keys, all from the same state of the queue. */
@@ -60,10 +68,11 @@ export class Known {
   }
 
   /** Stores the answer to a read. */
-  update({ get, end, from = get, limit }: Get, found: readonly KeyValue[]): void {
+  update({ get, end, from = get, until, limit }: Get, found: readonly KeyValue[]): void {
     if (end !== undefined) {
-      const isAll = found.length < (limit ?? Number.POSITIVE_INFINITY)
-      this.#ranges.set(get, { rows: found, isAll, from, end: isAll ? end : `${found.at(-1)?.key}\0` })
+      const isCut = found.length >= (limit ?? Number.POSITIVE_INFINITY)
+      const knownEnd = isCut ? `${found.at(-1)?.key}\0` : (until ?? end)
+      this.#ranges.set(get, { rows: found, isAll: knownEnd === end, from, end: knownEnd })
       return
     }
     this.#values.set(get, found[0]?.value)
@@ -185,12 +194,14 @@ export class Plan {
     if (!this.writes.has(key)) this.known.set(key, value)
   }
 
-  /** The first rows of a range. The caller knows that it has none before `from`. */
-  range(start: string, end: string, count: number, from = start): readonly KeyValue[] {
+  /** The first rows of a range. */
+  range(start: string, end: string, count: number, where?: Whereabouts): readonly KeyValue[] {
+    const { from = start, likelyEnds = [] } = where ?? {}
     const range = this.known.range(start, from)
     const { rows, isAll } = range
     const found = merged(range, start, this.writes, count)
-    const get = { get: start, end, from, limit: Math.max(FEWEST_ROWS, 2 * count, rows.length) }
+    const until = likelyEnds.find((key) => key > range.end)
+    const get = { get: start, end, from, until, limit: Math.max(FEWEST_ROWS, 2 * count, rows.length) }
     if (!this.reads.has(start)) this.reads.set(start, get)
     if (found.length < count && !isAll) {
       const more = { ...get, limit: get.limit + 2 * (rows.length - found.length) }
@@ -201,11 +212,12 @@ export class Plan {
   }
 
   /** Reads the first rows of a range for the next plan, if this plan leaves few of them. */
-  prefetch(start: string, end: string, count: number, from: string): void {
+  prefetch(start: string, end: string, count: number, { from, likelyEnds }: Whereabouts): void {
     const range = this.known.range(start, from)
     const enough = Math.max(FEWEST_ROWS / 4, count)
     if (range.isAll || merged(range, start, this.writes, enough).length >= enough) return
-    this.prefetches.set(start, { get: start, end, from, limit: Math.max(FEWEST_ROWS, 4 * count) })
+    const until = likelyEnds.find((key) => key > range.end)
+    this.prefetches.set(start, { get: start, end, from, until, limit: Math.max(FEWEST_ROWS, 4 * count) })
   }
 
   put(key: string, value: Buffer, lease?: string): void {

@@ -59,6 +59,11 @@ export class Keys {
   row(list: RowList, position: readonly number[]): string {
     return this.rows(list) + position.map((value) => (value + 1).toString(16).padStart(14, '0')).join('')
   }
+
+  /** The position in the key of a row. Empty for the start of the list. */
+  positionIn(list: RowList, row: string): number[] {
+    return (row.slice(this.rows(list).length).match(/.{14}/g) ?? []).map((digits) => Number.parseInt(digits, 16) - 1)
+  }
 }
 
 /** The first key behind a prefix that ends with a slash. */

@@ -157,6 +157,32 @@ describe('a queue of ten thousand messages', () => {
     for (const { key } of looks) expect(key >= (keys[800] as string)).toBe(true)
   })
 
+  it('is read in short ranges, because the server walks over all keys of a range whatever the limit [E5]', async () => {
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const filler = rig.queue(rig.backend(server.url))
+    await fill(filler, MANY)
+    const ready = `millrace/${filler.name}/r/`
+    const keys = await server.gateway.keys(ready)
+    const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
+    for (let left = 100; left > 0; left -= 1) expect(await queue.tryTake()).toBe('x')
+    expect(await queue.size()).toBe(MANY - 100)
+    const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
+    expect(Math.max(...walked)).toBeGreaterThan(0)
+    expect(Math.max(...walked)).toBeLessThan(MANY / 2)
+  })
+
+  it('delivers in order although its first messages came long before the others [E5]', async () => {
+    const queue = rig.queue(rig.backend(server.url))
+    await queue.enqueue('urgent', { priority: 0 })
+    for (const payload of ['first', 'second']) {
+      await queue.enqueue(payload, { priority: 1 })
+      await pause(500)
+    }
+    await fill(queue, 5_000, { priority: 1 })
+    const other = rig.queue(rig.backend(server.url), {}, queue.name)
+    for (const payload of ['urgent', 'first', 'second', 'x']) expect(await other.tryTake()).toBe(payload)
+  })
+
   it('keeps an idle consumer no busier than an empty queue if they are all delayed [N53]', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url))

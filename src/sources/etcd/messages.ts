@@ -83,7 +83,7 @@ export class Messages {
   countAhead(message: Message): number {
     const start = this.keys.rows('ready')
     // The row of a message that arrives in the plan has the time in its key. The next plan must find the count all the same.
-    const name = `${start} ahead of ${message.rank} ${message.arrival}`
+    const name = `${this.#storedFront} to ${message.rank} ${message.arrival}`
     return this.plan.count(name, start, this.#rowOf(message, 'ready'), this.#storedFront)
   }
 

@@ -232,6 +232,15 @@ describe('a transaction', () => {
     expect(moved).toMatchObject({ ahead: 1 })
   })
 
+  it('counts a message ahead that another process has released since the last read', async () => {
+    const [queue, other] = rig.pair(server.url)
+    await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ payload: id, id })))
+    const [a] = [await queue.receive(), await queue.receive()]
+    expect(await other.explain('c')).toMatchObject({ ahead: 0 })
+    await a?.release()
+    expect(await other.explain('c')).toMatchObject({ ahead: 1 })
+  })
+
   it('that has no room for the result of one ack confirms the other acks of its turn', async () => {
     const [queue] = rig.pair(server.url)
     await queue.enqueueAll([{ payload: 'large' }, { payload: 'plain' }])

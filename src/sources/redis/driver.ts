@@ -33,6 +33,7 @@ const CURSOR = /^([0-9a-f]{14}[-!]|[\d.e+]+:)/s
 
 export interface RedisHost extends BaseBackend {
   readonly call: Call
+  readonly isConnected: boolean
   prefixOf(queue: string): string
   /** Whether one call of the script can change both queues. */
   canReach(from: string, to: string): boolean
@@ -185,7 +186,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   override async close(): Promise<void> {
     const mayExpire = Object.keys(this.#named).length > 0 && !isTransient(this.queue, this.#named)
     if (mayExpire) this.#request({ verb: 'beginIdle', args: [], decode: () => {} }).catch(() => {})
-    await this.#turns.awaitReplies(CLOSE_MS)
+    await this.#turns.sent()
+    if (this.#host.isConnected) await this.#turns.answered(CLOSE_MS)
     await super.close()
   }
 

@@ -69,9 +69,13 @@ export class Turns {
     }) as Promise<T>
   }
 
-  /** Fulfils when all steps so far have their replies, or after `boundMs`. */
-  async awaitReplies(boundMs: number): Promise<void> {
+  /** Fulfils when all steps of this turn were sent, if there is a connection. */
+  async sent(): Promise<void> {
     await NOW
+  }
+
+  /** Fulfils when all calls so far have their replies, or after `boundMs`. */
+  async answered(boundMs: number): Promise<void> {
     let timer: NodeJS.Timeout | undefined
     await new Promise((resolve) => {
       timer = setTimeout(resolve, boundMs)

@@ -4,6 +4,7 @@ import { run } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { turn, until, withoutTimers } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
@@ -43,6 +44,16 @@ describe('closing', () => {
         .trim()
         .split('\n').length
     await expect.poll(clients).toBe(1)
+  })
+
+  it('a queue does not wait for requests that have no connection yet [D1]', async () => {
+    const rig = freshRig()
+    const line = await rig.use(startTcpProxy(server.port))
+    line.hold()
+    const queue = rig.queue(rig.backend(`redis://127.0.0.1:${line.port}`))
+    const enqueuing = queue.enqueue('a').catch(({ name }: Error) => name)
+    await withoutTimers(() => queue.close())
+    expect(await enqueuing).toBe('ClosedError')
   })
 
   it('a queue with an idle source waits for no timer, and leaves no connection [D3]', async () => {

@@ -107,3 +107,12 @@ it.each(Object.entries(scenarios))('%s', (_name, scenarioOf) => {
   )
   return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 30 })
 })
+
+it('a renewal whose answer was lost is not repeated after its consumer has stopped', () =>
+  cancelSweep({
+    arrivals: 'ab',
+    frames: 8,
+    options: { latencies: { claim: ['r'], settle: ['--#', 'r'], settings: ['r'], renew: ['s#', 'r'] } },
+    source: { graceMs: 50, drainMs: 0 },
+    ...(scenarios['run'] as (lanes: number) => Scenario)(2),
+  }))

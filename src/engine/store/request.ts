@@ -56,6 +56,13 @@ export class Request<T> {
     this.#arm(now)
   }
 
+  /** Ends the tries, and fulfils with `answer` in place of the store's. */
+  abandon(answer: T): void {
+    if (!this.#isPending) return
+    this.#end(false)
+    this.#answer.resolve(answer)
+  }
+
   #send(): void {
     this.#resendAt = this.sentAt + Math.min(SILENCE_LIMIT_MS, this.boundMs / 3)
     this.#arm(this.sentAt)

@@ -55,7 +55,7 @@ export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: ()
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
   if (plan.bytes > MOST_TXN_BYTES && answers.length > 0) {
     const shorter = planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
-    // A step that is too large by itself must fail now. It could wait for ever in a queue where something is always due.
+    // A step that is too large by itself must fail now. Otherwise it could wait for ever behind new upkeep.
     const fitsAlone = plan.bytes - shorter.plan.bytes <= MOST_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }

@@ -289,8 +289,9 @@ describe.concurrent('a watch', () => {
     await producer.enqueue('first', { id: 'first' })
     await until('it has come', () => waiting.seen.length === 1)
     for (let round = 0; round < 3; round += 1) {
-      // On a busy machine the cut lasts longer than an ack may wait.
-      await until('all are acked', async () => (await producer.stats()).claimed === 0, LONG_BEFORE_A_POLL_MS)
+      // On a busy machine the cut lasts longer than an ack may wait for its answer.
+      const confirmed = () => waiting.events.filter(({ type }) => type === 'settled').length
+      await until('all acks are confirmed', () => confirmed() === 1 + 20 * round, LONG_BEFORE_A_POLL_MS)
       await line.refuse()
       line.resetAll()
       for (const id of idsOf(20)) await producer.enqueue(id, { id: `${round}-${id}` })

@@ -18,8 +18,8 @@ export class Replica {
   known = new Known()
   /** The heads of this queue and of those that it forwards to. Most likely the next steps need them again. */
   readonly #heads: Set<string>
-  /** The keys of the messages that this process has claimed. */
-  #claimed: readonly string[] = []
+  /** The keys of the messages that this process has claimed. No other process changes them without changing our record. */
+  #claimed: readonly string[] | undefined
   #changes: { readonly head: KeyValue; readonly news: HeadNews }[] = []
 
   constructor(
@@ -42,6 +42,8 @@ export class Replica {
 
   forget(): void {
     this.known = new Known()
+    // Another process may have settled our claims. It can then change their messages, and the watch does not show that.
+    this.#claimed = undefined
   }
 
   onRead(gets: readonly Get[], found: TxnReply['found']): void {
@@ -80,6 +82,7 @@ export class Replica {
 
   /** Keeps only what the next plan will need: the heads, our claims and their messages, and the ready messages. */
   #applyWrites(writes: ReadonlyMap<string, Buffer | undefined>, revision: number): void {
+    this.#claimed ??= (this.ownClaims ?? []).map(({ id }) => this.keys.message(id))
     const lasting = [this.ownRecord, ...this.#heads, ...this.#claimed]
     this.known = this.known.withWrites(writes, revision, lasting, this.keys.rows('ready'))
   }

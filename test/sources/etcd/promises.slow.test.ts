@@ -6,6 +6,7 @@ import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { nameOf } from '../../support/traffic.js'
 import { pause, until } from '../../support/wait.js'
+import { message } from '../memory/harness.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -185,6 +186,24 @@ describe('a claim that another process has extended', () => {
     expect(await extender.driver.renew([{ ...claim, leaseMs: 2_000 }])).toMatchObject([{ state: 'renewed' }])
     await holder.driver.close()
     await until('it is ready again', async () => (await queue.explain('extended')).state === 'ready', 20_000)
+  })
+})
+
+describe('a message whose claim another process has settled', () => {
+  it('is not remembered by its former holder, who would refuse its free id', async () => {
+    const [holder, other] = [rig.client(server.url, 'settled'), rig.client(server.url, 'settled')]
+    const enqueue = (by: typeof holder, id: string) => by.driver.enqueue([message({ id })], by.token())
+    await enqueue(other, 'a')
+    const claim = await holder.one()
+    const hints: string[] = []
+    holder.driver.arrivals().subscribe(({ kind }) => hints.push(kind))
+    await until('it watches', () => hints.includes('up'))
+    await other.driver.settle([{ ...claim, kind: 'dead-letter', reason: 'bad' }], other.token())
+    expect(await holder.driver.outcome('a', false)).toMatchObject({ state: 'dead' })
+    await other.driver.purgeDead(['a'], other.token())
+    await enqueue(other, 'b')
+    await until('the watch has shown all changes', () => hints.includes('ready'))
+    expect(await enqueue(holder, 'a')).toEqual(['enqueued'])
   })
 })
 

@@ -98,18 +98,27 @@ async function sharesOut(bench: Bench): Promise<void> {
   await assertDepths(queue, { ackedTotal: 100, enqueuedTotal: 100 })
 }
 
-/** Moves the one message on, so many times. */
-async function play(queue: Queue<number>, turns: number, handOn: 'forward' | 'take'): Promise<void> {
-  for (let played = 0; played < turns; played += 1) {
+/** Waits for the one message for as long as others move it on. One process may keep it for all its turns. */
+async function awaitToken<T>(game: { readonly moves: number }, wait: () => Promise<T | undefined>): Promise<T> {
+  for (;;) {
+    const { moves } = game
+    const token = await wait()
+    if (token !== undefined) return token
+    assert.ok(game.moves > moves, 'the token is lost')
+  }
+}
+
+/** Moves the one message on, a hundred times. */
+async function play(queue: Queue<number>, game: { moves: number }, handOn: 'forward' | 'take'): Promise<void> {
+  for (let played = 0; played < 100; played += 1) {
     if (handOn === 'take') {
-      const token = await queue.take({ timeoutMs: 20_000 })
-      assert.ok(token !== undefined, 'the token is lost')
-      await queue.enqueue(token + 1)
+      await queue.enqueue((await awaitToken(game, () => queue.take({ timeoutMs: 20_000 }))) + 1)
     } else {
-      const delivery = await receive(queue, 20_000)
+      const delivery = await awaitToken(game, () => queue.receive({ timeoutMs: 20_000 }))
       assert.equal(delivery.attempt, 1)
       assert.equal(await delivery.forward(queue, delivery.payload + 1), 'settled')
     }
+    game.moves += 1
   }
 }
 
@@ -119,7 +128,8 @@ function pingPong(handOn: 'forward' | 'take') {
     const peer = await bench.peer(queue)
     await queue.enqueue(0)
     const clients = [queue, peer]
-    await Promise.all(range(10).map((index) => play(clients[index % 2] as Queue<number>, 100, handOn)))
+    const game = { moves: 0 }
+    await Promise.all(range(10).map((index) => play(clients[index % 2] as Queue<number>, game, handOn)))
     await assertDepths(queue, { ready: 1, enqueuedTotal: 1_001 })
     assert.deepEqual(await drainPayloads(queue), [1_000])
   }

@@ -7,7 +7,7 @@
  */
 import type { ClaimRecord, Message } from '../lifecycle/message.js'
 import type { Plan } from './plan.js'
-import { type ClaimRow, decode, encode, endOf, type HolderRecord, type Keys } from './records.js'
+import { type ClaimRow, decodeHolder, encode, encodeHolder, endOf, type HolderRecord, type Keys } from './records.js'
 
 const MOST_PROCESSES = 10_000
 /** A record without claims that has not changed for this time is deleted. */
@@ -60,11 +60,13 @@ export class Claims {
 
   /** The claims of all processes, in the order in which they were granted. */
   all(): HeldClaim[] {
-    const held = this.#storedRecords().flatMap(({ key, value }) => {
+    // The first record of this process is not stored yet.
+    const holders = new Set([this.plan.holder])
+    for (const { key, value } of this.#storedRecords()) {
       this.plan.addKnown(key, value)
-      const holder = key.slice(this.keys.holders.length)
-      return [...this.#claimsOf(holder).values()].map((claim): HeldClaim => [holder, claim])
-    })
+      holders.add(key.slice(this.keys.holders.length))
+    }
+    const held = [...holders].flatMap((holder) => this.#heldBy(holder))
     return held.sort(([, a], [, b]) => a.fence - b.fence)
   }
 
@@ -93,7 +95,7 @@ export class Claims {
     if (rest.lease === undefined) this.granted += 1
     // No process can prolong the lease of another. So a renewal moves the claim to a lease of this one.
     const keepsLease = rest.lease !== undefined && dueAt === this.#detachedDueAt
-    const lease = keepsLease ? (rest.lease as string) : this.#leaseFor(ms, holder, rest.lease)
+    const lease = keepsLease ? (rest.lease as string) : this.#chooseLease(ms, holder, rest.lease)
     const extender = keepsLease ? rest.extender : holder === this.plan.holder ? undefined : this.plan.holder
     const encoded = progress && Buffer.from(progress).toString('base64')
     this.#change(holder).set(id, { id, ...rest, dueAt, lease, extender, progress: encoded })
@@ -113,12 +115,16 @@ export class Claims {
       const stored = name === this.plan.holder ? undefined : this.plan.get(key)
       // Another process needs its own number to learn whether its last transaction was stored.
       const record: HolderRecord = {
-        txnNumber: stored ? decode<HolderRecord>(stored).value.txnNumber : (txnNumber ?? 0),
+        txnNumber: stored ? decodeHolder(stored).txnNumber : (txnNumber ?? 0),
         at: this.now,
         claims: [...this.#claimsOf(name).values()],
       }
-      return [key, encode(record)] as const
+      return [key, encodeHolder(record)] as const
     })
+  }
+
+  #heldBy(holder: string): HeldClaim[] {
+    return [...this.#claimsOf(holder).values()].map((claim) => [holder, claim])
   }
 
   #change(holder: string): Map<string, ClaimRow> {
@@ -131,7 +137,7 @@ export class Claims {
     if (known) return known
     // Our own record may be absent, for example in a queue to which we only forward messages.
     const stored = this.plan.get(this.keys.holders + holder, holder !== this.plan.holder)
-    const rows = stored ? decode<HolderRecord>(stored).value.claims : []
+    const rows = stored ? decodeHolder(stored).claims : []
     const claims = new Map(rows.map((row) => [row.id, row]))
     this.#byHolder.set(holder, claims)
     return claims
@@ -149,13 +155,14 @@ export class Claims {
    *
    * Only the holder ends a claim by its clock. So the claim of another process never gets a lease that we keep alive.
    */
-  #leaseFor(ms: number, holder: string, present: string | undefined): string {
+  #chooseLease(ms: number, holder: string, present: string | undefined): string {
     const { leases } = this.plan
     if (present !== undefined && leases.covers(present, ms)) return present
     const isNew = present === undefined
     const keptAlive = holder === this.plan.holder ? leases.findKeptAlive(ms) : undefined
     const lease = keptAlive ?? (isNew ? undefined : leases.findEndingIn(ms))
     if (lease === undefined) {
+      // No lease fits. The store grants one and plans again, so it never stores this empty id.
       this.plan.grantLease ??= () => leases.grant(ms, isNew)
       return ''
     }
@@ -179,14 +186,14 @@ export class Claims {
   #findExpired(claimed: number): HeldClaim[] {
     const { holder, isRecovering } = this.plan
     const mayBeLost = isRecovering && claimed > this.own.size
-    const held = mayBeLost ? this.all() : [...this.own.values()].map((claim): HeldClaim => [holder, claim])
+    const held = mayBeLost ? this.all() : this.#heldBy(holder)
     if (mayBeLost) this.#deleteUnusedRecords()
     return held.filter(([name, claim]) => !this.#isLive(name, claim))
   }
 
   #deleteUnusedRecords(): void {
     for (const { key, value } of this.#storedRecords()) {
-      const { claims, at } = decode<HolderRecord>(value).value
+      const { claims, at } = decodeHolder(value)
       if (claims.length === 0 && at < this.now - UNUSED_MS) this.plan.delete(key)
     }
   }

@@ -6,7 +6,7 @@
  * after an outage.
  */
 import type { EventEmitter } from 'node:events'
-import type { Etcd3, ICompare, IOptions, Lease } from 'etcd3'
+import type { Etcd3, ICompare, IDuplexStream, IKeyValue, IOptions, IWatchRequest, IWatchResponse, Lease } from 'etcd3'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { asBackendError } from './errors.js'
 
@@ -76,14 +76,7 @@ export interface WatchListener {
   onEnd(error: Error): void
 }
 
-/** A stream of gRPC in both directions, as the package returns it. */
-interface Duplex {
-  on(event: 'data', listener: (data: unknown) => void): unknown
-  on(event: 'error', listener: (error: Error) => void): unknown
-  on(event: 'end', listener: () => void): unknown
-  write(data: object): unknown
-  cancel(): void
-}
+type Duplex = IDuplexStream<IWatchRequest, IWatchResponse>
 
 export class EtcdClient {
   readonly #server: string
@@ -113,7 +106,8 @@ export class EtcdClient {
       failure: grouped(failure.map((op) => this.#op(op))),
     }
     const call = this.#client.kv.txn(request, { deadline: Date.now() + this.#deadlineMs })
-    const reply = (await call.catch((error) => Promise.reject(this.asError(error)))) as unknown as WireReply
+    const reply = await call.catch((error) => Promise.reject(this.asError(error)))
+    // A response has only one of its fields, although the types of the package say otherwise.
     const found = reply.responses.flatMap((one) => one.response_txn?.responses ?? [one])
     return {
       succeeded: reply.succeeded,
@@ -151,15 +145,14 @@ export class EtcdClient {
       if (isOver) return cancelled(stream)
       stream.on('error', stop)
       stream.on('end', () => stop(new Error('the stream of a watch ended')))
-      stream.on('data', (data) => {
-        const { created, canceled, cancel_reason, events } = data as WireWatchReply
+      stream.on('data', ({ created, canceled, cancel_reason, events }) => {
         if (canceled) stop(new Error(`the watch was cancelled: ${cancel_reason}`))
         else if (created) onStart()
         else for (const { type, kv } of events) onChange(this.#keyValue(kv), type === 'Put')
       })
       stream.write({ create_request: { key: this.#key(prefix), range_end: this.#key(end) } })
     }
-    this.#client.watchClient.watch().then((opened) => start(opened as never), stop)
+    this.#client.watchClient.watch().then(start, stop)
     return () => stop()
   }
 
@@ -190,7 +183,7 @@ export class EtcdClient {
     return { request_range: { key: this.#key(from), limit, ...(end !== undefined && { range_end: this.#key(end) }) } }
   }
 
-  #keyValue({ key, value, mod_revision }: WireKeyValue): KeyValue {
+  #keyValue({ key, value, mod_revision }: IKeyValue): KeyValue {
     return { key: key.toString().slice(this.#prefix.length), value, revision: Number(mod_revision) }
   }
 }
@@ -230,28 +223,4 @@ function cancelled(stream: Duplex): void {
   emitter.removeAllListeners('error')
   emitter.on('error', () => {})
   stream.cancel()
-}
-
-interface WireWatchReply {
-  readonly created: boolean
-  readonly canceled: boolean
-  readonly cancel_reason: string
-  readonly events: readonly { readonly type: string; readonly kv: WireKeyValue }[]
-}
-
-interface WireKeyValue {
-  readonly key: Buffer
-  readonly value: Buffer
-  readonly mod_revision: string
-}
-
-interface WireResponse {
-  readonly response_range?: { readonly kvs: readonly WireKeyValue[]; readonly count: string } | null
-  readonly response_txn?: { readonly responses: readonly WireResponse[] } | null
-}
-
-interface WireReply {
-  readonly header: { readonly revision: string }
-  readonly succeeded: boolean
-  readonly responses: readonly WireResponse[]
 }

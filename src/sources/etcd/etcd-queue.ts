@@ -207,6 +207,7 @@ export class EtcdQueue extends QueueStore {
     if (state === 'claimed') this.claims.delete(message)
     else if (state === 'ready' || state === 'delayed' || state === 'dead') this.#messages.unlist(message, state)
     else if (isRequest(message.id)) this.#replies.delete(message)
+    else this.#outcomes.onReuse(message)
   }
 
   protected attach(message: Message): void {

@@ -82,9 +82,11 @@ export class Messages {
 
   countAhead(message: Message): number {
     const start = this.keys.rows('ready')
+    const { rank, place, arrivedAt, arrival } = message
+    const row = this.#rowOf(message, 'ready')
     // The row of a message that arrives in the plan has the time in its key. The next plan must find the count all the same.
-    const name = `${this.#storedFront} to ${message.rank} ${message.arrival}`
-    return this.plan.count(name, start, this.#rowOf(message, 'ready'), this.#storedFront)
+    const to = arrival > this.stored.arrivals ? `an arrival at ${rank} ${place - arrivedAt}` : row
+    return this.plan.count(`${this.#storedFront} to ${to}`, start, row, this.#storedFront)
   }
 
   firstOfEachPriority(): Message[] {

@@ -1,22 +1,23 @@
 import { type Message, NEVER } from '../lifecycle/message.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
-import type { Plan } from './plan.js'
+import type { Plan, Whereabouts } from './plan.js'
 import { decode, decodeMessage, type EndedPage, encode, endOf, type Head, type Keys } from './records.js'
 
 /** About how many outcomes one transaction deletes. */
 const FORGOTTEN_AT_ONCE = 500
-const PAGES = 500
 
 /**
  * The outcomes of one queue. Each transaction stores the ids of the messages that it has ended in one page. Old
  * outcomes are deleted by the page.
  */
 export class Outcomes {
-  /** The next instant at which an outcome is past its retention, or an earlier one. */
   #forgetAt: number
-  /** Outcomes up to this number are deleted. */
   #forgotten: number
-  readonly #ended: string[] = []
+  #reused: number
+  readonly #storedForgotten: number
+  /** The messages that the plan has ended, for its page. */
+  readonly #ended: Message[] = []
+  #deleted = 0
 
   constructor(
     readonly keys: Keys,
@@ -26,16 +27,23 @@ export class Outcomes {
   ) {
     this.#forgetAt = head?.forgetAt ?? NEVER
     this.#forgotten = head?.forgotten ?? 0
+    this.#reused = head?.reused ?? 0
+    this.#storedForgotten = this.#forgotten
   }
 
   /** The fields that the head stores. */
-  get state(): Pick<Head, 'forgetAt' | 'forgotten'> {
-    return { forgetAt: this.#forgetAt === NEVER ? null : this.#forgetAt, forgotten: this.#forgotten }
+  get state(): Pick<Head, 'forgetAt' | 'forgotten' | 'reused'> {
+    const forgetAt = this.#forgetAt === NEVER ? null : this.#forgetAt
+    return { forgetAt, forgotten: this.#forgotten, reused: this.#reused }
   }
 
-  add({ id }: Message): void {
-    this.#ended.push(id)
-    this.forgetAfter(this.queue.settings.retention.outcomesMs)
+  add(outcome: Message): void {
+    this.#ended.push(outcome)
+  }
+
+  /** A new message takes the id of this outcome. The id stays in its page. */
+  onReuse({ ending }: Message): void {
+    this.#reused = Math.max(this.#reused, ending?.number ?? 0)
   }
 
   /** Makes `forget` check the outcomes after this time. */
@@ -43,41 +51,70 @@ export class Outcomes {
     this.#forgetAt = Math.min(this.#forgetAt, this.queue.now + ms)
   }
 
+  /** Stores the page of the plan. If the next plan has to delete pages, lets the transaction read them. */
   putPage(): void {
-    if (this.#ended.length === 0) return
-    const { now, numbers } = this.queue
-    const page: EndedPage = { at: now, ends: numbers.ends, ids: this.#ended }
-    this.plan.put(this.keys.row('ended', [numbers.ends]), encode(page))
+    const first = this.#ended[0]?.ending?.number
+    if (first === undefined) return
+    const { now, numbers, settings } = this.queue
+    const page: EndedPage = { at: now, first, last: numbers.ends, ids: this.#ended.map(({ id }) => id) }
+    this.plan.put(this.keys.row('ended', [page.last]), encode(page))
+    this.forgetAfter(settings.retention.outcomesMs)
+    if (!this.#areTooMany(numbers.ends)) return
+    const start = this.keys.rows('ended')
+    this.plan.prefetch(start, endOf(start), FORGOTTEN_AT_ONCE, this.#pagesAfter(this.#forgotten))
   }
 
   /** Deletes the oldest pages that are past their retention. Does nothing while there are few. */
   forget(): void {
     const { now, numbers, settings } = this.queue
     const { outcomesMs, maxOutcomes } = settings.retention
-    const tooMany = numbers.ends - this.#forgotten > maxOutcomes + Math.max(FORGOTTEN_AT_ONCE, maxOutcomes / 10)
-    if (this.#forgetAt > now && (this.#forgetAt === NEVER || !tooMany)) return
-    const start = this.keys.rows('ended')
-    let ids = 0
-    let next: EndedPage | undefined
-    const pages = this.plan.range(start, endOf(start), PAGES)
-    for (const { key, value } of pages) {
-      next = decode<EndedPage>(value).value
-      ids += next.ids.length
-      const isRetained = next.at + outcomesMs > now && next.ends > numbers.ends - maxOutcomes
-      if (isRetained || ids > Math.max(FORGOTTEN_AT_ONCE, next.ids.length)) break
-      for (const id of next.ids) this.#forgetId(id)
-      this.plan.delete(key)
-      this.#forgotten = next.ends
-      next = undefined
+    // The outcomes of this plan do not count yet. Otherwise it would need pages that the last transaction has not read.
+    const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(numbers.ends - this.#ended.length)
+    if (this.#forgetAt > now && !areTooMany) return
+    while (this.#deleted < FORGOTTEN_AT_ONCE) {
+      const page = this.#oldestPage()
+      if (page && (page.at + outcomesMs <= now || page.last <= numbers.ends - maxOutcomes)) this.#deletePage(page)
+      else {
+        // The pause lets several pages grow old. Otherwise nearly each transaction would have to read one first.
+        this.#forgetAt = page ? Math.max(page.at + outcomesMs, now + outcomesMs / 20) : NEVER
+        if (page) this.#forgotten = page.last - 1
+        return
+      }
     }
-    if (next) this.#forgetAt = Math.max(next.at + outcomesMs, now + outcomesMs / 20)
-    else this.#forgetAt = pages.length < PAGES ? NEVER : now
   }
 
-  /** Deletes an outcome, unless a newer message has its id. */
-  #forgetId(id: string): void {
-    const key = this.keys.message(id)
+  #areTooMany(ends: number): boolean {
+    const { maxOutcomes } = this.queue.settings.retention
+    return ends - this.#forgotten > maxOutcomes + Math.max(FORGOTTEN_AT_ONCE, maxOutcomes / 10)
+  }
+
+  #oldestPage(): EndedPage | undefined {
+    const start = this.keys.rows('ended')
+    const [row] = this.plan.range(start, endOf(start), 1, this.#pagesAfter(this.#storedForgotten))
+    return row && decode<EndedPage>(row.value).value
+  }
+
+  #pagesAfter(number: number): Whereabouts {
+    const keyOf = (last: number) => this.keys.row('ended', [last])
+    return { from: keyOf(number + 1), likelyEnds: [keyOf(number + 2 * FORGOTTEN_AT_ONCE)] }
+  }
+
+  /** Reads the outcomes first only if a newer message may have one of their ids. */
+  #deletePage({ first, last, ids }: EndedPage): void {
+    for (const id of ids) {
+      const key = this.keys.message(id)
+      if (this.#reused < first || this.#holdsOutcomeUpTo(key, last)) this.plan.delete(key)
+    }
+    this.plan.delete(this.keys.row('ended', [last]))
+    this.#deleted += ids.length
+    this.#forgotten = last
+  }
+
+  /** A later outcome of the id must stay until its own page goes. Otherwise `onReuse` would miss the next message. */
+  #holdsOutcomeUpTo(key: string, last: number): boolean {
     const stored = this.plan.get(key)
-    if (stored && this.queue.isForgotten(decodeMessage(stored))) this.plan.delete(key)
+    if (!stored) return false
+    const { state, ending } = decodeMessage(stored)
+    return state !== 'dead' && ending !== undefined && ending.number <= last
   }
 }

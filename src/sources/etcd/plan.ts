@@ -8,6 +8,7 @@
  */
 import type { Compare, Get, KeyValue, Op } from './client.js'
 import type { Leases } from './leases.js'
+import { isStartOfMarkers } from './records.js'
 
 /** A transaction can compare only so many keys. If more are assumed absent, the store reads them first. */
 const MOST_ASSUMED_ABSENT = 50
@@ -62,9 +63,9 @@ export class Known {
     this.#values.set(key, value)
   }
 
-  /** Forgets a range that may change without a change of the head. */
-  forget(start: string): void {
-    this.#ranges.delete(start)
+  /** etcd deletes a marker when its lease ends, and does not write the head. So known markers soon are out of date. */
+  forgetMarkers(): void {
+    for (const start of this.#ranges.keys()) if (isStartOfMarkers(start)) this.#ranges.delete(start)
   }
 
   /** Stores the answer to a read. */
@@ -153,9 +154,9 @@ export class Plan {
     return this.#unknown.size === 0 && this.#assumedAbsent.size <= MOST_ASSUMED_ABSENT
   }
 
-  /** Whether the plan takes keys for free that nobody has read. */
-  get hasAssumptions(): boolean {
-    return this.#assumedAbsent.size > 0
+  /** Whether the plan rests only on values that etcd has shown, and on queues whose heads it has just compared. */
+  isConfirmedBy(compared: ReadonlySet<string>): boolean {
+    return this.#unknown.size + this.#assumedAbsent.size === 0 && [...this.heads].every((head) => compared.has(head))
   }
 
   get compares(): Compare[] {

@@ -7,7 +7,7 @@ import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.
 import type { News } from '../lifecycle/news.js'
 import type { Numbers } from '../lifecycle/numbers.js'
 
-export const VERSION = 3
+export const VERSION = 4
 
 /** A payload above this size gets a key of its own. */
 const SEPARATE_BYTES = 16_384
@@ -20,6 +20,13 @@ export type RowList = keyof typeof PREFIXES
 
 /** The start of all keys. */
 export const ROOT = 'millrace/'
+
+const MARKERS = 'w/lease/'
+
+/** Whether a key is the start of the markers of any queue. */
+export function isStartOfMarkers(key: string): boolean {
+  return key.endsWith(`/${MARKERS}`)
+}
 
 export class Keys {
   readonly root: string
@@ -38,7 +45,7 @@ export class Keys {
     this.root = `${ROOT}${encodeURIComponent(queue)}/`
     this.watched = `${this.root}w/`
     this.head = `${this.watched}head`
-    this.markers = `${this.watched}lease/`
+    this.markers = this.root + MARKERS
     this.line = `${this.watched}line/`
     this.holders = `${this.root}s/`
   }
@@ -80,8 +87,10 @@ export interface Head {
   readonly dueAt: number | null
   /** The next instant at which an outcome is past its retention, or an earlier one. `null` if none is stored. */
   readonly forgetAt: number | null
-  /** Outcomes up to this number are deleted. */
+  /** Each stored page of outcomes ends after this number. */
   readonly forgotten: number
+  /** The highest number of an outcome whose id a newer message has taken. */
+  readonly reused: number
   /** How many replies are stored, and an instant before which none is forgotten. */
   readonly replies?: { readonly count: number; readonly forgetAt: number }
 }
@@ -131,8 +140,9 @@ export interface ClaimRow {
 /** Ids of the messages that ended in one transaction. */
 export interface EndedPage {
   readonly at: number
-  /** How many messages of the queue had ended then. */
-  readonly ends: number
+  /** The numbers of the outcomes lie between these two. */
+  readonly first: number
+  readonly last: number
   readonly ids: readonly string[]
 }
 
@@ -153,6 +163,19 @@ export function decode<T>(stored: Buffer): { readonly value: T; readonly bytes: 
       cause,
     })
   }
+}
+
+/** Each plan needs the record that the last one has written, and parsing a hundred claims again is slow. */
+const holderRecords = new WeakMap<Buffer, HolderRecord>()
+
+export function encodeHolder(record: HolderRecord): Buffer {
+  const stored = encode(record)
+  holderRecords.set(stored, record)
+  return stored
+}
+
+export function decodeHolder(stored: Buffer): HolderRecord {
+  return holderRecords.get(stored) ?? decode<HolderRecord>(stored).value
 }
 
 export function encodeHead(head: Head, news: HeadNews): Buffer {

@@ -10,7 +10,7 @@
  */
 import type { Get, KeyValue, TxnReply } from './client.js'
 import { Known, type Plan } from './plan.js'
-import { type ClaimRow, decode, type HeadNews, type HolderRecord, type Keys } from './records.js'
+import { type ClaimRow, decodeHolder, type HeadNews, type Keys } from './records.js'
 
 const MOST_HEADS = 20
 
@@ -18,8 +18,6 @@ export class Replica {
   known = new Known()
   /** The heads of this queue and of those that it forwards to. Most likely the next steps need them again. */
   readonly #heads: Set<string>
-  /** The keys of the messages that this process has claimed. No other process changes them without changing our record. */
-  #claimed: readonly string[] | undefined
   #changes: { readonly head: KeyValue; readonly news: HeadNews }[] = []
 
   constructor(
@@ -37,24 +35,20 @@ export class Replica {
   /** `undefined` if this process has no record, or has not read it. */
   get ownClaims(): readonly ClaimRow[] | undefined {
     const stored = this.known.value(this.ownRecord)
-    return stored && decode<HolderRecord>(stored).value.claims
+    return stored && decodeHolder(stored).claims
   }
 
   forget(): void {
     this.known = new Known()
-    // Another process may have settled our claims. It can then change their messages, and the watch does not show that.
-    this.#claimed = undefined
   }
 
   onRead(gets: readonly Get[], found: TxnReply['found']): void {
     for (const [index, get] of gets.entries()) this.known.update(get, found[index] ?? [])
   }
 
-  /** `claimed` are the ids of all messages that this process holds after the transaction. */
-  onCommit({ heads, writes }: Plan, claimed: Iterable<string>, revision: number): void {
+  onCommit({ heads, writes }: Plan, revision: number): void {
     if (this.#heads.size > MOST_HEADS) this.#heads.clear()
     for (const head of heads) this.#heads.add(head)
-    this.#claimed = [...claimed].map((id) => this.keys.message(id))
     this.#applyWrites(writes, revision)
   }
 
@@ -82,8 +76,10 @@ export class Replica {
 
   /** Keeps only what the next plan will need: the heads, our claims and their messages, and the ready messages. */
   #applyWrites(writes: ReadonlyMap<string, Buffer | undefined>, revision: number): void {
-    this.#claimed ??= (this.ownClaims ?? []).map(({ id }) => this.keys.message(id))
-    const lasting = [this.ownRecord, ...this.#heads, ...this.#claimed]
+    const record = writes.get(this.ownRecord) ?? this.known.value(this.ownRecord)
+    // No other process changes these messages without changing our record.
+    const claimed = record ? decodeHolder(record).claims.map(({ id }) => this.keys.message(id)) : []
+    const lasting = [this.ownRecord, ...this.#heads, ...claimed]
     this.known = this.known.withWrites(writes, revision, lasting, this.keys.rows('ready'))
   }
 }

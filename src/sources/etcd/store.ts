@@ -32,7 +32,7 @@ import { isLeaseGone, isOutOfSpace } from './errors.js'
 import { Leases } from './leases.js'
 import { Plan } from './plan.js'
 import { MOST_TXN_BYTES, type PendingStep, type Planned, planSteps } from './planning.js'
-import { decode, type HeadNews, type HolderRecord, Keys } from './records.js'
+import { decodeHolder, type HeadNews, Keys } from './records.js'
 import { Replica } from './replica.js'
 import { WriterLine } from './writer-line.js'
 
@@ -54,8 +54,8 @@ interface Tries {
   /** Everything that the plans have read. After a conflict the store reads it again. */
   readonly reads: Map<string, Get>
   conflicts: number
-  /** A transaction has compared the heads. Until then the known values may be out of date. */
-  hasCompared: boolean
+  /** The heads that a transaction has compared. The known values of other queues may be out of date. */
+  readonly compared: Set<string>
 }
 
 export class Store {
@@ -155,10 +155,9 @@ export class Store {
 
   /** Runs and answers the first steps, as many as fit in one transaction. Returns the others. */
   async #runSome(steps: readonly PendingStep[]): Promise<readonly PendingStep[]> {
-    const tries: Tries = { reads: new Map(), conflicts: 0, hasCompared: false }
+    const tries: Tries = { reads: new Map(), conflicts: 0, compared: new Set() }
     let remaining = steps
-    // etcd deletes a marker when its lease ends, and does not write the head.
-    this.#replica.known.forget(this.keys.markers)
+    this.#replica.known.forgetMarkers()
     const now = performance.now()
     const isRecovering = now > this.#recoveredAt + (this.line.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
     if (isRecovering) this.#recoveredAt = now
@@ -207,7 +206,7 @@ export class Store {
    * changed head. The number of the transaction in our own record tells the two apart.
    */
   async #commit(planned: Planned, tries: Tries): Promise<boolean> {
-    const { plan, queue } = planned
+    const { plan } = planned
     if (plan.bytes > MOST_TXN_BYTES) throw new LimitError('etcd max-request-bytes', MOST_TXN_BYTES, plan.bytes)
     this.#txnNumber += 1
     const { line } = this
@@ -220,25 +219,26 @@ export class Store {
     if (!reply) return false
     this.#updateLine(reply)
     if (reply.succeeded) {
-      this.#replica.onCommit(plan, queue.claims.own.keys(), reply.revision)
+      this.#replica.onCommit(plan, reply.revision)
       this.#replica.onRead(prefetches, reply.found.slice(changes.length))
       return true
     }
+    for (const head of plan.heads) tries.compared.add(head)
     this.#onConflict(tries, rereads, reply)
     const [own] = reply.found[0] ?? []
-    return own !== undefined && decode<HolderRecord>(own.value).value.txnNumber === this.#txnNumber
+    return own !== undefined && decodeHolder(own.value).txnNumber === this.#txnNumber
   }
 
   /** Reads the values that a plan lacks. Fulfils with `true` if it lacked none and no head has changed. */
   async #read(plan: Plan, tries: Tries): Promise<boolean> {
     const needsTurn = tries.conflicts > MOST_CONFLICTS_WITHOUT_TURN
-    if (!plan.isComplete || !tries.hasCompared || plan.hasAssumptions) {
+    if (!plan.isConfirmedBy(tries.compared)) {
       const missing = plan.isComplete ? [] : plan.missing
       const rereads = [...tries.reads.values()]
       const onConflict = needsTurn ? [...rereads, ...this.line.opsOnConflict, this.line.readOp] : rereads
       // The first try may fail only because the connection was cut while it was idle.
       const reply = await this.#txn(plan, missing, onConflict).catch(() => this.#txn(plan, missing, onConflict))
-      tries.hasCompared = true
+      for (const head of plan.heads) tries.compared.add(head)
       if (reply.succeeded) this.#replica.onRead(missing, reply.found)
       else this.#onConflict(tries, rereads, reply)
       if (!reply.succeeded && needsTurn) this.#updateLine(reply)
@@ -251,7 +251,6 @@ export class Store {
 
   #onConflict(tries: Tries, rereads: readonly Get[], { found }: TxnReply): void {
     tries.conflicts += 1
-    tries.hasCompared = true
     this.#replica.forget()
     this.#replica.onRead(rereads, found)
   }

@@ -53,6 +53,14 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     await expectStats(other, { ackedTotal: lanes * 20, ready: 0, claimed: 0 })
   })
 
+  it('does not grow when old outcomes have to be deleted [E1]', async () => {
+    const { counted, other } = await both()
+    await other.configure({ retention: { maxOutcomes: 10 } })
+    for (let turn = 0; turn < 6; turn += 1) await other.enqueueAll(entries(500))
+    expect(await callsOf(() => handle(counted, 3_000, 100))).toBeLessThanOrEqual(30 + 1 + TO_BEGIN)
+    expect(await server.gateway.count(`millrace/${counted.name}/m/`)).toBeLessThan(1_000)
+  })
+
   it('is one for a claim and one for an ack when a consumer waits for a message, and none for the empty queue [E1]', async () => {
     const { counted, other } = await both()
     const handled: number[] = []

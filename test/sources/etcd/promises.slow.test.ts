@@ -6,7 +6,6 @@ import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { nameOf } from '../../support/traffic.js'
 import { pause, until } from '../../support/wait.js'
-import { message } from '../memory/harness.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -189,24 +188,6 @@ describe('a claim that another process has extended', () => {
   })
 })
 
-describe('a message whose claim another process has settled', () => {
-  it('is not remembered by its former holder, who would refuse its free id', async () => {
-    const [holder, other] = [rig.client(server.url, 'settled'), rig.client(server.url, 'settled')]
-    const enqueue = (by: typeof holder, id: string) => by.driver.enqueue([message({ id })], by.token())
-    await enqueue(other, 'a')
-    const claim = await holder.one()
-    const hints: string[] = []
-    holder.driver.arrivals().subscribe(({ kind }) => hints.push(kind))
-    await until('it watches', () => hints.includes('up'))
-    await other.driver.settle([{ ...claim, kind: 'dead-letter', reason: 'bad' }], other.token())
-    expect(await holder.driver.outcome('a', false)).toMatchObject({ state: 'dead' })
-    await other.driver.purgeDead(['a'], other.token())
-    await enqueue(other, 'b')
-    await until('the watch has shown all changes', () => hints.includes('ready'))
-    expect(await enqueue(holder, 'a')).toEqual(['enqueued'])
-  })
-})
-
 describe('a backend with several open queues', () => {
   it('revokes the lease of a queue when its last object closes [Y51]', async () => {
     const backend = rig.backend(server.url)
@@ -238,26 +219,6 @@ describe('a transaction', () => {
     let handled = 0
     for (; await queue.tryTake(); handled += 1);
     expect(handled).toBe(101)
-  })
-
-  it('counts the messages ahead of one after the changes of its earlier steps', async () => {
-    const [queue] = rig.pair(server.url)
-    await queue.size()
-    const enqueuing = ['a', 'b', 'c'].map((id) => queue.enqueue(id, { id }))
-    const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('c'), ...enqueuing])
-    expect(explanation).toMatchObject({ state: 'ready', ahead: 1 })
-    expect(await queue.explain('b')).toMatchObject({ ahead: 0 })
-    const [, moved] = await Promise.all([queue.enqueue('b', { id: 'b', ifExists: 'replace' }), queue.explain('b')])
-    expect(moved).toMatchObject({ ahead: 1 })
-  })
-
-  it('counts a message ahead that another process has released since the last read', async () => {
-    const [queue, other] = rig.pair(server.url)
-    await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ payload: id, id })))
-    const [a] = [await queue.receive(), await queue.receive()]
-    expect(await other.explain('c')).toMatchObject({ ahead: 0 })
-    await a?.release()
-    expect(await other.explain('c')).toMatchObject({ ahead: 1 })
   })
 
   it('that has no room for the result of one ack confirms the other acks of its turn', async () => {

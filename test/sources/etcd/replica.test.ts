@@ -1,0 +1,85 @@
+/** A process plans from the values that it has read before. None of them may give a wrong answer. */
+import { QueueFullError } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import type { DriverClient } from '../../support/driver-client.js'
+import { pause, until } from '../../support/wait.js'
+import { message } from '../memory/harness.js'
+import { startRig } from './rig.js'
+
+const { server, rig } = await startRig()
+
+const enqueue = (by: DriverClient, id: string) => by.driver.enqueue([message({ id })], by.token())
+
+describe('the number of messages ahead', () => {
+  it('follows the earlier steps of its transaction', async () => {
+    const [queue] = rig.pair(server.url)
+    await queue.size()
+    const enqueuing = ['a', 'b', 'c'].map((id) => queue.enqueue(id, { id }))
+    const [, explanation] = await Promise.all([queue.cancel('a'), queue.explain('c'), ...enqueuing])
+    expect(explanation).toMatchObject({ state: 'ready', ahead: 1 })
+    expect(await queue.explain('b')).toMatchObject({ ahead: 0 })
+    const [, moved] = await Promise.all([queue.enqueue('b', { id: 'b', ifExists: 'replace' }), queue.explain('b')])
+    expect(moved).toMatchObject({ ahead: 1 })
+  })
+
+  it('includes a message that another process has released', async () => {
+    const [queue, other] = rig.pair(server.url)
+    await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ payload: id, id })))
+    const [a] = [await queue.receive(), await queue.receive()]
+    expect(await other.explain('c')).toMatchObject({ ahead: 0 })
+    await a?.release()
+    expect(await other.explain('c')).toMatchObject({ ahead: 1 })
+  })
+
+  it('stays when another process changes the ageing', async () => {
+    const [queue, other] = rig.pair(server.url, { ageing: { stepMs: 60_000, cap: 1 } })
+    await queue.enqueueAll(['a', 'b'].map((id, priority) => ({ payload: id, id, priority })))
+    expect(await queue.explain('b')).toMatchObject({ ahead: 1 })
+    await other.configure({ ageing: { stepMs: 30_000, cap: 1 } })
+    expect(await queue.explain('b')).toMatchObject({ ahead: 1 })
+  })
+
+  it('leaves out the message itself, when another process has enqueued it first', async () => {
+    const [queue, other] = rig.pair(server.url)
+    await queue.enqueue('a')
+    await other.enqueue('b', { id: 'b' })
+    await pause(2)
+    const [, explanation] = await Promise.all([queue.enqueue('b', { id: 'b' }), queue.explain('b')])
+    expect(explanation).toMatchObject({ ahead: 1 })
+  })
+})
+
+it('a former holder does not refuse the id of a message that another process has purged', async () => {
+  const [holder, other] = [rig.client(server.url, 'settled'), rig.client(server.url, 'settled')]
+  await enqueue(other, 'a')
+  const claim = await holder.one()
+  const hints: string[] = []
+  holder.driver.arrivals().subscribe(({ kind }) => hints.push(kind))
+  await until('it watches', () => hints.includes('up'))
+  await other.driver.settle([{ ...claim, kind: 'dead-letter', reason: 'bad' }], other.token())
+  expect(await holder.driver.outcome('a', false)).toMatchObject({ state: 'dead' })
+  await other.driver.purgeDead(['a'], other.token())
+  await enqueue(other, 'b')
+  await until('the watch has shown all changes', () => hints.includes('ready'))
+  expect(await enqueue(holder, 'a')).toEqual(['enqueued'])
+})
+
+it('the first claim of a process is in a listing of the same transaction', async () => {
+  await enqueue(rig.client(server.url, 'listed'), 'a')
+  const client = rig.client(server.url, 'listed')
+  const [, { items }] = await Promise.all([client.one(), client.driver.list('claimed', { limit: 10 })])
+  expect(items).toMatchObject([{ id: 'a' }])
+})
+
+it('the claim of another process can be forwarded when its target has room again', async () => {
+  const [target] = rig.pair(server.url, { limits: { maxLength: 1 } })
+  await target.enqueue('in the way')
+  const [holder, settler] = [rig.client(server.url, 'forwarding'), rig.client(server.url, 'forwarding')]
+  await enqueue(holder, 'a')
+  const { id, token } = await holder.one()
+  const carry = [{ queue: target.name, message: message({ id: 'b' }) }]
+  const forward = () => settler.driver.settle([{ kind: 'ack', id, token, carry }], settler.token())
+  expect(await forward()).toEqual([{ state: 'refused', error: expect.any(QueueFullError) }])
+  await target.tryTake()
+  expect(await forward()).toEqual([{ state: 'forwarded' }])
+})

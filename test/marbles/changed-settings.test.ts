@@ -20,3 +20,14 @@ it.each([
     expect(nexts).toEqual(expected)
   }),
 )
+
+it('two calls of configure in one turn both take effect, and the second one wins', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue<string>('')
+    await Promise.all([
+      queue.configure({ limits: { maxLength: 1, maxPayloadBytes: 1 } }),
+      queue.configure({ limits: { maxPayloadBytes: 100 } }),
+    ])
+    await queue.enqueue('fits')
+    await expect(queue.enqueue('one too many')).rejects.toThrow('maxLength')
+  }))

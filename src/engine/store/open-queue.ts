@@ -69,6 +69,7 @@ export class OpenQueue<T> implements RequestOwner {
   #settingsReadAt = Number.NEGATIVE_INFINITY
   #isClosing = false
   #ready: Promise<void> | undefined
+  #configured = Promise.resolve()
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
 
@@ -153,14 +154,12 @@ export class OpenQueue<T> implements RequestOwner {
     this.settings = await this.request((driver) => driver.settings({}), SETTINGS_BOUND_MS).catch(() => this.settings)
   }
 
-  async configure(changes: SettingChanges<T>): Promise<void> {
+  /** Waits for the earlier calls. Otherwise this one could store the parts of a group as they were before them. */
+  configure(changes: SettingChanges<T>): Promise<void> {
     checkSupport(this.backend, changes)
-    await this.ready()
-    checkRetention('retention', changes.retention, this.settings?.ephemeral)
-    // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
-    const stored = await this.request((driver) => driver.settings({}))
-    this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
-    if (changes.codec) this.codec = changes.codec
+    const configuring = this.#configured.then(() => this.#configure(changes))
+    this.#configured = configuring.catch(() => {})
+    return configuring
   }
 
   /** Pauses or resumes the queue, or one key. Each try sends the latest wish. Otherwise a repeat could undo a later call. */
@@ -201,6 +200,15 @@ export class OpenQueue<T> implements RequestOwner {
       for (const change of changes) this.#emit(change)
     }
     this.isReady = true
+  }
+
+  async #configure(changes: SettingChanges<T>): Promise<void> {
+    await this.ready()
+    checkRetention('retention', changes.retention, this.settings?.ephemeral)
+    // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
+    const stored = await this.request((driver) => driver.settings({}))
+    this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
+    if (changes.codec) this.codec = changes.codec
   }
 
   #emit(event: SourceEvent): void {

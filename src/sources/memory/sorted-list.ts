@@ -6,58 +6,57 @@ const CAPACITY = 256
 /**
  * A sorted list that is cheap at both ends.
  *
- * To append in order or to remove the first item costs a few instructions. Anywhere else it costs a binary search and a
- * short move, whatever the length of the list: the items are in sorted chunks of limited size.
+ * To append in order or to remove the first item needs no search. Anywhere else it costs a binary search and a short
+ * move, whatever the length of the list: the items are in sorted chunks of limited size.
  */
 export class SortedList<T> {
-  readonly #compare: Compare<T>
-  readonly #chunks: Chunk<T>[] = []
+  /** Only the single chunk of an empty list is empty. */
+  readonly #chunks: T[][] = [[]]
   #size = 0
 
-  constructor(compare: Compare<T>) {
-    this.#compare = compare
-  }
+  constructor(readonly compare: Compare<T>) {}
 
   get size(): number {
     return this.#size
   }
 
   get head(): T | undefined {
-    const chunk = this.#chunks[0]
-    return chunk === undefined ? undefined : chunk.items[chunk.start]
+    return this.#chunks[0]?.[0]
   }
 
   get last(): T | undefined {
-    return this.#size === 0 ? undefined : this.#chunks.at(-1)?.last
+    return this.#chunks.at(-1)?.at(-1)
   }
 
   insert(item: T): void {
+    const { last } = this
+    const isLast = last === undefined || this.compare(item, last) > 0
+    const index = isLast ? this.#chunks.length - 1 : this.#chunkOf(item)
+    const chunk = this.#chunks[index] as T[]
+    if (isLast) chunk.push(item)
+    else chunk.splice(this.#placeIn(chunk, item), 0, item)
+    if (chunk.length > CAPACITY) this.#chunks.splice(index + 1, 0, chunk.splice(isLast ? CAPACITY : CAPACITY / 2))
     this.#size += 1
-    const chunks = this.#chunks
-    const tail = chunks[chunks.length - 1]
-    if (tail === undefined) chunks.push(new Chunk(item))
-    else if (tail.start !== tail.end && this.#compare(item, tail.last) < 0) this.#insertInside(item)
-    else if (tail.end < CAPACITY) tail.items[tail.end++] = item
-    else chunks.push(new Chunk(item))
   }
 
   /** Removes an item that is in the list. */
   remove(item: T): void {
-    const index = item === this.head ? 0 : this.#chunkOf(item)
-    const chunk = this.#chunks[index] as Chunk<T>
-    chunk.removeAt(item === this.head ? chunk.start : chunk.search(item, this.#compare))
+    const isHead = item === this.head
+    const index = isHead ? 0 : this.#chunkOf(item)
+    const chunk = this.#chunks[index] as T[]
+    if (isHead) chunk.shift()
+    else chunk.splice(this.#placeIn(chunk, item), 1)
     this.#size -= 1
-    if (chunk.start === chunk.end) this.#dropEmpty(index)
+    if (chunk.length === 0 && this.#size > 0) this.#chunks.splice(index, 1)
   }
 
   /** The first items for which `isBehind` holds. It must hold for all items behind the first such item. */
   first(limit: number, isBehind: (item: T) => boolean = () => true): T[] {
     const found: T[] = []
     for (const chunk of this.#chunks) {
-      if (found.length >= limit) break
-      if (chunk.start === chunk.end || !isBehind(chunk.last)) continue
-      for (let at = chunk.start; at < chunk.end && found.length < limit; at += 1) {
-        const item = chunk.items[at] as T
+      if (chunk.length === 0 || !isBehind(chunk.at(-1) as T)) continue
+      for (const item of chunk) {
+        if (found.length >= limit) return found
         if (found.length > 0 || isBehind(item)) found.push(item)
       }
     }
@@ -67,114 +66,28 @@ export class SortedList<T> {
   /** How many items come before one that is in the list. */
   countBefore(item: T): number {
     const index = this.#chunkOf(item)
-    const chunk = this.#chunks[index] as Chunk<T>
-    const before = this.#chunks.slice(0, index).reduce((sum, { start, end }) => sum + end - start, 0)
-    return before + chunk.search(item, this.#compare) - chunk.start
+    const before = this.#chunks.slice(0, index).reduce((sum, { length }) => sum + length, 0)
+    return before + this.#placeIn(this.#chunks[index] as T[], item)
   }
 
-  #insertInside(item: T): void {
-    let index = this.#chunkOf(item)
-    let chunk = this.#chunks[index] as Chunk<T>
-    if (chunk.end - chunk.start === CAPACITY) {
-      const upper = chunk.split()
-      this.#chunks.splice(index + 1, 0, upper)
-      if (this.#compare(item, upper.first) > 0) {
-        index += 1
-        chunk = upper
-      }
-    }
-    chunk.insertAt(chunk.search(item, this.#compare), item)
+  /** The index of the first chunk that does not end before the item. */
+  #chunkOf(item: T): number {
+    return countLeading(this.#chunks, (chunk) => this.compare(chunk.at(-1) as T, item) < 0)
   }
 
-  /** The last chunk that starts at or before the place, or the first chunk. */
-  #chunkOf(place: T): number {
-    let low = 0
-    let high = this.#chunks.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1
-      if (this.#compare(place, (this.#chunks[middle] as Chunk<T>).first) < 0) high = middle - 1
-      else low = middle
-    }
-    return low
-  }
-
-  /** Drops an empty chunk, but keeps the last one, so that a short queue allocates nothing. */
-  #dropEmpty(index: number): void {
-    if (this.#chunks.length === 1) (this.#chunks[0] as Chunk<T>).rewind()
-    else if (index === 0) this.#chunks.shift()
-    else this.#chunks.splice(index, 1)
+  #placeIn(chunk: readonly T[], item: T): number {
+    return countLeading(chunk, (other) => this.compare(other, item) < 0)
   }
 }
 
-/** A sorted run of items between `start` and `end`; the free space on either side is used to insert. */
-class Chunk<T> {
-  readonly items: (T | undefined)[]
-  start = 0
-  end = 1
-
-  constructor(first: T) {
-    this.items = [first]
+/** Counts the items for which `isBefore` holds, by a binary search. They must stand before all others. */
+function countLeading<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
+  let low = 0
+  let high = items.length
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (isBefore(items[middle] as T)) low = middle + 1
+    else high = middle
   }
-
-  get first(): T {
-    return this.items[this.start] as T
-  }
-
-  get last(): T {
-    return this.items[this.end - 1] as T
-  }
-
-  rewind(): void {
-    this.start = 0
-    this.end = 0
-  }
-
-  /** The index of the first item that does not come before the place. */
-  search(place: T, compare: Compare<T>): number {
-    let low = this.start
-    let high = this.end
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (compare(this.items[middle] as T, place) < 0) low = middle + 1
-      else high = middle
-    }
-    return low
-  }
-
-  /** Inserts by moving the shorter side. The chunk must not be full. */
-  insertAt(index: number, item: T): void {
-    const { items } = this
-    const towardsStart = this.start > 0 && (this.end === CAPACITY || index - this.start < this.end - index)
-    if (towardsStart) {
-      this.start -= 1
-      for (let at = this.start; at < index - 1; at += 1) items[at] = items[at + 1]
-      items[index - 1] = item
-    } else {
-      for (let at = this.end; at > index; at -= 1) items[at] = items[at - 1]
-      items[index] = item
-      this.end += 1
-    }
-  }
-
-  removeAt(index: number): void {
-    const { items } = this
-    if (index - this.start < this.end - index) {
-      for (let at = index; at > this.start; at -= 1) items[at] = items[at - 1]
-      items[this.start++] = undefined
-    } else {
-      this.end -= 1
-      for (let at = index; at < this.end; at += 1) items[at] = items[at + 1]
-      items[this.end] = undefined
-    }
-  }
-
-  /** Moves the upper half into a chunk of its own. */
-  split(): Chunk<T> {
-    const middle = (this.start + this.end) >>> 1
-    const upper = new Chunk(this.items[middle] as T)
-    for (let at = middle + 1; at < this.end; at += 1) upper.items[upper.end++] = this.items[at]
-    for (let at = middle; at < this.end; at += 1) this.items[at] = undefined
-    this.end = middle
-    return upper
-  }
+  return low
 }

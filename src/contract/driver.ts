@@ -246,12 +246,11 @@ export interface RenewResult {
 /**
  * The state of the one lease that keeps all claims of a driver alive, where a store has such a lease (etcd).
  *
- * - `'suspended'`: its renewal was not confirmed in time.
  * - `'expired'`: it has ended, and the claims with it.
  * - `'restored'`: the driver has a new lease for its next claims.
  * - `'failed'`: the driver cannot get a new lease now.
  */
-export type LeaseState = 'suspended' | 'expired' | 'restored' | 'failed'
+export type LeaseState = 'expired' | 'restored' | 'failed'
 
 /** Says that something has changed, so that the engine reads the store again. Hints may be lost, repeated or late. */
 export type Hint =

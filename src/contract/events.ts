@@ -62,11 +62,10 @@ export type SourceEvent =
   /** Renewals had failed, but one was confirmed before the lease ended. */
   | { readonly type: 'lease-restored'; readonly id: string }
   /**
-   * On etcd, one lease keeps all claims of a queue object alive. `suspended`: its renewal was not confirmed in time.
-   * `expired`: it has ended, and the claims with it. `restored`: the next claims have a new one. `failed`: etcd grants no new
-   * one now.
+   * On etcd, one lease keeps all claims of a queue object alive. `expired`: it has ended, and the claims with it.
+   * `restored`: the next claims have a new one. `failed`: etcd grants no new one now.
    */
-  | { readonly type: 'lease'; readonly state: 'suspended' | 'expired' | 'restored' | 'failed' }
+  | { readonly type: 'lease'; readonly state: 'expired' | 'restored' | 'failed' }
   /** The payload does not decode, or does not fit the schema. The message becomes a dead letter. */
   | { readonly type: 'decode-failed'; readonly id: string; readonly error: unknown }
   /** As many deliveries are unsettled as `credit` allows, so the source delivers no more for now. */

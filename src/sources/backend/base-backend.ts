@@ -8,9 +8,10 @@
  *   client-package.ts  loads the optional package of a backend
  */
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'
-import type { Backend, BackendOwner, DriverFeatures, Hint, QueueDriver } from '../../contract/driver.js'
-import { ClosedError, describeValue } from '../../contract/errors.js'
+import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriver } from '../../contract/driver.js'
+import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
+import { sizeOf } from '../lifecycle/message.js'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string
@@ -67,7 +68,7 @@ export abstract class BaseBackend implements Backend {
   }
 }
 
-/** The part of a driver that knows whether it is open. */
+/** The part of a driver that is the same for all stores. */
 export abstract class BaseDriver {
   readonly #closed = new Subject<void>()
   #isOpen = true
@@ -88,6 +89,15 @@ export abstract class BaseDriver {
     this.#isOpen = false
     this.#closed.next()
     await this.backend.release(this as unknown as QueueDriver)
+  }
+
+  /** Throws if the store does not take a batch in one step. Returns its size in bytes. */
+  protected checkBatch(batch: readonly NewMessage[]): number {
+    const { maxBatch, maxBatchBytes } = this.backend.features
+    const bytes = batch.reduce((sum, message) => sum + sizeOf(message), 0)
+    if (batch.length > maxBatch) throw new LimitError('maxBatch', maxBatch, batch.length)
+    if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    return bytes
   }
 
   /** The error for a request after the close. `undefined` while the driver is open. */

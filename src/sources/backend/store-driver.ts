@@ -21,7 +21,6 @@ import { isRequest } from '../../contract/names.js'
 import * as administration from '../lifecycle/administration.js'
 import { claim, renew } from '../lifecycle/claiming.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
-import { sizeOf } from '../lifecycle/message.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import { settle } from '../lifecycle/settling.js'
 import { nextDueOf, runStep, UPKEEP_LIMIT } from '../lifecycle/upkeep.js'
@@ -73,10 +72,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   async enqueue(batch: readonly NewMessage[], token: RequestToken) {
-    const { maxBatch, maxBatchBytes } = this.backend.features
-    const bytes = batch.reduce((sum, message) => sum + sizeOf(message), 0)
-    if (batch.length > maxBatch) throw new LimitError('maxBatch', maxBatch, batch.length)
-    if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    this.checkBatch(batch)
     return this.#once(token, (queue) => {
       const statuses = planEnqueue(queue, batch)()
       for (const { id } of batch) if (isRequest(id)) this.runner.watchedIn(this.queue).add(id)

@@ -11,7 +11,7 @@
  */
 import { UnsupportedError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import type { SharedSettings } from '../../contract/settings.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { type Numbers, newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf } from '../lifecycle/order.js'
@@ -37,8 +37,6 @@ export class EtcdQueue extends QueueStore {
   readonly now: number
   readonly #time = performance.timeOrigin + performance.now()
   readonly numbers: Numbers
-  named: Partial<SharedSettings>
-  settings: SharedSettings
   isPaused: boolean
   readonly claims: Claims
   readonly #messages: Messages
@@ -60,8 +58,7 @@ export class EtcdQueue extends QueueStore {
     const stored = plan.get(keys.head)
     const { value: head, news } = stored ? decodeHead(stored, keys) : {}
     this.numbers = { ...newNumbers(), ...head?.numbers }
-    this.named = head?.named ?? {}
-    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
+    this.useSettings(head?.named ?? {})
     this.isPaused = head?.isPaused ?? false
     this.#dueAt = head?.dueAt ?? NEVER
     this.claims = new Claims(keys, plan, this.now)
@@ -105,8 +102,7 @@ export class EtcdQueue extends QueueStore {
       throw new UnsupportedError('etcd', 'ageing', message)
     }
     const ready = isOrderChanged ? this.list('ready', this.numbers.ready) : []
-    this.named = { ...this.named, ...changes }
-    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
+    this.useSettings({ ...this.named, ...changes })
     this.#outcomes.forgetAfter(0)
     for (const message of ready) {
       this.detach(message)
@@ -174,7 +170,7 @@ export class EtcdQueue extends QueueStore {
     return next
   }
 
-  override forgetOutcomes(): void {
+  forgetOutcomes(): void {
     this.#outcomes.forget()
     this.#replies.forget(this)
   }

@@ -83,17 +83,17 @@ export function statsOf(queue: QueueStore): QueueStats {
 
 export function outcomeOf(queue: QueueStore, id: string): StoredOutcome {
   const message = queue.find(id)
-  switch (message?.state) {
-    case undefined:
-      return { state: 'unknown' }
+  if (!message) return { state: 'unknown' }
+  const { state, ending } = message
+  switch (state) {
     case 'done':
-      return { state: 'done', ...(message?.ending?.result && { result: message.ending.result }) }
+      return { state, ...(ending?.result && { result: ending.result }) }
     case 'dead':
     case 'dead-elsewhere':
-      return { state: 'dead', reason: message?.ending?.reason ?? '' }
+      return { state: 'dead', reason: ending?.reason ?? '' }
     case 'cancelled':
     case 'expired':
-      return { state: message?.state as 'cancelled' | 'expired' }
+      return { state }
     default:
       return { state: 'pending' }
   }

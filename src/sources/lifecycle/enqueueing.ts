@@ -165,7 +165,8 @@ export function checkRoom(queue: QueueStore, charge: Charge, leaving?: Message, 
 
 /** Drops the oldest ready messages until the queue is within its limits. Call it after the charge was stored. */
 export function dropOldest(queue: QueueStore, charge: Charge): void {
-  // The queue already counts the charge. Passing it twice adds nothing, and checks only the limits that it touches.
+  // The queue already counts the charge, so it is the relief too. It only selects the limits to check: a batch that adds
+  // no bytes drops nothing for `maxBytes`.
   while (exceededBound(queue, charge, charge)) {
     const oldest = queue.oldestReady()
     if (!oldest) return

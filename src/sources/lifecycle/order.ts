@@ -31,8 +31,8 @@ export function placeOf(priority: number, arrivedAt: number, ageing: Ageing | nu
   return { rank: AGEING_RANK, place: arrivedAt + waitMs }
 }
 
-/** The lists of a queue. `ended` has the outcomes, whatever their state. */
-export type Listed = 'ready' | 'delayed' | 'claimed' | 'dead' | 'ended'
+/** The states whose messages a queue can list. */
+export type Listed = 'ready' | 'delayed' | 'claimed' | 'dead'
 
 /** The position of a message in the list of a state. No two messages have the same. */
 export function positionIn(state: Listed, message: Message): readonly number[] {
@@ -43,7 +43,7 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
       return [message.dueAt, message.arrival]
     case 'claimed':
       return [message.claim?.fence ?? 0]
-    default:
+    case 'dead':
       return [message.ending?.number ?? 0]
   }
 }

@@ -19,6 +19,7 @@
 import { checkSettings } from '../../contract/checks.js'
 import type { NewMessage, SharedSettings } from '../../contract/driver.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { addStart, newGate, type QueueGate } from './gate.js'
 import { type LineStore, moveInLine, type Role, rearrangeLines, roleOf } from './lines.js'
 import {
@@ -48,9 +49,10 @@ export abstract class QueueStore {
   /** Epoch milliseconds, a whole number, the same during one step. */
   abstract readonly now: number
   abstract readonly numbers: Numbers
-  /** The settings that were given, and all settings with their defaults. */
-  abstract readonly named: Partial<SharedSettings>
-  abstract readonly settings: SharedSettings
+  /** The settings that a process has named. The store keeps only these. */
+  named: Partial<SharedSettings> = {}
+  /** The named settings, and the defaults for all others. */
+  settings = DEFAULT_SETTINGS
   abstract isPaused: boolean
   /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
   readonly gate: QueueGate = newGate()
@@ -69,6 +71,8 @@ export abstract class QueueStore {
   abstract oldestReady(): Message | undefined
   /** The message with the earliest `dueAt`. `undefined` if no message has one. */
   abstract nextDue(): Message | undefined
+  /** Deletes outcomes that are past their retention, about so many at most. */
+  abstract forgetOutcomes(limit: number): void
   /** Stores a message whose id is free. */
   protected abstract insert(message: Message): void
   /** Removes a message from the list of its state, before its fields change. */
@@ -168,15 +172,6 @@ export abstract class QueueStore {
     rearrangeLines(this, lines)
   }
 
-  /** Deletes outcomes that are past their retention, at most so many. */
-  forgetOutcomes(limit: number): void {
-    for (let left = limit; left > 0; left -= 1) {
-      const [oldest] = this.list('ended', 1)
-      if (!oldest || !this.isForgotten(oldest)) return
-      this.forget(oldest)
-    }
-  }
-
   /** Stores a new message. `replaced` is the message or outcome that had its id. */
   add(source: NewMessage, replaced?: Message): void {
     if (replaced) this.forget(replaced)
@@ -191,55 +186,55 @@ export abstract class QueueStore {
   claim(message: Message, claim: ClaimRecord, leaseMs: number): void {
     const { rate } = this.settings
     if (rate && !rate.perKey) addStart(this.gate, rate, this)
-    this.#detach(message)
+    this.#beginMove(message)
     message.state = 'claimed'
     message.claim = claim
     message.dueAt = this.instantIn(leaseMs)
     message.deliveryCount += 1
-    this.#attach(message)
+    this.#endMove(message)
   }
 
   /** Changes a live claim. */
   updateClaim(message: Message, changes: Partial<ClaimRecord>, dueAt = message.dueAt): void {
     if (dueAt < message.dueAt) this.#updateNextDueAt(dueAt)
-    this.#detach(message)
+    this.#beginMove(message)
     message.claim = { ...(message.claim as ClaimRecord), ...changes }
     message.dueAt = dueAt
-    this.#attach(message)
+    this.#endMove(message)
   }
 
   /** Makes a message ready again, in its old position. */
   restore(message: Message): void {
-    this.#detach(message)
+    this.#beginMove(message)
     this.#makeReady(message)
-    this.#attach(message)
+    this.#endMove(message)
   }
 
   /** Makes a message ready again after a delay, in its old position. */
   restoreLater(message: Message, delayMs: number): void {
-    this.#detach(message)
+    this.#beginMove(message)
     message.state = 'delayed'
     message.claim = undefined
     message.dueAt = this.instantIn(delayMs)
-    this.#attach(message)
+    this.#endMove(message)
     this.#updateNextDueAt(message.dueAt)
   }
 
   /** Moves a message behind all others of its priority, now or after a delay. */
   arrive(message: Message, delayMs: number): void {
-    this.#detach(message)
+    this.#beginMove(message)
     this.#place(message, delayMs)
-    this.#attach(message)
+    this.#endMove(message)
   }
 
   /** Makes a dead letter ready as if it were new, but without a time to live. */
   reviveDeadLetter(message: Message): void {
-    this.#detach(message)
+    this.#beginMove(message)
     Object.assign(message, { attempt: 1, deliveryCount: 0, returns: 0, errors: NO_ERRORS })
     message.ttlMs = undefined
     message.ending = undefined
     this.#place(message, 0)
-    this.#attach(message)
+    this.#endMove(message)
   }
 
   /** Makes a message a dead letter. A request passes the reason to its requester instead, and an ephemeral queue keeps none. */
@@ -290,9 +285,14 @@ export abstract class QueueStore {
 
   /** Deletes a message or an outcome. */
   forget(message: Message): void {
-    this.#detach(message)
+    this.#beginMove(message)
     this.delete(message)
     this.#updateLine()
+  }
+
+  protected useSettings(named: Partial<SharedSettings>): void {
+    this.named = named
+    this.settings = { ...DEFAULT_SETTINGS, ...named }
   }
 
   /** Gives a message the position of one that arrives now, or at the end of the delay. */
@@ -317,7 +317,7 @@ export abstract class QueueStore {
   }
 
   #end(message: Message, state: State, ending: Ending): void {
-    this.#detach(message)
+    this.#beginMove(message)
     message.state = state
     message.dueAt = NEVER
     message.claim = undefined
@@ -328,7 +328,7 @@ export abstract class QueueStore {
       message.headers = undefined
       message.errors = NO_ERRORS
     }
-    this.#attach(message)
+    this.#endMove(message)
     this.news.ended.push(message.id)
   }
 
@@ -363,13 +363,14 @@ export abstract class QueueStore {
     message.dueAt = expiresAt > LAST_INSTANT ? NEVER : expiresAt
   }
 
-  #detach(message: Message): void {
+  /** Until `#endMove` the message is in no list and no counter, so its fields may change. */
+  #beginMove(message: Message): void {
     this.#count(message, -1)
     if (this.lines) this.#detached = { key: message.key, role: roleOf(message) }
     this.detach(message)
   }
 
-  #attach(message: Message): void {
+  #endMove(message: Message): void {
     this.#count(message, 1)
     this.attach(message)
     this.#updateLine(message)

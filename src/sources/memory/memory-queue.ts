@@ -22,8 +22,6 @@ export interface QueueHost {
 /** One queue in memory. The rules change the stored messages directly. */
 export class MemoryQueue extends QueueStore {
   readonly numbers = newNumbers()
-  named: Partial<SharedSettings> = {}
-  settings = DEFAULT_SETTINGS
   isPaused = false
   /** When an ephemeral queue is deleted, unless it is used before. */
   goneAt = NEVER
@@ -35,7 +33,7 @@ export class MemoryQueue extends QueueStore {
     claimed: new SortedList(byFence),
     dead: new SortedList(byEnding),
     ended: new SortedList(byEnding),
-  } satisfies Record<Listed, SortedList<Message>>
+  } satisfies Record<Listed | 'ended', SortedList<Message>>
   /** The ready messages by arrival, whatever their priorities. */
   readonly #arrivals = new SortedList(byArrival)
   /** All messages with a `dueAt`. */
@@ -107,13 +105,20 @@ export class MemoryQueue extends QueueStore {
     return this.#due.head
   }
 
+  forgetOutcomes(limit: number): void {
+    for (let left = limit; left > 0; left -= 1) {
+      const oldest = this.#lists.ended.head
+      if (!oldest || !this.isForgotten(oldest)) return
+      this.forget(oldest)
+    }
+  }
+
   configure(changes: Partial<SharedSettings>): void {
     const { ageing, perKey, rate } = changes
     const isOrderChanged = ageing !== undefined || perKey !== undefined || rate !== undefined
     const ready = isOrderChanged ? this.list('ready', this.numbers.ready) : []
     for (const message of ready) this.detach(message)
-    this.named = { ...this.named, ...changes }
-    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
+    this.useSettings({ ...this.named, ...changes })
     for (const message of ready) {
       Object.assign(message, placeOf(message.priority, message.arrivedAt, this.settings.ageing))
       this.attach(message)
@@ -174,6 +179,6 @@ function isAfter(position: readonly number[], other: readonly number[]): boolean
   return index !== -1 && (position[index] as number) > (other[index] as number)
 }
 
-function listOf(state: State): Listed {
+function listOf(state: State): Listed | 'ended' {
   return state === 'ready' || state === 'delayed' || state === 'claimed' || state === 'dead' ? state : 'ended'
 }

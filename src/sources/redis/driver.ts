@@ -16,16 +16,15 @@ import type {
   SharedSettings,
   StoredMessage,
 } from '../../contract/driver.js'
-import { describeValue, InvalidOptionError, LimitError, UnsupportedError } from '../../contract/errors.js'
+import { describeValue, InvalidOptionError, UnsupportedError } from '../../contract/errors.js'
 import { topicOf } from '../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { type BaseBackend, BaseDriver } from '../backend/base-backend.js'
-import { sizeOf } from '../lifecycle/message.js'
+import { Batcher, type Call, type ScriptStep } from './batcher.js'
 import { refusalIn } from './errors.js'
 import { KEYS_OF_QUEUE, unescaped } from './keys.js'
 import * as replies from './replies.js'
 import * as requests from './requests.js'
-import { type Call, type Step, Turns } from './turn.js'
 
 /** How long a closing queue waits for the replies to its requests. */
 const CLOSE_MS = 500
@@ -42,14 +41,14 @@ export interface RedisHost extends BaseBackend {
 /** The driver of one open queue. Each verb of the contract is a function of the script in `lua/`. */
 export class RedisDriver extends BaseDriver implements QueueDriver {
   readonly #host: RedisHost
-  readonly #turns: Turns
+  readonly #batcher: Batcher
   /** The last settings from the server, without the defaults. */
   #named: Partial<SharedSettings> = {}
 
   constructor(queue: string, host: RedisHost) {
     super(queue, host)
     this.#host = host
-    this.#turns = new Turns(queue, host.prefixOf(queue), host.call)
+    this.#batcher = new Batcher(queue, host.prefixOf(queue), host.call)
   }
 
   settings(proposed: Partial<SharedSettings>) {
@@ -61,10 +60,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   async enqueue(batch: readonly NewMessage[], token: RequestToken) {
-    const { maxBatch, maxBatchBytes } = this.backend.features
-    const bytes = batch.reduce((sum, message) => sum + sizeOf(message), 0)
-    if (batch.length > maxBatch) throw new LimitError('maxBatch', maxBatch, batch.length)
-    if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    const bytes = this.checkBatch(batch)
     const decode = (reply: replies.Reply) =>
       replies.eachIn<EnqueueStatus>(
         reply,
@@ -186,8 +182,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   override async close(): Promise<void> {
     const mayExpire = Object.keys(this.#named).length > 0 && !isTransient(this.queue, this.#named)
     if (mayExpire) this.#request({ verb: 'beginIdle', args: [], decode: () => {} }).catch(() => {})
-    await this.#turns.sent()
-    if (this.#host.isConnected) await this.#turns.answered(CLOSE_MS)
+    await this.#batcher.sent()
+    if (this.#host.isConnected) await this.#batcher.answered(CLOSE_MS)
     await super.close()
   }
 
@@ -198,8 +194,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
       const { generation, ...named } = replies.settingsIn(reply)
       // A queue that the server has lost answers no settings.
       this.#named = { ...this.#named, ...named }
-      this.#turns.settings = requests.settingsArguments(this.#named, prefix)
-      if (isTransient(this.queue, this.#named)) this.#turns.recipe = JSON.stringify(this.#turns.settings)
+      this.#batcher.settings = requests.settingsArguments(this.#named, prefix)
+      if (isTransient(this.queue, this.#named)) this.#batcher.recipe = JSON.stringify(this.#batcher.settings)
       return { ...DEFAULT_SETTINGS, ...this.#named, ...(generation && { generation }) }
     }
     return this.#request({ verb, args: requests.settingsArguments(settings, prefix), decode })
@@ -239,9 +235,9 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return error ? { state: 'refused', error } : { state: replies.textIn(reply) as SettleState }
   }
 
-  #request<T>(step: Step<T>): Promise<T> {
+  #request<T>(step: ScriptStep<T>): Promise<T> {
     const error = this.closedError()
-    return error ? Promise.reject(error) : this.#turns.run(step)
+    return error ? Promise.reject(error) : this.#batcher.run(step)
   }
 }
 

@@ -19,8 +19,6 @@ interface Node {
 }
 
 export class SilenceWatch {
-  readonly #clientOf: () => RedisClient | undefined
-  readonly #cut: () => void
   /** By name, because one node of a cluster may be silent while the others are busy. */
   readonly #nodes = new Map<string, Node>()
   #limitMs = SILENCE_LIMIT_MS
@@ -28,10 +26,10 @@ export class SilenceWatch {
   #bytesRead = 0
 
   /** Calls `cut` when replies are pending and the connection has been silent for too long. */
-  constructor(clientOf: () => RedisClient | undefined, cut: () => void) {
-    this.#clientOf = clientOf
-    this.#cut = cut
-  }
+  constructor(
+    readonly clientOf: () => RedisClient | undefined,
+    readonly cut: () => void,
+  ) {}
 
   /** Settles with the reply to a request of `bytes`. Rejects if the connection goes silent before. */
   watch<T>(reply: Promise<T>, node = '', bytes = 0): Promise<T> {
@@ -66,7 +64,7 @@ export class SilenceWatch {
   #add(name: string, reject: (error: Error) => void, bytes: number): void {
     // The socket keeps the process alive only while a reply is pending. So a program can end without closing its
     // queues.
-    if (this.#nodes.size === 0) this.#clientOf()?.stream?.ref?.()
+    if (this.#nodes.size === 0) this.clientOf()?.stream?.ref?.()
     let node = this.#nodes.get(name)
     if (node === undefined) {
       node = { silentSince: performance.now(), pending: new Map() }
@@ -82,7 +80,7 @@ export class SilenceWatch {
     if (!node?.pending.delete(reject)) return
     node.silentSince = performance.now()
     if (node.pending.size === 0) this.#nodes.delete(name)
-    if (this.#nodes.size === 0) this.#clientOf()?.stream?.unref?.()
+    if (this.#nodes.size === 0) this.clientOf()?.stream?.unref?.()
   }
 
   #scheduleCheck(): void {
@@ -109,7 +107,7 @@ export class SilenceWatch {
 
   /** Whether bytes have come since the last check, as during a long reply. Always false for a cluster. */
   #hasReceived(): boolean {
-    const bytesRead = this.#clientOf()?.stream?.bytesRead ?? 0
+    const bytesRead = this.clientOf()?.stream?.bytesRead ?? 0
     const hasReceived = bytesRead !== this.#bytesRead
     this.#bytesRead = bytesRead
     return hasReceived
@@ -118,7 +116,7 @@ export class SilenceWatch {
   #cutConnection(): void {
     const error = new Error(`no answer for ${this.#limitMs} ms`)
     this.#limitMs = Math.min(2 * this.#limitMs, LONGEST_SILENCE_LIMIT_MS)
-    this.#cut()
+    this.cut()
     this.rejectAll(error)
   }
 }

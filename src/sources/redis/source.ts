@@ -23,13 +23,17 @@ const NUMBERS = {
   /** The longest lease that a consumer has requested. */
   LEASE: 0,
   /** 1 when a consumer has seen the queue empty since the last hint. */
-  HUNGRY: 0,
+  SEEN_EMPTY: 0,
   /** The features that few queues use, as bits. */
   RARE: 0,
   TIDY_AT: 0,
 }
 
-/** The fields of a queue in the script: its keys in the order of `keysOf`, the changes of this call, its numbers. */
+/**
+ * The fields of a queue in the script: its keys in the order of `keysOf`, the changes of this call, its numbers.
+ *
+ * `WAKE` is `true` when a message became ready, and `'all'` when consumers need a hint although none has seen the queue empty.
+ */
 const FIELDS = [
   ...['QUEUE', 'RECORDS', 'READY', 'CLAIMS', 'ENDS', 'DELAYED', 'EXPIRING', 'LETTERS', 'NOTES', 'ARRIVALS'],
   ...['WAKE', 'DUE', 'STORED', ...Object.keys(NUMBERS)],
@@ -77,7 +81,7 @@ const WORDS: Readonly<Record<string, string | number>> = {
   /** Greater than any turn. A priority times this, plus a turn, is an exact number. */
   LONGEST_TURN: 2 ** 37,
   /** The smallest difference between two arrivals, in milliseconds. */
-  APART: 1 / 4096,
+  ARRIVAL_STEP: 1 / 4096,
   FOREVER: Number.MAX_SAFE_INTEGER,
   /** Greater than the place of any message that ages. */
   STRICT: 2 ** 52,
@@ -102,10 +106,13 @@ function textOf(file: string): string {
   return readFileSync(new URL(`./lua/${file}.lua`, import.meta.url), 'utf8')
 }
 
-/** `life()` makes the table of the rare functions at its first call. Inside their files, `life` is that table. */
+/**
+ * Lua creates each function anew in each call of the script. So `life()` makes the table of the rare functions, the rules of a
+ * message's life, only when a step needs one. Inside their files, `life` is that table.
+ */
 const TEXT = `local life, enqueue
 ${textOf('head')}
-local session, own, kept = A[1], open(KEYS, 1, A[1])
+local session, own, stored = A[1], open(KEYS, 1, A[1])
 local queues, made
 function life()
 if made then return made end

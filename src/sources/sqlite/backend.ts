@@ -1,4 +1,4 @@
-import type { DriverFeatures, OwnTransaction, QueueDriver } from '../../contract/driver.js'
+import type { DriverFeatures, QueueDriver } from '../../contract/driver.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { Connection, type Durability, isInMemory, type Target } from './connection.js'
@@ -35,8 +35,9 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
   }
 
   protected createDriver(queue: string): QueueDriver {
-    if (!this.features.ownTransactions) return new StoreDriver(queue, this)
-    return new SqliteDriver(queue, this, ownTransactionOf(queue, this.#connection.target))
+    const driver = new StoreDriver(queue, this)
+    if (!this.features.ownTransactions) return driver
+    return Object.assign(driver, { ownTransaction: ownTransactionOf(queue, this.#connection.target) })
   }
 
   protected async queueNames(): Promise<readonly string[]> {
@@ -47,16 +48,6 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
     await this.#commits.idle()
     // A database in memory lives as long as the backend.
     if (!this.isOpen || !isInMemory(this.#connection.target)) this.#connection.close()
-  }
-}
-
-class SqliteDriver extends StoreDriver {
-  constructor(
-    queue: string,
-    runner: StepRunner,
-    readonly ownTransaction: OwnTransaction,
-  ) {
-    super(queue, runner)
   }
 }
 

@@ -57,6 +57,16 @@ export function pathOf(database: SqliteDatabase): string {
   return files.find(({ name }) => name === 'main')?.file || ':memory:'
 }
 
+/** Tries a query, because the two packages show in different ways whether a database is open. */
+export function isOpenDatabase(value: unknown): value is SqliteDatabase {
+  try {
+    pathOf(value as SqliteDatabase)
+    return typeof (value as SqliteDatabase).exec === 'function'
+  } catch {
+    return false
+  }
+}
+
 /** Begins a transaction. Returns `false` if this connection is already in a transaction of the caller. */
 function begin(database: SqliteDatabase): boolean {
   try {

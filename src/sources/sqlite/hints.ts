@@ -6,7 +6,7 @@
  * (https://sqlite.org/pragma.html#pragma_data_version). To read it takes about a microsecond and no lock. When it has
  * changed, this file compares the numbers in the rows of the queues with those that it saw before.
  */
-import { Observable } from 'rxjs'
+import { defer, finalize, type Observable } from 'rxjs'
 import type { Hint } from '../../contract/driver.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { NEVER } from '../lifecycle/message.js'
@@ -44,13 +44,9 @@ export class Hints {
 
   /** The hints of a queue. While there is a subscriber, a timer polls the file and keeps the process alive. */
   of(queue: string): Observable<Hint> {
-    return new Observable((observer) => {
-      const subscription = this.#boardOf(queue).hints.subscribe(observer)
+    return defer(() => {
       this.#timer ??= setInterval(() => this.#poll(), POLL_MS)
-      return () => {
-        subscription.unsubscribe()
-        this.#removeUnused()
-      }
+      return this.#boardOf(queue).hints.pipe(finalize(() => this.#removeUnused()))
     })
   }
 

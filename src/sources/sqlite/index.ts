@@ -17,7 +17,7 @@ import { InvalidOptionError } from '../../contract/errors.js'
 import { checkOptions, duration, oneOf } from '../../contract/options.js'
 import { SqliteBackend } from './backend.js'
 import { type Durability, targetOf } from './connection.js'
-import { pathOf, type SqliteDatabase } from './database.js'
+import { isOpenDatabase, type SqliteDatabase } from './database.js'
 
 export type { Durability } from './connection.js'
 export type { SqliteDatabase, SqliteStatement } from './database.js'
@@ -73,14 +73,4 @@ function checkDatabase(database: string | SqliteDatabase): string | SqliteDataba
     return database === ':memory:' ? database : resolve(database)
   if (isOpenDatabase(database)) return database
   throw new InvalidOptionError('database', database, 'a path or an open SQLite database')
-}
-
-function isOpenDatabase(value: unknown): value is SqliteDatabase {
-  const { prepare, exec } = (value ?? {}) as Partial<SqliteDatabase>
-  if (typeof prepare !== 'function' || typeof exec !== 'function') return false
-  try {
-    return pathOf(value as SqliteDatabase) !== ''
-  } catch {
-    return false
-  }
 }

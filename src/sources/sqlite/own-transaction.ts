@@ -9,7 +9,15 @@ import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { settle } from '../lifecycle/settling.js'
 import { runStep } from '../lifecycle/upkeep.js'
 import { fileAt, fileIsGone, type Target } from './connection.js'
-import { inTransaction, packageOf, pathOf, rollBack, type SqliteDatabase, Statements } from './database.js'
+import {
+  inTransaction,
+  isOpenDatabase,
+  packageOf,
+  pathOf,
+  rollBack,
+  type SqliteDatabase,
+  Statements,
+} from './database.js'
 import { asBackendError } from './errors.js'
 import { createTables } from './schema.js'
 import { Transaction } from './transaction.js'
@@ -65,9 +73,7 @@ function inSavepoint<T>(database: SqliteDatabase, queue: string, step: Step<T>):
 /** Throws unless the connection is to the file of the backend. No consumer would find a message in another file. */
 function checkConnection(connection: object, target: Target): void {
   if (connection === target.shared) return
-  const { prepare, exec } = connection as Partial<SqliteDatabase>
-  const isDatabase = typeof prepare === 'function' && typeof exec === 'function'
-  const file = isDatabase && fileAt({ path: pathOf(connection as SqliteDatabase) })
+  const file = isOpenDatabase(connection) && fileAt({ path: pathOf(connection) })
   if (!file || file !== fileAt(target))
     throw new InvalidOptionError('connection', connection, `an open SQLite connection to ${target.path}`)
   // Each package has its own copy of SQLite, and two copies in one process do not see each other's locks.

@@ -1,6 +1,6 @@
 import { hasLines } from '../../contract/checks.js'
 import { isGroup, isRequest, REQUEST } from '../../contract/names.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import type { SharedSettings } from '../../contract/settings.js'
 import { isNewGate, newGate } from '../lifecycle/gate.js'
 import type { Role } from '../lifecycle/lines.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
@@ -94,7 +94,6 @@ const LISTINGS: Readonly<Record<Listed, Listing>> = {
   delayed: listing('state = 1 AND dueAt IS NOT NULL', ['dueAt', 'arrival'], READ_WAITING),
   claimed: listing('state = 2 AND dueAt IS NOT NULL', ['fence']),
   dead: listing('state = 3', ['endNumber']),
-  ended: listing('state > 3', ['endNumber']),
 }
 
 function listing(condition: string, order: readonly string[], read = READ_ANY): Listing {
@@ -109,8 +108,6 @@ export class SqliteQueue extends QueueStore {
   readonly numbers: QueueRow
   /** The row at the start of the transaction. */
   readonly loaded: Readonly<QueueRow>
-  named: Partial<SharedSettings>
-  settings: SharedSettings
   #hasForgotten = false
   #lines: SqliteLines | undefined
 
@@ -123,9 +120,8 @@ export class SqliteQueue extends QueueStore {
     super()
     this.loaded = this.#load()
     this.numbers = { ...this.loaded }
-    this.named = JSON.parse(this.loaded.settings)
+    this.useSettings(JSON.parse(this.loaded.settings))
     if (this.loaded.gate !== null) Object.assign(this.gate, JSON.parse(this.loaded.gate))
-    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
   }
 
   get isPaused(): boolean {
@@ -144,8 +140,7 @@ export class SqliteQueue extends QueueStore {
 
   configure(changes: Partial<SharedSettings>): void {
     const before = this.lines
-    this.named = { ...this.named, ...changes }
-    this.settings = { ...DEFAULT_SETTINGS, ...this.named }
+    this.useSettings({ ...this.named, ...changes })
     this.numbers.settings = JSON.stringify(this.named)
     const { ageing } = changes
     if (ageing !== undefined) {
@@ -168,8 +163,7 @@ export class SqliteQueue extends QueueStore {
     for (const sql of DELETE_CONTENT) this.statements.of(sql).run(this.numbers.id)
     Object.assign(this.numbers, newNumbers(), { settings: '{}', isPaused: 0, fence: this.numbers.fence })
     Object.assign(this.gate, newGate())
-    this.named = {}
-    this.settings = DEFAULT_SETTINGS
+    this.useSettings({})
     this.#lines = undefined
   }
 
@@ -230,7 +224,7 @@ export class SqliteQueue extends QueueStore {
   }
 
   /** Runs only once in a transaction. In a busy queue each ack pushes one outcome out, and one `DELETE` for all is cheaper. */
-  override forgetOutcomes(limit: number): void {
+  forgetOutcomes(limit: number): void {
     if (this.#hasForgotten) return
     this.#hasForgotten = true
     const { id, ends } = this.numbers

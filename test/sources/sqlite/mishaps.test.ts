@@ -52,6 +52,14 @@ it('refuses a connection of the other SQLite package, whose locks the backend wo
   expect(() => queue.enqueueIn(other, 'a')).toThrow('a connection of better-sqlite3')
 })
 
+it('refuses a closed connection with an error that names the argument', () => {
+  const path = freshPath()
+  const queue = queueOn(backendOn(connect(path)))
+  const closed = connect(path)
+  closed.close()
+  expect(() => queue.enqueueIn(closed, 'a')).toThrow('an open SQLite connection')
+})
+
 it('confirms nothing in a replaced file, and does not damage the new one [Y47]', async () => {
   const [path, other] = [freshPath(), freshPath()]
   const client = clientOn(path)

@@ -5,12 +5,12 @@
 local function given(at, count, i, priority)
   local id, payload = A[at + i], A[at + count + i]
   local m = { id = id, payload = payload, size = #payload, kind = LIVE, attempt = 1, deliveries = 0, enqueuedAt = now,
-    headerSize = 0, isBuried = 0, priority = tonumber(priority), meta = '', more = {}, delayMs = 0 }
+    headerSize = 0, diesOnExpiry = 0, priority = tonumber(priority), meta = '', more = {}, delayMs = 0 }
   if not m.priority then
     local ttl, isReplacing, isCopy
-    m.meta, m.priority, m.delayMs, ttl, m.isBuried, isReplacing, isCopy, m.headerSize =
+    m.meta, m.priority, m.delayMs, ttl, m.diesOnExpiry, isReplacing, isCopy, m.headerSize =
       A[at + 3 * count + i], string.match(A[at + 2 * count + i], '^(%d+) (%d+) (%d+) (%d) (%d) (%d) (%d+)$')
-    m.priority, m.delayMs, m.isBuried = tonumber(m.priority), tonumber(m.delayMs), tonumber(m.isBuried)
+    m.priority, m.delayMs, m.diesOnExpiry = tonumber(m.priority), tonumber(m.delayMs), tonumber(m.diesOnExpiry)
     m.headerSize, m.isReplacing, m.isCopy = tonumber(m.headerSize), isReplacing == '1', isCopy == '1'
     m.more.ttl, m.size = tonumber(ttl) > 0 and tonumber(ttl) or nil, #payload + m.headerSize
   end
@@ -22,8 +22,8 @@ end
 -- queue keeps no outcomes.
 local function fate_of(q, m, leaving)
   if m.id == leaving then
-    local kept = life.rules(q).retention
-    return kept.outcomesMs > 0 and kept.maxOutcomes > 0 and 'duplicate' or 'enqueued'
+    local retention = life.rules(q).retention
+    return retention.outcomesMs > 0 and retention.maxOutcomes > 0 and 'duplicate' or 'enqueued'
   end
   local present = life.read(q, m.id)
   if not present then return 'enqueued' end
@@ -50,8 +50,8 @@ end
 -- Takes old messages out until `length` messages of `bytes` fit. If they cannot fit, takes none and returns the error.
 -- The second result is for `drop_all`.
 --
--- Never takes the messages in `kept`, because the same step replaces them. `phase` is as in `store`.
-function life.make_room(q, length, bytes, kept, phase)
+-- Never takes the messages in `replacedIds`, because the same step replaces them. `phase` is as in `store`.
+function life.make_room(q, length, bytes, replacedIds, phase)
   local limits, taken, bound = life.rules(q).limits, {}, nil
   local held = call('ZCARD', q[READY]) + call('ZCARD', q[DELAYED]) + call('ZCARD', q[CLAIMS])
   -- The size may still count messages that the server has evicted.
@@ -60,7 +60,7 @@ function life.make_room(q, length, bytes, kept, phase)
   held = held + length
   -- A batch above a limit never fits, so take nothing out. Leave the ready messages out of `held`, so that the error names
   -- the limit that dropping cannot meet.
-  local isHopeless = limits.whenFull == 'dropOldest' and not next(kept) and
+  local isHopeless = limits.whenFull == 'dropOldest' and not next(replacedIds) and
     (limits.maxLength ~= cjson.null and length > limits.maxLength or limits.maxBytes ~= cjson.null and bytes > limits.maxBytes)
   if isHopeless then held = held - call('ZCARD', q[READY]) end
   while true do
@@ -73,12 +73,12 @@ function life.make_room(q, length, bytes, kept, phase)
       life.leave(q, m)
       taken[#taken + 1] = m
     end
-    if not m or not kept[m.id] then held, charge = held - 1, charge - (m and m.size or 0) end
+    if not m or not replacedIds[m.id] then held, charge = held - 1, charge - (m and m.size or 0) end
   end
   if phase == 'store' then bound = nil end
   local pushedOut = {}
   for _, m in ipairs(taken) do
-    if bound or phase == 'check' or kept[m.id] then life.enter(q, m) else pushedOut[#pushedOut + 1] = m end
+    if bound or phase == 'check' or replacedIds[m.id] then life.enter(q, m) else pushedOut[#pushedOut + 1] = m end
   end
   return bound and { '!', 'full', q[QUEUE], bound, limits[bound] } or nil, pushedOut
 end
@@ -116,21 +116,21 @@ function life.store(q, at, count, priority, phase, leaving)
     return life.fan_out(q, at, count, priority)
   end
   if q[NEXT_AT] <= now then for i = 1, count do life.expire_if_due(q, A[at + i]) end end
-  local batch, fates, seen, kept, length, bytes = {}, {}, {}, {}, 0, 0
+  local batch, fates, seen, replacedIds, length, bytes = {}, {}, {}, {}, 0, 0
   for i = 1, count do
     local m = given(at, count, i, priority)
     local fate, present = 'duplicate', nil
     if not seen[m.id] then fate, present = fate_of(q, m, leaving) end
     if fate == 'enqueued' then length = length + 1 end
     if fate ~= 'duplicate' then bytes = bytes + m.size end
-    if fate == 'replaced' then bytes, kept[m.id] = bytes - present.size, true end
+    if fate == 'replaced' then bytes, replacedIds[m.id] = bytes - present.size, true end
     batch[i], fates[i], seen[m.id] = m, fate, true
   end
   local areCopies = q.getsCopies or count > 0 and batch[1].isCopy
   if areCopies and phase == 'check' then return end
   if areCopies then phase = nil end
   local pushedOut = {}
-  if not refusal and life.has(q, BOUND) then refusal, pushedOut = life.make_room(q, length, bytes, kept, phase) end
+  if not refusal and life.has(q, BOUND) then refusal, pushedOut = life.make_room(q, length, bytes, replacedIds, phase) end
   if phase == 'check' or (refusal and not areCopies) then return refusal end
   life.end_idle(q)
   local isUsual, outcomes = true, {}

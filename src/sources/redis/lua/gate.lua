@@ -81,7 +81,7 @@ local function check_ready(q)
   local ready = call('ZCARD', q[READY])
   if ready == 0 then return false, false end
   local room, _, till = limits.room(q)
-  if room == 0 then life.expect(q, till) end
+  if room == 0 then life.update_next_due(q, till) end
   return true, room == 0 or gate_of(q).heldBack == ready
 end
 
@@ -91,7 +91,7 @@ function limits.are_holding_all(q)
 end
 
 -- Called when the server has evicted messages or lines. The end of the call counts all anew.
-function limits.doubt(q) gate_of(q).isWrong = true end
+function limits.recount_later(q) gate_of(q).isWrong = true end
 
 -- Stores the gate at the end of a call. Also corrects the hint: consumers that found nothing get one when they can claim
 -- a message, and none while limits hold all messages back.
@@ -100,7 +100,7 @@ function limits.close_gate(q)
   if gate.isWrong then limits.count_lines(q) end
   local isReady, isHeldBack = check_ready(q)
   if isHeldBack then q[WAKE] = q[WAKE] == 'all' and 'all'
-  elseif isReady and q[HUNGRY] ~= 0 and not life.has(q, PAUSED) then q[WAKE] = q[WAKE] or true end
+  elseif isReady and q[SEEN_EMPTY] ~= 0 and not life.has(q, PAUSED) then q[WAKE] = q[WAKE] or true end
   if gate.restsUntil <= now then gate.restsUntil = 0 end
   life.set(q, GATED, gate.restsUntil > 0 or has_gate(life.rules(q)))
   local packed = pack('GATE', gate.restsUntil, gate.turn, gate.heldBack, gate.timed)

@@ -13,7 +13,7 @@ local clock = call('TIME')
 local micros = clock[1] * 1000000 + clock[2]
 local now = math.floor(micros / 1000)
 -- The start of delays and leases. From `now` they would be too short by a fraction of a millisecond.
-local ahead = math.ceil(micros / 1000)
+local nowRoundedUp = math.ceil(micros / 1000)
 
 -- Reads the queue whose first key has this index in `k`, and the stored answers of a session.
 local function open(k, at, session)
@@ -26,15 +26,15 @@ local function publish(q, text) call('PUBLISH', sub(q[QUEUE], 1, -6) .. 'hints',
 
 -- Stores the numbers of a queue, and the answers of a session. If consumers have found the queue empty, sends one hint
 -- when a message is ready, or is due earlier than they know.
-local function save(q, session, kept)
+local function save(q, session, stored)
   if q[RARE] >= GATED then life().limits().close_gate(q) end
-  if q[WAKE] == 'all' or q[HUNGRY] ~= 0 and (q[WAKE] or q[DUE]) then
-    if q[WAKE] then q[HUNGRY] = 0 end
+  if q[WAKE] == 'all' or q[SEEN_EMPTY] ~= 0 and (q[WAKE] or q[DUE]) then
+    if q[WAKE] then q[SEEN_EMPTY] = 0 end
     publish(q, q[WAKE] and 'ready' or 'due:' .. math.max(0, q[DUE] - now))
   end
   local state = pack('STATE', unpack(q, VERSION, TIDY_AT))
-  if kept then
-    call('HSET', q[QUEUE], 'state', state, session, kept)
+  if stored then
+    call('HSET', q[QUEUE], 'state', state, session, stored)
   elseif state ~= q[STORED] then call('HSET', q[QUEUE], 'state', state) end
   if bit.band(q[RARE], EPHEMERAL) ~= 0 then life().set_expiry(q) end
 end

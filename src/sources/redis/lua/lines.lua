@@ -57,7 +57,7 @@ local function first_in(q, key)
   local prefix = prefix_of(key)
   local from, to = '[' .. prefix, '(' .. prefix .. '\255\255\255'
   local first = call('ZRANGEBYLEX', key_for(q, 'keyed'), from, to, 'LIMIT', 0, 1)[1]
-  if not first then limits.doubt(q) end
+  if not first then limits.recount_later(q) end
   return first and sub(first, #prefix + 1) or ''
 end
 
@@ -99,7 +99,7 @@ local function change_line(q, line, change)
   if line.dueAt ~= dueAt then
     if line.dueAt == FOREVER then gate.timed = gate.timed - call('ZREM', key_for(q, 'opening'), key)
     else gate.timed = gate.timed + call('ZADD', key_for(q, 'opening'), line.dueAt, key) end
-    life.expect(q, line.dueAt)
+    life.update_next_due(q, line.dueAt)
   end
   if isNeeded then
     local numbers = pack('LINE', line.turn, line.ready, line.claimed, line.waiting, line.isPaused, line.restsUntil,
@@ -141,7 +141,7 @@ function limits.take_in_turn(q, max, fence)
   for _ = 1, max do
     local first = call('ZRANGE', key_for(q, 'open'), 0, 0)[1]
     if not first then
-      if gate.heldBack ~= call('ZCARD', q[READY]) then limits.doubt(q) end
+      if gate.heldBack ~= call('ZCARD', q[READY]) then limits.recount_later(q) end
       break
     end
     local line = read_line(q, sub(first, 9))
@@ -169,7 +169,7 @@ end
 
 -- Opens up to `limit` lines whose time has come. Returns how many, and when the next line or the queue opens.
 function limits.open_lines(q, limit)
-  if call('ZCARD', key_for(q, 'opening')) ~= gate_of(q).timed then limits.doubt(q) end
+  if call('ZCARD', key_for(q, 'opening')) ~= gate_of(q).timed then limits.recount_later(q) end
   local keys = call('ZRANGEBYSCORE', key_for(q, 'opening'), '-inf', now, 'LIMIT', 0, limit)
   for _, key in ipairs(keys) do change_line(q, read_line(q, key)) end
   local nextAt = tonumber(call('ZRANGE', key_for(q, 'opening'), 0, 0, 'WITHSCORES')[2] or FOREVER)
@@ -179,7 +179,7 @@ end
 
 -- Lets the key of a message rest, or the whole queue if the message has no line of its own.
 function limits.let_rest(q, m, restMs)
-  local till = math.min(ahead + restMs, FOREVER)
+  local till = math.min(nowRoundedUp + restMs, FOREVER)
   local function rest(gate) gate.restsUntil = math.max(gate.restsUntil, till) end
   if life.has(q, LINED) and key_of(m) ~= '' then return change_line(q, read_line(q, key_of(m)), rest) end
   rest(gate_of(q))

@@ -41,7 +41,7 @@ function life.read(q, id, packed)
     return m
   end
   local metaSize, moreSize, at
-  m.kind, m.isBuried, m.priority, m.attempt, m.deliveries, m.enqueuedAt, m.headerSize, metaSize, moreSize, at =
+  m.kind, m.diesOnExpiry, m.priority, m.attempt, m.deliveries, m.enqueuedAt, m.headerSize, metaSize, moreSize, at =
     unpacked('MESSAGE', packed)
   m.meta = sub(packed, at, at + metaSize - 1)
   m.more = moreSize == 0 and {} or cmsgpack.unpack(sub(packed, at + metaSize, at + metaSize + moreSize - 1))
@@ -56,13 +56,13 @@ function life.message_of(q, entry, id)
   local m = life.read(q, id or sub(entry, 9))
   if m and m.kind < DONE then return m end
   for _, set in ipairs({ READY, DELAYED, CLAIMS, LETTERS, EXPIRING, ARRIVALS }) do call('ZREM', q[set], entry) end
-  if life.has(q, LINED) then life.limits().doubt(q) end
+  if life.has(q, LINED) then life.limits().recount_later(q) end
   life.count(q, 'dropped')
 end
 
 function life.write(q, m)
   local more = next(m.more) and cmsgpack.pack(m.more) or ''
-  call('HSET', q[RECORDS], m.id, pack('MESSAGE', m.kind, m.isBuried, m.priority, m.attempt, m.deliveries, m.enqueuedAt,
+  call('HSET', q[RECORDS], m.id, pack('MESSAGE', m.kind, m.diesOnExpiry, m.priority, m.attempt, m.deliveries, m.enqueuedAt,
     m.headerSize, #m.meta, #more) .. m.meta .. more .. m.payload .. m.arrival)
 end
 

@@ -10,7 +10,7 @@ function life.place(q, m)
   return math.min(math.floor(arrived(m.arrival)) + math.floor(m.priority * ageing.stepMs + 0.5), STRICT - 1)
 end
 
-function life.expect(q, at)
+function life.update_next_due(q, at)
   if at < q[NEXT_AT] then q[NEXT_AT], q[DUE] = at, at end
 end
 
@@ -36,7 +36,7 @@ function life.enter(q, m)
   if expiresAt then
     call('ZADD', q[EXPIRING], expiresAt, member)
     life.set(q, TIMED, true)
-    life.expect(q, expiresAt)
+    life.update_next_due(q, expiresAt)
   end
   move_in_line(q, m, READY)
   q[WAKE] = q[WAKE] or true
@@ -47,15 +47,15 @@ end
 local function delay(q, m, till)
   call('ZADD', q[DELAYED], till, m.arrival .. m.id)
   move_in_line(q, m, DELAYED)
-  life.expect(q, till)
+  life.update_next_due(q, till)
   return 'delayed'
 end
 
 -- Moves a message behind all others of its priority, now or after a delay. Equal delays keep the order.
 function life.arrive(q, m, delayMs)
-  q[LATEST] = math.max(now, q[LATEST] + APART)
+  q[LATEST] = math.max(now, q[LATEST] + ARRIVAL_STEP)
   -- A clock that was set back must not make delays longer.
-  local at = delayMs <= 0 and q[LATEST] or math.min(ahead + delayMs + math.min(q[LATEST] - now, 1000), FOREVER)
+  local at = delayMs <= 0 and q[LATEST] or math.min(nowRoundedUp + delayMs + math.min(q[LATEST] - now, 1000), FOREVER)
   m.arrival = pack('>d', at)
   life.write(q, m)
   if delayMs <= 0 then return life.enter(q, m) end
@@ -67,7 +67,7 @@ local function put_off(q, m, delayMs)
   local keepsPlace = life.has(q, LINED) and life.limits().keeps_place(q, m)
   if not keepsPlace then return life.arrive(q, m, delayMs) end
   life.write(q, m)
-  return delay(q, m, math.min(ahead + delayMs, FOREVER))
+  return delay(q, m, math.min(nowRoundedUp + delayMs, FOREVER))
 end
 
 -- Removes a message from the ready or delayed ones. Returns from which, or nil if it was not there.
@@ -166,12 +166,12 @@ function life.return_uncounted(q, m, delayMs)
   local pauseMs = doublings < 0 and 0 or math.min(1000, 10 * 2 ^ doublings)
   if delayMs > 0 then return put_off(q, m, math.max(delayMs, pauseMs)) end
   life.write(q, m)
-  if pauseMs > 0 then return delay(q, m, ahead + pauseMs) end
+  if pauseMs > 0 then return delay(q, m, nowRoundedUp + pauseMs) end
   return life.enter(q, m)
 end
 
 local function expire(q, m)
-  if m.isBuried == 1 then return life.die(q, m, 'its time to live ran out', 0) end
+  if m.diesOnExpiry == 1 then return life.die(q, m, 'its time to live ran out', 0) end
   life.count(q, 'expired')
   life.finish(q, m, EXPIRED)
 end

@@ -21,7 +21,7 @@ function enqueue(q, at)
     local records, places, last = { '', '' }, { '', '' }, 0
     for i = from, math.min(count, from + STEP - 1) do
       local id, payload = A[ids + i], A[ids + count + i]
-      latest = latest + APART
+      latest = latest + ARRIVAL_STEP
       if latest < now then latest = now end
       local arrival = pack('>d', latest)
       records[last + 1], records[last + 2] = id, head .. payload .. arrival
@@ -40,7 +40,7 @@ end
 -- hold all ready messages back). Then come the ids, and the records.
 local function claim(q, at)
   local wanted, lease, label = tonumber(A[at]), tonumber(A[at + 1]), A[at + 2]
-  local max, fence, till = math.min(wanted, STEP), math.max(q[FENCE] + 1, micros), math.min(ahead + lease, FOREVER)
+  local max, fence, till = math.min(wanted, STEP), math.max(q[FENCE] + 1, micros), math.min(nowRoundedUp + lease, FOREVER)
   local isPlain = bit.band(q[RARE], AGED + TIMED + PAUSED + GATED + LINED) == 0
   local last = format('%d', max - 1)
   local ids = max == 0 and {} or isPlain and call('ZRANGE', q[READY], '0', last) or life().take_ready(q, max, fence)
@@ -59,9 +59,10 @@ local function claim(q, at)
     if lease > q[LEASE] then q[LEASE] = lease end
     if till < q[NEXT_AT] then q[NEXT_AT], q[DUE] = till, till end
   end
-  if granted < max then q[HUNGRY] = 1 end
+  if granted < max then q[SEEN_EMPTY] = 1 end
   if not isPlain then life().explain_claim(q, reply) end
-  reply[1] = granted == STEP and wanted > STEP and 0 or q[NEXT_AT] == FOREVER and -1 or math.max(0, q[NEXT_AT] - now)
+  -- After a claim that `STEP` has cut short, the 0 stays, so that the client claims again at once. -1: nothing is due.
+  if granted < STEP or wanted == STEP then reply[1] = q[NEXT_AT] == FOREVER and -1 or math.max(0, q[NEXT_AT] - now) end
   local missed = bit.band(q[RARE], EPHEMERAL + GROUP) ~= 0 and life().add_losses(q, reply) or 0
   -- Keep an empty answer too. A repeat must not claim anything, because the client may have got the first answer.
   return reply, pack('CLAIMED', reply[1], reply[2], reply[3], granted, missed)

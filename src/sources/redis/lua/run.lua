@@ -22,22 +22,22 @@ if q[VERSION] == 0 and not (isShowing or life().make_again(q) or A[3] == 'settin
   return { '!', 'format', 0, FORMAT }
 end
 
-local low, high = 0, -1
-if kept then low, high = unpacked('KEPT', kept) end
-if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().catch_up(q, A[3] == 'enqueue' and tonumber(A[4]) > high) end
+local storedFloor, storedSeq = 0, -1
+if stored then storedFloor, storedSeq = unpacked('KEPT', stored) end
+if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().catch_up(q, A[3] == 'enqueue' and tonumber(A[4]) > storedSeq) end
 
 -- `answers` has the old answers as one text, and then the new ones.
-local floor, top, replies, answers, at = math.max(low, tonumber(A[2])), high, {}, { '' }, 3
+local floor, lastSeq, replies, answers, at = math.max(storedFloor, tonumber(A[2])), storedSeq, {}, { '' }, 3
 while at < #A do
   local verb, seq, count, from = A[at], tonumber(A[at + 1]), tonumber(A[at + 2]), at + 3
-  local reply, keep
-  if seq > 0 and (seq <= high or seq < floor) then reply = life().recall(q, kept, verb, seq, floor) end
+  local reply, answer
+  if seq > 0 and (seq <= storedSeq or seq < floor) then reply = life().stored_reply(q, stored, verb, seq, floor) end
   if not reply then
-    reply, keep = (verbs[verb] or life()[verb])(q, from, count)
+    reply, answer = (verbs[verb] or life()[verb])(q, from, count)
     if seq > 0 then
-      keep = keep or reply == 1 and '' or cmsgpack.pack(reply)
-      answers[#answers + 1] = '\n' .. A[at + 1] .. ' ' .. keep:gsub('\n', '\n ')
-      top = math.max(top, seq)
+      answer = answer or reply == 1 and '' or cmsgpack.pack(reply)
+      answers[#answers + 1] = '\n' .. A[at + 1] .. ' ' .. answer:gsub('\n', '\n ')
+      lastSeq = math.max(lastSeq, seq)
     end
   else
     -- Makes `save` write, so that a `WAIT` on this connection also covers the first try.
@@ -55,11 +55,11 @@ if q[TIDY_AT] <= now then life().tidy(q) end
 if queues then
   for _, other in pairs(queues) do if other ~= q then save(other) end end
 end
-if answers[2] and floor <= high then
-  -- Keep the old answers from the first one that the session may still request. The loop ends at `high` at the latest.
+if answers[2] and floor <= storedSeq then
+  -- Keep the old answers from the first one that the session may still request. The loop ends at `storedSeq` at the latest.
   local from, seq = KEPT_SIZE, nil
-  repeat from, seq = kept:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
-  answers[1] = sub(kept, from)
+  repeat from, seq = stored:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
+  answers[1] = sub(stored, from)
 end
-save(q, session, answers[2] and pack('KEPT', floor, top, now) .. table.concat(answers))
+save(q, session, answers[2] and pack('KEPT', floor, lastSeq, now) .. table.concat(answers))
 return replies

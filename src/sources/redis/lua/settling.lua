@@ -110,9 +110,9 @@ function life.renew(q, at)
     at = at + 3
     replies[i] = { 'stale', 0 }
     if live_until(q, claim) then
-      local till, id = math.min(ahead + lease, FOREVER), life.id_of(claim)
+      local till, id = math.min(nowRoundedUp + lease, FOREVER), life.id_of(claim)
       call('ZADD', q[CLAIMS], till, claim)
-      life.expect(q, till)
+      life.update_next_due(q, till)
       q[LEASE] = math.max(q[LEASE], lease)
       if progress ~= '' then life.note(q, id, 'progress', { claim, sub(progress, 2) }) end
       replies[i] = { life.notes(q, id).isCancelled and 'cancelled' or 'renewed', till }
@@ -121,13 +121,13 @@ function life.renew(q, at)
   return replies
 end
 
--- The stored answer to a repeated request, if there is one. `run.lua` describes the text in `kept`.
-function life.recall(q, kept, verb, seq, floor)
+-- The stored answer to a repeated request, if there is one. `run.lua` describes the text in `stored`.
+function life.stored_reply(q, stored, verb, seq, floor)
   if seq < floor then return { '!', 'expired' } end
-  local _, at = kept:find(format('\n%.0f ', seq), KEPT_SIZE + 1, true)
+  local _, at = stored:find(format('\n%.0f ', seq), KEPT_SIZE + 1, true)
   if not at then return end
-  local following = kept:find('\n%d', at) or #kept + 1
-  local answer = sub(kept, at + 1, following - 1):gsub('\n ', '\n')
+  local following = stored:find('\n%d', at) or #stored + 1
+  local answer = sub(stored, at + 1, following - 1):gsub('\n ', '\n')
   if answer == '' then return 1 end
   if verb == 'claim' then return life.claims_of(q, unpacked('CLAIMED', answer)) end
   return cmsgpack.unpack(answer)

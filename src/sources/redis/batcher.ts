@@ -1,6 +1,7 @@
 /**
  * Collects the requests of one queue object in one turn of the event loop, and sends them in order with few calls.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Argument } from './client.js'
@@ -15,7 +16,7 @@ const MOST_BYTES = 1024 * 1024
 const NOW = Promise.resolve()
 
 /** One request to the script. */
-export interface Step<T> {
+export interface ScriptStep<T> {
   readonly verb: string
   readonly args: readonly Argument[]
   readonly decode: (reply: Reply) => T
@@ -30,7 +31,7 @@ export interface Step<T> {
 }
 
 interface PendingStep {
-  readonly step: Step<unknown>
+  readonly step: ScriptStep<unknown>
   readonly resolve: (value: unknown) => void
   readonly reject: (error: unknown) => void
 }
@@ -38,7 +39,7 @@ interface PendingStep {
 /** Runs the script on these keys, with these arguments. */
 export type Call = (keys: readonly string[], args: readonly Argument[], bytes: number) => Promise<Reply>
 
-export class Turns {
+export class Batcher {
   /** The arguments of a `settings` step that makes the queue again, if the server has lost it. */
   settings: readonly Argument[] = [0, '']
   /**
@@ -47,7 +48,6 @@ export class Turns {
    */
   recipe: string | undefined
   readonly #keys: readonly string[]
-  readonly #call: Call
   #steps: PendingStep[] = []
   /** The calls that wait for their replies. They never reject. */
   readonly #calls = new Set<Promise<unknown>>()
@@ -55,14 +55,13 @@ export class Turns {
   constructor(
     readonly queue: string,
     prefix: string,
-    call: Call,
+    readonly call: Call,
   ) {
     this.#keys = keysOf(prefix)
-    this.#call = call
   }
 
   /** Adds a step to the calls of this turn. */
-  run<T>(step: Step<T>): Promise<T> {
+  run<T>(step: ScriptStep<T>): Promise<T> {
     return new Promise<unknown>((resolve, reject) => {
       // A promise is several times cheaper than `queueMicrotask`, which creates an async resource for each call.
       if (this.#steps.push({ step, resolve, reject }) === 1) void NOW.then(this.#flush)
@@ -76,46 +75,41 @@ export class Turns {
 
   /** Fulfils when all calls so far have their replies, or after `boundMs`. */
   async answered(boundMs: number): Promise<void> {
-    let timer: NodeJS.Timeout | undefined
-    await new Promise((resolve) => {
-      timer = setTimeout(resolve, boundMs)
-      void Promise.all(this.#calls).then(resolve)
-    })
-    clearTimeout(timer)
+    await Promise.race([Promise.all(this.#calls), sleep(boundMs, undefined, { ref: false })])
   }
 
   readonly #flush = (): void => {
     const steps = this.#steps
     this.#steps = []
-    for (const group of grouped(steps)) {
-      const call: Promise<unknown> = this.#send(group).then(() => this.#calls.delete(call))
+    for (const batch of batched(steps)) {
+      const call: Promise<unknown> = this.#send(batch).then(() => this.#calls.delete(call))
       this.#calls.add(call)
     }
   }
 
-  async #send(group: Group): Promise<void> {
+  async #send(batch: Batch): Promise<void> {
     try {
-      const others = group.steps[0]?.step.others ?? []
+      const others = batch.steps[0]?.step.others ?? []
       const keys = others.length === 0 ? this.#keys : [...this.#keys, ...others.flatMap(keysOf)]
-      const args = argumentsOf(group)
+      const args = argumentsOf(batch)
       if (this.recipe) args.push(this.recipe)
-      const reply = await this.#call(keys, args, group.bytes)
-      if (lacksSettings(reply)) return await this.#restoreSettingsAndSend(group)
+      const reply = await this.call(keys, args, batch.bytes)
+      if (lacksSettings(reply)) return await this.#restoreSettingsAndSend(batch)
       const refusal = refusalIn(reply, () => this.queue)
       if (refusal) throw refusal
-      const replies = readReply(group, () => arrayIn(reply, group.steps.length))
-      for (const [index, step] of group.steps.entries()) this.#answer(step, replies[index] as Reply)
+      const replies = readReply(batch, () => arrayIn(reply, batch.steps.length))
+      for (const [index, step] of batch.steps.entries()) this.#answer(step, replies[index] as Reply)
     } catch (error) {
-      for (const { reject } of group.steps) reject(error)
+      for (const { reject } of batch.steps) reject(error)
     }
   }
 
   /** Sends the settings first, because the server has lost the queue with everything in it. */
-  async #restoreSettingsAndSend(group: Group): Promise<void> {
-    const replies = await this.#call(this.#keys, ['', 0, 'settings', 0, this.settings.length, ...this.settings], 0)
+  async #restoreSettingsAndSend(batch: Batch): Promise<void> {
+    const replies = await this.call(this.#keys, ['', 0, 'settings', 0, this.settings.length, ...this.settings], 0)
     const refusal = refusalIn(Array.isArray(replies) ? replies[0] : undefined, () => this.queue)
     if (refusal) throw refusal
-    await this.#send(group)
+    await this.#send(batch)
   }
 
   #answer(pending: PendingStep, reply: Reply): void {
@@ -140,7 +134,7 @@ function readReply<T>({ steps }: { readonly steps: readonly Pick<PendingStep, 's
   }
 }
 
-function argumentsOf({ session, steps }: Group): Argument[] {
+function argumentsOf({ session, steps }: Batch): Argument[] {
   let floor = Number.MAX_SAFE_INTEGER
   const args: Argument[] = [session === undefined ? '' : `a:${session}`, 0]
   for (const { step } of steps) {
@@ -154,7 +148,7 @@ function argumentsOf({ session, steps }: Group): Argument[] {
 }
 
 /** The steps of one call. */
-class Group {
+class Batch {
   readonly steps: PendingStep[] = []
   bytes = 0
   session: string | undefined
@@ -167,7 +161,7 @@ class Group {
    * refuses a whole call by its first write, and only enqueues may fail then. The second claim of a consumer begins a new
    * call, so that the consumer can work on the first reply meanwhile.
    */
-  hasRoomFor({ verb, token, others, consumer, messages = 1, bytes = 0 }: Step<unknown>): boolean {
+  hasRoomFor({ verb, token, others, consumer, messages = 1, bytes = 0 }: ScriptStep<unknown>): boolean {
     const first = this.steps[0]?.step
     if (first === undefined) return true
     if (consumer && consumer === this.steps.at(-1)?.step.consumer) return false
@@ -186,15 +180,15 @@ class Group {
   }
 }
 
-function grouped(steps: readonly PendingStep[]): Group[] {
-  let group = new Group()
-  const groups = [group]
+function batched(steps: readonly PendingStep[]): Batch[] {
+  let batch = new Batch()
+  const batches = [batch]
   for (const pending of steps) {
-    if (!group.hasRoomFor(pending.step)) {
-      group = new Group()
-      groups.push(group)
+    if (!batch.hasRoomFor(pending.step)) {
+      batch = new Batch()
+      batches.push(batch)
     }
-    group.add(pending)
+    batch.add(pending)
   }
-  return groups
+  return batches
 }

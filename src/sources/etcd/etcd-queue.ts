@@ -203,6 +203,7 @@ export class EtcdQueue extends QueueStore {
     if (state === 'claimed') this.claims.delete(message)
     else if (state === 'ready' || state === 'delayed' || state === 'dead') this.#messages.unlist(message, state)
     else if (isRequest(message.id)) this.#replies.delete(message)
+    // The rules detach an outcome only when a new message takes its id.
     else this.#outcomes.onReuse(message)
   }
 

@@ -9,12 +9,15 @@ const FORGOTTEN_AT_ONCE = 500
 /**
  * The outcomes of one queue. Each transaction stores the ids of the messages that it has ended in one page. Old
  * outcomes are deleted by the page.
+ *
+ * Each id in a page still has the outcome of that page, unless a newer message has taken the id. Then `highestReused` is at
+ * least the page's `first`. All other pages are deleted without a read.
  */
 export class Outcomes {
   #forgetAt: number
-  #forgotten: number
-  #reused: number
-  readonly #storedForgotten: number
+  #pagesEndAfter: number
+  #highestReused: number
+  readonly #storedPagesEndAfter: number
   /** The messages that the plan has ended, for its page. */
   readonly #ended: Message[] = []
   #deleted = 0
@@ -26,15 +29,15 @@ export class Outcomes {
     head: Head | undefined,
   ) {
     this.#forgetAt = head?.forgetAt ?? NEVER
-    this.#forgotten = head?.forgotten ?? 0
-    this.#reused = head?.reused ?? 0
-    this.#storedForgotten = this.#forgotten
+    this.#pagesEndAfter = head?.pagesEndAfter ?? 0
+    this.#highestReused = head?.highestReused ?? 0
+    this.#storedPagesEndAfter = this.#pagesEndAfter
   }
 
   /** The fields that the head stores. */
-  get state(): Pick<Head, 'forgetAt' | 'forgotten' | 'reused'> {
+  get state(): Pick<Head, 'forgetAt' | 'pagesEndAfter' | 'highestReused'> {
     const forgetAt = this.#forgetAt === NEVER ? null : this.#forgetAt
-    return { forgetAt, forgotten: this.#forgotten, reused: this.#reused }
+    return { forgetAt, pagesEndAfter: this.#pagesEndAfter, highestReused: this.#highestReused }
   }
 
   add(outcome: Message): void {
@@ -43,7 +46,7 @@ export class Outcomes {
 
   /** A new message takes the id of this outcome. The id stays in its page. */
   onReuse({ ending }: Message): void {
-    this.#reused = Math.max(this.#reused, ending?.number ?? 0)
+    this.#highestReused = Math.max(this.#highestReused, ending?.number ?? 0)
   }
 
   /** Makes `forget` check the outcomes after this time. */
@@ -61,36 +64,42 @@ export class Outcomes {
     this.forgetAfter(settings.retention.outcomesMs)
     if (!this.#areTooMany(numbers.ends)) return
     const start = this.keys.rows('ended')
-    this.plan.prefetch(start, endOf(start), FORGOTTEN_AT_ONCE, this.#pagesAfter(this.#forgotten))
+    this.plan.prefetch(start, endOf(start), FORGOTTEN_AT_ONCE, this.#pagesAfter(this.#pagesEndAfter))
   }
 
-  /** Deletes the oldest pages that are past their retention. Does nothing while there are few. */
+  /** Deletes the oldest pages that are past their retention. Does nothing before `forgetAt`, unless there are too many. */
   forget(): void {
     const { now, numbers, settings } = this.queue
     const { outcomesMs, maxOutcomes } = settings.retention
-    // The outcomes of this plan do not count yet. Otherwise it would need pages that the last transaction has not read.
+    // Leave out the outcomes of this plan. The last transaction has read pages only if there were too many without them.
     const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(numbers.ends - this.#ended.length)
     if (this.#forgetAt > now && !areTooMany) return
-    while (this.#deleted < FORGOTTEN_AT_ONCE) {
+    while (this.#deleted < FORGOTTEN_AT_ONCE && !this.queue.isFull) {
       const page = this.#oldestPage()
-      if (page && (page.at + outcomesMs <= now || page.last <= numbers.ends - maxOutcomes)) this.#deletePage(page)
-      else {
-        // The pause lets several pages grow old. Otherwise nearly each transaction would have to read one first.
-        this.#forgetAt = page ? Math.max(page.at + outcomesMs, now + outcomesMs / 20) : NEVER
-        if (page) this.#forgotten = page.last - 1
-        return
-      }
+      const isPast = page && (page.at + outcomesMs <= now || page.last <= numbers.ends - maxOutcomes)
+      if (!isPast) return this.#waitFor(page)
+      this.#deletePage(page)
     }
+  }
+
+  /** Stops deleting until the oldest page is past its retention. */
+  #waitFor(oldest: EndedPage | undefined): void {
+    const { now, settings } = this.queue
+    const { outcomesMs } = settings.retention
+    // The pause lets several pages grow old. Otherwise nearly each transaction would have to read one first.
+    this.#forgetAt = oldest ? Math.max(oldest.at + outcomesMs, now + outcomesMs / 20) : NEVER
+    // Requests count as ends, but have no page. Without this, they would keep `#areTooMany` true.
+    if (oldest) this.#pagesEndAfter = oldest.last - 1
   }
 
   #areTooMany(ends: number): boolean {
     const { maxOutcomes } = this.queue.settings.retention
-    return ends - this.#forgotten > maxOutcomes + Math.max(FORGOTTEN_AT_ONCE, maxOutcomes / 10)
+    return ends - this.#pagesEndAfter > maxOutcomes + Math.max(FORGOTTEN_AT_ONCE, maxOutcomes / 10)
   }
 
   #oldestPage(): EndedPage | undefined {
     const start = this.keys.rows('ended')
-    const [row] = this.plan.range(start, endOf(start), 1, this.#pagesAfter(this.#storedForgotten))
+    const [row] = this.plan.range(start, endOf(start), 1, this.#pagesAfter(this.#storedPagesEndAfter))
     return row && decode<EndedPage>(row.value).value
   }
 
@@ -103,14 +112,17 @@ export class Outcomes {
   #deletePage({ first, last, ids }: EndedPage): void {
     for (const id of ids) {
       const key = this.keys.message(id)
-      if (this.#reused < first || this.#holdsOutcomeUpTo(key, last)) this.plan.delete(key)
+      if (this.#highestReused < first || this.#holdsOutcomeUpTo(key, last)) this.plan.delete(key)
     }
     this.plan.delete(this.keys.row('ended', [last]))
     this.#deleted += ids.length
-    this.#forgotten = last
+    this.#pagesEndAfter = last
   }
 
-  /** A later outcome of the id must stay until its own page goes. Otherwise `onReuse` would miss the next message. */
+  /**
+   * A later outcome of the id must stay until its own page goes. Otherwise the next message would find the id free, and not
+   * raise `highestReused`. The later page would then delete that message.
+   */
   #holdsOutcomeUpTo(key: string, last: number): boolean {
     const stored = this.plan.get(key)
     if (!stored) return false

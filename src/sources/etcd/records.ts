@@ -88,9 +88,9 @@ export interface Head {
   /** The next instant at which an outcome is past its retention, or an earlier one. `null` if none is stored. */
   readonly forgetAt: number | null
   /** Each stored page of outcomes ends after this number. */
-  readonly forgotten: number
+  readonly pagesEndAfter: number
   /** The highest number of an outcome whose id a newer message has taken. */
-  readonly reused: number
+  readonly highestReused: number
   /** How many replies are stored, and an instant before which none is forgotten. */
   readonly replies?: { readonly count: number; readonly forgetAt: number }
 }
@@ -140,7 +140,7 @@ export interface ClaimRow {
 /** Ids of the messages that ended in one transaction. */
 export interface EndedPage {
   readonly at: number
-  /** The numbers of the outcomes lie between these two. */
+  /** The lowest and the highest number that its outcomes may have. */
   readonly first: number
   readonly last: number
   readonly ids: readonly string[]

@@ -112,7 +112,7 @@ function textOf(file: string): string {
  */
 const TEXT = `local life, enqueue
 ${textOf('head')}
-local session, own, stored = A[1], open(KEYS, 1, A[1])
+local session, own, storedAnswers = A[1], open(KEYS, 1, A[1])
 local queues, made
 function life()
 if made then return made end

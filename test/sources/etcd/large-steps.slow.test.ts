@@ -3,6 +3,7 @@ import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
+import { message } from '../memory/harness.js'
 import { startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -66,4 +67,23 @@ it('the outcomes of more transactions than one step deletes are all deleted', as
   await queue.configure({ retention: { outcomesMs: 1 } })
   const stored = () => queue.size().then(() => server.gateway.count(`millrace/${queue.name}/m/`))
   await until('no outcome is stored', async () => (await stored()) === 0, 20_000)
+})
+
+it('a forward to many queues does not delete the old outcomes of all of them at once', async () => {
+  const backend = rig.backend(server.url)
+  const targets = Array.from({ length: 10 }, () => rig.queue(backend))
+  for (const target of targets) {
+    await target.enqueueAll(new Array(500).fill({ payload: 'x' }))
+    const client = rig.client(server.url, target.name)
+    const acks = (await client.claim(500)).map(({ id, token }) => ({ kind: 'ack', id, token }) as const)
+    await client.driver.settle(acks, client.token())
+    await client.driver.configure({ retention: { outcomesMs: 1, maxOutcomes: 0 } })
+  }
+  const client = rig.client(server.url, 'forwarding')
+  await client.driver.enqueue([message({ id: 'a' })], client.token())
+  const { id, token } = await client.one()
+  const carry = targets.map(({ name }) => ({ queue: name, message: message({ id: 'b' }) }))
+  expect(await client.driver.settle([{ kind: 'ack', id, token, carry }], client.token())).toEqual([
+    { state: 'forwarded' },
+  ])
 })

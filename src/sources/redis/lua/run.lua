@@ -23,7 +23,7 @@ if q[VERSION] == 0 and not (isShowing or life().make_again(q) or A[3] == 'settin
 end
 
 local storedFloor, storedSeq = 0, -1
-if stored then storedFloor, storedSeq = unpacked('KEPT', stored) end
+if storedAnswers then storedFloor, storedSeq = unpacked('KEPT', storedAnswers) end
 if q[NEXT_AT] <= now and A[3] ~= 'sweep' then life().catch_up(q, A[3] == 'enqueue' and tonumber(A[4]) > storedSeq) end
 
 -- `answers` has the old answers as one text, and then the new ones.
@@ -31,7 +31,7 @@ local floor, lastSeq, replies, answers, at = math.max(storedFloor, tonumber(A[2]
 while at < #A do
   local verb, seq, count, from = A[at], tonumber(A[at + 1]), tonumber(A[at + 2]), at + 3
   local reply, answer
-  if seq > 0 and (seq <= storedSeq or seq < floor) then reply = life().stored_reply(q, stored, verb, seq, floor) end
+  if seq > 0 and (seq <= storedSeq or seq < floor) then reply = life().stored_reply(q, storedAnswers, verb, seq, floor) end
   if not reply then
     reply, answer = (verbs[verb] or life()[verb])(q, from, count)
     if seq > 0 then
@@ -58,8 +58,8 @@ end
 if answers[2] and floor <= storedSeq then
   -- Keep the old answers from the first one that the session may still request. The loop ends at `storedSeq` at the latest.
   local from, seq = KEPT_SIZE, nil
-  repeat from, seq = stored:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
-  answers[1] = sub(stored, from)
+  repeat from, seq = storedAnswers:match('()\n(%d+)', from + 1) until tonumber(seq) >= floor
+  answers[1] = sub(storedAnswers, from)
 end
 save(q, session, answers[2] and pack('KEPT', floor, lastSeq, now) .. table.concat(answers))
 return replies

@@ -77,6 +77,8 @@ export default defineConfig({
       '--min-semi-space-size=16',
     ],
     env: { GOMAXPROCS: '1', GOGC: '400' },
+    // As for `until`: the deadline only ends a test that hangs.
+    expect: { poll: { timeout: 20_000 } },
     restoreMocks: true,
     unstubGlobals: true,
     coverage: {

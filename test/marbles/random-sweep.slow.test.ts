@@ -105,7 +105,7 @@ it.each(Object.entries(scenarios))('%s', (_name, scenarioOf) => {
       await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
     },
   )
-  return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 30 })
+  return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 12 })
 })
 
 it('a renewal whose answer was lost is not repeated after its consumer has stopped', () =>

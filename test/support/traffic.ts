@@ -47,6 +47,11 @@ export function consume(
   }
 }
 
+/** A stop waits only a few seconds for acks. On a busy machine they may take longer, so wait for them first. */
+export function untilAcked(queue: Queue<string>, count: number, withinMs: number): Promise<void> {
+  return until('all are acked', async () => (await queue.stats()).ackedTotal === count, withinMs)
+}
+
 /** How often the work is disturbed, and how much work there is. */
 export interface Disturbed {
   /** The pause between disturbances, and their highest number. */
@@ -79,9 +84,9 @@ export async function expectAllOnce(
     disturbing.over()
   }
   expect(await disturbing.times).toBeGreaterThan(0)
-  await until('all are handled', () => effects.size === count, withinMs)
+  await untilAcked(first, count, withinMs)
   const summaries = await consumers.stop()
-  expect(effects.doubled).toEqual([])
+  expect([effects.size, effects.doubled]).toEqual([count, []])
   expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
   await expectStats(first, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
 }

@@ -1,11 +1,11 @@
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers/promises'
 
-/** Waits until the condition holds. Fails with its name if that takes too long. */
+/** Waits until the condition holds. Fails with its name after the deadline, which by default only ends a test that hangs. */
 export async function until(
   what: string,
   condition: () => boolean | Promise<boolean>,
-  deadlineMs = 4_000,
+  deadlineMs = 20_000,
 ): Promise<void> {
   const begin = performance.now()
   while (!(await condition())) {

@@ -9,7 +9,7 @@ import type { FaultKind } from '../faulty-backend.js'
 import { type Doomed, doomed } from './doomed.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { assertDepths, receive } from './steps.js'
-import { all, assertConserved, now, range, SLACK_MS, shortLeaseMs, soon, turn, until, within } from './wait.js'
+import { all, assertConserved, now, range, shortLeaseMs, soon, TIME_LIMIT_MS, turn, until, within } from './wait.js'
 
 /** How long after the lease the messages of a dead consumer may take to come back. */
 const RECOVERY_MS = 1_000
@@ -154,7 +154,7 @@ async function crashAt(bench: Bench, play: Play, call: number, when: 'before' | 
   actor.kill({ call, when })
   play.act(actor.queue).catch(() => {})
   await turn()
-  const { deliveries, dead, gone } = await findAll(owner, leaseMs + RECOVERY_MS + SLACK_MS)
+  const { deliveries, dead, gone } = await findAll(owner, leaseMs + RECOVERY_MS + TIME_LIMIT_MS)
   const total = play.entries.length
   const forwarded = deliveries.filter(({ payload }) => payload === 'forwarded').length
   assert.equal(deliveries.length + dead + gone, total + forwarded, `crash ${when} call ${call}`)

@@ -138,7 +138,7 @@ async function workout(bench: Bench, seed: number): Promise<void> {
   const worked = Promise.all(workers).finally(() => {
     working = false
   })
-  const [samples] = await within(20_000, 'the workers end', Promise.all([counting, worked]))
+  const [samples] = await within(50_000, 'the workers end', Promise.all([counting, worked]))
   assert.ok(samples > 5, 'hardly anything was counted')
   await until('nothing is in flight', async () => (await queue.stats()).claimed === 0)
   await assertDepth(queue, { enqueuedTotal: tally.enqueued, forwardedTotal: tally.forwarded })

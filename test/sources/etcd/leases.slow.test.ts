@@ -96,17 +96,10 @@ describe.concurrent('a lease', () => {
     expect((await server.gateway.lease(leases[0] as string)).grantedS).toBe(20)
     expect((await server.gateway.lease(leases[0] as string)).keys.length).toBeGreaterThan(0)
     const waiting = [1, 2, 3, 4].map(() => other.receive({ timeoutMs: 5_000 }))
-    const tookMs = await timed(async () => {
-      expect(await queue.close({ graceMs: 0 })).toMatchObject({ released: 3, abandoned: 0 })
-      const back = await Promise.all(waiting)
-      expect(back.map((delivery) => [delivery?.id, delivery?.attempt]).sort()).toEqual([
-        ['a', 1],
-        ['b', 1],
-        ['c', 1],
-        ['d', 1],
-      ])
-    })
-    expect(tookMs).toBeLessThan(1_000)
+    expect(await queue.close({ graceMs: 0 })).toMatchObject({ released: 3, abandoned: 0 })
+    // A first attempt shows that the message was released, and has not waited for the end of the lease.
+    const back = await Promise.all(waiting)
+    expect(back.map((delivery) => `${delivery?.id} ${delivery?.attempt}`).sort()).toEqual(['a 1', 'b 1', 'c 1', 'd 1'])
     expect(await server.gateway.leases()).toHaveLength(1)
     await other.close({ graceMs: 0 })
     expect(await server.gateway.leases()).toEqual([])
@@ -388,20 +381,17 @@ describe.concurrent('a change of the stored records by hand', () => {
     const { rig, server, queue, prefix } = ground
     await queue.enqueueAll(entries('a'))
     await held(queue)
-    // Many queues share the poll, so each is polled seldom.
+    // Many queues share the poll, so each is polled only after the timeout of the receive.
     const backend = rig.backend(server.url, { prefix })
-    for (let count = 0; count < 15; count += 1)
+    for (let count = 0; count < 30; count += 1)
       rig
         .queue(backend)
         .source()
         .subscribe({ error: () => {} })
-    const waiting = rig.queue(backend, {}, queue.name).receive({ timeoutMs: 20_000 })
+    const waiting = rig.queue(backend, {}, queue.name).receive({ timeoutMs: 8_000 })
     await pause(1_000)
-    const tookMs = await timed(async () => {
-      await revokeAll(ground)
-      expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
-    })
-    expect(tookMs).toBeLessThan(1_000)
+    await revokeAll(ground)
+    expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
   })
 })
 

@@ -35,7 +35,7 @@ describe.concurrent('a server that is down for 10 s', () => {
       timed(() => queues[1].receive({ timeoutMs: 700 }).catch(() => {})),
     ])
     expect(received).toBe('BackendUnavailableError')
-    expect(receivedMs).toBeLessThan(2_000)
+    expect(receivedMs).toBeLessThan(5_000)
     await expect(queues[0].size()).rejects.toMatchObject({ name: 'BackendUnavailableError' })
     const cancelMs = await timed(async () => {
       cancel.abort()

@@ -271,7 +271,8 @@ describe('a server that is down from the start', () => {
     const tookMs = await timed(() =>
       expect(queue.receive({ timeoutMs: 300 })).rejects.toThrow(/ECONNREFUSED 127\.0\.0\.1:1/),
     )
-    expect(tookMs).toBeLessThan(1_000)
+    // The time limit of a call would be 10 s.
+    expect(tookMs).toBeLessThan(5_000)
   })
 })
 

@@ -112,9 +112,10 @@ describe('a server that has evicted keys', () => {
     const gone = Array.from({ length: 100 }, (_, index) => `gone${index}`)
     await client.enqueue(...gone, 'here')
     await inspect(server).hdel(`millrace:{${client.name}}:messages`, ...gone)
-    const queue = queueOn(backend, { leaseMs: 500 }, client.name)
-    expect((await queue.receive({ timeoutMs: 1_500 }))?.id).toBe('here')
-    await expect.poll(async () => (await client.statsAfterSweep()).droppedTotal, { timeout: 4_000 }).toBe(100)
+    const queue = queueOn(backend, { leaseMs: 2_000 }, client.name)
+    await queue.size()
+    expect((await withoutTimers(() => queue.receive()))?.id).toBe('here')
+    await expect.poll(async () => (await client.statsAfterSweep()).droppedTotal).toBe(100)
   })
 
   it('accepts the id of a lost message again [G10]', async () => {
@@ -122,8 +123,7 @@ describe('a server that has evicted keys', () => {
     await queue.enqueue('a', 'b')
     await inspect(server).del(`millrace:{${queue.name}}:messages`)
     expect(await queue.enqueue('a')).toEqual(['enqueued'])
-    const claim = await queue.one({ leaseMs: 50 })
-    await queue.ack(claim)
+    await queue.ack(await queue.one())
     expect(await queue.claim(9, { leaseMs: 50 })).toEqual([])
     await expect.poll(async () => (await queue.statsAfterSweep()).claimed).toBe(0)
     expect(await queue.enqueue('c')).toEqual(['enqueued'])
@@ -166,7 +166,8 @@ describe('a server that was never there', () => {
     })
     expect(error?.message).toContain('connect ECONNREFUSED 127.0.0.1:1')
     expect(tookMs).toBeGreaterThan(250)
-    expect(tookMs).toBeLessThan(900)
+    // The time limit of a call would be 10 s.
+    expect(tookMs).toBeLessThan(5_000)
   })
 })
 

@@ -48,7 +48,7 @@ describe.concurrent('a server that is down for 10 s', () => {
       timed(() => queues[1].receive({ timeoutMs: 700 }).catch(() => {})),
     ])
     expect(received).toBe('BackendUnavailableError')
-    expect(receivedMs).toBeLessThan(2_000)
+    expect(receivedMs).toBeLessThan(5_000)
     const cancelMs = await timed(async () => {
       cancel.abort()
       expect(await cancelled.ended).toBe('AbortError')

@@ -74,7 +74,8 @@ export default defineConfig({
       '--no-warnings',
       // All cores are busy, so more threads only cost time. The same holds for etcd.
       '--single-threaded-gc',
-      '--min-semi-space-size=16',
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
     ],
     env: { GOMAXPROCS: '1', GOGC: '400' },
     // As for `until`: the deadline only ends a test that hangs.

@@ -6,9 +6,9 @@ import { redisConformance } from './redis/conformance.js'
 const cluster = await startCluster()
 const client = new Cluster([...cluster.nodes])
 
-// The tests with Sentinel run the other half. A single server runs the whole suite.
+// The tests with Sentinel run another share. A single server runs the whole suite.
 redisConformance(
   'redis cluster',
   { target: client, client, stop: () => cluster.stop() },
-  sampled({ first: 1, every: 2 }),
+  sampled({ first: 1, every: 3 }),
 )

@@ -9,9 +9,9 @@ const sentinel = await startSentinel({ downAfterMs: 60_000 })
 // Tests the second supported major version of the client.
 const target = new Redis6({ ...sentinel.options, lazyConnect: true } as never)
 
-// The tests on a cluster run the other half. A single server runs the whole suite.
+// Sentinel only finds the server, so a small share is enough. A single server runs the whole suite.
 redisConformance(
   'redis by Sentinel',
   { target, client: new Redis(sentinel.options), stop: () => sentinel.stop() },
-  sampled({ first: 0, every: 2 }),
+  sampled({ first: 0, every: 6 }),
 )

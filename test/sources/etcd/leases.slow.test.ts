@@ -365,13 +365,14 @@ describe.concurrent('a change of the stored records by hand', () => {
   it('stops the renewal of a claim whose message was purged, and throws nothing [B6, N76]', async ({
     onTestFinished,
   }) => {
-    const { queue, other } = await groundOf(onTestFinished)
+    const { queue, other } = await groundOf(onTestFinished, 9_000)
     await queue.enqueueAll(entries('gone', 'stays'))
     const [gone, stays] = [await held(queue), await held(queue)]
     expect(await other.cancel('gone')).toBe('cancelling')
     expect(await other.purge({ state: 'claimed' })).toBe(2)
     expect(await gone.extend(60_000)).toBe('stale')
-    await until('both deliveries are aborted', () => gone.signal.aborted && stays.signal.aborted, 6_000)
+    await until('both deliveries are aborted', () => gone.signal.aborted && stays.signal.aborted)
+    expect(stays.signal.reason).toMatchObject({ why: 'taken' })
     expect([await gone.ack(), await stays.requeue()]).toEqual(['stale', 'stale'])
     await expectStats(other, { claimed: 0, ready: 0, enqueuedTotal: 2 })
   })

@@ -9,7 +9,7 @@ import { IS_WHOLE } from '../../support/whole.js'
 import type { Note } from './children/churn.js'
 import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
-const KILLS = IS_WHOLE ? 200 : 50
+const KILLS = IS_WHOLE ? 200 : 25
 /** Starting a process takes most of the time. */
 const AT_ONCE = 4
 

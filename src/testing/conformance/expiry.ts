@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { type Concern, scenario } from './kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from './steps.js'
-import { all, pass, range, soon, until } from './wait.js'
+import { all, pass, range, SLACK_MS, soon, until } from './wait.js'
+
+/** For a message that must be claimed before it expires, also on a busy machine. */
+const TTL_MS = SLACK_MS
 
 /** A message expires when nobody claims it within its time to live. A claimed message does not expire. */
 export const expiry: Concern = {
@@ -94,7 +97,7 @@ export const expiry: Concern = {
     }),
 
     scenario('Y35', 'a message that was claimed once does not expire any more', async (bench) => {
-      const queue = bench.queue({ ttlMs: 400 })
+      const queue = bench.queue({ ttlMs: TTL_MS })
       const ids = ['acked', 'released', 'failed', 'put off']
       await queue.enqueueAll(ids.map((payload) => ({ payload })))
       const [acked, released, failed, putOff] = [
@@ -103,9 +106,9 @@ export const expiry: Concern = {
         await receive(queue),
         await receive(queue),
       ]
-      await failed.requeue({ delayMs: 450 })
-      await putOff.requeue({ delayMs: 450, countAttempt: false })
-      await pass(500)
+      await failed.requeue({ delayMs: TTL_MS + 50 })
+      await putOff.requeue({ delayMs: TTL_MS + 50, countAttempt: false })
+      await pass(TTL_MS + 100)
       assert.equal(await acked.ack(), 'settled')
       assert.equal(await released.release(), 'settled')
       const seen = (await drainDeliveries(queue)).map(({ payload, attempt }) => `${payload} ${attempt}`)
@@ -114,13 +117,13 @@ export const expiry: Concern = {
     }),
 
     scenario('Y35', 'the time to live begins when the delay is over', async (bench) => {
-      const queue = bench.queue({ ttlMs: 300 })
+      const queue = bench.queue({ ttlMs: TTL_MS })
       const peer = await bench.peer(queue)
       await queue.enqueueAll([
-        { payload: 'in time', delayMs: 500 },
+        { payload: 'in time', delayMs: TTL_MS + 100 },
         { payload: 'too late', delayMs: 100 },
       ])
-      await pass(600)
+      await pass(TTL_MS + 200)
       assert.deepEqual(await drainPayloads(peer), ['in time'])
       await assertDepth(queue, { delayed: 0, expiredTotal: 1 })
     }),
@@ -128,17 +131,17 @@ export const expiry: Concern = {
     scenario('Y35', 'a waiting consumer gets a message whose delay is longer than its time to live', async (bench) => {
       const queue = bench.queue()
       const wait = receive(queue)
-      await queue.enqueue('a', { delayMs: 200, ttlMs: 100 })
+      await queue.enqueue('a', { delayMs: TTL_MS + 100, ttlMs: TTL_MS })
       assert.equal((await soon('the wait ends', wait)).payload, 'a')
     }),
 
     scenario('Y35', 'a dead letter does not expire, also after a requeue', async (bench) => {
-      const queue = bench.queue({ ttlMs: 150 })
+      const queue = bench.queue({ ttlMs: TTL_MS })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).deadLetter('no')
-      await pass(200)
+      await pass(TTL_MS + 50)
       await queue.deadLetters.requeue('a')
-      await pass(200)
+      await pass(TTL_MS + 50)
       assert.equal((await nextNow(queue)).attempt, 1)
       await assertDepth(queue, { dead: 0, expiredTotal: 0 })
     }),

@@ -76,14 +76,6 @@ describe('a dead-letter queue', () => {
 })
 
 describe('a time to live', () => {
-  it('ends with the first claim, and begins at the end of a delay [Y35]', async () => {
-    const [queue] = rig.pair(server.url, { ttlMs: 300 })
-    await queue.enqueue('a', { delayMs: 500 })
-    const first = await queue.receive({ timeoutMs: 5_000 })
-    await first?.requeue({ delayMs: 500 })
-    expect(await queue.receive({ timeoutMs: 5_000 })).toMatchObject({ payload: 'a', attempt: 2 })
-  })
-
   it('ends for many messages at once, and a claim gets none of them', async () => {
     const [queue, other] = rig.pair(server.url)
     const batch = (ttlMs?: number) => Array.from({ length: 400 }, () => ({ payload: 'late', ...(ttlMs && { ttlMs }) }))

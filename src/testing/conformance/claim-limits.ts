@@ -7,7 +7,7 @@ import { InvalidOptionError } from '../../contract/errors.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { type Concern, type Scenario, scenario } from './kit.js'
 import { onStage, type Stage } from './lifecycle-stage.js'
-import { pass, range } from './wait.js'
+import { pass, range, SLACK_MS } from './wait.js'
 
 export const canLimitClaims = (features: DriverFeatures) => features.claimLimits
 
@@ -142,10 +142,10 @@ const CONCURRENCY: readonly Scenario[] = [
 
   limited('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage) => {
     await put(stage, ['a1', 'a2', 'b1'])
-    await retry(stage, await stage.one(), 60)
+    await retry(stage, await stage.one(), SLACK_MS)
     assert.deepEqual(await claimIds(stage), ['b1'])
     assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['delayed', 'perKey'])
-    await pass(70)
+    await pass(SLACK_MS + 10)
     assert.deepEqual(await claimIds(stage), ['a1'])
   }),
 
@@ -183,7 +183,7 @@ const MAX_CLAIMED: readonly Scenario[] = [
   }),
 ]
 
-const RATE: Rate = { limit: 2, perMs: 200, perKey: false }
+const RATE: Rate = { limit: 2, perMs: SLACK_MS, perKey: false }
 
 const RATES: readonly Scenario[] = [
   limited('as many messages start in a time as `rate` allows', { rate: RATE }, async (stage) => {
@@ -249,9 +249,9 @@ const RESTS: readonly Scenario[] = [
 
   limited('a rest ends by itself', {}, async (stage) => {
     await put(stage, ['a1'])
-    await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: 50 })
+    await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: SLACK_MS })
     const { nextDueMs = 0 } = await stage.reply(1)
-    assert.ok(nextDueMs > 0 && nextDueMs <= 51, `it ends in ${nextDueMs} ms`)
+    assert.ok(nextDueMs > 0 && nextDueMs <= SLACK_MS + 1, `it ends in ${nextDueMs} ms`)
     await pass(nextDueMs + 1)
     assert.deepEqual(await claimIds(stage), ['a1'])
   }),

@@ -82,7 +82,7 @@ export const closing: Concern = {
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const peer = await bench.peer(queue)
       const [first, second] = [await nextNow(queue), await nextNow(queue)]
-      const closed = queue.close({ graceMs: 150 })
+      const closed = queue.close({ graceMs: SLACK_MS })
       await until('the signal aborts', () => first.signal.aborted)
       assert.equal(await first.ack(), 'settled')
       await soon('the queue closes', closed)

@@ -37,7 +37,7 @@ export const delays: Concern = {
     scenario('N47', 'a delayed message counts as delayed, and as ready when its delay is over', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('later', { delayMs: DAY_MS })
-      await queue.enqueue('soon', { delayMs: 300 })
+      await queue.enqueue('soon', { delayMs: SLACK_MS })
       await assertDepth(queue, { ready: 0, delayed: 2 })
       await (await receive(queue)).release()
       await assertDepth(queue, { ready: 1, delayed: 1, claimed: 0 })
@@ -46,13 +46,13 @@ export const delays: Concern = {
     scenario('N48', 'the shorter of two delays comes first', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
-      await queue.enqueue('long', { delayMs: 350 })
+      await queue.enqueue('long', { delayMs: SLACK_MS })
       await queue.enqueue('short', { delayMs: 100 })
       const first = await receive(queue)
       const firstMs = clock()
       const second = await receive(queue)
       assert.deepEqual([first.payload, second.payload], ['short', 'long'])
-      assert.ok(firstMs >= 100 - EARLY_MS && clock() >= 350 - EARLY_MS, `too early: ${firstMs}, ${clock()} ms`)
+      assert.ok(firstMs >= 100 - EARLY_MS && clock() >= SLACK_MS - EARLY_MS, `too early: ${firstMs}, ${clock()} ms`)
     }),
 
     scenario('N48', 'a shorter delay wakes a waiting consumer earlier', async (bench) => {
@@ -192,7 +192,7 @@ export const delays: Concern = {
     scenario('X2', 'a wait that ends before the delay leaves the message to the next wait', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
-      await queue.enqueue('a', { delayMs: 200 })
+      await queue.enqueue('a', { delayMs: SLACK_MS })
       const controller = new AbortController()
       const cancelled = queue.receive({ signal: controller.signal })
       const wait = receive(queue)
@@ -200,7 +200,7 @@ export const delays: Concern = {
       controller.abort()
       await assert.rejects(cancelled, { name: 'AbortError' })
       assert.equal((await wait).deliveryCount, 1)
-      assertAbout(clock(), 200)
+      assertAbout(clock(), SLACK_MS)
     }),
 
     scenario('X3', 'many delays close together do not make a waiting consumer spin', async (bench) => {

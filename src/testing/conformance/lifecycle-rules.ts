@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from '../../contract/driver.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { type End, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
-import { now, pass, range, shortLeaseMs, until } from './wait.js'
+import { now, pass, range, SLACK_MS, shortLeaseMs, until } from './wait.js'
 
 type Play = (stage: Stage) => Promise<void>
 
@@ -147,11 +147,11 @@ async function keepsPositions(stage: Stage): Promise<void> {
   await stage.put(...ids.map((id) => ({ id })))
   const claims = await stage.claim(6)
   await stage.put({ id: 'new' }, { id: 'replaced' }, { id: 'newer' })
-  const ends: readonly End[] = [{ ...FAILED, delayMs: 500 }, DEAD, FAILED, PUT_OFF, RELEASE, UNSEEN]
+  const ends: readonly End[] = [{ ...FAILED, delayMs: SLACK_MS }, DEAD, FAILED, PUT_OFF, RELEASE, UNSEEN]
   for (const [index, claim] of [...claims.entries()].toReversed()) await stage.settle(claim, ends[index] as End)
   assert.deepEqual(await stage.driver.requeueDead(['dead'], stage.token()), [true])
   assert.deepEqual(await stage.put({ id: 'replaced', ifExists: 'replace' }), ['replaced'])
-  await pass(550)
+  await pass(SLACK_MS + 50)
   await stage.put({ id: 'last' }, { id: 'urgent' })
   const old = ['failed', 'put off', 'released', 'unseen', 'new', 'newer']
   assert.deepEqual(await stage.order(), [...old, 'dead', 'replaced', 'delayed', 'last', 'urgent'])

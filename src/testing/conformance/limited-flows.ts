@@ -14,7 +14,7 @@ import { run } from '../../sinks/run.js'
 import { canLimitClaims } from './claim-limits.js'
 import { type Bench, type Concern, type Scenario, scenario } from './kit.js'
 import { assertDepth, assertDepths, nextNow, receive } from './steps.js'
-import { pass, range, soon } from './wait.js'
+import { pass, range, SLACK_MS, soon } from './wait.js'
 
 function limited(title: string, body: (bench: Bench) => Promise<void>): Scenario {
   return scenario('Z2', title, body, canLimitClaims)
@@ -135,8 +135,8 @@ const RETRY_AFTER: readonly Scenario[] = [
     const work = async ({ payload, attempt, deliveryCount }: Delivery<string>) => {
       attempts.push(`${payload}${attempt}${deliveryCount}`)
       if (deliveryCount === 1 && payload === 'a') {
-        restsUntil = performance.now() + 150
-        throw new RetryAfter(150)
+        restsUntil = performance.now() + SLACK_MS
+        throw new RetryAfter(SLACK_MS)
       }
       if (payload === 'b') stopped.abort()
     }

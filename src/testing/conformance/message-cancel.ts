@@ -6,7 +6,7 @@ import { pipe } from '../../pipe.js'
 import { run } from '../../sinks/run.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { aborted, assertDepth, drainPayloads, nextNow, receive } from './steps.js'
-import { pass, range, shortLeaseMs, soon, until } from './wait.js'
+import { pass, range, SLACK_MS, shortLeaseMs, soon, until } from './wait.js'
 
 /** A message that is cancelled is not delivered again, and all processes learn of it. */
 export const messageCancel: Concern = {
@@ -150,11 +150,11 @@ export const messageCancel: Concern = {
 
     scenario('N71', 'a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
       const queue = bench.queue()
-      await queue.enqueue('a', { id: 'a', delayMs: 100 })
+      await queue.enqueue('a', { id: 'a', delayMs: SLACK_MS })
       const wait = receive(queue)
       await pass(20)
       assert.equal(await queue.cancel('a'), 'cancelled')
-      await pass(150)
+      await pass(SLACK_MS + 50)
       await queue.enqueue('b')
       assert.equal((await wait).payload, 'b')
     }),

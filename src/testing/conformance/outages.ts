@@ -30,7 +30,7 @@ export const outages: Concern = {
     scenario('N78', 'a wait that began before the backend went down rejects too', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
-      const wait = queue.receive({ timeoutMs: 300 })
+      const wait = queue.receive({ timeoutMs: SLACK_MS })
       await pass(30)
       const recover = down(bench.backend)
       await peer.enqueue('a')

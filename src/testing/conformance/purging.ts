@@ -5,7 +5,7 @@ import { pipe } from '../../pipe.js'
 import { run } from '../../sinks/run.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from './steps.js'
-import { all, pass, range, shortLeaseMs, until } from './wait.js'
+import { all, pass, range, SLACK_MS, shortLeaseMs, until } from './wait.js'
 
 /** A purge deletes and counts the messages in the named states, and no others. */
 export const purging: Concern = {
@@ -133,11 +133,11 @@ export const purging: Concern = {
 
     scenario('X14', 'a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
       const queue = bench.queue()
-      await queue.enqueue('later', { delayMs: 150 })
+      await queue.enqueue('later', { delayMs: SLACK_MS })
       const wait = receive(queue)
       await pass(20)
       await queue.purge()
-      await pass(200)
+      await pass(SLACK_MS + 50)
       await queue.enqueue('new')
       assert.equal((await wait).payload, 'new')
     }),

@@ -6,7 +6,7 @@ import { QueueFullError } from '../../contract/errors.js'
 import type { Queue } from '../../queue.js'
 import { type Bench, type Concern, scenario } from './kit.js'
 import { assertDepth, drainPayloads, nextNow, receive, stopwatch } from './steps.js'
-import { all, EARLY_MS } from './wait.js'
+import { all, EARLY_MS, SLACK_MS } from './wait.js'
 
 const REPLACE = { id: 'a', ifExists: 'replace' } as const
 
@@ -42,10 +42,10 @@ export const replacing: Concern = {
       scenario('Y34', `the new message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
         const queue = await waiting(bench, delayMs)
         const clock = stopwatch()
-        await queue.enqueue('new', { ...REPLACE, delayMs: 150 })
+        await queue.enqueue('new', { ...REPLACE, delayMs: SLACK_MS })
         await assertDepth(queue, { ready: 0, delayed: 1 })
         assert.equal((await receive(queue)).payload, 'new')
-        assert.ok(clock() >= 150 - EARLY_MS, `too early: after ${clock()} ms`)
+        assert.ok(clock() >= SLACK_MS - EARLY_MS, `too early: after ${clock()} ms`)
       }),
     ),
 

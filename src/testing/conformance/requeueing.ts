@@ -69,7 +69,7 @@ async function delayedReturn(bench: Bench, countAttempt: boolean): Promise<void>
   await queue.enqueueAll([{ payload: 'A' }, { payload: 'B' }])
   const a = await receive(queue)
   const startedAt = now()
-  assert.equal(await a.requeue({ delayMs: 200, countAttempt, reason: 'later' }), 'settled')
+  assert.equal(await a.requeue({ delayMs: SLACK_MS, countAttempt, reason: 'later' }), 'settled')
   const b = await receive(queue)
   assert.equal(b.payload, 'B')
   if (now() - startedAt < 150) {
@@ -80,8 +80,8 @@ async function delayedReturn(bench: Bench, countAttempt: boolean): Promise<void>
     .receive({ timeoutMs: 10_000 })
     .then((delivery) => [delivery, now() - startedAt] as const)
   assert.deepEqual([again?.payload, again?.attempt, again?.deliveryCount], ['A', countAttempt ? 2 : 1, 2])
-  assert.ok(elapsed >= 200 - EARLY_MS, `too early: after ${elapsed} ms`)
-  assert.ok(elapsed < 200 + SLACK_MS, `too late: after ${elapsed} ms`)
+  assert.ok(elapsed >= SLACK_MS - EARLY_MS, `too early: after ${elapsed} ms`)
+  assert.ok(elapsed < 2 * SLACK_MS, `too late: after ${elapsed} ms`)
 }
 
 async function placeAfterDelay(bench: Bench): Promise<void> {

@@ -72,10 +72,8 @@ async function delayedReturn(bench: Bench, countAttempt: boolean): Promise<void>
   assert.equal(await a.requeue({ delayMs: SLACK_MS, countAttempt, reason: 'later' }), 'settled')
   const b = await receive(queue)
   assert.equal(b.payload, 'B')
-  if (now() - startedAt < 150) {
-    await assertDepths(queue, { delayed: 1, claimed: 1 })
-    assert.equal(await queue.tryReceive(), undefined)
-  }
+  await assertDepths(queue, { delayed: 1, claimed: 1 })
+  assert.equal(await queue.tryReceive(), undefined)
   const [again, elapsed] = await queue
     .receive({ timeoutMs: 10_000 })
     .then((delivery) => [delivery, now() - startedAt] as const)

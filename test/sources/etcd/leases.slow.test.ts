@@ -1,6 +1,7 @@
 /** Leases of etcd: when they are granted, what happens to claims when they end, and that none stays. */
 import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { DriverClient } from '../../support/driver-client.js'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { type Finished, timed } from '../../support/rig.js'
@@ -381,18 +382,24 @@ describe.concurrent('a change of the stored records by hand', () => {
     const ground = await groundOf(onTestFinished, 60_000)
     const { rig, server, queue, prefix } = ground
     await queue.enqueueAll(entries('a'))
-    await held(queue)
-    // Many queues share the poll, so each is polled only after the timeout of the receive.
+    // A bare driver has no watch. A holder with one would return the message itself.
+    const holder = new DriverClient(rig.backend(server.url, { prefix }), queue.name)
+    onTestFinished(() => holder.driver.close())
+    await holder.one({ leaseMs: 60_000 })
+    // Many queues share the poll, so each is polled seldom.
     const backend = rig.backend(server.url, { prefix })
-    for (let count = 0; count < 30; count += 1)
+    for (let count = 0; count < 15; count += 1)
       rig
         .queue(backend)
         .source()
         .subscribe({ error: () => {} })
-    const waiting = rig.queue(backend, {}, queue.name).receive({ timeoutMs: 8_000 })
+    const waiting = rig.queue(backend, {}, queue.name).receive({ timeoutMs: 20_000 })
     await pause(1_000)
-    await revokeAll(ground)
-    expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
+    const tookMs = await timed(async () => {
+      await revokeAll(ground)
+      expect(await waiting).toMatchObject({ id: 'a', attempt: 2 })
+    })
+    expect(tookMs).toBeLessThan(1_000)
   })
 })
 

@@ -161,6 +161,7 @@ describe.concurrent('a network that swallows everything for 6 s', () => {
     expect(reasons).toEqual(['expired', 'expired', 'expired'])
     // Others take them over while our handlers go on.
     const taken = await Promise.all(ids.map(() => elsewhere.receive({ timeoutMs: 5_000 })))
+    expect(performance.now() - began).toBeLessThan(2_000 + 1_500)
     expect(taken.map((delivery) => delivery?.attempt)).toEqual([2, 2, 2])
     expect(await Promise.all(taken.map((delivery) => delivery?.ack()))).toEqual(ids.map(() => 'settled'))
     await pause(Math.max(0, 6_000 - (performance.now() - began)))

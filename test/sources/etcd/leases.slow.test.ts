@@ -239,6 +239,8 @@ describe.concurrent('a lease that another client revokes', () => {
   }) => {
     const ground = await ownGround(onTestFinished)
     const { proxy, queue } = ground
+    // Each revoked lease may cost the same message an attempt.
+    await queue.configure({ maxDeliveries: 1_000 })
     await queue.enqueueAll(entries('first', 'a'))
     expect(await (await held(queue)).ack()).toBe('settled')
     const seen: string[] = []

@@ -3,7 +3,7 @@ import { type Entry, mergeMap, pipe, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { runBench } from './runner.js'
 import { type Contender, timed } from './scenario.js'
-import { scaled } from './trial.js'
+import { MANY_ROUNDS, scaled } from './trial.js'
 
 const MESSAGES = scaled(100_000)
 const DEPTHS = [1_000, scaled(1_000_000)]
@@ -50,6 +50,7 @@ await runBench({
       title: `${MESSAGES} messages claimed, acked and enqueued anew, n = ${LANES}`,
       baseline: '1000 queued',
       goal: { contender: `${DEPTHS[1]} queued`, ratio: 0.95 },
+      rounds: MANY_ROUNDS,
       contenders: DEPTHS.map(atDepth),
     },
   ],

@@ -1,7 +1,7 @@
 /** The cost of a message in a short queue and in a long one. */
 import { fill, replaceAll } from '../messages.js'
 import { type Contender, type Scenario, timed } from '../scenario.js'
-import { scaled } from '../trial.js'
+import { MANY_ROUNDS, scaled } from '../trial.js'
 import { millrace } from './millrace.js'
 import { Server } from './server.js'
 import { BATCH, type Connection, type Store } from './store.js'
@@ -15,6 +15,7 @@ export function depthScenario(): Scenario {
     title: `depth: ${MESSAGES} messages handled and put in anew, n = ${LANES}`,
     baseline: short.name,
     goal: { contender: long.name, ratio: 0.95 },
+    rounds: MANY_ROUNDS,
     contenders: [short, long],
   }
 }

@@ -1,7 +1,7 @@
 /** The cost of a message in a long queue. */
 import { fill, PAYLOAD, replaceAll } from '../messages.js'
 import type { Contender, Sample, Scenario } from '../scenario.js'
-import { scaled } from '../trial.js'
+import { MANY_ROUNDS, scaled } from '../trial.js'
 import { type Server, timedWith } from './server.js'
 import { type Connection, now, type Product, type Store } from './store.js'
 
@@ -27,7 +27,10 @@ export function depthScenarios(server: Server, products: readonly Product[]): Sc
     return {
       title: `depth: ${product.name}, ${scaled(MESSAGES)} messages handled and put in anew, n = ${LANES}; ms of a single claim`,
       baseline: nameOf(depths[0]),
-      goal: product.name === 'millrace' ? { contender: nameOf({ ready: MANY }), ratio: 0.95 } : undefined,
+      ...(product.name === 'millrace' && {
+        goal: { contender: nameOf({ ready: MANY }), ratio: 0.95 },
+        rounds: MANY_ROUNDS,
+      }),
       contenders: depths.map((depth) => atDepth(server, product, depth)),
     }
   })

@@ -1,6 +1,7 @@
 /** The cost of a message in a long queue. */
 import { fill, replaceAll } from '../messages.js'
 import { type Contender, type Scenario, timed } from '../scenario.js'
+import { MANY_ROUNDS } from '../trial.js'
 import { type Durability, type Product, type Store, temporaryStore } from './store.js'
 
 /** Enough for several checkpoints of the log. A shorter run depends on whether one falls into it. */
@@ -16,7 +17,7 @@ export function depthScenarios(products: readonly Product[], durability: Durabil
     return {
       title: `${durability}: depth, ${name}, ${count} messages handled and put in anew, n = ${LANES}`,
       baseline: nameOf(depths[0]),
-      goal: name === 'millrace' ? { contender: nameOf(depths.at(-1)), ratio: 0.95 } : undefined,
+      ...(name === 'millrace' && { goal: { contender: nameOf(depths.at(-1)), ratio: 0.95 }, rounds: MANY_ROUNDS }),
       contenders: depths.map((depth) => atDepth(product, durability, depth, count)),
     }
   })

@@ -63,7 +63,8 @@ const BYTES_CODEC: Codec<Uint8Array> = {
   },
 }
 
-function asBuffer(stored: Uint8Array): Buffer {
+/** A buffer of the same memory. */
+export function asBuffer(stored: Uint8Array): Buffer {
   return stored instanceof Buffer ? stored : Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength)
 }
 

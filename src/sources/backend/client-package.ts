@@ -1,5 +1,13 @@
 import { createRequire } from 'node:module'
-import { BackendError } from '../../contract/errors.js'
+import { BackendError, InvalidOptionError } from '../../contract/errors.js'
+
+/** Replaces a value in an error message, because the value may have a password in it. */
+export const HIDDEN = 'a value that is not shown'
+
+/** The error for a target from which no client can be made. It does not show an object. */
+export function invalidTarget(target: unknown, expected: string): InvalidOptionError {
+  return new InvalidOptionError('target', typeof target === 'object' && target !== null ? HIDDEN : target, expected)
+}
 
 /**
  * Loads the client package of a backend. The package is optional, so this is no static import: a missing package would

@@ -1,6 +1,6 @@
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
 import { InvalidOptionError } from '../../contract/errors.js'
-import { clientPackage } from '../backend/client-package.js'
+import { clientPackage, HIDDEN, invalidTarget } from '../backend/client-package.js'
 import { EtcdClient } from './client.js'
 
 /** A client of etcd3 or a namespace of one, whose options are copied, or the options of one. */
@@ -12,8 +12,6 @@ export interface EtcdOptions extends IOptions {
   readonly prefix?: string
 }
 
-const HIDDEN = 'a value that is not shown'
-
 /** Checks the target of `etcdBackend`, without I/O. Returns the function that creates our client. */
 export function clientFactory(target: EtcdTarget): () => EtcdClient {
   const { options, prefix } = readTarget(target)
@@ -23,10 +21,8 @@ export function clientFactory(target: EtcdTarget): () => EtcdClient {
 
 function readTarget(target: EtcdTarget): { readonly options: IOptions; readonly prefix: string } {
   if (isNamespace(target)) return { options: target.options, prefix: target.prefix.toString() }
-  if (typeof target !== 'object' || target === null || Array.isArray(target) || !('hosts' in target)) {
-    const shown = typeof target === 'object' && target !== null ? HIDDEN : target
-    throw new InvalidOptionError('target', shown, 'a client of etcd3, or its options with hosts')
-  }
+  if (typeof target !== 'object' || target === null || Array.isArray(target) || !('hosts' in target))
+    throw invalidTarget(target, 'a client of etcd3, or its options with hosts')
   const { prefix = '', ...options } = target
   checkHosts(options.hosts)
   if (typeof prefix !== 'string') throw new InvalidOptionError('target.prefix', prefix, 'a string')

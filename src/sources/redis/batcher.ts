@@ -8,6 +8,7 @@ import type { Argument } from './client.js'
 import { lacksSettings, refusalIn } from './errors.js'
 import { keysOf } from './keys.js'
 import { arrayIn, type Reply } from './replies.js'
+import { settingsArguments } from './requests.js'
 
 /** The limits of a call with several steps. The server does nothing else while it runs one. */
 const MOST_MESSAGES = 1_000
@@ -40,13 +41,13 @@ interface PendingStep {
 export type Call = (keys: readonly string[], args: readonly Argument[], bytes: number) => Promise<Reply>
 
 export class Batcher {
-  /** The arguments of a `settings` step that makes the queue again, if the server has lost it. */
-  settings: readonly Argument[] = [0, '']
+  /** The arguments of a `settings` step as JSON. If a call ends with them, the script makes a lost queue again. */
+  settings = JSON.stringify(settingsArguments({}))
   /**
-   * The same as JSON, for a transient queue. Each call ends with it, so the script makes the queue again by itself. Otherwise
-   * later calls would overtake the one that finds the queue gone.
+   * Whether the server deletes the queue in its normal life. Then each call has the settings. Otherwise later calls would
+   * overtake the one that finds the queue gone.
    */
-  recipe: string | undefined
+  isTransient = false
   readonly #keys: readonly string[]
   #steps: PendingStep[] = []
   /** The calls that wait for their replies. They never reject. */
@@ -81,42 +82,35 @@ export class Batcher {
   readonly #flush = (): void => {
     const steps = this.#steps
     this.#steps = []
-    for (const batch of batched(steps)) {
-      const call: Promise<unknown> = this.#send(batch).then(() => this.#calls.delete(call))
+    for (const bundle of bundled(steps)) {
+      const call: Promise<unknown> = this.#send(bundle, this.isTransient).then(() => this.#calls.delete(call))
       this.#calls.add(call)
     }
   }
 
-  async #send(batch: Batch): Promise<void> {
+  async #send(bundle: Bundle, hasSettings: boolean): Promise<void> {
+    const { steps, bytes } = bundle
     try {
-      const others = batch.steps[0]?.step.others ?? []
+      const others = steps[0]?.step.others ?? []
       const keys = others.length === 0 ? this.#keys : [...this.#keys, ...others.flatMap(keysOf)]
-      const args = argumentsOf(batch)
-      if (this.recipe) args.push(this.recipe)
-      const reply = await this.call(keys, args, batch.bytes)
-      if (lacksSettings(reply)) return await this.#restoreSettingsAndSend(batch)
+      const args = argumentsOf(bundle)
+      if (hasSettings) args.push(this.settings)
+      const reply = await this.call(keys, args, bytes)
+      if (lacksSettings(reply) && !hasSettings) return await this.#send(bundle, true)
       const refusal = refusalIn(reply, () => this.queue)
       if (refusal) throw refusal
-      const replies = readReply(batch, () => arrayIn(reply, batch.steps.length))
-      for (const [index, step] of batch.steps.entries()) this.#answer(step, replies[index] as Reply)
+      const replies = readReply(steps, () => arrayIn(reply, steps.length))
+      for (const [index, step] of steps.entries()) this.#answer(step, replies[index] as Reply)
     } catch (error) {
-      for (const { reject } of batch.steps) reject(error)
+      for (const { reject } of steps) reject(error)
     }
-  }
-
-  /** Sends the settings first, because the server has lost the queue with everything in it. */
-  async #restoreSettingsAndSend(batch: Batch): Promise<void> {
-    const replies = await this.call(this.#keys, ['', 0, 'settings', 0, this.settings.length, ...this.settings], 0)
-    const refusal = refusalIn(Array.isArray(replies) ? replies[0] : undefined, () => this.queue)
-    if (refusal) throw refusal
-    await this.#send(batch)
   }
 
   #answer(pending: PendingStep, reply: Reply): void {
     const refusal = refusalIn(reply, () => this.queue)
     if (refusal) return pending.reject(refusal)
     try {
-      pending.resolve(readReply({ steps: [pending] }, () => pending.step.decode(reply)))
+      pending.resolve(readReply([pending], () => pending.step.decode(reply)))
     } catch (error) {
       pending.reject(error)
     }
@@ -124,7 +118,7 @@ export class Batcher {
 }
 
 /** Decodes a reply. If that fails, the request may have run or not, so the error makes the engine repeat it. */
-function readReply<T>({ steps }: { readonly steps: readonly Pick<PendingStep, 'step'>[] }, read: () => T): T {
+function readReply<T>(steps: readonly PendingStep[], read: () => T): T {
   try {
     return read()
   } catch (cause) {
@@ -134,7 +128,7 @@ function readReply<T>({ steps }: { readonly steps: readonly Pick<PendingStep, 's
   }
 }
 
-function argumentsOf({ session, steps }: Batch): Argument[] {
+function argumentsOf({ session, steps }: Bundle): Argument[] {
   let floor = Number.MAX_SAFE_INTEGER
   const args: Argument[] = [session === undefined ? '' : `a:${session}`, 0]
   for (const { step } of steps) {
@@ -148,7 +142,7 @@ function argumentsOf({ session, steps }: Batch): Argument[] {
 }
 
 /** The steps of one call. */
-class Batch {
+class Bundle {
   readonly steps: PendingStep[] = []
   bytes = 0
   session: string | undefined
@@ -180,15 +174,15 @@ class Batch {
   }
 }
 
-function batched(steps: readonly PendingStep[]): Batch[] {
-  let batch = new Batch()
-  const batches = [batch]
+function bundled(steps: readonly PendingStep[]): Bundle[] {
+  let bundle = new Bundle()
+  const bundles = [bundle]
   for (const pending of steps) {
-    if (!batch.hasRoomFor(pending.step)) {
-      batch = new Batch()
-      batches.push(batch)
+    if (!bundle.hasRoomFor(pending.step)) {
+      bundle = new Bundle()
+      bundles.push(bundle)
     }
-    batch.add(pending)
+    bundle.add(pending)
   }
-  return batches
+  return bundles
 }

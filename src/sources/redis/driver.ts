@@ -194,8 +194,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
       const { generation, ...named } = replies.settingsIn(reply)
       // A queue that the server has lost answers no settings.
       this.#named = { ...this.#named, ...named }
-      this.#batcher.settings = requests.settingsArguments(this.#named, prefix)
-      if (isTransient(this.queue, this.#named)) this.#batcher.recipe = JSON.stringify(this.#batcher.settings)
+      this.#batcher.settings = JSON.stringify(requests.settingsArguments(this.#named, prefix))
+      this.#batcher.isTransient = isTransient(this.queue, this.#named)
       return { ...DEFAULT_SETTINGS, ...this.#named, ...(generation && { generation }) }
     }
     return this.#request({ verb, args: requests.settingsArguments(settings, prefix), decode })

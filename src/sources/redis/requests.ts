@@ -2,6 +2,7 @@
  * Encodes requests as arguments of the script.
  */
 import { isAscii } from 'node:buffer'
+import { asBuffer } from '../../contract/codec.js'
 import type { CarriedMessage, NewMessage, Renewal, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { isRequest } from '../../contract/names.js'
 import { byQueue, cutReason, sizeOf } from '../lifecycle/message.js'
@@ -114,9 +115,4 @@ export function settingsArguments(settings: Partial<SharedSettings>, topic = '')
 function payloadOf(bytes: Uint8Array): Argument {
   const buffer = asBuffer(bytes)
   return isAscii(buffer) ? buffer.toString('latin1') : buffer
-}
-
-/** Makes a buffer of the same memory. The client would convert other arrays to text. */
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }

@@ -18,9 +18,8 @@ if A[3] ~= 'enqueue' then call('HDEL', q[QUEUE], '') end
 -- A client sends the settings when it opens a queue. If they are missing, the server has lost or deleted the queue.
 -- A call that only shows the queue sees an empty one then, and stores nothing.
 local isShowing = q[VERSION] == 0 and life().only_shows()
-if q[VERSION] == 0 and not (isShowing or life().make_again(q) or A[3] == 'settings') then
-  return { '!', 'format', 0, FORMAT }
-end
+local refusal = q[VERSION] == 0 and not isShowing and life().make_again(q)
+if refusal then return refusal end
 
 local storedFloor, storedSeq = 0, -1
 if storedAnswers then storedFloor, storedSeq = unpacked('KEPT', storedAnswers) end

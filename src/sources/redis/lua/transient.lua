@@ -102,12 +102,13 @@ function life.only_shows()
   return at >= #A
 end
 
--- Makes a deleted queue again, if the call has its settings as one more argument behind the steps.
+-- Makes a deleted queue again, if the call has its settings as one more argument behind the steps. Returns the error
+-- if it has none, or if they are refused. A call that begins with a `settings` step makes the queue itself.
 function life.make_again(q)
   local at = 3
   while at < #A do at = next_step(at) end
-  if A[at] then life.store_settings(q, cjson.decode(A[at])) end
-  return A[at] ~= nil
+  if A[at] then return life.store_settings(q, cjson.decode(A[at])) end
+  return A[3] ~= 'settings' and { '!', 'format', 0, FORMAT }
 end
 
 -- Sets the expiry of an ephemeral queue at the end of a call. A use puts it off, but a publish keeps no group alive.

@@ -168,8 +168,17 @@ describe('a process far from etcd, beside two near ones that write without a pau
 
   it('gives up its place in the line when it has read [E17]', () =>
     besideNearOnes(async (far, farPlace) => {
-      await far.stats()
-      expect(await server.gateway.keys(farPlace)).toEqual([])
+      const isInLine = async () => (await server.gateway.keys(farPlace)).length > 0
+      let isLooking = true
+      const looking = until('it stands in the line', isInLine).finally(() => {
+        isLooking = false
+      })
+      // A lucky read needs no turn.
+      const read = async () => {
+        while (isLooking) await far.stats()
+      }
+      await Promise.all([looking, read()])
+      expect(await isInLine()).toBe(false)
     }))
 
   it('gets its turn to claim and to ack [E17]', () =>

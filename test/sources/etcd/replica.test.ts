@@ -83,3 +83,19 @@ it('the claim of another process can be forwarded when its target has room again
   await target.tryTake()
   expect(await forward()).toEqual([{ state: 'forwarded' }])
 })
+
+it('a forward finds room in its target when etcd has ended the lease of the message in the way', async () => {
+  const [target] = rig.pair(server.url, { limits: { maxLength: 1 }, maxDeliveries: 1 })
+  await target.enqueue('in the way')
+  await rig.client(server.url, target.name).one({ leaseMs: 600_000 })
+  const [holder, settler] = [rig.client(server.url, 'recovering'), rig.client(server.url, 'recovering')]
+  await enqueue(holder, 'a')
+  const { id, token } = await holder.one({ leaseMs: 600_000 })
+  const carry = [{ queue: target.name, message: message({ id: 'b' }) }]
+  const forward = () => settler.driver.settle([{ kind: 'ack', id, token, carry }], settler.token())
+  expect(await forward()).toEqual([{ state: 'refused', error: expect.any(QueueFullError) }])
+  // The end of a lease does not write the head of the target.
+  for (const { lease } of await server.gateway.list(`millrace/${target.name}/`))
+    if (lease !== '0') await server.gateway.revoke(lease)
+  await expect.poll(forward).toEqual([{ state: 'forwarded' }])
+})

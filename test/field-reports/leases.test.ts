@@ -5,13 +5,7 @@ import { hinted } from '../../src/testing/conformance/hinted.js'
 import { frames } from '../marbles/handlers.js'
 import { eventsOf } from '../support/events.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
-import { gate, until } from '../support/wait.js'
-
-/** Blocks the event loop. */
-function block(ms: number): void {
-  const endsAt = performance.now() + ms
-  while (performance.now() < endsAt);
-}
+import { block, gate, until } from '../support/wait.js'
 
 describe('leases while handling', () => {
   it('a handler that blocks the event loop for two leases has lost its message, and its ack is stale [B2]', async () => {

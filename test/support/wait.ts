@@ -32,6 +32,11 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
+/** Blocks the event loop, and leaves the processor to other tests. */
+export function block(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+}
+
 /** Runs work while no new timer fires. So work that sleeps never ends, and slow work ends on any machine. */
 export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
   const { setTimeout } = globalThis

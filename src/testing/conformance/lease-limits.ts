@@ -244,8 +244,7 @@ export const leaseLimits: Concern = {
 
 /** Blocks the event loop. */
 function block(ms: number): void {
-  const clock = stopwatch()
-  while (clock() < ms) Math.sqrt(clock())
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
 async function claimed(bench: Bench, lease: number) {

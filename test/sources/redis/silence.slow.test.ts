@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { until } from '../../support/wait.js'
+import { block, until } from '../../support/wait.js'
 import { backendOn, Client, freshServer, queueOn } from './harness.js'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -50,8 +50,7 @@ describe('a connection', () => {
     await queue.enqueue('a')
     const asked = queue.driver.stats()
     await Promise.resolve()
-    const endsAt = performance.now() + 2_600
-    while (performance.now() < endsAt);
+    block(2_600)
     expect(await asked).toMatchObject({ ready: 1 })
   })
 })

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import type { Readable, Writable } from 'node:stream'
-import { turn } from '../wait.js'
+import { block, turn } from '../wait.js'
 
 /**
  * A shell between this process and the server. It reads from a pipe of this process. When this process ends, even by
@@ -126,8 +126,7 @@ function signalTo(pid: number, signal: NodeJS.Signals): void {
 function blockUntilStopped(pid: number): void {
   const threads = `/proc/${pid}/task`
   const runs = (thread: string) => !/\) [TZ] /.test(readFileSync(`${threads}/${thread}/stat`, 'utf8'))
-  while (existsSync(threads) && readdirSync(threads).some(runs))
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
+  while (existsSync(threads) && readdirSync(threads).some(runs)) block(1)
 }
 
 export function isAlive(pid: number): boolean {

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Argument } from './client.js'
-import { lacksSettings, refusalIn } from './errors.js'
+import { isQueueLost, refusalIn } from './errors.js'
 import { keysOf } from './keys.js'
 import { arrayIn, type Reply } from './replies.js'
 import { settingsArguments } from './requests.js'
@@ -41,11 +41,11 @@ interface PendingStep {
 export type Call = (keys: readonly string[], args: readonly Argument[], bytes: number) => Promise<Reply>
 
 export class Batcher {
-  /** The arguments of a `settings` step as JSON. If a call ends with them, the script makes a lost queue again. */
-  settings = JSON.stringify(settingsArguments({}))
+  /** The last known settings. As the last argument of a call, they let the script make a lost queue again. */
+  settingsJson = JSON.stringify(settingsArguments({}))
   /**
-   * Whether the server deletes the queue in its normal life. Then each call has the settings. Otherwise later calls would
-   * overtake the one that finds the queue gone.
+   * True for groups and ephemeral queues, which the server deletes routinely. Each call then carries the settings, because
+   * later calls could overtake one that is sent again.
    */
   isTransient = false
   readonly #keys: readonly string[]
@@ -88,15 +88,16 @@ export class Batcher {
     }
   }
 
-  async #send(bundle: Bundle, hasSettings: boolean): Promise<void> {
+  async #send(bundle: Bundle, sendsSettings: boolean): Promise<void> {
     const { steps, bytes } = bundle
     try {
       const others = steps[0]?.step.others ?? []
       const keys = others.length === 0 ? this.#keys : [...this.#keys, ...others.flatMap(keysOf)]
       const args = argumentsOf(bundle)
-      if (hasSettings) args.push(this.settings)
+      if (sendsSettings) args.push(this.settingsJson)
       const reply = await this.call(keys, args, bytes)
-      if (lacksSettings(reply) && !hasSettings) return await this.#send(bundle, true)
+      // No step has run, so the call can be sent again.
+      if (isQueueLost(reply) && !sendsSettings) return await this.#send(bundle, true)
       const refusal = refusalIn(reply, () => this.queue)
       if (refusal) throw refusal
       const replies = readReply(steps, () => arrayIn(reply, steps.length))

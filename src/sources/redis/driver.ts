@@ -192,9 +192,9 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     const prefix = topic && this.#host.prefixOf(topic)
     const decode = (reply: replies.Reply) => {
       const { generation, ...named } = replies.settingsIn(reply)
-      // A queue that the server has lost answers no settings.
-      this.#named = { ...this.#named, ...named }
-      this.#batcher.settings = JSON.stringify(requests.settingsArguments(this.#named, prefix))
+      // A lost queue answers with no settings, so the known ones stay.
+      if (Object.keys(named).length > 0) this.#named = named
+      this.#batcher.settingsJson = JSON.stringify(requests.settingsArguments(this.#named, prefix))
       this.#batcher.isTransient = isTransient(this.queue, this.#named)
       return { ...DEFAULT_SETTINGS, ...this.#named, ...(generation && { generation }) }
     }

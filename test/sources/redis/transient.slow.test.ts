@@ -108,6 +108,21 @@ it.each([{}, { perKey: {}, rate: { limit: 9, perMs: 60_000 } }, { ageing: { step
   },
 )
 
+it('a lost queue comes back with its last settings, not with a mix of earlier ones [Y45]', async () => {
+  const server = await freshServer()
+  const redis = inspect(server)
+  const first = queueOn(backendOn(server.url), { ephemeral: true, ageing: { stepMs: 5 } }, 'q')
+  await first.enqueue('a')
+  await redis.flushall()
+  // Ageing and `perKey` exclude each other.
+  await queueOn(backendOn(server.url), { ephemeral: true, perKey: { concurrency: 1 } }, 'q').enqueue('b')
+  await first.configure({ maxDeliveries: 2 })
+  await redis.flushall()
+  for (const payload of ['c', 'd']) await first.enqueue(payload, { key: 'k' })
+  expect(await first.tryReceive()).toMatchObject({ payload: 'c' })
+  expect(await first.tryReceive()).toBeUndefined()
+})
+
 it('no key of a lasting group expires after its close [R9]', async () => {
   const server = await freshServer()
   const redis = inspect(server)

@@ -24,6 +24,7 @@ end
 
 -- Stores the settings that the queue does not have yet. With `isReplacing`, stores all. Keeps the JSON text of the
 -- client, because Lua would write numbers with fewer digits. Returns the error, if there is one.
+-- `args` has the number of settings, the name and the JSON text of each, and then the key prefix of the topic.
 function life.store_settings(q, args, isReplacing)
   local named, changes = {}, {}
   for i, text in ipairs(call('HMGET', q[QUEUE], unpack(SETTINGS))) do named[SETTINGS[i]] = text or nil end

@@ -15,11 +15,13 @@ if q[VERSION] ~= FORMAT and q[VERSION] ~= 0 then return { '!', 'format', q[VERSI
 -- other calls begin with a delete.
 if A[3] ~= 'enqueue' then call('HDEL', q[QUEUE], '') end
 
--- A client sends the settings when it opens a queue. If they are missing, the server has lost or deleted the queue.
--- A call that only shows the queue sees an empty one then, and stores nothing.
+-- A queue of version 0 has no settings: it is new, or the server has lost or deleted it. A call that only shows the queue
+-- sees an empty one then, and stores nothing.
 local isShowing = q[VERSION] == 0 and life().only_shows()
-local refusal = q[VERSION] == 0 and not isShowing and life().make_again(q)
-if refusal then return refusal end
+if q[VERSION] == 0 and not isShowing then
+  local refusal = life().make_again(q)
+  if refusal then return refusal end
+end
 
 local storedFloor, storedSeq = 0, -1
 if storedAnswers then storedFloor, storedSeq = unpacked('KEPT', storedAnswers) end

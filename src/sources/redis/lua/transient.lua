@@ -102,8 +102,8 @@ function life.only_shows()
   return at >= #A
 end
 
--- Makes a deleted queue again, if the call has its settings as one more argument behind the steps. Returns the error
--- if it has none, or if they are refused. A call that begins with a `settings` step makes the queue itself.
+-- Makes any lost queue again from the settings behind the last step, and returns the error if they are refused. Without
+-- settings, returns the error that makes the client send them. A call that begins with a `settings` step needs none.
 function life.make_again(q)
   local at = 3
   while at < #A do at = next_step(at) end

@@ -4,7 +4,7 @@ import { mergeMap } from '../../operators/merge-map.js'
 import { pipe } from '../../pipe.js'
 import { run } from '../../sinks/run.js'
 import { type Bench, type Concern, scenario } from './kit.js'
-import { assertDepth, nextNow, stopwatch, throughout } from './steps.js'
+import { assertDepth, enqueueMany, nextNow, stopwatch, throughout } from './steps.js'
 import { EARLY_MS, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from './wait.js'
 
 /** Every process can learn how a message ended. */
@@ -121,6 +121,21 @@ export const outcomes: Concern = {
           await assertDepth(queue, { ready: 1, enqueuedTotal: 4, ackedTotal: 3 })
         },
       ),
+    ),
+
+    scenario(
+      'Y39',
+      'outcomes are forgotten at once, although the store deletes them in several steps',
+      async (bench) => {
+        const queue = bench.queue()
+        const entries = range(2_500).map((n) => ({ id: `m${n}`, payload: 'old' }))
+        await enqueueMany(queue, bench.features, entries)
+        const handler = () => {}
+        await run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 250)))
+        await queue.configure({ retention: { maxOutcomes: 0 } })
+        assert.deepEqual(await queue.outcome('m2498'), { state: 'unknown' })
+        assert.equal((await queue.enqueue('again', { id: 'm2499' })).status, 'enqueued')
+      },
     ),
 
     scenario('Y39', 'a lower maxOutcomes forgets the oldest outcomes', async (bench) => {

@@ -112,6 +112,12 @@ export const payloads: Concern = {
       assert.deepEqual(await drainPayloads(queue), values)
     }),
 
+    scenario('Y41', 'a negative zero in an array keeps its sign', async (bench) => {
+      const queue = bench.queue<number[]>()
+      await queue.enqueue([-0])
+      assert.deepEqual(await drainPayloads(queue), [[-0]])
+    }),
+
     scenario('N74', 'every byte string comes back byte for byte', async (bench) => {
       const queue = bench.queue<Uint8Array>({ codec: bytes() })
       const values = byteStrings()

@@ -168,6 +168,14 @@ export const settings: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['oldest', 'old', 'new'])
     }),
 
+    scenario('Y40', 'no new message overtakes an old one because ageing has ended', async (bench) => {
+      const queue = bench.queue({ ageing: { stepMs: 1_000 } })
+      await queue.enqueue('old', { priority: 1 })
+      await changesAgeing(queue, null)
+      await queue.enqueue('new', { priority: 1 })
+      assert.deepEqual(await drainPayloads(queue), ['old', 'new'])
+    }),
+
     scenario(
       'X20',
       'after a change of the codec, old messages that it cannot decode become dead letters',

@@ -5,7 +5,7 @@ import { timed } from '../../support/rig.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { nameOf } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { pause, until, withoutTimers } from '../../support/wait.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -254,6 +254,14 @@ describe('a transaction', () => {
     expect(stored.map(({ state }) => state)).toEqual(
       outcomes.map(({ status }) => (status === 'fulfilled' ? 'pending' : 'unknown')),
     )
+  })
+
+  it('that is on its way at a close gets its answer [Y50]', async () => {
+    const [queue, other] = rig.pair(server.url)
+    // Before the first answer of the store, a close refuses the enqueues without sending them.
+    await queue.size()
+    await withoutTimers(() => Promise.all([...Array.from({ length: 100 }, () => queue.enqueue('x')), queue.close()]))
+    expect(await other.stats()).toMatchObject({ ready: 100 })
   })
 })
 

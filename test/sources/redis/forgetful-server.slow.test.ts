@@ -146,7 +146,10 @@ describe('an invalid reply to the script', () => {
       const queue = queueOn(backendOn(liar.url))
       await queue.stats()
       liar.lie(reply, 1)
-      expect((await queue.enqueue('a')).status).toBe('enqueued')
+      expect((await queue.enqueue('a', { id: 'a' })).status).toBe('enqueued')
+      // Only the repeat can tell that this one stores nothing.
+      liar.lie(reply, 1)
+      expect((await queue.enqueue('again', { id: 'a' })).status).toBe('duplicate')
       liar.lie(reply, 1)
       const delivery = await queue.receive()
       expect(delivery).toMatchObject({ payload: 'a', attempt: 1, deliveryCount: 1 })
@@ -218,6 +221,9 @@ describe('a closing client', () => {
     expect(keys).toHaveLength(450)
     const expiries = await Promise.all(keys.map((key) => redis.pttl(key)))
     expect(Math.min(...expiries)).toBeGreaterThan(3_500_000)
+    // Outcomes stay for an hour, and settings for a month.
+    expect(expiries.filter((ms) => ms <= 3_601_000)).toHaveLength(300)
+    expect(Math.max(...expiries)).toBeLessThanOrEqual(30 * 24 * 3_600_000)
     const used = queueOn(backendOn(fresh.url), {}, 'q0')
     await used.enqueue('kept')
     await used.close()

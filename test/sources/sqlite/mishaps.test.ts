@@ -2,8 +2,8 @@
 import { renameSync, rmSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { BackendError } from 'millrace'
-import { expect, it, onTestFinished } from 'vitest'
-import { until } from '../../support/wait.js'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { until, withoutTimers } from '../../support/wait.js'
 import { backendOn, Client, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 const DAY_MS = 24 * 3_600_000
@@ -18,7 +18,10 @@ it('confirms nothing in a deleted file, and goes on in a new one [Y47]', async (
   await client.enqueue('a', 'b')
   const held = await client.one()
   removeFiles(path)
+  // While the clock stands still, all three share a transaction. A later one would open the new file.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
   const answers = await Promise.allSettled([client.enqueue('c'), client.ack(held), client.stats()])
+  clock.mockRestore()
   for (const answer of answers) expect((answer as PromiseRejectedResult).reason).toBeInstanceOf(BackendError)
   expect(await client.enqueue('d')).toEqual(['enqueued'])
   expect((await clientOn(path).claim(9)).map(({ id }) => id)).toEqual(['d'])
@@ -153,4 +156,15 @@ it('an enqueue that was running when its queue closed reports whether it was sto
   const confirmed = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value.id] : []))
   const stored = (await clientOn(path).claim(200)).map(({ id }) => id)
   expect(stored).toEqual(confirmed)
+})
+
+it('a close waits for the enqueues that are on their way [Y50]', async () => {
+  const path = freshPath()
+  const queue = queueOn(backendOn(path))
+  // Before the first answer of the store, a close refuses the enqueues without sending them.
+  await queue.size()
+  const enqueues = Promise.all(Array.from({ length: 100 }, () => queue.enqueue('a')))
+  await withoutTimers(() => queue.close())
+  expect(connect(path).prepare('SELECT id FROM millrace_messages').all()).toHaveLength(100)
+  await enqueues
 })

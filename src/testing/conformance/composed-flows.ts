@@ -177,7 +177,7 @@ export const composedFlows: Concern = {
     }),
 
     scenario(
-      'Y34',
+      'E11',
       'a merge with a queue of another backend claims as many messages as it has lanes',
       async (bench) => {
         const [queue, other] = [await filled(bench, 20), await filled(bench, 20, { backend: memoryBackend() })]

@@ -63,7 +63,11 @@ const BYTES_CODEC: Codec<Uint8Array> = {
   },
 }
 
-/** A buffer of the same memory. */
+/**
+ * A buffer of the same memory.
+ *
+ * @internal The published types must not need those of Node.
+ */
 export function asBuffer(stored: Uint8Array): Buffer {
   return stored instanceof Buffer ? stored : Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength)
 }

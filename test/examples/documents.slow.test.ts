@@ -6,8 +6,11 @@ import { describe, expect, it } from 'vitest'
 import { allBundled } from '../support/bundled.js'
 import { writePrograms } from './document-code.js'
 
-const pages = readdirSync(new URL('../../docs', import.meta.url)).filter((name) => name.endsWith('.md'))
-const { folder, programs } = writePrograms(['README.md', ...pages.map((name) => `docs/${name}`)])
+const pagesIn = (folder: string) =>
+  readdirSync(new URL(`../../${folder}`, import.meta.url))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `${folder}/${name}`)
+const { folder, programs } = writePrograms(['README.md', ...pagesIn('docs'), ...pagesIn('docs/manual')])
 /** The other programs need a server or a test runner. */
 const runnable = programs.filter(({ code }) => !/'(millrace\/(redis|etcd)|vitest)'/.test(code))
 const bundles = await allBundled(runnable.map(({ file }) => file))

@@ -26,7 +26,7 @@ async function setUp(maxDeliveries: number) {
 }
 
 it('the walk-through with curl prints what it says', async () => {
-  const page = readFileSync(new URL('../../docs/http.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../docs/manual/http.md', import.meta.url), 'utf8')
   const script = [...page.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block]) => block).join('')
   const expected = [...script.matchAll(/^# (.*)$/gm)].map(([, line = '']) =>
     expect.stringMatching(new RegExp(`^${line.replaceAll(/[{}]/g, '\\$&').replaceAll('…', '.*')}$`)),

@@ -9,7 +9,7 @@ const silentSchema: StandardSchemaV1<unknown, string> = {
 }
 
 describe('a stop in virtual time', () => {
-  it('releases an incomplete batch at once, although handlers may go on [Y7]', async () => {
+  it('releases an incomplete batch at once, although handlers may go on', async () => {
     let handled = 0
     await marbles(async ({ testQueue, expectSubscriptions }) => {
       const arrivals = ' ab'
@@ -34,7 +34,7 @@ describe('a stop in virtual time', () => {
     expect(handled).toBe(0)
   })
 
-  it.each(['schema', 'backend'])('ends within the grace and 5 s while a forward waits for a %s [Y6]', async (what) => {
+  it.each(['schema', 'backend'])('ends within the grace and 5 s while a forward waits for a %s', async (what) => {
     const target = what === 'schema' ? memoryQueue({ schema: silentSchema }) : memoryQueue()
     if (what === 'backend') target.backend.inject({ verb: 'enqueue', kind: 'drop-request', times: 1_000 })
     await marbles(async ({ testQueue, scheduler }) => {

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { HandClock } from '../sources/memory/harness.js'
 import { turn } from '../support/wait.js'
 
-it('a message that goes back 39 times without a failure keeps its only attempt [Y12]', async () => {
+it('a message that goes back 39 times without a failure keeps its only attempt', async () => {
   const clock = new HandClock()
   const backend = memoryBackend({ scheduler: clock.scheduler })
   await using queue = new Queue<string>('returns', { backend, maxDeliveries: 1 })
@@ -24,8 +24,8 @@ it('a message that goes back 39 times without a failure keeps its only attempt [
 })
 
 it.each([
-  ['similar names and ids [Y36]', { 'a/b': 'c', a: 'b/c' }],
-  ['equal ids [Y37]', { a: 'same', b: 'same' }],
+  ['similar names and ids', { 'a/b': 'c', a: 'b/c' }],
+  ['equal ids', { a: 'same', b: 'same' }],
 ])('messages of the same millisecond stay two on another backend, from queues with %s', async (_, ids) => {
   const backend = memoryBackend({ scheduler: new HandClock().scheduler })
   await using target = new Queue<string>('target', { backend: memoryBackend() })
@@ -37,7 +37,7 @@ it.each([
   expect([await target.tryTake(), await target.tryTake()]).toEqual(Object.keys(ids))
 })
 
-it('a receive on a backend that is down from the start rejects at its timeout [Y48]', async () => {
+it('a receive on a backend that is down from the start rejects at its timeout', async () => {
   const scheduler = new VirtualTimeScheduler(undefined, 300)
   const backend = faultyBackend(memoryBackend({ scheduler }))
   backend.inject({ verb: '*', kind: 'fail-request', times: 1_000 })

@@ -18,7 +18,7 @@ describe('a failure policy after the handler', () => {
   const source = () => memoryQueue().queue.source()
   const handler = () => 'done'
 
-  it('is refused when the pipeline is built, and by the types [Y21]', () => {
+  it('is refused when the pipeline is built, and by the types', () => {
     // @ts-expect-error: retryLater() gets the values of the handler, and no deliveries.
     expect(() => pipe(source(), mergeMap(handler, 1), retryLater())).toThrow('retryLater')
     // @ts-expect-error: so does retryInPlace().
@@ -30,7 +30,7 @@ describe('a failure policy after the handler', () => {
     expect(() => pipe(source(), concatMap(handler), breaker)).toThrow('circuitBreaker')
   })
 
-  it('is refused when the pipeline is built, although the handler returns deliveries [Y21]', () => {
+  it('is refused when the pipeline is built, although the handler returns deliveries', () => {
     expect(() =>
       pipe(
         source(),
@@ -40,7 +40,7 @@ describe('a failure policy after the handler', () => {
     ).toThrow('retryLater')
   })
 
-  it('may stand anywhere before the handler, also behind other operators [Y21]', () => {
+  it('may stand anywhere before the handler, also behind other operators', () => {
     const flow = pipe(
       source(),
       mapPayload((payload) => payload.length),

@@ -10,7 +10,7 @@ const MESSAGES = 400_000
 const TIMERS = 20
 const FEW = 5_000
 
-it('timers and aborts get their turn while messages are handled without a wait [Y52]', async () => {
+it('timers and aborts get their turn while messages are handled without a wait', async () => {
   const queue = new Queue<number>('busy', { backend: memoryBackend() })
   const batch = Array.from({ length: 100_000 }, (_, payload) => ({ payload }))
   for (let stored = 0; stored < MESSAGES; stored += batch.length) await queue.enqueueAll(batch)

@@ -7,7 +7,7 @@ import { expectStats, memoryQueue } from '../support/queues.js'
 import { gate, turn, until } from '../support/wait.js'
 
 describe('bounds and order', () => {
-  it('the mergeMap of RxJS never holds more messages than the credit [E11]', async () => {
+  it('the mergeMap of RxJS never holds more messages than the credit', async () => {
     const { queue } = memoryQueue<number>()
     await queue.enqueueAll(Array.from({ length: 10_000 }, (_, payload) => ({ payload })))
     const hold = gate()
@@ -24,7 +24,7 @@ describe('bounds and order', () => {
     await expectStats(queue, { claimed: 0, ready: 10_000 })
   })
 
-  it('a source reports once each time that its credit is used up [E11]', async () => {
+  it('a source reports once each time that its credit is used up', async () => {
     const { queue } = memoryQueue<number>()
     await queue.enqueueAll([1, 2, 3].map((payload) => ({ payload })))
     const source = queue.source({ credit: 2 })
@@ -40,7 +40,7 @@ describe('bounds and order', () => {
     await source.stop({ graceMs: 0 })
   })
 
-  it('a message with a delay of thirty days does not come at once [F2]', async () => {
+  it('a message with a delay of thirty days does not come at once', async () => {
     const { queue } = memoryQueue()
     const waiting = queue.receive({ timeoutMs: 30 })
     await queue.enqueue('a', { delayMs: 30 * 24 * 3_600_000 })
@@ -49,7 +49,7 @@ describe('bounds and order', () => {
   })
 
   it.each([0, Number.NaN, Number.POSITIVE_INFINITY, -1, 1.5])(
-    'a concurrency of %s throws an error that names the option [F4]',
+    'a concurrency of %s throws an error that names the option',
     (n) => {
       expect(() => mergeMap(() => 1, n)).toThrow(InvalidOptionError)
       expect(() => mergeMap(() => 1, n)).toThrow(`mergeMap.n must be a whole number of 1 or more, not ${n}`)
@@ -63,12 +63,12 @@ describe('bounds and order', () => {
     ['leaseMs', 49],
     ['until', 'never'],
     ['lanes', 4],
-  ])('the source option %s = %s throws and names itself [F4]', (field, value) => {
+  ])('the source option %s = %s throws and names itself', (field, value) => {
     const { queue } = memoryQueue()
     expect(() => queue.source({ [field]: value } as SourceOptions)).toThrow(`source.${field}`)
   })
 
-  it('five thousand messages that arrive in one millisecond come in order [F6]', async () => {
+  it('five thousand messages that arrive in one millisecond come in order', async () => {
     const { queue } = memoryQueue<number>()
     await queue.enqueueAll(
       Array.from({ length: 5_000 }, (_, payload) => ({ payload, id: `${Math.random()}-${payload}` })),
@@ -83,7 +83,7 @@ describe('bounds and order', () => {
     expect(seen).toEqual(Array.from({ length: 5_000 }, (_, index) => index))
   })
 
-  it('with ageing, a waiting message comes although urgent ones keep arriving [F8]', async () => {
+  it('with ageing, a waiting message comes although urgent ones keep arriving', async () => {
     const { queue } = memoryQueue({ ageing: { stepMs: 20 } })
     await queue.enqueue('low', { priority: 20 })
     const served: string[] = []
@@ -97,7 +97,7 @@ describe('bounds and order', () => {
     expect(served.length).toBeGreaterThan(1)
   })
 
-  it('delayed messages that become due in each millisecond do not cost a call each [F10]', async () => {
+  it('delayed messages that become due in each millisecond do not cost a call each', async () => {
     const { queue, backend } = memoryQueue<number>()
     await queue.enqueueAll(Array.from({ length: 200 }, (_, payload) => ({ payload, delayMs: payload + 1 })))
     const before = backend.calls.length
@@ -114,27 +114,24 @@ describe('bounds and order', () => {
     expect(backend.calls.length - before).toBeLessThan(1_200)
   })
 
-  it.each([2 ** 31, 2 ** 32])(
-    'leases, delays and order hold across %d milliseconds of uptime [F14]',
-    async (instant) => {
-      const log: string[] = []
-      await marbles(
-        async ({ testQueue, scheduler }) => {
-          const queue = testQueue('', undefined, { leaseMs: 300 })
-          await frames(instant - 500)
-          await queue.enqueueAll([{ payload: 'late', delayMs: 1_000 }, { payload: 'b', priority: 1 }, { payload: 'a' }])
-          const work = async ({ payload, attempt }: Delivery<string>) => {
-            log.push(`${scheduler.frame - instant} ${payload}${attempt}`)
-            await frames(1_200)
-          }
-          const subscription = pipe(queue.source(), mergeMap(work, 2)).subscribe()
-          await frames(5_000)
-          subscription.unsubscribe()
-          expect(queue.inspect().stats.ackedTotal).toBe(3)
-        },
-        { maxFrames: instant + 6_000 },
-      )
-      expect(log).toEqual(['-500 a1', '-500 b1', '700 late1'])
-    },
-  )
+  it.each([2 ** 31, 2 ** 32])('leases, delays and order hold across %d milliseconds of uptime', async (instant) => {
+    const log: string[] = []
+    await marbles(
+      async ({ testQueue, scheduler }) => {
+        const queue = testQueue('', undefined, { leaseMs: 300 })
+        await frames(instant - 500)
+        await queue.enqueueAll([{ payload: 'late', delayMs: 1_000 }, { payload: 'b', priority: 1 }, { payload: 'a' }])
+        const work = async ({ payload, attempt }: Delivery<string>) => {
+          log.push(`${scheduler.frame - instant} ${payload}${attempt}`)
+          await frames(1_200)
+        }
+        const subscription = pipe(queue.source(), mergeMap(work, 2)).subscribe()
+        await frames(5_000)
+        subscription.unsubscribe()
+        expect(queue.inspect().stats.ackedTotal).toBe(3)
+      },
+      { maxFrames: instant + 6_000 },
+    )
+    expect(log).toEqual(['-500 a1', '-500 b1', '700 late1'])
+  })
 })

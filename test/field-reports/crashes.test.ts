@@ -6,7 +6,7 @@ import { expectStats, memoryQueue } from '../support/queues.js'
 import { until } from '../support/wait.js'
 
 describe('consumers that die', () => {
-  it('the messages of a killed consumer come back soon after their leases [B8]', async () => {
+  it('the messages of a killed consumer come back soon after their leases', async () => {
     const leaseMs = 200
     const { queue, backend } = memoryQueue<number>({ leaseMs })
     await queue.enqueueAll([0, 1, 2, 3, 4].map((payload) => ({ payload })))
@@ -30,7 +30,7 @@ describe('consumers that die', () => {
     expect(seen).toEqual([0, 1, 2, 3, 4].map((payload) => [payload, 2, 2]))
   })
 
-  it('a message that kills every process that handles it becomes a dead letter [B14]', async () => {
+  it('a message that kills every process that handles it becomes a dead letter', async () => {
     const { queue, backend } = memoryQueue({ leaseMs: 50, maxDeliveries: 3 })
     await queue.enqueueAll([{ payload: 'killer', id: 'killer' }, { payload: 'harmless' }])
     for (let crash = 1; crash <= 3; crash += 1) {
@@ -45,7 +45,7 @@ describe('consumers that die', () => {
     expect(await queue.outcome('killer')).toMatchObject({ state: 'dead' })
   })
 
-  it('a consumer whose claims are all lost gets its credit back and goes on [H12]', () =>
+  it('a consumer whose claims are all lost gets its credit back and goes on', () =>
     marbles(async ({ testQueue }) => {
       const queue = testQueue('(abcdef)', undefined, { leaseMs: 1_000 })
       const lost = queue.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })

@@ -25,7 +25,7 @@ function listening({ scheduler }: MarbleHelpers, features?: { readonly exactHint
 }
 
 describe('hints that do not come', () => {
-  it('when hints stop silently, a poll finds the message, and later hints work again [A26]', () =>
+  it('when hints stop silently, a poll finds the message, and later hints work again', () =>
     marbles(async (helpers) => {
       const { hints, queue, seen } = listening(helpers, { exactHints: false })
       await frames(100)
@@ -49,7 +49,7 @@ describe('hints that do not come', () => {
       expect(hints.opened).toBe(2)
     }))
 
-  it('when hints break off again and again, every message still comes once [C11]', () =>
+  it('when hints break off again and again, every message still comes once', () =>
     marbles(async (helpers) => {
       const { hints, queue, seen } = listening(helpers)
       const breaking = interval(700).subscribe(() => hints.end(new BackendError('the revision was compacted')))
@@ -64,7 +64,7 @@ describe('hints that do not come', () => {
       expect(hints.live).toBe(1)
     }))
 
-  it('a queue subscribes again and again until the backend sends hints [C13]', () =>
+  it('a queue subscribes again and again until the backend sends hints', () =>
     marbles(async (helpers) => {
       const { hints, queue, seen } = listening(helpers)
       const expired = new BackendError('Unauthenticated: the token has expired')
@@ -82,7 +82,7 @@ describe('hints that do not come', () => {
       expect(hints.opened).toBe(1 + 3 + 1)
     }))
 
-  it('a thousand waits share one stream of hints, and leave none open [C15]', async () => {
+  it('a thousand waits share one stream of hints, and leave none open', async () => {
     const hints = hinted(faultyBackend(memoryBackend()))
     const queue = queueOn(faultyBackend(hints.backend))
     const stop = new AbortController()
@@ -112,7 +112,7 @@ describe('hints that do not come', () => {
     expect(hints.live).toBe(0)
   })
 
-  it('an outcome that is read without waiting opens no stream of hints [C15]', async () => {
+  it('an outcome that is read without waiting opens no stream of hints', async () => {
     const looks: boolean[] = []
     const backend = faultyBackend(memoryBackend())
     const watched = {

@@ -8,7 +8,7 @@ import { hinted } from '../../src/testing/conformance/hinted.js'
 import { frames } from '../marbles/handlers.js'
 import { expectStats, memoryQueue } from '../support/queues.js'
 
-it('an outage during a claim counts no attempt, although it is longer than the lease [C3]', () =>
+it('an outage during a claim counts no attempt, although it is longer than the lease', () =>
   marbles(async ({ testQueue }) => {
     const queue = testQueue('(ab)', undefined, { leaseMs: 1_000 })
     const source = queue.source()
@@ -31,7 +31,7 @@ it('an outage during a claim counts no attempt, although it is longer than the l
     expect(lost).toEqual(['lease-expired a', 'lease-expired b'])
   }))
 
-it('a message whose claim was lost for longer than its lease comes with attempt 1 [A10]', () =>
+it('a message whose claim was lost for longer than its lease comes with attempt 1', () =>
   marbles(async ({ testQueue }) => {
     const queue = testQueue('1s a', undefined, { maxDeliveries: 1 }) // default lease of 30 s
     const seen: string[] = []
@@ -48,7 +48,7 @@ it('a message whose claim was lost for longer than its lease comes with attempt 
     expect(queue.inspect().stats).toMatchObject({ dead: 0, ackedTotal: 1 })
   }))
 
-it('a source reports that hints are back, and that they are lost again [C13]', () =>
+it('a source reports that hints are back, and that they are lost again', () =>
   marbles(async ({ scheduler }) => {
     const hints = hinted(faultyBackend(memoryBackend({ scheduler })))
     const queue = new Queue<string>('q', { backend: hints.backend })
@@ -68,7 +68,7 @@ it('a source reports that hints are back, and that they are lost again [C13]', (
     expect(events).toEqual(['reconnecting', 'reconnected', 'reconnecting', 'reconnected'])
   }))
 
-it('a message comes although hints are lost and a slow claim is on its way [C11]', () =>
+it('a message comes although hints are lost and a slow claim is on its way', () =>
   marbles(async ({ scheduler }) => {
     const faulty = faultyBackend(memoryBackend({ scheduler }))
     const hints = hinted(faulty)
@@ -86,7 +86,7 @@ it('a message comes although hints are lost and a slow claim is on its way [C11]
     expect(seen).toEqual(['x'])
   }))
 
-it('a settlement that the store refuses leaves the message claimed [G10]', async () => {
+it('a settlement that the store refuses leaves the message claimed', async () => {
   const { queue, backend } = memoryQueue()
   await queue.enqueue('a')
   const delivery = await queue.receive()
@@ -98,7 +98,7 @@ it('a settlement that the store refuses leaves the message claimed [G10]', async
   expect(await delivery?.ack()).toBe('settled')
 })
 
-it('a lane goes on when the store refuses the ack and the requeue of its message [G10]', async () => {
+it('a lane goes on when the store refuses the ack and the requeue of its message', async () => {
   const { queue, backend } = memoryQueue({ leaseMs: 400 })
   await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
   backend.inject({ verb: 'settle', kind: 'fail-request', times: 2, error: new BackendError('out of room') })
@@ -117,7 +117,7 @@ it('a lane goes on when the store refuses the ack and the requeue of its message
 })
 
 it.each(['take', 'autoAck'])(
-  'a taken message is never delivered again, although its ack was refused (%s) [G10]',
+  'a taken message is never delivered again, although its ack was refused (%s)',
   async (way) => {
     const { queue, backend } = memoryQueue({ leaseMs: 80 })
     await queue.enqueue('a')

@@ -8,7 +8,7 @@ import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 import { block, gate, until } from '../support/wait.js'
 
 describe('leases while handling', () => {
-  it('a handler that blocks the event loop for two leases has lost its message, and its ack is stale [B2]', async () => {
+  it('a handler that blocks the event loop for two leases has lost its message, and its ack is stale', async () => {
     const { queue } = memoryQueue({ leaseMs: 50 })
     await queue.enqueue('a')
     const source = queue.source()
@@ -24,7 +24,7 @@ describe('leases while handling', () => {
     expect(await queue.receive()).toMatchObject({ attempt: 2 })
   })
 
-  it('a handler that drains for two leases keeps its message, which is acked once [B4]', async () => {
+  it('a handler that drains for two leases keeps its message, which is acked once', async () => {
     const { queue } = memoryQueue({ leaseMs: 300 })
     await queue.enqueue('a')
     const started = gate()
@@ -43,7 +43,7 @@ describe('leases while handling', () => {
     await expectStats(queue, { ackedTotal: 1, ready: 0 })
   })
 
-  it('a renewal that fails, or finds its message purged, does not stop the consumer [B6]', async () => {
+  it('a renewal that fails, or finds its message purged, does not stop the consumer', async () => {
     const { queue, backend } = memoryQueue({ leaseMs: 300 })
     await queue.enqueue('a')
     const source = queue.source()
@@ -59,7 +59,7 @@ describe('leases while handling', () => {
     await source.stop()
   })
 
-  it('a cancel aborts the signal although an older renewal is still on its way [N71]', async () => {
+  it('a cancel aborts the signal although an older renewal is still on its way', async () => {
     // The next regular renewal comes too late for this test. Only the renewal after the cancel can abort the signal.
     const { queue, backend } = memoryQueue({ leaseMs: 120_000 })
     await queue.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
@@ -76,7 +76,7 @@ describe('leases while handling', () => {
     await source.stop({ graceMs: 0 })
   })
 
-  it('a handler that ignores its cancel loses the message after the grace, and the stop counts it [B12]', async () => {
+  it('a handler that ignores its cancel loses the message after the grace, and the stop counts it', async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a')
     const started = gate()
@@ -97,7 +97,7 @@ describe('leases while handling', () => {
     expect(await queue.tryReceive()).toMatchObject({ attempt: 1, deliveryCount: 2 })
   })
 
-  it('a handler that hangs loses its lease after maxLeaseMs, and its signal aborts [B12]', async () => {
+  it('a handler that hangs loses its lease after maxLeaseMs, and its signal aborts', async () => {
     const { queue } = memoryQueue({ leaseMs: 60 })
     await queue.enqueue('a')
     const source = queue.source({ maxLeaseMs: 100 })
@@ -110,7 +110,7 @@ describe('leases while handling', () => {
     await source.stop()
   })
 
-  it('hints do not renew the lease of a handler that hangs [B12]', async () => {
+  it('hints do not renew the lease of a handler that hangs', async () => {
     const hints = hinted(memoryQueue().backend)
     const queue = new Queue<string>('q', { backend: hints.backend, leaseMs: 60 })
     await queue.enqueue('a')
@@ -124,7 +124,7 @@ describe('leases while handling', () => {
     await source.stop()
   })
 
-  it('a handler that takes two leases and then forwards stores one message [B16]', async () => {
+  it('a handler that takes two leases and then forwards stores one message', async () => {
     const { queue, backend } = memoryQueue({ leaseMs: 300 })
     const next = queueOn(backend)
     await queue.enqueue('a')
@@ -141,7 +141,7 @@ describe('leases while handling', () => {
     await expectStats(queue, { forwardedTotal: 1 })
   })
 
-  it('a source reports a handler that forgets to settle [H14]', () =>
+  it('a source reports a handler that forgets to settle', () =>
     marbles(async ({ testQueue }) => {
       const source = testQueue('(ab)', undefined, { leaseMs: 50 }).source()
       const events = eventsOf(source)
@@ -152,7 +152,7 @@ describe('leases while handling', () => {
       expect(events).toContainEqual({ type: 'credit-limited', credit: 1 })
     }))
 
-  it('a handler that calls progress() keeps its lease, and one that hangs loses it [B20]', async () => {
+  it('a handler that calls progress() keeps its lease, and one that hangs loses it', async () => {
     const log: string[] = []
     await marbles(({ testQueue, expectSubscriptions }) => {
       const queue = testQueue('(ab)', undefined, { leaseMs: 300 })

@@ -43,7 +43,7 @@ function consumed({ scheduler }: MarbleHelpers, queue: TestQueue<string>): strin
 
 describe('a backend that cannot be reached', () => {
   it.each(['drop-request', 'drop-reply'] as const)(
-    'a source reports a network that is silent for thirty seconds, and goes on after it (%s) [A10]',
+    'a source reports a network that is silent for thirty seconds, and goes on after it (%s)',
     (kind) =>
       marbles(async (helpers) => {
         const queue = helpers.testQueue('1s a', undefined, { leaseMs: 60_000 })
@@ -55,7 +55,7 @@ describe('a backend that cannot be reached', () => {
       }),
   )
 
-  it('a consumer goes on after many failed claims [A14]', () =>
+  it('a consumer goes on after many failed claims', () =>
     marbles(async (helpers) => {
       const claim = Array.from({ length: 12 }, () => ['-#', 's-#', 'r']).flat()
       const queue = helpers.testQueue('a 1s b 1s (cd) 1s e', undefined, { latencies: { claim } })
@@ -66,7 +66,7 @@ describe('a backend that cannot be reached', () => {
       )
     }))
 
-  it('a claim that is never answered is repeated, and grants the same message [B22]', () =>
+  it('a claim that is never answered is repeated, and grants the same message', () =>
     marbles(async (helpers) => {
       const queue = helpers.testQueue('(ab)', undefined, { latencies: { claim: ['s', 'r'] } })
       helpers.expectSubscriptions(queue.claimsOf('a')).toBe('^ 4999ms !')
@@ -75,7 +75,7 @@ describe('a backend that cannot be reached', () => {
       expect(log).toEqual(['5000 reconnecting', '5000 reconnected', '5000 a 1 1', '5000 b 1 1'])
     }))
 
-  it('a source goes on after a minute without answers, and after an idle hour [C7]', () =>
+  it('a source goes on after a minute without answers, and after an idle hour', () =>
     marbles(
       async (helpers) => {
         const queue = helpers.testQueue('1s a', undefined, { leaseMs: 120_000 })
@@ -100,7 +100,7 @@ describe('a backend that cannot be reached', () => {
 })
 
 describe('leases while the backend cannot be reached', () => {
-  it('a renewal that finds the store busy is repeated within the lease [B18]', () =>
+  it('a renewal that finds the store busy is repeated within the lease', () =>
     marbles(async ({ testQueue, expectObservable, expectSubscriptions, flush }) => {
       const queue = testQueue('a|', undefined, { leaseMs: 30_000 })
       const aborts: unknown[] = []
@@ -119,7 +119,7 @@ describe('leases while the backend cannot be reached', () => {
       expect(aborts).toEqual([])
     }))
 
-  it('a handler learns that its lease is lost before it ends, although the network is dead [C1]', () =>
+  it('a handler learns that its lease is lost before it ends, although the network is dead', () =>
     marbles(async ({ testQueue, scheduler, expectSubscriptions }) => {
       const queue = testQueue('(ab)', undefined, { leaseMs: 10_000 })
       expectSubscriptions(queue.claimsOf('a')).toBe('^ 9999ms !')
@@ -132,7 +132,7 @@ describe('leases while the backend cannot be reached', () => {
       expect(lost).toEqual(['9000 a expired', '9000 b expired'])
     }))
 
-  it('a source reports once that a lease has ended in an outage, and goes on [C3]', () =>
+  it('a source reports once that a lease has ended in an outage, and goes on', () =>
     marbles(async ({ testQueue }) => {
       const queue = testQueue('(ab)', undefined, { leaseMs: 10_000 })
       const source = queue.source()
@@ -150,7 +150,7 @@ describe('leases while the backend cannot be reached', () => {
       expect(queue.inspect().stats.ackedTotal).toBe(2)
     }))
 
-  it('when all leases are revoked at once, every signal aborts, and every message comes again [C9]', async () => {
+  it('when all leases are revoked at once, every signal aborts, and every message comes again', async () => {
     const { backend } = memoryQueue()
     const store = revocable(backend)
     const queue = queueOn<number>(store.backend, { leaseMs: 300 })

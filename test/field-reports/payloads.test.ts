@@ -17,7 +17,7 @@ import { eventsOf } from '../support/events.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 
 describe('payloads and ids', () => {
-  it('the id of a message that is done is a duplicate while its outcome is retained [G2]', async () => {
+  it('the id of a message that is done is a duplicate while its outcome is retained', async () => {
     const { queue } = memoryQueue({ retention: { maxOutcomes: 1 } })
     await queue.enqueue('a', { id: 'x' })
     await (await queue.receive())?.ack()
@@ -27,7 +27,7 @@ describe('payloads and ids', () => {
     expect(await queue.enqueue('b', { id: 'x' })).toEqual({ id: 'x', status: 'enqueued' })
   })
 
-  it('the id of a purged message is free again [G4]', async () => {
+  it('the id of a purged message is free again', async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a', { id: 'x' })
     expect(await queue.purge()).toBe(1)
@@ -53,14 +53,14 @@ describe('payloads and ids', () => {
     ['payload.self', cycle],
     ['payload', undefined],
     ['payload', Symbol('s')],
-  ])('G6 what JSON would change is refused, naming %s', async (field, payload) => {
+  ])('what JSON would change is refused, naming %s', async (field, payload) => {
     const { queue } = memoryQueue<unknown>()
     await expect(queue.enqueue(payload)).rejects.toBeInstanceOf(PayloadError)
     await expect(queue.enqueue(payload)).rejects.toMatchObject({ field })
     await expectStats(queue as Queue<unknown>, { enqueuedTotal: 0 })
   })
 
-  it('a payload over the limit is refused before it is stored [G8]', async () => {
+  it('a payload over the limit is refused before it is stored', async () => {
     const { queue } = memoryQueue({ limits: { maxPayloadBytes: 1_000 } })
     await expect(queue.enqueue('x'.repeat(1_000))).rejects.toBeInstanceOf(LimitError)
     await expect(queue.enqueueAll([{ payload: 'ok' }, { payload: 'x'.repeat(2_000) }])).rejects.toThrow(
@@ -69,7 +69,7 @@ describe('payloads and ids', () => {
     await expectStats(queue, { enqueuedTotal: 0 })
   })
 
-  it('when the dead-letter queue is full, the message stays in its queue, and the source reports the error [H2]', async () => {
+  it('when the dead-letter queue is full, the message stays in its queue, and the source reports the error', async () => {
     const { queue, backend } = memoryQueue()
     const full = queueOn(backend, { limits: { maxLength: 1 } })
     await full.enqueue('there')
@@ -93,7 +93,7 @@ describe('payloads and ids', () => {
     expect(await full.size()).toBe(1)
   })
 
-  it('the failure policies decide whichever way an attempt fails [H4]', async () => {
+  it('the failure policies decide whichever way an attempt fails', async () => {
     const { queue, backend } = memoryQueue()
     const refused = queueOn(backend)
     const boom = () => {
@@ -110,7 +110,7 @@ describe('payloads and ids', () => {
     await expectStats(queue, { forwardedTotal: 3, ready: 0 })
   })
 
-  it('a message that always fails becomes a dead letter after growing delays [N37]', async () => {
+  it('a message that always fails becomes a dead letter after growing delays', async () => {
     const { queue } = memoryQueue({ maxDeliveries: 3 })
     await queue.enqueue('a', { id: 'a' })
     const delays: number[] = []
@@ -135,7 +135,7 @@ describe('payloads and ids', () => {
     await expectStats(queue, { dead: 1 })
   })
 
-  it('a message that does not decode is reported, and does not hold up the others [F12]', async () => {
+  it('a message that does not decode is reported, and does not hold up the others', async () => {
     const { queue, backend } = memoryQueue()
     await queue.stats()
     const store = backend.open(queue.name, { close: () => Promise.resolve() })
@@ -154,7 +154,7 @@ describe('payloads and ids', () => {
     await expectStats(queue, { dead: 1, ready: 0 })
   })
 
-  it('a full store refuses an enqueue at once, and keeps its messages [G10]', async () => {
+  it('a full store refuses an enqueue at once, and keeps its messages', async () => {
     const { queue, backend } = memoryQueue()
     await queue.enqueue('there')
     const full = new BackendError('out of memory')
@@ -168,7 +168,7 @@ describe('payloads and ids', () => {
     await expectStats(queue, { ackedTotal: 2, enqueuedTotal: 2 })
   })
 
-  it('acks whose answers are lost leave nothing behind when outcomes are forgotten [G12]', async () => {
+  it('acks whose answers are lost leave nothing behind when outcomes are forgotten', async () => {
     const ids = Array.from({ length: 20 }, (_, index) => `id ${index}`)
     const { queue, backend } = memoryQueue({
       retention: { maxOutcomes: 2 },

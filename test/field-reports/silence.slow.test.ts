@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { memoryQueue } from '../support/queues.js'
 
-it('close() fulfils although the backend never answers again [D1]', async () => {
+it('close() fulfils although the backend never answers again', async () => {
   const { queue, backend } = memoryQueue({ leaseMs: 50 })
   await queue.enqueue('a')
   const delivery = await queue.receive()

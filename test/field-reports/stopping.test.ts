@@ -7,7 +7,7 @@ import { expectStats, memoryQueue } from '../support/queues.js'
 import { gate, turn } from '../support/wait.js'
 
 describe('stopping', () => {
-  it('close() of an idle queue takes no time [D3]', () =>
+  it('close() of an idle queue takes no time', () =>
     marbles(async ({ testQueue, scheduler }) => {
       const queue = testQueue('')
       const iterator = queue.source()[Symbol.asyncIterator]()
@@ -18,7 +18,7 @@ describe('stopping', () => {
       expect(await waiting).toBe('ClosedError')
     }))
 
-  it('after close(), a handler that never ends causes no call of the backend [D5]', async () => {
+  it('after close(), a handler that never ends causes no call of the backend', async () => {
     const { queue, backend } = memoryQueue({ leaseMs: 50 })
     await queue.enqueue('a')
     const delivery = await queue.receive()
@@ -30,7 +30,7 @@ describe('stopping', () => {
     expect(backend.calls.length).toBe(calls)
   })
 
-  it('a stop aborts a handler only after drainMs [D7]', async () => {
+  it('a stop aborts a handler only after drainMs', async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a')
     const source = queue.source()
@@ -42,7 +42,7 @@ describe('stopping', () => {
     expect(await stopping).toEqual({ released: 0, settledDuringGrace: 1, abandoned: 0 })
   })
 
-  it('a queue goes on after a resume, but not after a resume during close() [D11]', async () => {
+  it('a queue goes on after a resume, but not after a resume during close()', async () => {
     const { queue } = memoryQueue()
     await queue.pause()
     await queue.enqueue('a')
@@ -56,7 +56,7 @@ describe('stopping', () => {
     expect(await closing).toMatchObject({ released: 1 })
   })
 
-  it('a shutdown does not use up the only attempt of a message [D13]', async () => {
+  it('a shutdown does not use up the only attempt of a message', async () => {
     const { queue } = memoryQueue({ maxDeliveries: 1 })
     await queue.enqueue('a')
     const started = gate()
@@ -78,7 +78,7 @@ describe('stopping', () => {
     expect(await queue.tryReceive()).toMatchObject({ attempt: 1 })
   })
 
-  it('killSignal ends a stop that is still waiting [D15]', async () => {
+  it('killSignal ends a stop that is still waiting', async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a')
     const started = gate()
@@ -100,7 +100,7 @@ describe('stopping', () => {
     expect(await running).toMatchObject({ released: 1 })
   })
 
-  it.each(WAYS)('a cancel in the turn of the claim releases the message that is granted after it (%s) [C5]', (way) =>
+  it.each(WAYS)('a cancel in the turn of the claim releases the message that is granted after it (%s)', (way) =>
     marbles(async (helpers) => {
       const queue = helpers.testQueue('-----a', undefined, { latencies: { claim: '--r' } })
       helpers.expectSubscriptions(queue.claimsOf('a')).toBe(['-----^-!', '--------^-!'])

@@ -5,7 +5,7 @@ import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 import { gate, turn } from '../support/wait.js'
 
 describe('waiting and cancelling', () => {
-  it('an aborted wait claims nothing, and the next wait gets the message at once [A2]', async () => {
+  it('an aborted wait claims nothing, and the next wait gets the message at once', async () => {
     const { queue } = memoryQueue()
     const stop = new AbortController()
     const waiting = queue.receive({ signal: stop.signal })
@@ -17,7 +17,7 @@ describe('waiting and cancelling', () => {
     expect(delivery).toMatchObject({ payload: 'a', attempt: 1, deliveryCount: 1 })
   })
 
-  it('an abort in the microtask after the answer to a claim releases the message uncounted [A4]', async () => {
+  it('an abort in the microtask after the answer to a claim releases the message uncounted', async () => {
     const { queue, backend } = memoryQueue()
     await queue.enqueue('a')
     const claim = backend.inject({ verb: 'claim', kind: 'hold-reply' })
@@ -31,7 +31,7 @@ describe('waiting and cancelling', () => {
     expect(await queue.tryReceive()).toMatchObject({ attempt: 1, deliveryCount: 1 })
   })
 
-  it('the backend answers promptly after an aborted wait [A6]', async () => {
+  it('the backend answers promptly after an aborted wait', async () => {
     const { queue } = memoryQueue()
     const stop = new AbortController()
     const waiting = queue.receive({ signal: stop.signal }).catch((error: Error) => error.name)
@@ -40,7 +40,7 @@ describe('waiting and cancelling', () => {
     expect(await queue.enqueue('a')).toMatchObject({ status: 'enqueued' })
   })
 
-  it('a source that starts during an outage can be aborted, and delivers after the outage [A8]', async () => {
+  it('a source that starts during an outage can be aborted, and delivers after the outage', async () => {
     const { queue, backend } = memoryQueue()
     await queue.enqueue('a')
     const down = backend.inject({ verb: 'claim', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
@@ -54,7 +54,7 @@ describe('waiting and cancelling', () => {
     expect(await aborted).toMatchObject({ name: 'AbortError', cause: { message: 'enough' } })
   })
 
-  it('a wait that times out while the backend is down rejects [A8]', async () => {
+  it('a wait that times out while the backend is down rejects', async () => {
     const { queue, backend } = memoryQueue()
     await queue.stats()
     const outage = backend.inject({ verb: 'claim', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
@@ -62,7 +62,7 @@ describe('waiting and cancelling', () => {
     outage.remove()
   })
 
-  it('a waiting consumer gets a delayed message in time, without another enqueue [A16]', async () => {
+  it('a waiting consumer gets a delayed message in time, without another enqueue', async () => {
     const { queue } = memoryQueue()
     const waiting = queue.receive()
     await turn()
@@ -72,7 +72,7 @@ describe('waiting and cancelling', () => {
     expect(performance.now() - sentAt).toBeGreaterThan(55)
   })
 
-  it('a take that meets an enqueue and an abort in one turn loses nothing, 1 000 times [A18]', async () => {
+  it('a take that meets an enqueue and an abort in one turn loses nothing, 1 000 times', async () => {
     const { queue } = memoryQueue<number>()
     let taken = 0
     for (let round = 0; round < 1_000; round += 1) {
@@ -91,7 +91,7 @@ describe('waiting and cancelling', () => {
     await expectStats(queue, { ready: 1_000 - taken, claimed: 0, ackedTotal: taken })
   })
 
-  it('a wait that meets a close in one turn settles [A20]', async () => {
+  it('a wait that meets a close in one turn settles', async () => {
     const { queue } = memoryQueue()
     const waiting = queue.receive()
     const closing = queue.close()
@@ -99,7 +99,7 @@ describe('waiting and cancelling', () => {
     expect(await closing).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 0 })
   })
 
-  it('a queue that is never used leaves no unhandled rejection, also if the backend is down [A22]', async () => {
+  it('a queue that is never used leaves no unhandled rejection, also if the backend is down', async () => {
     const { queue, backend } = memoryQueue()
     backend.inject({ verb: '*', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
     expect(backend.calls).toEqual([])
@@ -108,7 +108,7 @@ describe('waiting and cancelling', () => {
     expect(backend.calls).toEqual([])
   })
 
-  it('a second cancel of a consumer is harmless [A30]', async () => {
+  it('a second cancel of a consumer is harmless', async () => {
     const { queue } = memoryQueue()
     const source = queue.source()
     const subscription = source.subscribe()
@@ -117,7 +117,7 @@ describe('waiting and cancelling', () => {
     expect(await source.stop()).toEqual(await source.stop())
   })
 
-  it('a signal of a polyfill aborts a wait [E5]', async () => {
+  it('a signal of a polyfill aborts a wait', async () => {
     const { queue } = memoryQueue()
     const listeners: (() => void)[] = []
     const signal = {
@@ -132,7 +132,7 @@ describe('waiting and cancelling', () => {
     await expect(waiting).rejects.toMatchObject({ name: 'AbortError', cause: 'poly' })
   })
 
-  it('a signal that has already aborted rejects with its reason and without I/O [E7]', async () => {
+  it('a signal that has already aborted rejects with its reason and without I/O', async () => {
     const { queue, backend } = memoryQueue()
     const reason = new Error('before')
     await expect(queue.receive({ signal: AbortSignal.abort(reason) })).rejects.toMatchObject({ cause: reason })
@@ -146,7 +146,7 @@ describe('waiting and cancelling', () => {
     expect(backend.calls).toEqual([])
   })
 
-  it('return() before the first next() calls no backend, and does not end other iterators [E9]', async () => {
+  it('return() before the first next() calls no backend, and does not end other iterators', async () => {
     const { queue, backend } = memoryQueue()
     await queue.enqueue('a')
     const before = backend.calls.length
@@ -162,7 +162,7 @@ describe('waiting and cancelling', () => {
     await expectStats(queue, { ackedTotal: 1 })
   })
 
-  it('return() settles all pending next() calls [E13]', async () => {
+  it('return() settles all pending next() calls', async () => {
     const { queue } = memoryQueue()
     const iterator = queue.source()[Symbol.asyncIterator]()
     const nexts = [iterator.next(), iterator.next(), iterator.next()]
@@ -173,7 +173,7 @@ describe('waiting and cancelling', () => {
     await expectStats(queue, { ready: 1, claimed: 0 })
   })
 
-  it('many waits on one signal share a listener, which is removed with the last [E1]', async () => {
+  it('many waits on one signal share a listener, which is removed with the last', async () => {
     const { queue } = memoryQueue()
     const warnings: Error[] = []
     const warn = (warning: Error) => warnings.push(warning)
@@ -188,7 +188,7 @@ describe('waiting and cancelling', () => {
     expect(warnings).toEqual([])
   })
 
-  it('one message costs one claim, although two hundred sources wait [H16]', async () => {
+  it('one message costs one claim, although two hundred sources wait', async () => {
     const { queue, backend } = memoryQueue()
     const sources = Array.from({ length: 200 }, () => queue.source())
     const nexts = sources.map((source) => source[Symbol.asyncIterator]())
@@ -204,7 +204,7 @@ describe('waiting and cancelling', () => {
     await Promise.all(pending)
   })
 
-  it('a wait for the outcome of a purged or finished message settles [H6]', async () => {
+  it('a wait for the outcome of a purged or finished message settles', async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a', { id: 'a' })
     const removed = queue.outcome('a')
@@ -218,7 +218,7 @@ describe('waiting and cancelling', () => {
     expect(await queue.outcome('never', { timeoutMs: 10 })).toEqual({ state: 'unknown' })
   })
 
-  it('a hint passes to the next consumer when the first is cancelled before it claims [H16]', async () => {
+  it('a hint passes to the next consumer when the first is cancelled before it claims', async () => {
     const { queue } = memoryQueue()
     for (let round = 0; round < 200; round += 1) {
       const stop = new AbortController()
@@ -236,7 +236,7 @@ describe('waiting and cancelling', () => {
     }
   })
 
-  it('a claim that the backend refuses ends the loop with its error [A28]', async () => {
+  it('a claim that the backend refuses ends the loop with its error', async () => {
     const { queue, backend } = memoryQueue()
     await queue.stats()
     backend.inject({ verb: 'claim', kind: 'fail-request', error: new Error('corrupt') })
@@ -245,7 +245,7 @@ describe('waiting and cancelling', () => {
     expect((await queue.receive())?.payload).toBe('a')
   })
 
-  it('after an error in the middle, a new source goes on with the other messages [E15]', async () => {
+  it('after an error in the middle, a new source goes on with the other messages', async () => {
     const { queue, backend } = memoryQueue<number>()
     await queue.enqueueAll(Array.from({ length: 1_000 }, (_, payload) => ({ payload })))
     const seen: number[] = []
@@ -261,7 +261,7 @@ describe('waiting and cancelling', () => {
     expect(seen).toEqual(Array.from({ length: 1_000 }, (_, index) => index))
   })
 
-  it('a claim that is never answered is repeated [B22]', async () => {
+  it('a claim that is never answered is repeated', async () => {
     const { queue, backend } = memoryQueue()
     await queue.enqueue('a')
     const lost = backend.inject({ verb: 'claim', kind: 'fail-reply' })
@@ -270,7 +270,7 @@ describe('waiting and cancelling', () => {
     await expectStats(queue, { claimed: 1 })
   })
 
-  it('a queue that is closed right after it was made does not connect [D9]', async () => {
+  it('a queue that is closed right after it was made does not connect', async () => {
     const { backend } = memoryQueue()
     const queue = queueOn(backend)
     await queue.close()
@@ -278,7 +278,7 @@ describe('waiting and cancelling', () => {
     await expect(queue.enqueue('a')).rejects.toBeInstanceOf(ClosedError)
   })
 
-  it('a wake-up costs the same, however many consumers have waited before [E3]', async () => {
+  it('a wake-up costs the same, however many consumers have waited before', async () => {
     const { queue } = memoryQueue<number>()
     const stop = new AbortController()
     for (let round = 0; round < 500; round += 1) {
@@ -290,7 +290,7 @@ describe('waiting and cancelling', () => {
     expect(getEventListeners(stop.signal, 'abort')).toHaveLength(0)
   })
 
-  it('an abort during an outage settles and leaves no timer [A12]', async () => {
+  it('an abort during an outage settles and leaves no timer', async () => {
     const { queue, backend } = memoryQueue({ leaseMs: 50 })
     await queue.stats()
     const down = backend.inject({ verb: 'claim', kind: 'drop-request', times: Number.POSITIVE_INFINITY })

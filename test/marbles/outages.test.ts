@@ -62,7 +62,7 @@ const CALLS: Readonly<Record<string, (queue: TestQueue<string>) => Promise<unkno
   'pause()': (queue) => queue.pause(),
 }
 
-it.each(Object.entries(CALLS))('%s rejects after 10 s at the latest where the store stays away [N78]', (_name, call) =>
+it.each(Object.entries(CALLS))('%s rejects after 10 s at the latest where the store stays away', (_name, call) =>
   marbles(async ({ testQueue, scheduler }) => {
     const queue = testQueue('a')
     await queue.stats()
@@ -74,7 +74,7 @@ it.each(Object.entries(CALLS))('%s rejects after 10 s at the latest where the st
   }),
 )
 
-it('an ack that the store never confirms is unknown after 5 s, and is not sent again [N27]', () =>
+it('an ack that the store never confirms is unknown after 5 s, and is not sent again', () =>
   marbles(async ({ testQueue, scheduler }) => {
     const queue = testQueue('a')
     const delivery = await queue.receive()

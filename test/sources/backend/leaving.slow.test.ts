@@ -24,7 +24,7 @@ const TARGETS = { sqlite: join(folder, 'queues.db'), redis: redis.url, etcd: etc
 const DEEDS = ['enqueues', 'handles a message', 'waits for a message', 'waits for an outcome']
 
 it.each(Object.entries(TARGETS).flatMap(([name, target]) => DEEDS.map((deed) => [name, deed, target])))(
-  'on %s, a program that %s ends by itself without closing the queue [Y30]',
+  'on %s, a program that %s ends by itself without closing the queue',
   async (name, deed, target) => {
     const child = new Child<string>(leaving, [name as string, target as string, deed as string])
     expect(await child.hear()).toBe('done')

@@ -18,7 +18,7 @@ async function ground(finished: Finished, tokenTtlS: number) {
 }
 
 describe.concurrent('a token that expires two seconds after its last use', () => {
-  it('is renewed, so that a consumer that has waited for five seconds still gets messages [E20, C13]', async ({
+  it('is renewed, so that a consumer that has waited for five seconds still gets messages', async ({
     onTestFinished,
   }) => {
     const { rig, server } = await ground(onTestFinished, 2)
@@ -46,9 +46,7 @@ describe.concurrent('a token that expires two seconds after its last use', () =>
     await expectStats(producer, { ackedTotal: 2, ready: 0, claimed: 0 })
   })
 
-  it('is renewed while a handler runs for five seconds, so that the claim stays live [E20, N42]', async ({
-    onTestFinished,
-  }) => {
+  it('is renewed while a handler runs for five seconds, so that the claim stays live', async ({ onTestFinished }) => {
     const { rig, server } = await ground(onTestFinished, 2)
     const queue = rig.queue(rig.backend(server.url, { auth }), { leaseMs: 3_000 })
     const other = rig.queue(rig.backend(server.url, { auth }), {}, queue.name)
@@ -62,7 +60,7 @@ describe.concurrent('a token that expires two seconds after its last use', () =>
 })
 
 describe('a token that is still valid', () => {
-  it('is replaced after a restart of the server, which does not know it any more [C13]', async ({ onTestFinished }) => {
+  it('is replaced after a restart of the server, which does not know it any more', async ({ onTestFinished }) => {
     const { rig, server } = await ground(onTestFinished, 60)
     const queue = rig.queue(rig.backend(server.url, { auth }))
     await queue.enqueue('a', { id: 'a' })

@@ -46,14 +46,14 @@ async function handle(queue: Queue<number>, count: number, lanes: number): Promi
 const entries = (count: number) => Array.from({ length: count }, (_, payload) => ({ payload }))
 
 describe('the number of calls to etcd', { timeout: 30_000 }, () => {
-  it.each([1, 10, 100])('is one for the claims and the previous acks of %d handlers [E1]', async (lanes) => {
+  it.each([1, 10, 100])('is one for the claims and the previous acks of %d handlers', async (lanes) => {
     const { counted, other } = await both()
     for (let turn = 0; turn < 20; turn += 1) await other.enqueueAll(entries(lanes))
     expect(await callsOf(() => handle(counted, lanes * 20, lanes))).toBeLessThanOrEqual(20 + 1 + TO_BEGIN)
     await expectStats(other, { ackedTotal: lanes * 20, ready: 0, claimed: 0 })
   })
 
-  it('does not grow when old outcomes have to be deleted [E1]', async () => {
+  it('does not grow when old outcomes have to be deleted', async () => {
     const { counted, other } = await both()
     await other.configure({ retention: { maxOutcomes: 10 } })
     for (let turn = 0; turn < 6; turn += 1) await other.enqueueAll(entries(500))
@@ -61,7 +61,7 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     expect(await server.gateway.count(`millrace/${counted.name}/m/`)).toBeLessThan(1_000)
   })
 
-  it('is one for a claim and one for an ack when a consumer waits for a message, and none for the empty queue [E1]', async () => {
+  it('is one for a claim and one for an ack when a consumer waits for a message, and none for the empty queue', async () => {
     const { counted, other } = await both()
     const handled: number[] = []
     const stop = new AbortController()
@@ -85,7 +85,7 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     expect(calls).toBeLessThanOrEqual(2 * 10 + TO_BEGIN + 5)
   })
 
-  it('is one for an enqueue, and two when another client has changed the queue [E1]', async () => {
+  it('is one for an enqueue, and two when another client has changed the queue', async () => {
     const { counted, other } = await both()
     expect(await callsOf(() => counted.enqueue(0))).toBe(1)
     await other.enqueue(1)
@@ -98,7 +98,7 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     expect(received).toEqual([0, 1, 2, 3, 4, 5])
   })
 
-  it('is one for a forward [E1]', async () => {
+  it('is one for a forward', async () => {
     const { backend, counted } = await both()
     const to = rig.queue<number>(backend)
     await counted.enqueueAll(entries(4))
@@ -112,7 +112,7 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     await expectStats(counted, { ready: 2, forwardedTotal: 3, claimed: 0 })
   })
 
-  it('is one each for stats, an idle sweep, an open and a close, and three for an outcome [E1]', async () => {
+  it('is one each for stats, an idle sweep, an open and a close, and three for an outcome', async () => {
     const { counted, other } = await both()
     await other.enqueue(1)
     expect(await callsOf(() => counted.stats())).toBe(1)
@@ -133,7 +133,7 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
 })
 
 describe('the end of a watch', { timeout: 30_000 }, () => {
-  it('disturbs neither the other calls nor the connection [D1]', async () => {
+  it('disturbs neither the other calls nor the connection', async () => {
     const { counted, other } = await both()
     for (let payload = 0; payload < 10; payload += 1) {
       // Each `take` opens a watch, and closes it at the end.
@@ -149,7 +149,7 @@ describe('the end of a watch', { timeout: 30_000 }, () => {
 })
 
 describe('what a queue object remembers', { timeout: 30_000 }, () => {
-  it('does not make it refuse a forward when there is room again [X26]', async () => {
+  it('does not make it refuse a forward when there is room again', async () => {
     const { backend, counted } = await both()
     const there = rig.queue<number>(rig.backend(server.url), { limits: { maxLength: 1 } })
     const to = rig.queue<number>(backend, {}, there.name)

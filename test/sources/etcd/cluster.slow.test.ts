@@ -54,7 +54,7 @@ type Trouble = (cluster: EtcdCluster) => Promise<void>
 /** The title, the lease of the messages, whether only a whole run includes it, and the disturbance. */
 const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
   [
-    'the leader is killed and comes back [E16]',
+    'the leader is killed and comes back',
     LONG_MS,
     false,
     async (cluster) => {
@@ -66,7 +66,7 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
     },
   ],
   [
-    'the leader freezes for longer than the lease [E16, A10, N81]',
+    'the leader freezes for longer than the lease',
     SHORT_MS,
     false,
     async (cluster) => {
@@ -79,7 +79,7 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
     },
   ],
   [
-    'a follower is cut off for longer than the lease [N80]',
+    'a follower is cut off for longer than the lease',
     SHORT_MS,
     // This one disturbs the least.
     true,
@@ -91,7 +91,7 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
     },
   ],
   [
-    'the leader is cut off for longer than the lease [E16, N81]',
+    'the leader is cut off for longer than the lease',
     SHORT_MS,
     false,
     async (cluster) => {
@@ -104,7 +104,7 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
     },
   ],
   [
-    'all are restarted one by one [N79]',
+    'all are restarted one by one',
     LONG_MS,
     false,
     async (cluster) => {
@@ -158,7 +158,7 @@ describe('a cluster of three members under load', () => {
 })
 
 describe('a client that knows only one member', () => {
-  it('loses its claims when that member is cut off for longer than the lease, and then goes on [N81, N80, C1]', async () => {
+  it('loses its claims when that member is cut off for longer than the lease, and then goes on', async () => {
     const lonely = await cluster.follower()
     const others = cluster.hosts.filter((host) => host !== lonely.url)
     const queue = rig.queue(rig.backend(lonely.url), { leaseMs: 2_000 })
@@ -193,7 +193,7 @@ describe('a client that knows only one member', () => {
     await expectStats(elsewhere, { ackedTotal: 3, ready: 0, claimed: 0 })
   })
 
-  it('closes in time while that member is cut off, and leaves nothing open [D1, C5]', async () => {
+  it('closes in time while that member is cut off, and leaves nothing open', async () => {
     const lonely = await cluster.follower()
     // Ignores leases of earlier tests. If a leader died during a grant, no client revokes that lease.
     const before = await lonely.gateway.leases()
@@ -215,7 +215,7 @@ describe('a client that knows only one member', () => {
 })
 
 describe('a cluster without a majority', () => {
-  it('is an outage and not an empty queue, and everything goes on when there is a majority again [N78, A8, E16]', async () => {
+  it('is an outage and not an empty queue, and everything goes on when there is a majority again', async () => {
     const queue = rig.queue(rig.backend(cluster.hosts), { leaseMs: 20_000 })
     const waiting = followed(queue)
     const other = rig.queue(rig.backend(cluster.hosts))

@@ -74,7 +74,7 @@ async function fill(producer: Queue<string>, ids: readonly string[]): Promise<vo
 
 describe('eight consumers of one queue', () => {
   it.each([1, 10, 100])(
-    'with %i handlers each handle each message once, in at most 2.5 transactions [N3]',
+    'with %i handlers each handle each message once, in at most 2.5 transactions',
     async (lanes) => {
       const { proxy, producer, queues } = await rivals()
       const count = { 1: 480, 10: 400, 100: 600 }[lanes] ?? 0
@@ -86,7 +86,7 @@ describe('eight consumers of one queue', () => {
     },
   )
 
-  it('that wait get each message once, and do not all try to claim it [N3]', async () => {
+  it('that wait get each message once, and do not all try to claim it', async () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
     const ids = idsOf(300)
@@ -105,7 +105,7 @@ describe('eight consumers of one queue', () => {
 })
 
 describe('eight producers of one queue', () => {
-  it('store each message once, each in its own order, and none gives up [E17]', async () => {
+  it('store each message once, each in its own order, and none gives up', async () => {
     const { producer, queues, proxy } = await rivals()
     await Promise.all(
       queues.map(async (queue, index) => {
@@ -156,17 +156,17 @@ describe('a process far from etcd, beside two near ones that write without a pau
     }
   }
 
-  it('gets its turn to enqueue [E17]', () =>
+  it('gets its turn to enqueue', () =>
     besideNearOnes(async (far) => {
       for (const id of idsOf(3)) expect(await far.enqueue('far', { id })).toMatchObject({ id })
     }))
 
-  it('gets its turn to read [E17]', () =>
+  it('gets its turn to read', () =>
     besideNearOnes(async (far) => {
       expect((await far.stats()).ready).toBeGreaterThan(0)
     }))
 
-  it('gives up its place in the line when it has read [E17]', () =>
+  it('gives up its place in the line when it has read', () =>
     besideNearOnes(async (far, farPlace) => {
       const isInLine = async () => (await server.gateway.keys(farPlace)).length > 0
       let isLooking = true
@@ -181,7 +181,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
       expect(await isInLine()).toBe(false)
     }))
 
-  it('gets its turn to claim and to ack [E17]', () =>
+  it('gets its turn to claim and to ack', () =>
     besideNearOnes(async (far) => {
       const delivery = await far.receive({ timeoutMs: 20_000 })
       await delivery?.ack()

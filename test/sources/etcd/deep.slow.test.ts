@@ -87,7 +87,7 @@ const CALLS: readonly (readonly [string, (queue: Queue<string>) => Promise<unkno
 ]
 
 describe('a queue of ten thousand messages', () => {
-  it('needs as few calls and keys as a queue of ten, and is never read whole [E5, N77]', async () => {
+  it('needs as few calls and keys as a queue of ten, and is never read whole', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const backend = rig.backend(proxy.url)
     const filler = rig.backend(server.url)
@@ -111,7 +111,7 @@ describe('a queue of ten thousand messages', () => {
     expect(grown).toEqual([])
   })
 
-  it('reads each message only once for a hundred claims of a hundred, and none behind them [E5]', async () => {
+  it('reads each message only once for a hundred claims of a hundred, and none behind them', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const name = `deep-${MANY}`
     const queue = rig.queue(rig.backend(proxy.url), {}, name)
@@ -131,7 +131,7 @@ describe('a queue of ten thousand messages', () => {
     expect(proxy.count(isUnary) / acked).toBeLessThan(0.2)
   })
 
-  it('is not read whole by the process that has filled it, after a change by another process [E5]', async () => {
+  it('is not read whole by the process that has filled it, after a change by another process', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue(rig.backend(proxy.url))
     expect(await queue.size()).toBe(0)
@@ -140,7 +140,7 @@ describe('a queue of ten thousand messages', () => {
     expect((await costOf(proxy, () => queue.tryTake())).keys).toBeLessThan(2 * WINDOW)
   })
 
-  it('is read from behind the handled messages, over which the server would have to walk [E5]', async () => {
+  it('is read from behind the handled messages, over which the server would have to walk', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue(rig.backend(proxy.url))
     const ready = `millrace/${queue.name}/r/`
@@ -157,7 +157,7 @@ describe('a queue of ten thousand messages', () => {
     for (const { key } of looks) expect(key >= (keys[800] as string)).toBe(true)
   })
 
-  it('is read in short ranges, because the server walks over all keys of a range whatever the limit [E5]', async () => {
+  it('is read in short ranges, because the server walks over all keys of a range whatever the limit', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url))
     await fill(filler, MANY)
@@ -171,7 +171,7 @@ describe('a queue of ten thousand messages', () => {
     expect(Math.max(...walked)).toBeLessThan(MANY / 2)
   })
 
-  it('delivers in order although its first messages came long before the others [E5]', async () => {
+  it('delivers in order although its first messages came long before the others', async () => {
     const queue = rig.queue(rig.backend(server.url))
     await queue.enqueue('urgent', { priority: 0 })
     for (const payload of ['first', 'second']) {
@@ -183,7 +183,7 @@ describe('a queue of ten thousand messages', () => {
     for (const payload of ['urgent', 'first', 'second', 'x']) expect(await other.tryTake()).toBe(payload)
   })
 
-  it('keeps an idle consumer no busier than an empty queue if they are all delayed [N53]', async () => {
+  it('keeps an idle consumer no busier than an empty queue if they are all delayed', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url))
     await fill(filler, 500, { delayMs: 3_600_000 })
@@ -199,7 +199,7 @@ describe('a queue of ten thousand messages', () => {
 })
 
 describe('waiting', () => {
-  it('costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue [H16, N85]', async () => {
+  it('costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue', async () => {
     const own = await rig.use(startEtcd())
     const proxy = await rig.use(startEtcdProxy(own.port))
     const backend = rig.backend(proxy.url)
@@ -237,7 +237,7 @@ describe('waiting', () => {
     expect(await own.gateway.leases()).toEqual([])
   })
 
-  it('leaves no watch and no lease after a thousand waits that were given up [C15]', async () => {
+  it('leaves no watch and no lease after a thousand waits that were given up', async () => {
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url))
     for (let round = 0; round < 1_000; round += 1) {

@@ -17,7 +17,7 @@ describe('errors', () => {
     expect(asBackendError(error, 'etcd')).toBe(error)
   })
 
-  it('with a meaning of their own are recognized [E7, E21]', () => {
+  it('with a meaning of their own are recognized', () => {
     expect(isLeaseGone(asBackendError(new Error('5 NOT_FOUND: etcdserver: requested lease not found'), 'etcd'))).toBe(
       true,
     )

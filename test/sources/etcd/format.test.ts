@@ -39,7 +39,7 @@ const CALLS: Readonly<Record<string, (queue: Queue<string>) => Promise<unknown>>
 }
 
 describe('a queue that a newer version has written', () => {
-  it.each(Object.keys(CALLS))('is refused by %s and not changed [N88]', async (name) => {
+  it.each(Object.keys(CALLS))('is refused by %s and not changed', async (name) => {
     const queue = opened()
     await queue.enqueueAll([{ payload: 'a', id: 'a' }, { payload: 'b' }])
     await (await queue.tryReceive())?.deadLetter('bad')
@@ -56,7 +56,7 @@ describe('a queue that a newer version has written', () => {
     expect(await stored()).toEqual(before)
   })
 
-  it.each(Object.keys(CALLS))('is refused by %s and not changed, if it was open before [N88]', async (name) => {
+  it.each(Object.keys(CALLS))('is refused by %s and not changed, if it was open before', async (name) => {
     const queue = opened()
     await queue.enqueueAll([{ payload: 'a', id: 'a' }, { payload: 'b' }])
     await (await queue.tryReceive())?.deadLetter('bad')
@@ -66,7 +66,7 @@ describe('a queue that a newer version has written', () => {
     expect(await stored()).toEqual(before)
   })
 
-  it('gets no message from a forward, and the claim of that message stays live [N88]', async () => {
+  it('gets no message from a forward, and the claim of that message stays live', async () => {
     const backend = rig.backend(server.url)
     const [from, to] = [rig.queue<string>(backend, {}, 'from'), rig.queue<string>(backend, {}, NAME)]
     await server.gateway.put(HEAD, NEWER)
@@ -77,7 +77,7 @@ describe('a queue that a newer version has written', () => {
     expect(await delivery?.ack()).toBe('settled')
   })
 
-  it('ends a source with an error [N88]', async () => {
+  it('ends a source with an error', async () => {
     await server.gateway.put(HEAD, NEWER)
     const source = opened().source()
     const events = eventsOf(source)
@@ -86,7 +86,7 @@ describe('a queue that a newer version has written', () => {
     expect(Object.keys(await stored())).toEqual([HEAD])
   })
 
-  it('ends a source with an error if the newer version writes while the source waits [N88]', async () => {
+  it('ends a source with an error if the newer version writes while the source waits', async () => {
     const source = opened().source()
     const ended = new Promise((resolve) => source.subscribe({ error: resolve }))
     await until('it listens', async () => (await server.gateway.watchers()) > 0)

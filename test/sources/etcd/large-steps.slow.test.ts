@@ -25,7 +25,7 @@ async function loseClaims(queue: Queue<string>): Promise<void> {
 }
 
 describe('a hundred large messages', () => {
-  it('of a dead process all return after one request [Y43]', async () => {
+  it('of a dead process all return after one request', async () => {
     const queue = await filled()
     await loseClaims(queue)
     await rig.client(server.url, queue.name).stats()
@@ -33,7 +33,7 @@ describe('a hundred large messages', () => {
     await until('all are ready', async () => (await server.gateway.count(readyKeys)) === COUNT, 20_000)
   })
 
-  it('that are due leave room for the largest enqueue [Y43]', async () => {
+  it('that are due leave room for the largest enqueue', async () => {
     const queue = await filled()
     await loseClaims(queue)
     const client = rig.client(server.url, queue.name)
@@ -41,7 +41,7 @@ describe('a hundred large messages', () => {
     expect(await client.driver.enqueue([message], client.token())).toEqual(['enqueued'])
   })
 
-  it('that are dead letters are all requeued [Y43]', async () => {
+  it('that are dead letters are all requeued', async () => {
     const queue = await filled()
     const deliveries = await Promise.all(Array.from({ length: COUNT }, () => queue.receive()))
     await Promise.all(deliveries.map((delivery) => delivery?.deadLetter('bad')))

@@ -117,7 +117,7 @@ describe.concurrent('a lease', () => {
     expect(await server.gateway.leases()).toEqual([])
   })
 
-  it('is renewed while a handler runs, also while the queue is closing [N42, B4]', async ({ onTestFinished }) => {
+  it('is renewed while a handler runs, also while the queue is closing', async ({ onTestFinished }) => {
     const leaseMs = 4_000
     const { queue, other } = await groundOf(onTestFinished, leaseMs)
     await queue.enqueueAll(entries('a', 'b'))
@@ -133,7 +133,7 @@ describe.concurrent('a lease', () => {
     await expectStats(other, { ackedTotal: 2, ready: 0, claimed: 0 })
   })
 
-  it('is renewed for one handler up to its limit, and for the others beyond that [N84]', async ({ onTestFinished }) => {
+  it('is renewed for one handler up to its limit, and for the others beyond that', async ({ onTestFinished }) => {
     const { queue, other } = await groundOf(onTestFinished, 3_000)
     await queue.enqueueAll(entries('stuck', 'fine'))
     const source = queue.source({ maxLeaseMs: 3_000 })
@@ -181,7 +181,7 @@ describe.concurrent('a lease', () => {
 })
 
 describe.concurrent('a lease that another client revokes', () => {
-  it('frees its claims for others and aborts the handlers, and the next claims get a new lease [E8, N81]', async ({
+  it('frees its claims for others and aborts the handlers, and the next claims get a new lease', async ({
     onTestFinished,
   }) => {
     const ground = await groundOf(onTestFinished, 20_000)
@@ -223,7 +223,7 @@ describe.concurrent('a lease that another client revokes', () => {
     await expectStats(other, { ackedTotal: 2, ready: 0, claimed: 0 })
   })
 
-  it('costs neither an attempt nor a call if it happens between two claims [E7]', async ({ onTestFinished }) => {
+  it('costs neither an attempt nor a call if it happens between two claims', async ({ onTestFinished }) => {
     const ground = await groundOf(onTestFinished)
     const { queue } = ground
     for (let round = 0; round < 5; round += 1) {
@@ -234,7 +234,7 @@ describe.concurrent('a lease that another client revokes', () => {
     }
   })
 
-  it('is replaced if it happens while a claim is on its way, and the message is claimed once [E7]', async ({
+  it('is replaced if it happens while a claim is on its way, and the message is claimed once', async ({
     onTestFinished,
   }) => {
     const ground = await ownGround(onTestFinished)
@@ -261,7 +261,7 @@ describe.concurrent('a lease that another client revokes', () => {
     await expectStats(queue, { ackedTotal: 22, ready: 0, claimed: 0, dead: 0 })
   })
 
-  it('loses no message if all leases of the server are revoked: handlers abort, and everything is claimed again [C9]', async ({
+  it('loses no message if all leases of the server are revoked: handlers abort, and everything is claimed again', async ({
     onTestFinished,
   }) => {
     const ground = await groundOf(onTestFinished, 20_000)
@@ -300,7 +300,7 @@ describe.concurrent('a lease that another client revokes', () => {
 })
 
 describe.concurrent('a lease that etcd does not grant', () => {
-  it('is granted at the third try after two failures [E10]', async ({ onTestFinished }) => {
+  it('is granted at the third try after two failures', async ({ onTestFinished }) => {
     const ground = await groundOf(onTestFinished)
     const { proxy, queue } = ground
     await queue.enqueueAll(entries('a', 'b'))
@@ -312,7 +312,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
     expect(await delivery.ack()).toBe('settled')
   })
 
-  it('is not requested again if the queue closes in the meantime, and none stays [E11]', async ({ onTestFinished }) => {
+  it('is not requested again if the queue closes in the meantime, and none stays', async ({ onTestFinished }) => {
     const { server, proxy, queue } = await ownGround(onTestFinished)
     await queue.enqueueAll(entries('a', 'b'))
     const lie = proxy.lie({ code: 14, message: 'etcdserver: no leader', times: 1_000, match: isGrant })
@@ -327,7 +327,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
     expect(await server.gateway.leases()).toEqual([])
   })
 
-  it('does not stay if its consumer stops while it claims [C5]', async ({ onTestFinished }) => {
+  it('does not stay if its consumer stops while it claims', async ({ onTestFinished }) => {
     const { rig, server, queue, prefix } = await ownGround(onTestFinished)
     await queue.enqueueAll(entries('a', 'b', 'c'))
     for (let round = 0; round < 12; round += 1) {
@@ -346,7 +346,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
 })
 
 describe.concurrent('a change of the stored records by hand', () => {
-  it('frees a claim whose marker was deleted [B10, E22]', async ({ onTestFinished }) => {
+  it('frees a claim whose marker was deleted', async ({ onTestFinished }) => {
     const { server, queue, other, prefix } = await groundOf(onTestFinished, 20_000)
     await queue.enqueueAll(entries('a', 'b'))
     const [a, b] = [await held(queue), await held(queue)]
@@ -365,9 +365,7 @@ describe.concurrent('a change of the stored records by hand', () => {
     await expectStats(other, { ackedTotal: 2, claimed: 0, ready: 0 })
   })
 
-  it('stops the renewal of a claim whose message was purged, and throws nothing [B6, N76]', async ({
-    onTestFinished,
-  }) => {
+  it('stops the renewal of a claim whose message was purged, and throws nothing', async ({ onTestFinished }) => {
     const { queue, other } = await groundOf(onTestFinished, 9_000)
     await queue.enqueueAll(entries('gone', 'stays'))
     const [gone, stays] = [await held(queue), await held(queue)]
@@ -380,7 +378,7 @@ describe.concurrent('a change of the stored records by hand', () => {
     await expectStats(other, { claimed: 0, ready: 0, enqueuedTotal: 2 })
   })
 
-  it('wakes a waiting consumer when a marker is deleted, without a poll [E23]', async ({ onTestFinished }) => {
+  it('wakes a waiting consumer when a marker is deleted, without a poll', async ({ onTestFinished }) => {
     const ground = await groundOf(onTestFinished, 60_000)
     const { rig, server, queue, prefix } = ground
     await queue.enqueueAll(entries('a'))
@@ -406,9 +404,7 @@ describe.concurrent('a change of the stored records by hand', () => {
 })
 
 describe('closing', () => {
-  it('releases everything at once at any step of a claim, and leaves no lease [N65, N66, N67]', async ({
-    onTestFinished,
-  }) => {
+  it('releases everything at once at any step of a claim, and leaves no lease', async ({ onTestFinished }) => {
     const { rig, server, queue, prefix } = await ownGround(onTestFinished)
     await queue.enqueueAll(entries('a', 'b', 'c', 'd', 'e'))
     for (let round = 0; round < 12; round += 1) {

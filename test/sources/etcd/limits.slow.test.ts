@@ -63,13 +63,13 @@ async function expectAllOrNothing(
 
 describe('a batch', () => {
   it.each([127, 128, 129, 1_000, 5_000])(
-    'of %i messages is stored whole or not at all, and the error names the limit [N32, E1]',
+    'of %i messages is stored whole or not at all, and the error names the limit',
     async (count) => {
       await expectAllOrNothing(proxied(), entries(count))
     },
   )
 
-  it('of 128 messages is stored [N31]', async () => {
+  it('of 128 messages is stored', async () => {
     const queue = proxied()
     expect(await queue.enqueueAll(entries(128))).toHaveLength(128)
   })
@@ -79,7 +79,7 @@ describe('a batch', () => {
     [20, 100 * KIB],
     [3, MIB],
   ])(
-    'of %i payloads of %i bytes is refused before anything is sent, because no request can hold it [N32, E2]',
+    'of %i payloads of %i bytes is refused before anything is sent, because no request can hold it',
     async (count, size) => {
       const queue = proxied()
       await expectAllOrNothing(queue, entries(count, 'x'.repeat(size)))
@@ -90,7 +90,7 @@ describe('a batch', () => {
     },
   )
 
-  it('with an invalid entry stores nothing, and an empty batch does no I/O [N30]', async () => {
+  it('with an invalid entry stores nothing, and an empty batch does no I/O', async () => {
     const queue = proxied()
     expect(await queue.enqueueAll([])).toEqual([])
     expect(proxy.count()).toBe(0)
@@ -99,7 +99,7 @@ describe('a batch', () => {
     expect(proxy.count()).toBe(0)
   })
 
-  it('with a duplicate stores the other messages [E3, N29]', async () => {
+  it('with a duplicate stores the other messages', async () => {
     const queue = proxied()
     await queue.enqueue('one', { id: 'm00001' })
     const states = (await queue.enqueueAll(entries(3))).map(({ status }) => status)
@@ -115,7 +115,7 @@ describe('a batch', () => {
 })
 
 describe('one message', () => {
-  it('may be nearly as large as a request [E2]', async () => {
+  it('may be nearly as large as a request', async () => {
     const queue = proxied<Uint8Array>({ codec: bytes(), limits: { maxPayloadBytes: 2 * MIB } })
     const payload = Buffer.alloc(1.3 * MIB, 7)
     await queue.enqueue(payload, { id: 'large' })
@@ -131,7 +131,7 @@ describe('one message', () => {
     expect((await queue.take())?.length).toBe(payload.length)
   })
 
-  it('that is larger is refused, also as a result or in a forward, and the claim does not change [E2]', async () => {
+  it('that is larger is refused, also as a result or in a forward, and the claim does not change', async () => {
     const [queue, other] = [proxied(), proxied()]
     const tooMuch = 'x'.repeat(1.6 * MIB)
     await expect(queue.enqueue(tooMuch)).rejects.toBeInstanceOf(LimitError)
@@ -145,7 +145,7 @@ describe('one message', () => {
     await expectStats(other, { enqueuedTotal: 0 })
   })
 
-  it('keeps its bytes, whatever they are [N74]', async () => {
+  it('keeps its bytes, whatever they are', async () => {
     const queue = proxied<Uint8Array>({ codec: bytes() })
     const payloads = [Buffer.alloc(0), Buffer.from([0]), Buffer.from([0, 255, 0, 128]), Buffer.from('ünï\0')]
     for (const payload of payloads) await queue.enqueue(payload)
@@ -154,7 +154,7 @@ describe('one message', () => {
 })
 
 describe('requests of one turn', () => {
-  it('are split into several transactions: thousands of calls, some of them large [E1, E2]', async () => {
+  it('are split into several transactions: thousands of calls, some of them large', async () => {
     const queue = proxied()
     const large = 'x'.repeat(200 * KIB)
     const calls = ids(1_000).map((id, index) => queue.enqueue(index % 50 === 0 ? large : 'x', { id }))
@@ -168,7 +168,7 @@ describe('requests of one turn', () => {
     expect(acked.sort()).toEqual(ids(1_000))
   })
 
-  it('are split when they claim and list more than a reply can hold [E2]', async () => {
+  it('are split when they claim and list more than a reply can hold', async () => {
     const queue = proxied()
     const payload = 'x'.repeat(600 * KIB)
     const count = 12
@@ -190,7 +190,7 @@ describe('requests of one turn', () => {
     expect(await queue.deadLetters.purgeAll()).toBe(count)
   })
 
-  it('ack and claim a hundred messages while a hundred outcomes are forgotten [E1]', async () => {
+  it('ack and claim a hundred messages while a hundred outcomes are forgotten', async () => {
     const queue = proxied({ retention: { maxOutcomes: 100 } })
     await queue.enqueueAll(entries(400))
     for (let count = 0; count < 100; count += 1) expect(await (await queue.receive())?.ack()).toBe('settled')
@@ -207,7 +207,7 @@ describe('requests of one turn', () => {
     await expectStats(queue, { ackedTotal: 400, ready: 0, claimed: 0 })
   })
 
-  it('settle hundreds of claims in all ways at once [E1]', async () => {
+  it('settle hundreds of claims in all ways at once', async () => {
     const backend = rig.backend(proxy.url)
     const [queue, other] = [rig.queue(backend), rig.queue(backend)]
     const count = 320
@@ -232,7 +232,7 @@ describe('a settlement', () => {
     [1, 60],
     [3, 60],
     [24, 1],
-  ])('forwards to each of %i queues %i messages [E2]', async (count, length) => {
+  ])('forwards to each of %i queues %i messages', async (count, length) => {
     const backend = rig.backend(proxy.url)
     const from = rig.queue(backend)
     const to = Array.from({ length: count }, () => rig.queue(backend))
@@ -256,7 +256,7 @@ describe('a server with lower limits', () => {
   it.each([
     ['--max-request-bytes', String(64 * KIB)],
     ['--max-txn-ops', '8'],
-  ])('than the default (%s %s) makes a call reject soon with a typed error [E1, E2]', async (...args) => {
+  ])('than the default (%s %s) makes a call reject soon with a typed error', async (...args) => {
     const strict = await rig.use(startEtcd({ args }))
     const queue = rig.queue(rig.backend(strict.url))
     const tookMs = await timed(async () => {

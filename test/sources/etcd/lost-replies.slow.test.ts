@@ -69,27 +69,27 @@ async function expectSame(way: number, loss: Loss, course: Course, lost = 1): Pr
 }
 
 describe('after the reply to a transaction is lost with its connection,', () => {
-  it.each(courses)('%s has the same results [E6, N11, N27, N28, N43]', (_, course) => expectSame(0, 'cut', course))
+  it.each(courses)('%s has the same results', (_, course) => expectSame(0, 'cut', course))
 })
 
 describe('after etcd stores a transaction but answers that it is unavailable,', () => {
-  it.each(courses)('%s has the same results [E6, N27, N28]', (_, course) => expectSame(1, 'refusal', course))
+  it.each(courses)('%s has the same results', (_, course) => expectSame(1, 'refusal', course))
 })
 
 describe('after the replies to a transaction and to the next two are lost,', () => {
-  it.each(courses)('%s has the same results [E6, N27, N28]', (_, course) => expectSame(2, 'cut', course, 3))
+  it.each(courses)('%s has the same results', (_, course) => expectSame(2, 'cut', course, 3))
 })
 
 describe('a transaction that gets no answer', () => {
   it.each(courses.filter(([name]) => ['settling', 'deadLettering'].includes(name)))(
-    'ends at our own deadline, and is sent again: %s [E6, A10, B22]',
+    'ends at our own deadline, and is sent again: %s',
     (_, course) => expectSame(3, 'silence', course),
   )
 })
 
 describe('a lease whose grant got no answer', () => {
   it.each(['cut', 'refusal', 'silence'] as const)(
-    'is replaced by the next one, and ends with its term: %s [C5]',
+    'is replaced by the next one, and ends with its term: %s',
     async (loss) => {
       const own = await rig.use(startEtcd())
       const proxy = await rig.use(startEtcdProxy(own.port))
@@ -108,7 +108,7 @@ describe('a lease whose grant got no answer', () => {
 })
 
 describe('a cancel while no replies come any more', () => {
-  it('settles in time and reports the unreleased messages, whose leases then end [N12, D1]', async () => {
+  it('settles in time and reports the unreleased messages, whose leases then end', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const line = await rig.use(startTcpProxy(proxy.port))
     const prefix = 'silent/'

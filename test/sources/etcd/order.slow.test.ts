@@ -102,7 +102,7 @@ describe('a consumer that remembers where the queue began', () => {
     else await delivery.ack()
   }
 
-  it('gets the first message, whatever others add in front, claim and release in the meantime [N2, E5]', async () => {
+  it('gets the first message, whatever others add in front, claim and release in the meantime', async () => {
     for (let round = 0; round < 400; round += 1) {
       await disorder(round)
       // A listing always reads from the true beginning.
@@ -117,7 +117,7 @@ describe('a consumer that remembers where the queue began', () => {
 
 describe('the order of a batch', () => {
   it.each([128, 129, 400])(
-    'of %i messages is that of its arguments, between the older and the newer messages [N31]',
+    'of %i messages is that of its arguments, between the older and the newer messages',
     async (size) => {
       const queue = rig.queue(rig.backend(server.url))
       const other = rig.queue(rig.backend(server.url), {}, queue.name)
@@ -134,7 +134,7 @@ describe('the order of a batch', () => {
     },
   )
 
-  it('is that of the calls, for many batches of one turn [N31]', async () => {
+  it('is that of the calls, for many batches of one turn', async () => {
     const queue = rig.queue(rig.backend(server.url))
     const ids = reversed(0, 600)
     const calls: Promise<unknown>[] = []
@@ -148,7 +148,7 @@ describe('the order of a batch', () => {
     expect(await drained(queue)).toEqual(ids)
   })
 
-  it('is kept if all of its messages become due at one instant [N53]', async () => {
+  it('is kept if all of its messages become due at one instant', async () => {
     const queue = rig.queue(rig.backend(server.url))
     const ids = reversed(0, 140)
     await queue.enqueueAll(ids.map((id) => ({ payload: id, id, delayMs: 400 })))
@@ -163,7 +163,7 @@ describe('the order of a batch', () => {
 })
 
 describe('producers whose clocks differ by minutes', () => {
-  it('keep the order of their calls. A delay is wrong by as much as the clock, and no message is stuck [N34, N55]', async () => {
+  it('keep the order of their calls. A delay is wrong by as much as the clock, and no message is stuck', async () => {
     const queue = rig.queue(rig.backend(server.url))
     const ours: Producing = (ids) => queue.enqueueAll(entries(ids)).then(() => {})
     const [late, early] = await Promise.all([producer(queue, 10 * MINUTE_MS), producer(queue, -10 * MINUTE_MS)])
@@ -206,7 +206,7 @@ async function expectOrderOfRevisions(ids: readonly string[], count: number): Pr
 }
 
 describe('the place of a message', () => {
-  it('is kept by a release, also by another process, and by the end of a lease [N35]', async () => {
+  it('is kept by a release, also by another process, and by the end of a lease', async () => {
     const queue = rig.queue(rig.backend(server.url))
     const other = rig.queue(rig.backend(server.url), {}, queue.name)
     await queue.enqueueAll(entries(['a', 'b', 'c']))
@@ -220,7 +220,7 @@ describe('the place of a message', () => {
     expect(await queue.tryReceive()).toMatchObject({ id: 'b', attempt: 1 })
   })
 
-  it('is decided by priority and then by commit, also after a restart of the server [N56, N58]', async () => {
+  it('is decided by priority and then by commit, also after a restart of the server', async () => {
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url))
     for (const [id, priority] of [
@@ -235,7 +235,7 @@ describe('the place of a message', () => {
     expect(await drained(queue)).toEqual(['y', 'w', 'x', 'z'])
   })
 
-  it('gets better as the message ages, and no later message overtakes it after that [N59, N60]', async () => {
+  it('gets better as the message ages, and no later message overtakes it after that', async () => {
     const queue = rig.queue(rig.backend(server.url), { ageing: { stepMs: 1 } })
     await queue.enqueue('old', { id: 'old', priority: 50 })
     await new Promise((resolve) => setTimeout(resolve, 100))
@@ -245,7 +245,7 @@ describe('the place of a message', () => {
   })
 })
 
-describe('new ageing [Y40]', () => {
+describe('new ageing', () => {
   it('orders messages for a process that knew the old order', async () => {
     const [queue, other] = rig.pair(server.url)
     await other.enqueue('old', { id: 'old', priority: 5 })

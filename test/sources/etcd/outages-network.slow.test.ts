@@ -28,9 +28,7 @@ function freshName(): string {
 }
 
 describe.concurrent('a network under load', () => {
-  it('resets all connections again and again: each of 150 messages is handled once [A14, A30, E6]', async ({
-    onTestFinished,
-  }) => {
+  it('resets all connections again and again: each of 150 messages is handled once', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const line = await rig.use(startTcpProxy(server.port))
     const name = freshName()
@@ -66,7 +64,7 @@ describe.concurrent('a network under load', () => {
     })
   })
 
-  it('delays replies by 50 ms: that costs time, and nothing else [N3]', async ({ onTestFinished }) => {
+  it('delays replies by 50 ms: that costs time, and nothing else', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const line = await rig.use(startTcpProxy(server.port))
     line.delay(50)
@@ -94,7 +92,7 @@ describe.concurrent('a network under load', () => {
     [13, 'stream terminated by RST_STREAM with error code: INTERNAL_ERROR', true],
     [14, 'etcdserver: server stopped', false],
   ] as const)(
-    'with a member that answers %i %s (after storing the change: %s) gets the request again [A14]',
+    'with a member that answers %i %s (after storing the change: %s) gets the request again',
     async ([code, message, ran], { onTestFinished }) => {
       const rig = new Rig(onTestFinished)
       const proxy = await rig.use(startEtcdProxy(server.port))
@@ -126,7 +124,7 @@ describe.concurrent('a network under load', () => {
 })
 
 describe.concurrent('a network that swallows everything for 6 s', () => {
-  it('costs no claim with a longer lease. All claims with a shorter one are reported as lost [N80, A10, C1, C3, N81]', async ({
+  it('costs no claim with a longer lease. All claims with a shorter one are reported as lost', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -205,9 +203,7 @@ function seldomPolled(rig: Rig, url: string): Queue<string> {
 const HALF_OPEN_MS = 12_000
 
 describe.concurrent('a half-open connection', () => {
-  it('is found and replaced within seconds, while claims and calls are on their way [A10, A26]', async ({
-    onTestFinished,
-  }) => {
+  it('is found and replaced within seconds, while claims and calls are on their way', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const relay = await rig.use(startRelay(server.port))
     const queue = rig.queue(rig.backend(urlOf(relay)), { leaseMs: 20_000 })
@@ -232,7 +228,7 @@ describe.concurrent('a half-open connection', () => {
     await expectStats(producer, { ackedTotal: 4, ready: 0, claimed: 0 })
   })
 
-  it('is found and replaced within seconds, while a consumer only waits [A10, A26]', async ({ onTestFinished }) => {
+  it('is found and replaced within seconds, while a consumer only waits', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const relay = await rig.use(startRelay(server.port))
     const queue = seldomPolled(rig, urlOf(relay))
@@ -257,7 +253,7 @@ describe.concurrent('a half-open connection', () => {
 })
 
 describe.concurrent('a watch', () => {
-  it('that dies while a consumer waits is opened again, and the messages of the gap are read [E15, N7, N82]', async ({
+  it('that dies while a consumer waits is opened again, and the messages of the gap are read', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -279,7 +275,7 @@ describe.concurrent('a watch', () => {
     await expectStats(producer, { ackedTotal: 6, ready: 0, claimed: 0 })
   })
 
-  it('that would begin at a compacted revision begins at the present one, and misses or repeats nothing [E12, C11]', async ({
+  it('that would begin at a compacted revision begins at the present one, and misses or repeats nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -308,7 +304,7 @@ describe.concurrent('a watch', () => {
     await waiting.stop()
   })
 
-  it('that is cut again and again while it catches up with hundreds of changes misses nothing [E13]', async ({
+  it('that is cut again and again while it catches up with hundreds of changes misses nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -341,7 +337,7 @@ describe.concurrent('a watch', () => {
     await waiting.stop()
   })
 
-  it('whose server stays away lets a receive reject at its timeout [N82]', async ({ onTestFinished }) => {
+  it('whose server stays away lets a receive reject at its timeout', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url))

@@ -13,9 +13,7 @@ import { pause, until, withoutTimers } from '../../support/wait.js'
 import { Rig, urlOf } from './rig.js'
 
 describe.concurrent('a server that is down for 10 s', () => {
-  it('is reported once to each source, and cancels and waits work as ever [A8, A28, A30, N78, N79]', async ({
-    onTestFinished,
-  }) => {
+  it('is reported once to each source, and cancels and waits work as ever', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const backend = rig.backend(server.url)
@@ -58,7 +56,7 @@ describe.concurrent('a server that is down for 10 s', () => {
     expect(await Promise.all(waiting.map(({ ended }) => ended))).toEqual(waiting.map(() => 'complete'))
   })
 
-  it('before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s [A8, A12]', async ({
+  it('before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -96,9 +94,9 @@ async function frozen(server: EtcdServer, ms: number): Promise<void> {
 }
 
 const DISTURBANCES: readonly (readonly [string, number, number, Disturbance])[] = [
-  ['compacts its old revisions [C11]', 100, Number.POSITIVE_INFINITY, ({ gateway }) => gateway.compact()],
-  ['is killed and started again [N79]', 900, 5, (server) => server.restart()],
-  ['freezes for 4 s [A10, N80]', 500, 1, (server) => frozen(server, 4_000)],
+  ['compacts its old revisions', 100, Number.POSITIVE_INFINITY, ({ gateway }) => gateway.compact()],
+  ['is killed and started again', 900, 5, (server) => server.restart()],
+  ['freezes for 4 s', 500, 1, (server) => frozen(server, 4_000)],
 ]
 
 describe.concurrent('a server under load', () => {
@@ -114,7 +112,7 @@ describe.concurrent('a server under load', () => {
 })
 
 describe.concurrent('a server that was restored from a backup', () => {
-  it('goes on from there: later messages are gone, and new ones are handled [N79]', async ({ onTestFinished }) => {
+  it('goes on from there: later messages are gone, and new ones are handled', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const [queue, producer] = [1, 2].map(() => rig.queue(rig.backend(server.url), {}, 'work')) as [
@@ -146,7 +144,7 @@ describe.concurrent('a server that was restored from a backup', () => {
 })
 
 describe.concurrent('a server that was down for longer than a lease', () => {
-  it('gives each lease its whole term again: each claim is either still held, or reported as lost and handled elsewhere [E16]', async ({
+  it('gives each lease its whole term again: each claim is either still held, or reported as lost and handled elsewhere', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -174,7 +172,7 @@ describe.concurrent('a server that was down for longer than a lease', () => {
 })
 
 describe.concurrent('a paused queue', () => {
-  it('stays paused after a restart of the server, for present and new consumers [N69]', async ({ onTestFinished }) => {
+  it('stays paused after a restart of the server, for present and new consumers', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(server.url))
@@ -194,7 +192,7 @@ describe.concurrent('a paused queue', () => {
 })
 
 describe.concurrent('a server without free space', () => {
-  it('makes an enqueue reject with a typed error, lets consumers wait, and loses nothing [E21]', async ({
+  it('makes an enqueue reject with a typed error, lets consumers wait, and loses nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -254,7 +252,7 @@ describe.concurrent('a server without free space', () => {
 })
 
 describe.concurrent('closing', () => {
-  it('settles in time while the server is down, or dies in the meantime [D1]', async ({ onTestFinished }) => {
+  it('settles in time while the server is down, or dies in the meantime', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const line = await rig.use(startTcpProxy(server.port))
@@ -288,7 +286,7 @@ describe.concurrent('closing', () => {
     await expectStats(onServer, { ready: 1, claimed: 0, enqueuedTotal: 1 })
   })
 
-  it('with a handler that never ends sends nothing more to the server, and leaves no connection [D5]', async ({
+  it('with a handler that never ends sends nothing more to the server, and leaves no connection', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -319,7 +317,7 @@ describe.concurrent('closing', () => {
 })
 
 describe('closing a queue with an idle source', () => {
-  it('waits for no timer, and leaves no connection [D3]', async () => {
+  it('waits for no timer, and leaves no connection', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const proxy = await rig.use(startEtcdProxy(server.port))
@@ -334,7 +332,7 @@ describe('closing a queue with an idle source', () => {
 })
 
 describe('closing in an outage', () => {
-  it('leaves no timer, also while the client waits to connect again [A12, D9]', async () => {
+  it('leaves no timer, also while the client waits to connect again', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     await server.kill()
@@ -350,7 +348,7 @@ describe('closing in an outage', () => {
     expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
   })
 
-  it('leaves nothing open, at once or while the backend connects [D9, C5]', async () => {
+  it('leaves nothing open, at once or while the backend connects', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
     const resources = () => process.getActiveResourcesInfo().length

@@ -26,14 +26,14 @@ async function lifeOf(queue: Queue<string>): Promise<void> {
 }
 
 describe('a prefix', () => {
-  it('stands before all keys, also in a watch [E19]', async () => {
+  it('stands before all keys, also in a watch', async () => {
     await lifeOf(rig.queue(rig.backend(server.url, { prefix: 'team/one/' })))
     const keys = await server.gateway.keys()
     expect(keys.length).toBeGreaterThan(0)
     expect(keys.filter((key) => !key.startsWith('team/one/'))).toEqual([])
   })
 
-  it('keeps queues of one name separate, also if one prefix begins with the other [E19]', async () => {
+  it('keeps queues of one name separate, also if one prefix begins with the other', async () => {
     const [plain, one, longer] = [
       rig.queue(rig.backend(server.url), {}, 'q'),
       rig.queue(rig.backend(server.url, { prefix: 'p' }), {}, 'q'),
@@ -52,7 +52,7 @@ describe('a prefix', () => {
     }
   })
 
-  it('may come from a namespace of a client [E19]', async () => {
+  it('may come from a namespace of a client', async () => {
     const client = new Etcd3({ hosts: server.url })
     onTestFinished(() => client.close())
     await lifeOf(rig.queue(etcdBackend(client.namespace('space/'))))
@@ -107,7 +107,7 @@ describe('a client of the caller', () => {
     expect(await client.get('mine').string()).toBe('1')
   })
 
-  it('may have a default deadline, which ends none of our streams [C7]', async () => {
+  it('may have a default deadline, which ends none of our streams', async () => {
     const client = new Etcd3({ hosts: server.url, defaultCallOptions: () => ({ deadline: Date.now() + 300 }) })
     onTestFinished(() => client.close())
     const queue = rig.queue(etcdBackend(client), { leaseMs: 2_000 })

@@ -11,7 +11,7 @@ import { isClaim, isTxn, startRig } from './rig.js'
 const { server, rig } = await startRig()
 
 describe('ids', () => {
-  it('are free again after the message was cancelled or has expired [Y34, Y38]', async () => {
+  it('are free again after the message was cancelled or has expired', async () => {
     const [queue] = rig.pair(server.url, { retention: { outcomesMs: 60_000 } })
     await queue.enqueue('old', { id: 'a', delayMs: 60_000 })
     expect(await queue.cancel('a')).toBe('cancelled')
@@ -21,14 +21,14 @@ describe('ids', () => {
     expect(await queue.tryTake()).toBe('new')
   })
 
-  it('of waiting messages take a new payload with `replace` [Y34]', async () => {
+  it('of waiting messages take a new payload with `replace`', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('old', { id: 'a', delayMs: 60_000 })
     expect((await other.enqueue('new', { id: 'a', ifExists: 'replace' })).status).toBe('replaced')
     expect([await queue.tryTake(), await queue.tryTake()]).toEqual(['new', undefined])
   })
 
-  it('and their outcomes are forgotten when the retention says so [Y39]', async () => {
+  it('and their outcomes are forgotten when the retention says so', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
     for (let left = 2; left > 0; left -= 1) await (await queue.tryReceive())?.ack()
@@ -37,7 +37,7 @@ describe('ids', () => {
     expect((await other.enqueue('again', { id: 'a' })).status).toBe('enqueued')
   })
 
-  it('are checked in the queue to which a message is forwarded [Y36]', async () => {
+  it('are checked in the queue to which a message is forwarded', async () => {
     const backend = rig.backend(server.url)
     const [from, to] = [rig.queue<string>(backend), rig.queue<string>(backend)]
     await to.enqueue('first', { id: 'taken' })
@@ -51,7 +51,7 @@ describe('ids', () => {
 })
 
 describe('a dead-letter queue', () => {
-  it('takes equal ids from two processes at once, with large payloads [Y37]', async () => {
+  it('takes equal ids from two processes at once, with large payloads', async () => {
     const payloads = ['first', 'second'].map((start) => start.padEnd(20_000, '.'))
     const letters = rig.queue<string>(rig.backend(server.url))
     const moving = payloads.map(async (payload) => {
@@ -89,7 +89,7 @@ describe('a time to live', () => {
 })
 
 describe('leases', () => {
-  it('of two extensions in one turn leave the claim live [Y42]', async () => {
+  it('of two extensions in one turn leave the claim live', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('a')
     const delivery = await queue.receive()
@@ -100,7 +100,7 @@ describe('leases', () => {
     expect(await other.stats()).toMatchObject({ ready: 0, claimed: 0, ackedTotal: 1 })
   })
 
-  it('end when the delivery and `peek` say so [Y53]', async () => {
+  it('end when the delivery and `peek` say so', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('a')
     const delivery = await queue.receive()
@@ -112,7 +112,7 @@ describe('leases', () => {
     expect(Math.max(...leases)).toBeLessThanOrEqual(601)
   })
 
-  it('of an extension are not renewed, so that a dead consumer holds nothing for longer [Y53]', async () => {
+  it('of an extension are not renewed, so that a dead consumer holds nothing for longer', async () => {
     const [queue] = rig.pair(server.url, { leaseMs: 2_000 })
     await queue.enqueue('a')
     await (await queue.receive())?.extend(9_000)
@@ -122,7 +122,7 @@ describe('leases', () => {
     expect(await timeToLive(String(lease))).toBeLessThanOrEqual(6)
   })
 
-  it('survive a cancel whose ack is answered only at the second try [N71]', async () => {
+  it('survive a cancel whose ack is answered only at the second try', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue<string>(rig.backend(proxy.url))
     const other = rig.queue<string>(rig.backend(server.url), {}, queue.name)
@@ -167,7 +167,7 @@ describe('an ack of a live claim is settled', () => {
 })
 
 describe('a claim that another process has extended', () => {
-  it('ends with the extension, although its holder is gone [Y53]', async () => {
+  it('ends with the extension, although its holder is gone', async () => {
     const [queue] = rig.pair(server.url)
     await queue.enqueueAll(['extended', 'own'].map((id) => ({ payload: id, id })))
     const [holder, extender] = [rig.client(server.url, queue.name), rig.client(server.url, queue.name)]
@@ -181,7 +181,7 @@ describe('a claim that another process has extended', () => {
 })
 
 describe('a backend with several open queues', () => {
-  it('revokes the lease of a queue when its last object closes [Y51]', async () => {
+  it('revokes the lease of a queue when its last object closes', async () => {
     const backend = rig.backend(server.url)
     const [first, last] = [rig.queue(backend, {}, 'closing'), rig.queue(backend, {}, 'closing')]
     await Promise.all([rig.queue(backend).size(), first.enqueue('a')])
@@ -196,7 +196,7 @@ describe('a backend with several open queues', () => {
 })
 
 describe('a transaction', () => {
-  it('is never too large for what is stored [Y43]', { timeout: 60_000 }, async () => {
+  it('is never too large for what is stored', { timeout: 60_000 }, async () => {
     const [queue] = rig.pair(server.url, { maxDeliveries: 6 })
     const reason = 'é'.repeat(12_000)
     // All their errors together are too large for one request.
@@ -228,7 +228,7 @@ describe('a transaction', () => {
     expect((enqueued[2] as PromiseRejectedResult).reason).toBeInstanceOf(QueueFullError)
   })
 
-  it('grants no claim after a pause was confirmed [Y49]', { timeout: 60_000 }, async () => {
+  it('grants no claim after a pause was confirmed', { timeout: 60_000 }, async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueueAll(Array.from({ length: 100 }, () => ({ payload: 'a' })))
     for (let round = 0; round < 100; round += 1) {
@@ -246,7 +246,7 @@ describe('a transaction', () => {
     }
   })
 
-  it('that a close interrupts reports whether it was stored [Y50]', async () => {
+  it('that a close interrupts reports whether it was stored', async () => {
     const [queue, other] = rig.pair(server.url)
     const enqueuing = Array.from({ length: 100 }, (_, index) => queue.enqueue('x', { id: `m${index}` }))
     const [outcomes] = await Promise.all([Promise.allSettled(enqueuing), queue.close()])
@@ -256,7 +256,7 @@ describe('a transaction', () => {
     )
   })
 
-  it('that is on its way at a close gets its answer [Y50]', async () => {
+  it('that is on its way at a close gets its answer', async () => {
     const [queue, other] = rig.pair(server.url)
     // Before the first answer of the store, a close refuses the enqueues without sending them.
     await queue.size()
@@ -266,7 +266,7 @@ describe('a transaction', () => {
 })
 
 describe('a server that is down from the start', () => {
-  it('is named in the error of a receive, at its timeout [Y48]', async () => {
+  it('is named in the error of a receive, at its timeout', async () => {
     const queue = rig.queue(rig.backend('http://127.0.0.1:1'))
     const tookMs = await timed(() =>
       expect(queue.receive({ timeoutMs: 300 })).rejects.toThrow(/ECONNREFUSED 127\.0\.0\.1:1/),

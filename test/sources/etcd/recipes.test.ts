@@ -11,7 +11,7 @@ import { startRig } from './rig.js'
 const { server, rig } = await startRig()
 
 describe('a FIFO queue with at-most-once take', () => {
-  it('takes messages in the order of their enqueues, and then finds the queue empty [N2]', async () => {
+  it('takes messages in the order of their enqueues, and then finds the queue empty', async () => {
     const [producer, taker] = rig.pair(server.url)
     for (const payload of ['a', 'b', 'c']) await producer.enqueue(payload)
     expect([await taker.tryTake(), await taker.tryTake(), await taker.tryTake(), await taker.tryTake()]).toEqual([
@@ -23,7 +23,7 @@ describe('a FIFO queue with at-most-once take', () => {
     await expectStats(producer, { ackedTotal: 3, ready: 0, claimed: 0 })
   })
 
-  it('takes nothing after an abort [N10]', async () => {
+  it('takes nothing after an abort', async () => {
     const [producer, taker] = rig.pair(server.url)
     const cancel = new AbortController()
     const taking = taker.take({ signal: cancel.signal })
@@ -44,7 +44,7 @@ describe('a FIFO queue with at-most-once take', () => {
 })
 
 describe('a priority queue', () => {
-  it('delivers the lowest number first, and equal priorities in the order of arrival [N56]', async () => {
+  it('delivers the lowest number first, and equal priorities in the order of arrival', async () => {
     const [producer, taker] = rig.pair(server.url)
     const entries = [
       ['x', 65_535],
@@ -63,7 +63,7 @@ describe('a priority queue', () => {
   })
 
   it.each([-1, 65_536, 1.5, Number.NaN, Number.POSITIVE_INFINITY])(
-    'refuses priority %d before any I/O [N57]',
+    'refuses priority %d before any I/O',
     async (priority) => {
       const proxy = await rig.use(startEtcdProxy(server.port))
       const queue = rig.queue(rig.backend(proxy.url))
@@ -108,7 +108,7 @@ describe('a work queue', () => {
     expect(await worker.receive()).toMatchObject({ id: 'bad', attempt: 1 })
   })
 
-  it('moves a message to a dead-letter queue at once when a policy says that it is hopeless [N18]', async () => {
+  it('moves a message to a dead-letter queue at once when a policy says that it is hopeless', async () => {
     const [producer, worker] = rig.pair(server.url)
     const hopeless = rig.queue(rig.backend(server.url))
     await producer.enqueue('bad', { id: 'bad' })
@@ -124,7 +124,7 @@ describe('a work queue', () => {
     expect(await hopeless.receive({ timeoutMs: 1_000 })).toMatchObject({ payload: 'bad' })
   })
 
-  it('reports what happens to its lease [E8, N81]', async () => {
+  it('reports what happens to its lease', async () => {
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url), { leaseMs: 2_000 })
     await queue.enqueue('a', { id: 'a' })
@@ -149,7 +149,7 @@ describe('a work queue', () => {
     await source.stop()
   })
 
-  it('leaves nothing in etcd except the numbers and outcomes [N1]', async () => {
+  it('leaves nothing in etcd except the numbers and outcomes', async () => {
     const own = await rig.use(startEtcd())
     const queue = rig.queue<string>(rig.backend(own.url), { retention: { outcomesMs: 0, maxOutcomes: 0 } })
     const secret = 'the payload of it'

@@ -55,7 +55,7 @@ const begun = (children: readonly Child<WorkerMessage>[]) =>
   children.flatMap(({ said }) => said.flatMap(({ id }) => id ?? []))
 
 describe('workers in separate processes', () => {
-  it('handle each message once while SIGTERM replaces three of them, and leave nothing behind at the end [N3, N66, N88]', async () => {
+  it('handle each message once while SIGTERM replaces three of them, and leave nothing behind at the end', async () => {
     const all: Child<WorkerMessage>[] = []
     const fresh = async () => {
       const child = await worker('handle')
@@ -94,7 +94,7 @@ describe('workers in separate processes', () => {
     expect(await server.gateway.leases()).toEqual([])
   })
 
-  it('lose five claims when one is killed, which return within its lease and a second [B8, N25, E23]', async () => {
+  it('lose five claims when one is killed, which return within its lease and a second', async () => {
     const holder = await worker('hold')
     await enqueue(5)
     await until('it holds all', () => begun([holder]).length === 5)
@@ -110,7 +110,7 @@ describe('workers in separate processes', () => {
     for (const delivery of deliveries) expect(await delivery?.ack()).toBe('settled')
   })
 
-  it('leave a dead letter after the last attempt if a message kills each process that handles it [B14]', async () => {
+  it('leave a dead letter after the last attempt if a message kills each process that handles it', async () => {
     await queue.enqueue('poison', { id: 'poison' })
     const attempts: (number | undefined)[] = []
     for (let died = 0; died < MAX_DELIVERIES; died += 1) {
@@ -128,7 +128,7 @@ describe('workers in separate processes', () => {
     expect((await consumer)?.payload).toBe('fine')
   })
 
-  it('that were blocked for two leases learn at once that their claim is lost, and their ack changes nothing [N83, B2]', async () => {
+  it('that were blocked for two leases learn at once that their claim is lost, and their ack changes nothing', async () => {
     await queue.enqueue('a', { id: 'a' })
     const child = started<Blocked>('block')
     await child.hear(({ held }) => held === 'a')
@@ -141,7 +141,7 @@ describe('workers in separate processes', () => {
     await expectStats(queue, { ackedTotal: 1, ready: 0, claimed: 0 })
   })
 
-  it('are killed again and again under load: no message is lost, and few are handled twice [N26, B8]', async () => {
+  it('are killed again and again under load: no message is lost, and few are handled twice', async () => {
     // On a busy machine, the shortest lease of a worker that lives may end too.
     const all = await Promise.all([1, 2, 3].map(() => worker('handle', 3 * LEASE_MS)))
     const enqueuing = enqueue(600)

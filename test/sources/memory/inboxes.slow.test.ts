@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 
-it('40 000 inboxes and groups that a program has left keep less than 50 bytes each [M10]', async () => {
+it('40 000 inboxes and groups that a program has left keep less than 50 bytes each', async () => {
   const program = await bundled(new URL('./children/inboxes.ts', import.meta.url))
   const child = new Child(program, [], [process.execPath, '--expose-gc'])
   expect(await child.hear()).toEqual({ taken: 'still there', groups: [] })

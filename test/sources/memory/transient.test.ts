@@ -18,7 +18,7 @@ function inVirtualTime() {
   return { backend: memoryBackend({ scheduler }), advanceTo }
 }
 
-it('an ephemeral queue is gone 300 s after its last use [M10]', async () => {
+it('an ephemeral queue is gone 300 s after its last use', async () => {
   const { backend, advanceTo } = inVirtualTime()
   const queue = new Queue('inbox', { backend, ephemeral: true })
   await queue.enqueue('a')

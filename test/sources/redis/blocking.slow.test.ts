@@ -20,7 +20,7 @@ async function commandsOf(redis: Redis, work: () => Promise<unknown>): Promise<s
   return entries.map(([, , , command]) => command)
 }
 
-describe('with thousands of outcomes [R15]', () => {
+describe('with thousands of outcomes', () => {
   it('a call reads only the oldest while none is past its retention', async () => {
     const { queue, redis } = await ownQueue()
     await queue.enqueue(...idsOf(2_000))
@@ -53,7 +53,7 @@ describe('with thousands of outcomes [R15]', () => {
   })
 })
 
-it('a queue that drops its oldest messages refuses one that can never fit without touching them [R15]', async () => {
+it('a queue that drops its oldest messages refuses one that can never fit without touching them', async () => {
   const { queue, redis } = await ownQueue()
   await queue.driver.configure({ limits: { ...DEFAULT_SETTINGS.limits, maxBytes: 100_000, whenFull: 'dropOldest' } })
   await queue.enqueue(...idsOf(2_000))

@@ -21,7 +21,7 @@ afterAll(async () => {
 const NAMES = ['q1', 'q2', 'q3', 'q4', 'q5', 'q6', 'q7', 'q8']
 
 describe('a cluster', () => {
-  it('takes every verb, with queues on all nodes at once [R3, G14]', async () => {
+  it('takes every verb, with queues on all nodes at once', async () => {
     const backend = backendOn(client)
     const nodes = await Promise.all(NAMES.map((name) => cluster.nodeOf(`millrace:{${name}}:queue`)))
     expect(new Set(nodes).size).toBe(3)
@@ -37,12 +37,12 @@ describe('a cluster', () => {
     )
   })
 
-  it('moves a message through all states if a hash tag keeps the queues in one slot [R3, G14]', async () => {
+  it('moves a message through all states if a hash tag keeps the queues in one slot', async () => {
     const backend = backendOn(client, { hashTag: 'tour' })
     await tour(new Client(backend, 'one'), new Client(backend, 'two'))
   })
 
-  it('sends hints to the consumers of queues on all nodes [R3]', async () => {
+  it('sends hints to the consumers of queues on all nodes', async () => {
     const [consumers, producers] = [backendOn(client), backendOn(client)]
     for (const name of NAMES.map((each) => `wake-${each}`))
       await new Client(consumers, name).expectHintAfter(() => queueOn(producers, {}, name).enqueue(name))
@@ -50,7 +50,7 @@ describe('a cluster', () => {
 })
 
 describe('a message for a queue in another slot', () => {
-  it('is refused by a forward with a typed error, and the claim stays live [R3]', async () => {
+  it('is refused by a forward with a typed error, and the claim stays live', async () => {
     const backend = backendOn(client)
     const [from, to] = [queueOn(backend, {}, 'f1'), queueOn(backend, {}, 'f2')]
     await from.enqueue('a')
@@ -65,7 +65,7 @@ describe('a message for a queue in another slot', () => {
     expect((await to.stats()).enqueuedTotal).toBe(0)
   })
 
-  it('is not lost when a pipeline sends its dead letters there, and the pipeline reports an error [R3]', async () => {
+  it('is not lost when a pipeline sends its dead letters there, and the pipeline reports an error', async () => {
     const backend = backendOn(client)
     const [from, to] = [queueOn(backend, { leaseMs: 500 }, 'd1'), queueOn(backend, {}, 'd2')]
     await from.enqueue('a')
@@ -86,24 +86,21 @@ describe('a message for a queue in another slot', () => {
     expect((await to.stats()).enqueuedTotal).toBe(0)
   })
 
-  it.each(['', 'tag'])(
-    'is forwarded in one step if both queues have the same slot: hash tag %j [R3]',
-    async (hashTag) => {
-      // Without a tag, only the queue itself has the same slot.
-      const backend = backendOn(client, hashTag === '' ? {} : { hashTag })
-      const from = queueOn(backend, {}, 'same')
-      const to = hashTag === '' ? from : queueOn(backend, {}, 'other')
-      await from.enqueue('a')
-      const delivery = await from.receive({ timeoutMs: 4_000 })
-      expect(await delivery?.forward(to, 'b')).toBe('settled')
-      expect(await from.stats()).toMatchObject({ forwardedTotal: 1, claimed: 0 })
-      expect((await to.receive({ timeoutMs: 4_000 }))?.payload).toBe('b')
-    },
-  )
+  it.each(['', 'tag'])('is forwarded in one step if both queues have the same slot: hash tag %j', async (hashTag) => {
+    // Without a tag, only the queue itself has the same slot.
+    const backend = backendOn(client, hashTag === '' ? {} : { hashTag })
+    const from = queueOn(backend, {}, 'same')
+    const to = hashTag === '' ? from : queueOn(backend, {}, 'other')
+    await from.enqueue('a')
+    const delivery = await from.receive({ timeoutMs: 4_000 })
+    expect(await delivery?.forward(to, 'b')).toBe('settled')
+    expect(await from.stats()).toMatchObject({ forwardedTotal: 1, claimed: 0 })
+    expect((await to.receive({ timeoutMs: 4_000 }))?.payload).toBe('b')
+  })
 })
 
 describe('a slot that moves to another node', () => {
-  it('loses and repeats no message while producers and consumers work [R3]', async () => {
+  it('loses and repeats no message while producers and consumers work', async () => {
     const key = 'millrace:{moving}:queue'
     const slot = Number(await cluster.servers[0]?.command('CLUSTER', 'KEYSLOT', key))
     const from = await cluster.nodeOf(key)

@@ -10,7 +10,7 @@ import { isScript, Rig } from './rig.js'
 const BLOCKING = named('blpop', 'brpop', 'blmove', 'brpoplpush', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop', 'xread')
 
 describe.concurrent('waiting', () => {
-  it('of 200 sources on 20 queues costs less than one command a second, on two connections [H16, A2, N85]', async ({
+  it('of 200 sources on 20 queues costs less than one command a second, on two connections', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -71,7 +71,7 @@ function noting(queue: Queue<string>): Map<string, number> {
 }
 
 describe.concurrent('a lost hint', () => {
-  it('that was published while nobody was subscribed is made up by a read after the subscription [R10, N7]', async ({
+  it('that was published while nobody was subscribed is made up by a read after the subscription', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)

@@ -25,7 +25,7 @@ describe('closing', () => {
     ['options', () => ({ host: '127.0.0.1', port: server.port })],
     ['a client', () => new Redis(server.url, { lazyConnect: true })],
     ['a cluster', () => new Cluster([{ host: '127.0.0.1', port: server.port }], { lazyConnect: true })],
-  ] as const)('a backend made of %s leaves nothing open, at once or while it connects [D9, C5]', async (_, target) => {
+  ] as const)('a backend made of %s leaves nothing open, at once or while it connects', async (_, target) => {
     const rig = freshRig()
     const before = resources()
     for (let round = 0; round < 24; round += 1) {
@@ -46,7 +46,7 @@ describe('closing', () => {
     await expect.poll(clients).toBe(1)
   })
 
-  it('a queue does not wait for requests that have no connection yet [D1]', async () => {
+  it('a queue does not wait for requests that have no connection yet', async () => {
     const rig = freshRig()
     const line = await rig.use(startTcpProxy(server.port))
     line.hold()
@@ -56,7 +56,7 @@ describe('closing', () => {
     expect(await enqueuing).toBe('ClosedError')
   })
 
-  it('a queue with an idle source waits for no timer, and leaves no connection [D3]', async () => {
+  it('a queue with an idle source waits for no timer, and leaves no connection', async () => {
     const rig = freshRig()
     const proxy = await rig.use(startProxy(server.port))
     const before = resources()
@@ -70,7 +70,7 @@ describe('closing', () => {
     await until('nothing is open', () => resources() <= before, 1_000)
   })
 
-  it('lets the next queue connect again, and closes that connection too [D9]', async () => {
+  it('lets the next queue connect again, and closes that connection too', async () => {
     const rig = freshRig()
     const proxy = await rig.use(startProxy(server.port))
     const backend = rig.backend(proxy.url)

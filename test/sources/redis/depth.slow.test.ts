@@ -42,7 +42,7 @@ async function pages<T>(page: (after?: string) => PromiseLike<Paged<T>>, between
 }
 
 describe('a listing of five thousand messages', () => {
-  it('is complete, in order and without repeats [N46]', async () => {
+  it('is complete, in order and without repeats', async () => {
     const queue = new Client(backendOn(server.url))
     const ids = names(5_000)
     await fill(queue, ids)
@@ -52,7 +52,7 @@ describe('a listing of five thousand messages', () => {
     expect(shown).toEqual(ids)
   })
 
-  it('misses and repeats no message that stays, while others leave and arrive [N46]', async () => {
+  it('misses and repeats no message that stays, while others leave and arrive', async () => {
     const queue = new Client(backendOn(server.url))
     const ids = names(5_000)
     await fill(queue, ids)
@@ -77,7 +77,7 @@ describe('a listing of five thousand messages', () => {
     expect(gone.size).toBeGreaterThan(1_000)
   })
 
-  it('of dead letters misses and repeats nothing either [N46]', async () => {
+  it('of dead letters misses and repeats nothing either', async () => {
     const queue = new Client(backendOn(server.url))
     const ids = names(5_000)
     await fill(queue, ids)
@@ -123,7 +123,7 @@ async function expectOrder(queue: Client, ageing: Ageing | null): Promise<string
 describe('a change of the ageing with five thousand ready messages', () => {
   const AGEING = { stepMs: 3, cap: 65_535 }
 
-  it('loses and repeats none while consumers claim, and the new order is right [N59]', async () => {
+  it('loses and repeats none while consumers claim, and the new order is right', async () => {
     const queue = new Client(backendOn(server.url))
     const redis = inspect(server)
     const rivals = [1, 2, 3].map(() => new Client(backendOn(server.url), queue.name))
@@ -151,7 +151,7 @@ describe('a change of the ageing with five thousand ready messages', () => {
     ).toBe(0)
   })
 
-  it('is refused and changes nothing if it would block the server for long [Y40]', async () => {
+  it('is refused and changes nothing if it would block the server for long', async () => {
     const queue = new Client(backendOn(server.url))
     const ids = names(20_001)
     for (let from = 0; from < ids.length; from += 10_000) await queue.enqueue(...ids.slice(from, from + 10_000))
@@ -188,7 +188,7 @@ async function costOfSweeps(count: number): Promise<{ commands: number; cpuUs: n
 }
 
 describe('large numbers', () => {
-  it('of repeated requests get their first answers, and the server does not fall silent over them [Y51]', async () => {
+  it('of repeated requests get their first answers, and the server does not fall silent over them', async () => {
     const { driver } = new Client(backendOn((await freshServer()).url))
     const enqueueAll = () =>
       Promise.all(
@@ -198,7 +198,7 @@ describe('large numbers', () => {
     expect(await enqueueAll()).toEqual(first)
   })
 
-  it('of expired claims return in steps that cost as much as those of a small number [R15]', async () => {
+  it('of expired claims return in steps that cost as much as those of a small number', async () => {
     const few = await costOfSweeps(10 * SWEEP_LIMIT)
     const many = await costOfSweeps(400 * SWEEP_LIMIT)
     expect(many.commands).toBeLessThan(1.1 * few.commands)
@@ -206,7 +206,7 @@ describe('large numbers', () => {
     expect(many.cpuUs).toBeLessThan(5 * few.cpuUs)
   })
 
-  it('of delayed messages, one for each millisecond, cost an idle consumer few commands [F10]', async () => {
+  it('of delayed messages, one for each millisecond, cost an idle consumer few commands', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = new Client(backendOn(server.url), 'q')
@@ -225,7 +225,7 @@ describe('large numbers', () => {
     expect(Number(calls)).toBeLessThan(12)
   })
 
-  it('of idle sources share their traffic: two hundred cost as much as one [H16]', async () => {
+  it('of idle sources share their traffic: two hundred cost as much as one', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = queueOn(backendOn(server.url), {}, 'q')

@@ -22,7 +22,7 @@ describe('the longest times', () => {
   })
 
   it.each([2 ** 45, Number.MAX_SAFE_INTEGER, 1e300])(
-    'of a delay, %d, leave a message that can be listed and purged [F2]',
+    'of a delay, %d, leave a message that can be listed and purged',
     async (delayMs) => {
       const queue = client()
       await queue.enqueue({ id: 'a', delayMs })
@@ -50,7 +50,7 @@ describe('the largest batch', () => {
 })
 
 describe('a waiting consumer', () => {
-  it('gets a hint for a message that returns in the same call in which it found the queue empty [N6]', async () => {
+  it('gets a hint for a message that returns in the same call in which it found the queue empty', async () => {
     const backend = backendOn(server.url)
     const [one, other] = [new Client(backend, 'hinted'), new Client(backend, 'hinted')]
     const hints: string[] = []

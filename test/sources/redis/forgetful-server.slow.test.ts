@@ -14,7 +14,7 @@ const server = await startRedis()
 afterAll(() => server.stop())
 
 describe('a server that has lost everything', () => {
-  it('gives no second owner to a claim: the first ack is stale [Y44]', async () => {
+  it('gives no second owner to a claim: the first ack is stale', async () => {
     const fresh = await freshServer()
     const [one, other] = [new Client(backendOn(fresh.url), 'q'), new Client(backendOn(fresh.url), 'q')]
     await one.enqueue('a')
@@ -27,7 +27,7 @@ describe('a server that has lost everything', () => {
     expect(await other.ack(live)).toEqual(['acked'])
   })
 
-  it('gets the settings of an open queue again, which goes on with them [Y45]', async () => {
+  it('gets the settings of an open queue again, which goes on with them', async () => {
     const fresh = await freshServer()
     const options = { limits: { maxLength: 2 }, ageing: { stepMs: 1_000_000 }, maxDeliveries: 1 }
     const queue = queueOn(backendOn(fresh.url), options, 'q')
@@ -43,7 +43,7 @@ describe('a server that has lost everything', () => {
     expect(stored).toMatchObject({ maxDeliveries: 1, ageing: { stepMs: 1_000_000 }, limits: { maxLength: 2 } })
   })
 
-  it('stores requests in the order of the calls when it has lost its scripts [Y41]', async () => {
+  it('stores requests in the order of the calls when it has lost its scripts', async () => {
     const queue = queueOn(backendOn(server.url))
     await queue.stats()
     const redis = inspect(server)
@@ -65,7 +65,7 @@ describe('a server that has evicted keys', () => {
   /** Long enough to delete the key before anything is due, also on a busy machine. */
   const DUE_MS = 800
 
-  it.each(KEYS)('may have lost the %s of a queue, which goes on [G10]', async (key) => {
+  it.each(KEYS)('may have lost the %s of a queue, which goes on', async (key) => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
     const queue = new Client(backendOn(fresh.url), 'q')
@@ -106,7 +106,7 @@ describe('a server that has evicted keys', () => {
     ).toEqual(['enqueued', 'enqueued'])
   })
 
-  it('delivers the message after the lost ones at once, and counts those [F12]', async () => {
+  it('delivers the message after the lost ones at once, and counts those', async () => {
     const backend = backendOn(server.url)
     const client = new Client(backend)
     const gone = Array.from({ length: 100 }, (_, index) => `gone${index}`)
@@ -118,7 +118,7 @@ describe('a server that has evicted keys', () => {
     await expect.poll(async () => (await client.statsAfterSweep()).droppedTotal).toBe(100)
   })
 
-  it('accepts the id of a lost message again [G10]', async () => {
+  it('accepts the id of a lost message again', async () => {
     const queue = new Client(backendOn(server.url))
     await queue.enqueue('a', 'b')
     await inspect(server).del(`millrace:{${queue.name}}:messages`)
@@ -133,7 +133,7 @@ describe('a server that has evicted keys', () => {
 
 describe('an invalid reply to the script', () => {
   it.each(['$-1', '+OK', '*0', '*1\r\n:7', '*1\r\n*1\r\n:7', ':7'])(
-    'is an error that names the request, which is then repeated: %j [Y46]',
+    'is an error that names the request, which is then repeated: %j',
     async (reply) => {
       const liar = await startLiar(server.port)
       onTestFinished(() => liar.stop())
@@ -161,7 +161,7 @@ describe('an invalid reply to the script', () => {
 })
 
 describe('a server that was never there', () => {
-  it('is named in the error of a call at its time limit, with the cause [Y48]', async () => {
+  it('is named in the error of a call at its time limit, with the cause', async () => {
     const queue = queueOn(backendOn('redis://127.0.0.1:1'))
     let error: Error | undefined
     const tookMs = await timed(async () => {
@@ -175,7 +175,7 @@ describe('a server that was never there', () => {
 })
 
 describe('a server that has lost the settings of a queue, and refuses to take them again', () => {
-  it('makes the call reject with that refusal [Y45]', async () => {
+  it('makes the call reject with that refusal', async () => {
     const fresh = await freshServer()
     const queue = queueOn(backendOn(fresh.url), { ageing: { stepMs: 5 } }, 'q')
     for (const _ of [1, 2, 3]) await queue.enqueueAll(new Array(7_000).fill({ payload: 'a' }))
@@ -185,7 +185,7 @@ describe('a server that has lost the settings of a queue, and refuses to take th
 })
 
 describe('a closing client', () => {
-  it('waits for the answer to an enqueue that it has sent [Y50]', async () => {
+  it('waits for the answer to an enqueue that it has sent', async () => {
     const queue = queueOn(backendOn((await freshServer()).url))
     await queue.size()
     const [enqueued] = await withoutTimers(() => Promise.all([queue.enqueue('a'), queue.close()]))
@@ -195,7 +195,7 @@ describe('a closing client', () => {
   it.each([
     ['a pause', (queue: Queue<string>) => queue.pause()],
     ['a longer retention', (queue: Queue<string>) => queue.configure({ retention: { outcomesMs: 86_400_000 } })],
-  ])('lets no keys expire that a later client keeps by %s [Y51]', async (_, change) => {
+  ])('lets no keys expire that a later client keeps by %s', async (_, change) => {
     const fresh = await freshServer()
     const first = queueOn(backendOn(fresh.url), {}, 'q')
     await first.enqueue('a')
@@ -208,7 +208,7 @@ describe('a closing client', () => {
     expect(await expiries()).toEqual([-1, -1, -1])
   })
 
-  it('leaves few keys of an empty queue, which expire unless the queue is used again [Y51]', async () => {
+  it('leaves few keys of an empty queue, which expire unless the queue is used again', async () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
     for (let index = 0; index < 300; index += 1) {
@@ -230,7 +230,7 @@ describe('a closing client', () => {
     for (const key of keys.filter((each) => each.includes('{q0}'))) expect(await redis.pttl(key)).toBe(-1)
   })
 
-  it('does not make an overload worse by repeating requests: a thousand queues at one moment [Y51]', async () => {
+  it('does not make an overload worse by repeating requests: a thousand queues at one moment', async () => {
     const fresh = await freshServer()
     const backend = backendOn(fresh.url)
     const queues = Array.from({ length: 1_000 }, () => queueOn(backend))

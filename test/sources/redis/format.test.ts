@@ -31,7 +31,7 @@ async function dumped(redis: ReturnType<typeof inspect>): Promise<unknown[]> {
 }
 
 describe('a queue that another version has written', () => {
-  it.each(Object.keys(VERBS))('is refused by %s and not changed [N88]', async (verb) => {
+  it.each(Object.keys(VERBS))('is refused by %s and not changed', async (verb) => {
     const redis = inspect(server)
     await redis.flushall()
     const queue = await newerQueue(server.url, redis)
@@ -42,7 +42,7 @@ describe('a queue that another version has written', () => {
     expect(await dumped(redis)).toEqual(before)
   })
 
-  it.each([1, 99])('gets no message from a forward, whose claim stays live (version %i) [N88]', async (version) => {
+  it.each([1, 99])('gets no message from a forward, whose claim stays live (version %i)', async (version) => {
     const redis = inspect(server)
     await redis.flushall()
     const to = await newerQueue(server.url, redis)
@@ -61,7 +61,7 @@ describe('a queue that another version has written', () => {
     expect(await from.ack({ id, token })).toEqual(['acked'])
   })
 
-  it('ends a source with an error, and makes every call of an open queue reject [N88]', async () => {
+  it('ends a source with an error, and makes every call of an open queue reject', async () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
     await new Client(backendOn(fresh.url), 'q').enqueue('a')

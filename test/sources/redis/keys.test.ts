@@ -71,7 +71,7 @@ async function snapshot(redis: Redis, pattern: string): Promise<[string, string 
 }
 
 describe('the script', () => {
-  it('uses only keys that were declared for it, all of them with the prefix [G14, R3]', async () => {
+  it('uses only keys that were declared for it, all of them with the prefix', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const seen = await monitor(redis)
@@ -148,7 +148,7 @@ describe('the script', () => {
 })
 
 describe('the keys on the server', () => {
-  it('have no expiry [R9]', async () => {
+  it('have no expiry', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const [one, two] = await bothOn(backendOn(server.url))
@@ -160,7 +160,7 @@ describe('the keys on the server', () => {
     expect(await Promise.all(keys.map((key) => redis.pttl(key)))).toEqual(keys.map(() => -1))
   })
 
-  it('are only the totals and the outcomes when everything is done, purged and closed [N1]', async () => {
+  it('are only the totals and the outcomes when everything is done, purged and closed', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const backend = redisBackend(server.url)

@@ -33,7 +33,7 @@ function begun(children: readonly Child<WorkerMessage>[]): string[] {
 }
 
 describe('workers in separate processes', () => {
-  it('handle each of 1 000 messages once, and leave nothing behind at the end [N3]', async () => {
+  it('handle each of 1 000 messages once, and leave nothing behind at the end', async () => {
     const { url, queue } = await shared()
     const workers = await Promise.all([1, 2, 3, 4].map(() => worker(url, 'handle')))
     const entries = Array.from({ length: 1_000 }, (_, index) => ({ payload: 'x', id: `m${index}` }))
@@ -48,7 +48,7 @@ describe('workers in separate processes', () => {
     await expectStats(queue, { ackedTotal: 1_000, claimed: 0, ready: 0, dead: 0 })
   })
 
-  it('lose five claims when one is killed, which return soon after the end of their lease [B8, N25]', async () => {
+  it('lose five claims when one is killed, which return soon after the end of their lease', async () => {
     const { url, queue } = await shared()
     const holder = await worker(url, 'hold')
     await queue.enqueueAll(Array.from({ length: 5 }, (_, index) => ({ payload: 'x', id: `m${index}` })))
@@ -63,7 +63,7 @@ describe('workers in separate processes', () => {
     for (const delivery of back) expect(await delivery?.ack()).toBe('settled')
   })
 
-  it('leave a dead letter after the last attempt if a message kills each process that handles it [B14]', async () => {
+  it('leave a dead letter after the last attempt if a message kills each process that handles it', async () => {
     const { url, queue } = await shared()
     await queue.enqueue('poison', { id: 'poison' })
     const attempts: (number | undefined)[] = []

@@ -43,19 +43,17 @@ async function freshLife(): Promise<Life & { readonly proxy: RedisProxy; readonl
 }
 
 describe('after the reply to any one call is lost,', () => {
-  it('enqueues, cancels and purges are done once, and get the same answers [R4, N28]', () =>
+  it('enqueues, cancels and purges are done once, and get the same answers', () =>
     expectSameWithAnyLost(freshLife, COURSES.entering))
 
-  it('claims and settlements are done once, and get the same answers [R4, N27]', () =>
+  it('claims and settlements are done once, and get the same answers', () =>
     expectSameWithAnyLost(freshLife, COURSES.settling))
 
-  it('dead letters are requeued and purged once [R4, N43]', () =>
-    expectSameWithAnyLost(freshLife, COURSES.deadLettering))
+  it('dead letters are requeued and purged once', () => expectSameWithAnyLost(freshLife, COURSES.deadLettering))
 
-  it('a pipeline handles each message once, and ends [R4, A14]', () =>
-    expectSameWithAnyLost(freshLife, COURSES.flowing))
+  it('a pipeline handles each message once, and ends', () => expectSameWithAnyLost(freshLife, COURSES.flowing))
 
-  it('ten lanes with two claims on their way handle each message once [R4]', () =>
+  it('ten lanes with two claims on their way handle each message once', () =>
     inGroups([1, 2, 3, 4, 5, 6, 7, 8], 4, async (nth) => {
       const { queue, lose, proxy } = await freshLife()
       onTestFinished(() => proxy.stop())
@@ -75,11 +73,11 @@ describe('after the reply to any one call is lost,', () => {
       expect(await queue.stats()).toMatchObject({ ackedTotal: 60, claimed: 0 })
     }))
 
-  it('a stop releases all claims in time [R4, N11]', () => expectSameWithAnyLost(freshLife, COURSES.stopping))
+  it('a stop releases all claims in time', () => expectSameWithAnyLost(freshLife, COURSES.stopping))
 })
 
 describe('after the reply to any call and to the next two is lost,', () => {
-  it.each(Object.entries(COURSES))('%s has the same results [R4, N27, N28]', (_, course) =>
+  it.each(Object.entries(COURSES))('%s has the same results', (_, course) =>
     expectSameWithAnyLost(freshLife, course, 3),
   )
 })
@@ -87,7 +85,7 @@ describe('after the reply to any call and to the next two is lost,', () => {
 describe('on a server that forgets its scripts all the time,', () => {
   const { stopping: _, ...courses } = COURSES
 
-  it.each(Object.entries(courses))('%s has the same results, also with lost replies [R2, A24]', async (_, course) => {
+  it.each(Object.entries(courses))('%s has the same results, also with lost replies', async (_, course) => {
     const { answers, stats } = await lived(freshLife, course)
     let isOver = false
     const forgetting = (async () => {
@@ -108,7 +106,7 @@ describe('on a server that forgets its scripts all the time,', () => {
 })
 
 describe('a cancel while no replies come any more', () => {
-  it('settles in time and reports the unreleased messages, whose leases then end [N12, D1]', async () => {
+  it('settles in time and reports the unreleased messages, whose leases then end', async () => {
     const { proxy, hashTag, queue } = await freshLife()
     onTestFinished(() => proxy.stop())
     const direct = rig.queue(rig.backend(server.url, { hashTag }), {}, 'q')
@@ -144,7 +142,7 @@ describe('a cancel while no replies come any more', () => {
 describe('a repeated claim', () => {
   const tokenOf = (seq: number) => ({ session: 's', seq, floor: 1 })
 
-  it('gets its own answer, although another answer has bytes that look like its beginning [R4]', async () => {
+  it('gets its own answer, although another answer has bytes that look like its beginning', async () => {
     const queue = new Client(rig.backend(server.url))
     await queue.enqueue('a', 'b')
     // An answer has the time until the lease ends, as a double. `\n2 ` imitates answer 2, and `pB` is the exponent.
@@ -154,7 +152,7 @@ describe('a repeated claim', () => {
     expect(await claimBoth()).toEqual(first)
   })
 
-  it('gets its message also after a renewal [R4]', async () => {
+  it('gets its message also after a renewal', async () => {
     const queue = new Client(rig.backend(server.url))
     await queue.enqueue('a')
     const { id, token } = await queue.one({ token: tokenOf(1) })

@@ -24,7 +24,7 @@ function warnings(): Error[] {
 }
 
 describe('a server whose memory is full', () => {
-  it('refuses an enqueue although other messages are due [R8]', async () => {
+  it('refuses an enqueue although other messages are due', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url))
     await queue.enqueue({ id: 'due', delayMs: 1 })
@@ -33,7 +33,7 @@ describe('a server whose memory is full', () => {
     await expect(queue.enqueue('b')).rejects.toThrow('OOM')
   })
 
-  it('refuses a publish although messages of a group are due [R8]', async () => {
+  it('refuses a publish although messages of a group are due', async () => {
     const server = await freshServer()
     const topic = new Topic('news', { backend: backendOn(server.url) })
     await topic.group('mail')
@@ -43,7 +43,7 @@ describe('a server whose memory is full', () => {
     await expect(topic.publish('b')).rejects.toThrow('OOM')
   })
 
-  it('answers the repeat of an enqueue that it has stored before [R8]', async () => {
+  it('answers the repeat of an enqueue that it has stored before', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url))
     const token = queue.token()
@@ -57,7 +57,7 @@ describe('a server whose memory is full', () => {
     }
   })
 
-  it('refuses an enqueue with a typed error, and stores nothing of it [R8, G10]', async () => {
+  it('refuses an enqueue with a typed error, and stores nothing of it', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = queueOn(backendOn(server.url), {}, 'q')
@@ -80,7 +80,7 @@ describe('a server whose memory is full', () => {
     expect((await queue.enqueue('b')).status).toBe('enqueued')
   })
 
-  it('still grants, renews, settles, sweeps, lists and counts [R8, G10]', async () => {
+  it('still grants, renews, settles, sweeps, lists and counts', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url), 'q')
     await queue.enqueue('a', 'b', 'c', 'd', 'e', { id: 'soon', delayMs: 1 })
@@ -107,7 +107,7 @@ describe('a server whose memory is full', () => {
     expect((await queue.drain()).toSorted()).toEqual(['c', 'd', 'e', 'soon'])
   })
 
-  it('does not end a source, which delivers new messages when there is memory again [R8, G10]', async () => {
+  it('does not end a source, which delivers new messages when there is memory again', async () => {
     const server = await freshServer()
     const queue = queueOn(backendOn(server.url), { leaseMs: 300 }, 'q')
     for (const payload of ['a', 'b', 'c']) await queue.enqueue(payload)
@@ -134,7 +134,7 @@ describe('a server whose memory is full', () => {
     expect(events.filter(({ type }) => type === 'error' || type === 'lease-lost')).toEqual([])
   })
 
-  it('still forwards, because a message needs no more memory in another queue [R8]', async () => {
+  it('still forwards, because a message needs no more memory in another queue', async () => {
     const server = await freshServer()
     const backend = backendOn(server.url)
     const [from, to] = [queueOn(backend, {}, 'from'), queueOn(backend, {}, 'to')]
@@ -145,7 +145,7 @@ describe('a server whose memory is full', () => {
     expect((await to.receive({ timeoutMs: 2_000 }))?.payload).toBe('b')
   })
 
-  it('still answers an enqueue that stores nothing new [F12]', async () => {
+  it('still answers an enqueue that stores nothing new', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url))
     await queue.enqueue('a')
@@ -157,7 +157,7 @@ describe('a server whose memory is full', () => {
 describe('a server that may evict keys', () => {
   const args = ['--maxmemory', '100mb', '--maxmemory-policy']
 
-  it.each(['allkeys-lru', 'volatile-ttl'])('causes one warning at the start: %s [G10]', async (policy) => {
+  it.each(['allkeys-lru', 'volatile-ttl'])('causes one warning at the start: %s', async (policy) => {
     const server = await freshServer({ args: [...args, policy] })
     const seen = warnings()
     const backend = backendOn(server.url)

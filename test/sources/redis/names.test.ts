@@ -41,7 +41,7 @@ function namesAt({ queue, ...space }: Place): string[] {
 }
 
 describe('the names of keys', () => {
-  it('are different for any two names of queues [R3]', () => {
+  it('are different for any two names of queues', () => {
     fc.assert(
       fc.property(place, place, (one, other) => {
         const same = one.queue === other.queue && one.hashTag === other.hashTag
@@ -53,7 +53,7 @@ describe('the names of keys', () => {
     )
   })
 
-  it('are in the slot of the hash tag, as the server computes it [R3]', async () => {
+  it('are in the slot of the hash tag, as the server computes it', async () => {
     const redis = inspect(server)
     const places = fc.sample(place, 300)
     const slotsOf = (keys: readonly string[]) => Promise.all(keys.map((key) => redis.cluster('KEYSLOT', key)))
@@ -64,7 +64,7 @@ describe('the names of keys', () => {
     }
   })
 
-  it('share a slot if the queues share a hash tag [R3]', () => {
+  it('share a slot if the queues share a hash tag', () => {
     fc.assert(
       fc.property(place, trickyName, (one, queue) => {
         fc.pre(one.hashTag !== undefined)
@@ -75,7 +75,7 @@ describe('the names of keys', () => {
 })
 
 describe('queues of any name', () => {
-  it('keep their messages separate, and wake only their own consumers [R3]', async () => {
+  it('keep their messages separate, and wake only their own consumers', async () => {
     const { url } = await freshServer()
     const producers = backendOn(url)
     const consumers = backendOn(url)
@@ -91,7 +91,7 @@ describe('queues of any name', () => {
     expect(received).toEqual(TRICKY.map((name) => [name, `for ${name}`]))
   })
 
-  it('do so also with unusual hash tags [R3]', async () => {
+  it('do so also with unusual hash tags', async () => {
     const { url } = await freshServer()
     for (const hashTag of ['{}', 'a}b{c', '%7B', 'ä b:c']) {
       const client = new Client(backendOn(url, { hashTag }), 'q')

@@ -38,7 +38,7 @@ describe('the order', () => {
     expect(await queue.drain()).toEqual(inOrder)
   })
 
-  it('of a batch is kept when it becomes due at one instant, even if one call cannot move all of it [N31, N53]', async () => {
+  it('of a batch is kept when it becomes due at one instant, even if one call cannot move all of it', async () => {
     const queue = client()
     const ids = reversed(700)
     await queue.enqueue(...ids.map((id) => ({ id, delayMs: 30 })))
@@ -52,7 +52,7 @@ describe('the order', () => {
     expect(found).toEqual(ids)
   })
 
-  it('of claims is kept when their leases end, even if one call cannot return all of them [N35]', async () => {
+  it('of claims is kept when their leases end, even if one call cannot return all of them', async () => {
     const queue = client()
     const ids = reversed(500)
     await queue.enqueue(...ids)
@@ -61,14 +61,14 @@ describe('the order', () => {
     expect((await queue.claim(100)).map(({ id }) => id)).toEqual(ids.slice(0, 100))
   })
 
-  it('of a listing of delayed messages is that of their delivery [N48]', async () => {
+  it('of a listing of delayed messages is that of their delivery', async () => {
     const queue = client()
     const ids = reversed(50)
     await queue.enqueue(...ids.map((id) => ({ id, delayMs: HOUR_MS })))
     expect(await listed(queue, 'delayed', 7)).toEqual(ids)
   })
 
-  it('is kept with ageing steps of fractions of a millisecond [N60]', async () => {
+  it('is kept with ageing steps of fractions of a millisecond', async () => {
     const queue = client()
     await queue.driver.configure({ ageing: { stepMs: 1.4, cap: 65_535 } })
     await queue.enqueue(...[3, 2, 1, 0].map((priority) => ({ id: `p${priority}`, priority })))

@@ -70,7 +70,7 @@ describe('a failover by Sentinel', async () => {
   const sentinel: RedisSentinel = await startSentinel()
   afterAll(() => sentinel.stop())
 
-  it('lets waiting and working sources go on, and with `replicas` loses nothing that was confirmed [R7]', async ({
+  it('lets waiting and working sources go on, and with `replicas` loses nothing that was confirmed', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -102,7 +102,7 @@ describe('a failover by Sentinel', async () => {
     await expectStats(working, { enqueuedTotal: length, dead: 0 })
   })
 
-  it('may lose or repeat messages without `replicas`, but damages nothing, and everything goes on [R7]', async ({
+  it('may lose or repeat messages without `replicas`, but damages nothing, and everything goes on', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -122,9 +122,7 @@ describe('a failover by Sentinel', async () => {
     await sentinel.rejoin()
   })
 
-  it('from a frozen master moves all clients to the new one, also those with claims [N78, A14]', async ({
-    onTestFinished,
-  }) => {
+  it('from a frozen master moves all clients to the new one, also those with claims', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const queue = rig.queue(rig.backend(sentinel.options, { replicas: 1 }))
     const consumer = consuming(queue)
@@ -152,9 +150,7 @@ describe('a master with one replica and no Sentinel', async () => {
   const replica = await startRedis({ args: ['--replicaof', `127.0.0.1 ${master.port}`] })
   afterAll(() => Promise.all([master.stop(), replica.stop()]))
 
-  it('waits for `replicas` also in a call for which the server did not know the script [R7, R2]', async ({
-    onTestFinished,
-  }) => {
+  it('waits for `replicas` also in a call for which the server did not know the script', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const queue = rig.queue(rig.backend(master.url, { replicas: 1 }))
     await queue.enqueue('before')
@@ -173,7 +169,7 @@ describe('a master with one replica and no Sentinel', async () => {
     expect(await enqueued).toBe('confirmed')
   })
 
-  it('confirms a change when the replica has it, and stores it once [R7, N28]', async ({ onTestFinished }) => {
+  it('confirms a change when the replica has it, and stores it once', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const queue = rig.queue(rig.backend(master.url, { replicas: 1 }))
     await queue.stats()
@@ -194,7 +190,7 @@ describe('two sentinels, of which the first is silent', async () => {
   const sentinel = await startSentinel({ sentinels: 2 })
   afterAll(() => sentinel.stop())
 
-  it('let the client ask the second one, and a close in the meantime leaves nothing open [A10, B22]', async ({
+  it('let the client ask the second one, and a close in the meantime leaves nothing open', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -241,7 +237,7 @@ describe('a cluster', async () => {
     return cluster.servers.map((server) => rig.queue<string>(backend, {}, found.get(server) as string))
   }
 
-  it('goes on after one node was killed and has come back, and the queues of the other nodes never stop [A14, N79]', async ({
+  it('goes on after one node was killed and has come back, and the queues of the other nodes never stop', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -282,7 +278,7 @@ describe('a cluster', async () => {
     expect(await backend.queues()).toContain('far')
   })
 
-  it('finds a half-open connection to one node, however busy the connections to the others are [A10, B22]', async ({
+  it('finds a half-open connection to one node, however busy the connections to the others are', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)

@@ -26,9 +26,7 @@ function freshName(): string {
 }
 
 describe.concurrent('a network under load', () => {
-  it('resets all connections again and again: each of 500 messages is handled once [A14, A30]', async ({
-    onTestFinished,
-  }) => {
+  it('resets all connections again and again: each of 500 messages is handled once', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const proxy = await rig.use(startProxy(server.port))
     const name = freshName()
@@ -65,7 +63,7 @@ describe.concurrent('a network under load', () => {
     })
   })
 
-  it('delays replies by 50 ms: that costs time, and nothing else [N3]', async ({ onTestFinished }) => {
+  it('delays replies by 50 ms: that costs time, and nothing else', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const proxy = await rig.use(startProxy(server.port))
     proxy.delay(50)
@@ -83,7 +81,7 @@ describe.concurrent('a network under load', () => {
 })
 
 describe.concurrent('a network that swallows everything for 6 s', () => {
-  it('costs no claim with a longer lease. All claims with a shorter one are reported as lost [N80, A10, C1]', async ({
+  it('costs no claim with a longer lease. All claims with a shorter one are reported as lost', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -139,7 +137,7 @@ describe.concurrent('a network that swallows everything for 6 s', () => {
 })
 
 describe.concurrent('a half-open connection', () => {
-  it('for commands is found and replaced within seconds, while claims, calls and renewals are on their way [A10, B22]', async ({
+  it('for commands is found and replaced within seconds, while claims, calls and renewals are on their way', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -171,7 +169,7 @@ describe.concurrent('a half-open connection', () => {
     await expectStats(queue, { ackedTotal: 3, enqueuedTotal: 3, ready: 0, claimed: 0 })
   })
 
-  it('for hints is found and replaced, the queue is read again, and a poll finds the messages until then [A26, R10]', async ({
+  it('for hints is found and replaced, the queue is read again, and a poll finds the messages until then', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -254,11 +252,11 @@ async function workedThrough(rig: Rig, refusal: string): Promise<void> {
 }
 
 describe.concurrent('a server that is unavailable for a while', () => {
-  it.for(REFUSALS)('gets the request again after %s [A14, R17]', async (refusal, { onTestFinished }) => {
+  it.for(REFUSALS)('gets the request again after %s', async (refusal, { onTestFinished }) => {
     await workedThrough(new Rig(onTestFinished), refusal)
   })
 
-  it('gets the request again, also if version 6.2 reports the error of a command in a script [A14, R17]', async ({
+  it('gets the request again, also if version 6.2 reports the error of a command in a script', async ({
     onTestFinished,
   }) => {
     const refusal =

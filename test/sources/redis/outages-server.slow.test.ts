@@ -16,7 +16,7 @@ import { Rig, urlOf } from './rig.js'
 const CHILD = await bundled(new URL('./outages-child.ts', import.meta.url))
 
 describe.concurrent('a server that is down for 10 s', () => {
-  it('is reported once to each source, gets few calls, and cancels and waits work as ever [A8, A28, A30, N78, N79]', async ({
+  it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -75,7 +75,7 @@ describe.concurrent('a server that is down for 10 s', () => {
     expect(await Promise.all(waiting.map(({ ended }) => ended))).toEqual(waiting.map(() => 'complete'))
   })
 
-  it('before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s [A8, A12]', async ({
+  it('before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -109,22 +109,12 @@ type Disturbance = (server: RedisServer) => Promise<unknown>
 
 /** The title, the pause in milliseconds, and the highest number of times. A slow machine needs that limit to recover. */
 const DISTURBANCES: readonly (readonly [string, number, number, Disturbance])[] = [
-  ['forgets its scripts [R2, A24]', 20, Number.POSITIVE_INFINITY, (server) => server.command('SCRIPT', 'FLUSH')],
+  ['forgets its scripts', 20, Number.POSITIVE_INFINITY, (server) => server.command('SCRIPT', 'FLUSH')],
+  ['disconnects the clients for commands', 100, 30, (server) => server.command('CLIENT', 'KILL', 'TYPE', 'normal')],
+  ['disconnects the clients for hints', 100, 30, (server) => server.command('CLIENT', 'KILL', 'TYPE', 'pubsub')],
+  ['is killed and started again', 700, 5, (server) => server.restart()],
   [
-    'disconnects the clients for commands [A14, A30]',
-    100,
-    30,
-    (server) => server.command('CLIENT', 'KILL', 'TYPE', 'normal'),
-  ],
-  [
-    'disconnects the clients for hints [A26, R10]',
-    100,
-    30,
-    (server) => server.command('CLIENT', 'KILL', 'TYPE', 'pubsub'),
-  ],
-  ['is killed and started again [N79, R2]', 700, 5, (server) => server.restart()],
-  [
-    'freezes for 4 s [A10, N80]',
+    'freezes for 4 s',
     500,
     1,
     async (server) => {
@@ -148,7 +138,7 @@ describe.concurrent('a server under load', () => {
 })
 
 describe.concurrent('closing', () => {
-  it('settles in time while the server is down, or dies in the meantime [D1]', async ({ onTestFinished }) => {
+  it('settles in time while the server is down, or dies in the meantime', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startRedis({ appendOnly: true }))
     const proxy = await rig.use(startProxy(server.port))
@@ -181,7 +171,7 @@ describe.concurrent('closing', () => {
     await expectStats(onServer, { ready: 1, claimed: 0, enqueuedTotal: 1 })
   })
 
-  it('with a handler that never ends sends nothing more to the server, and leaves no connection [D5]', async ({
+  it('with a handler that never ends sends nothing more to the server, and leaves no connection', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -212,7 +202,7 @@ describe.concurrent('closing', () => {
     await expectStats(rig.queue(rig.backend(server.url), {}, queue.name), { ready: 2, claimed: 0 })
   })
 
-  it('ends a source for good, even if a resume is on its way [D11]', async ({ onTestFinished }) => {
+  it('ends a source for good, even if a resume is on its way', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startRedis())
     const relay = await rig.use(startRelay(server.port))
@@ -237,7 +227,7 @@ describe.concurrent('closing', () => {
 })
 
 describe('closing in an outage', () => {
-  it('leaves no timer, also while the client waits to connect again [A12, D9]', async () => {
+  it('leaves no timer, also while the client waits to connect again', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startRedis())
     await server.kill()
@@ -261,7 +251,7 @@ describe('a process in an outage', () => {
   let server: RedisServer
   const released = (said: Said): said is Extract<Said, object> => typeof said === 'object'
 
-  it('does not crash, stops in order at SIGTERM, and otherwise ends by itself [A30, D1, A12]', async () => {
+  it('does not crash, stops in order at SIGTERM, and otherwise ends by itself', async () => {
     const rig = new Rig(onTestFinished)
     server = await rig.use(startRedis({ appendOnly: true }))
     const queue = rig.queue(rig.backend(server.url), {}, 'child')

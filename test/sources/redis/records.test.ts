@@ -39,7 +39,7 @@ describe('a stored message', () => {
     expect(dead.items).toMatchObject([{ id: 'a', errors: ['r\0', 'bad'], attempts: 2, headers }])
   })
 
-  it('keeps results and progress of any bytes [N31]', async () => {
+  it('keeps results and progress of any bytes', async () => {
     const queue = client()
     const bytes = Uint8Array.from({ length: 256 }, (_, index) => index)
     await queue.enqueue({ id: 'a', bytes }, 'b')
@@ -78,26 +78,23 @@ describe('outcomes', () => {
     expect(await redis.hlen(`millrace:{${queue.name}}:messages`)).toBeLessThan(100 + acked * 0.8)
   })
 
-  it.each([0, 2])(
-    'are never more than %i with that limit, even if more messages end at once [N29]',
-    async (maxOutcomes) => {
-      const queue = client()
-      const redis = inspect(server)
-      await queue.driver.configure({ retention: { outcomesMs: HOUR_MS, maxOutcomes } })
-      const ids = ['a', 'b', 'c', 'd', 'e']
-      let kept: string[] = []
-      for (let round = 0; round < 5; round += 1) {
-        expect(await queue.enqueue(...ids)).toEqual(ids.map((id) => (kept.includes(id) ? 'duplicate' : 'enqueued')))
-        const claims = await queue.claim(5)
-        await queue.ack(...claims)
-        kept = [...kept, ...claims.map(({ id }) => id)].toReversed().slice(0, maxOutcomes).toReversed()
-        expect(await redis.hlen(`millrace:{${queue.name}}:messages`)).toBe(maxOutcomes)
-        expect(await redis.llen(`millrace:{${queue.name}}:ended`)).toBe(maxOutcomes)
-      }
-    },
-  )
+  it.each([0, 2])('are never more than %i with that limit, even if more messages end at once', async (maxOutcomes) => {
+    const queue = client()
+    const redis = inspect(server)
+    await queue.driver.configure({ retention: { outcomesMs: HOUR_MS, maxOutcomes } })
+    const ids = ['a', 'b', 'c', 'd', 'e']
+    let kept: string[] = []
+    for (let round = 0; round < 5; round += 1) {
+      expect(await queue.enqueue(...ids)).toEqual(ids.map((id) => (kept.includes(id) ? 'duplicate' : 'enqueued')))
+      const claims = await queue.claim(5)
+      await queue.ack(...claims)
+      kept = [...kept, ...claims.map(({ id }) => id)].toReversed().slice(0, maxOutcomes).toReversed()
+      expect(await redis.hlen(`millrace:{${queue.name}}:messages`)).toBe(maxOutcomes)
+      expect(await redis.llen(`millrace:{${queue.name}}:ended`)).toBe(maxOutcomes)
+    }
+  })
 
-  it('are forgotten at once, even if one step cannot delete all of them [Y39]', async () => {
+  it('are forgotten at once, even if one step cannot delete all of them', async () => {
     const queue = client()
     await queue.enqueue(...Array.from({ length: 3_000 }, (_, index) => `m${index}`))
     await queue.drain(1_000)
@@ -107,7 +104,7 @@ describe('outcomes', () => {
     expect(await queue.enqueue('m2997', 'm2999')).toEqual(['enqueued', 'duplicate'])
   })
 
-  it('of an id that has ended twice are forgotten with the second one [N29]', async () => {
+  it('of an id that has ended twice are forgotten with the second one', async () => {
     const queue = client()
     const redis = inspect(server)
     await queue.enqueue('a', 'b')

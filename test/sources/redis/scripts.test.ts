@@ -11,7 +11,7 @@ afterAll(() => server.stop())
 const HOUR_MS = 3_600_000
 
 describe('a server that has forgotten the script', () => {
-  it('runs each of many calls once, however often it forgets [R2, A24]', async () => {
+  it('runs each of many calls once, however often it forgets', async () => {
     const queue = new Client(backendOn(server.url))
     const other = new Client(backendOn(server.url), queue.name)
     const redis = inspect(server)
@@ -35,7 +35,7 @@ describe('a server that has forgotten the script', () => {
 })
 
 describe('the time', () => {
-  it('is that of the server, whatever the clock of a client says [R11, N55]', async () => {
+  it('is that of the server, whatever the clock of a client says', async () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 50 * HOUR_MS })
     onTestFinished(() => void vi.useRealTimers())
     const queue = new Client(backendOn(server.url))
@@ -51,7 +51,7 @@ describe('the time', () => {
 })
 
 describe('two clients that change the same claims', () => {
-  it('return each expired claim once if both sweep [R12, N40]', async () => {
+  it('return each expired claim once if both sweep', async () => {
     const redis = inspect(server)
     const one = new Client(backendOn(server.url))
     const rival = new Client(backendOn(server.url), one.name)
@@ -76,7 +76,7 @@ describe('two clients that change the same claims', () => {
     expect(conserved(await one.stats())).toBe(true)
   })
 
-  it('leave one outcome if one sweeps and the other acks late [R13, N41]', async () => {
+  it('leave one outcome if one sweeps and the other acks late', async () => {
     const one = new Client(backendOn(server.url))
     const rival = new Client(backendOn(server.url), one.name)
     let [acked, returned] = [0, 0]
@@ -96,7 +96,7 @@ describe('two clients that change the same claims', () => {
 })
 
 describe('a server that refuses for a while', () => {
-  it('as a read-only replica is quoted in a typed error, and a source goes on when it is the master again [R17]', async () => {
+  it('as a read-only replica is quoted in a typed error, and a source goes on when it is the master again', async () => {
     const [master, replica] = [await freshServer(), await freshServer()]
     const redis = inspect(replica)
     const queue = queueOn(backendOn(replica.url), {}, 'q')
@@ -135,7 +135,7 @@ describe('a server that refuses for a while', () => {
     expect(errors).toEqual([])
   })
 
-  it('while it runs the script of another client gets the request again, and answers [R17]', async () => {
+  it('while it runs the script of another client gets the request again, and answers', async () => {
     const server = await freshServer({ args: ['--lua-time-limit', '50'] })
     const queue = queueOn(backendOn(server.url), {}, 'q')
     await queue.enqueue('a')

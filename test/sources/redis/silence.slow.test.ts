@@ -34,7 +34,7 @@ async function slowLine(port: number, bytesPerSecond: number): Promise<string> {
 }
 
 describe('a connection', () => {
-  it('is not cut while it sends a batch for longer than the silence limit [B22]', async () => {
+  it('is not cut while it sends a batch for longer than the silence limit', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(await slowLine(server.port, 4_000_000)))
     await queue.driver.configure({
@@ -44,7 +44,7 @@ describe('a connection', () => {
     expect(new Set(await queue.enqueue(...batch))).toEqual(new Set(['enqueued']))
   })
 
-  it('is not cut because this process was busy for longer than the silence limit [B2]', async () => {
+  it('is not cut because this process was busy for longer than the silence limit', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url))
     await queue.enqueue('a')
@@ -56,7 +56,7 @@ describe('a connection', () => {
 })
 
 describe('an outage', () => {
-  it('that is longer than answers are stored does not end a source [A8]', async () => {
+  it('that is longer than answers are stored does not end a source', async () => {
     const server = await startRedis({ appendOnly: true })
     onTestFinished(() => server.stop())
     const queue = queueOn(backendOn(server.url), {}, 'q')

@@ -35,7 +35,7 @@ describe('a subscriber', () => {
     return { ...network, topic, seen }
   }
 
-  it('that is cut off gets what its group has kept, and the number of the others [M3]', async () => {
+  it('that is cut off gets what its group has kept, and the number of the others', async () => {
     const limits = { maxLength: 2, whenFull: 'dropOldest' } as const
     const { topic, seen, cut, proxy } = await subscribed({ ephemeral: true, limits })
     await cut()
@@ -45,7 +45,7 @@ describe('a subscriber', () => {
     expect(seen).toEqual([{ missed: 4 }, 5, 6])
   })
 
-  it('that is cut off until its group is gone learns of the gap, and goes on [M10]', async () => {
+  it('that is cut off until its group is gone learns of the gap, and goes on', async () => {
     const { topic, seen, cut, proxy, redis } = await subscribed({ ephemeral: { idleMs: 2_000 } })
     await cut()
     await until('the server is empty', async () => (await redis.dbsize()) === 0)
@@ -57,7 +57,7 @@ describe('a subscriber', () => {
     expect(seen).toEqual([{ missed: undefined }, 2])
   })
 
-  it('whose server loses everything learns of the gap, and goes on [Y45]', async () => {
+  it('whose server loses everything learns of the gap, and goes on', async () => {
     const { topic, seen, redis } = await subscribed({})
     await redis.flushall()
     await until('the gap', () => seen.length > 0)
@@ -88,7 +88,7 @@ describe('a requester that is cut off', () => {
 })
 
 it.each([{}, { perKey: {}, rate: { limit: 9, perMs: 60_000 } }, { ageing: { stepMs: 1 } }])(
-  'each key of an ephemeral topic has an expiry after each verb, with %o [M10]',
+  'each key of an ephemeral topic has an expiry after each verb, with %o',
   async (options) => {
     const server = await freshServer()
     const [backend, redis] = [backendOn(server.url), inspect(server)]
@@ -108,7 +108,7 @@ it.each([{}, { perKey: {}, rate: { limit: 9, perMs: 60_000 } }, { ageing: { step
   },
 )
 
-it('a lost queue comes back with its last settings, not with a mix of earlier ones [Y45]', async () => {
+it('a lost queue comes back with its last settings, not with a mix of earlier ones', async () => {
   const server = await freshServer()
   const redis = inspect(server)
   const first = queueOn(backendOn(server.url), { ephemeral: true, ageing: { stepMs: 5 } }, 'q')
@@ -123,7 +123,7 @@ it('a lost queue comes back with its last settings, not with a mix of earlier on
   expect(await first.tryReceive()).toBeUndefined()
 })
 
-it('no key of a lasting group expires after its close [R9]', async () => {
+it('no key of a lasting group expires after its close', async () => {
   const server = await freshServer()
   const redis = inspect(server)
   const topic = new Topic('news', { backend: backendOn(server.url) })
@@ -132,7 +132,7 @@ it('no key of a lasting group expires after its close [R9]', async () => {
   for (const key of await allKeys(redis)) expect(await redis.pttl(key), key).toBe(-1)
 })
 
-it('the groups of a topic share its slot in a Cluster without a hashTag [R3]', async () => {
+it('the groups of a topic share its slot in a Cluster without a hashTag', async () => {
   const cluster = await startCluster()
   onTestFinished(() => cluster.stop())
   const backend = backendOn(new Cluster([...cluster.nodes], { lazyConnect: true }))

@@ -57,7 +57,7 @@ describe('a huge ageing step', () => {
   })
 })
 
-it('a lock during the check of the version is waited for, and not reported as a foreign table [S10]', async () => {
+it('a lock during the check of the version is waited for, and not reported as a foreign table', async () => {
   let busy = 3
   class Locked extends Database {
     override prepare<B extends unknown[] | object = unknown[], R = unknown>(sql: string) {
@@ -73,7 +73,7 @@ it('a lock during the check of the version is waited for, and not reported as a 
   expect(await clientOn(owner).enqueue('a')).toEqual(['enqueued'])
 })
 
-it('a working process refuses to go on when a newer version changes the tables [N88]', async () => {
+it('a working process refuses to go on when a newer version changes the tables', async () => {
   const path = freshPath()
   const client = clientOn(path)
   await client.enqueue('a')

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { backendOn, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 describe('a second queue object on a live queue', () => {
-  it('takes no claim from the first, and waits for new messages [S4]', async () => {
+  it('takes no claim from the first, and waits for new messages', async () => {
     const path = freshPath()
     const first = queueOn(backendOn(path))
     await first.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
@@ -17,7 +17,7 @@ describe('a second queue object on a live queue', () => {
     expect(await theirs?.ack()).toBe('settled')
   })
 
-  it('does not end a longer lease of the first, even if its own leases are short [S4]', async () => {
+  it('does not end a longer lease of the first, even if its own leases are short', async () => {
     const path = freshPath()
     const first = queueOn(backendOn(path), { leaseMs: 60_000 })
     await first.enqueue('a')
@@ -28,7 +28,7 @@ describe('a second queue object on a live queue', () => {
     expect(await held?.ack()).toBe('settled')
   })
 
-  it('leaves the claims of the first live when it closes [S4]', async () => {
+  it('leaves the claims of the first live when it closes', async () => {
     const path = freshPath()
     const first = clientOn(path)
     await first.enqueue('a')
@@ -42,7 +42,7 @@ describe('a second queue object on a live queue', () => {
 })
 
 describe('the token of a claim', () => {
-  it('is new after a requeue, and the old one is stale in any process [S7]', async () => {
+  it('is new after a requeue, and the old one is stale in any process', async () => {
     const path = freshPath()
     const one = clientOn(path)
     const two = clientOn(path)
@@ -63,7 +63,7 @@ describe('the token of a claim', () => {
     expect(await two.ack(second)).toBe('acked')
   })
 
-  it('is new after each return to the queue [S7]', async () => {
+  it('is new after each return to the queue', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue('a')
@@ -85,7 +85,7 @@ describe('the token of a claim', () => {
   })
 
   it.each(['', '0', '-1', '1.0', ' 1', '1e0', '01', '0x1', '9999999999999999', 'NaN', 'a'])(
-    'that was never granted settles nothing: %j [S7]',
+    'that was never granted settles nothing: %j',
     async (token) => {
       const path = freshPath()
       const client = clientOn(path)
@@ -98,7 +98,7 @@ describe('the token of a claim', () => {
 })
 
 describe('an ack', () => {
-  it('is stale after a purge, and the second time while the outcome is stored [S8]', async () => {
+  it('is stale after a purge, and the second time while the outcome is stored', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue('a', 'b')
@@ -114,7 +114,7 @@ describe('an ack', () => {
     expectWhole(connect(path))
   })
 
-  it('of a purged message does not touch a new message with the same id [S8]', async () => {
+  it('of a purged message does not touch a new message with the same id', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue('a')

@@ -39,7 +39,7 @@ function still({ oldestReadyAgeMs: _, ...stats }: QueueStats) {
 }
 
 describe('a killed process', () => {
-  it('leaves a log with everything that was confirmed [S6]', async () => {
+  it('leaves a log with everything that was confirmed', async () => {
     const { left, path } = await killed()
     expect(existsSync(`${path}-wal`)).toBe(true)
     for (const copy of [copied(path, '-wal'), copied(path, '-wal', '-shm'), path]) {
@@ -51,7 +51,7 @@ describe('a killed process', () => {
     }
   })
 
-  it('leaves a consistent state of some instant, even if the end of its log was cut off or damaged [S6]', async () => {
+  it('leaves a consistent state of some instant, even if the end of its log was cut off or damaged', async () => {
     const { left, path } = await killed()
     const log = readFileSync(`${path}-wal`)
     const totals: number[] = []
@@ -77,7 +77,7 @@ describe('a killed process', () => {
     expect(totals).toEqual([...totals].sort((a, b) => a - b))
   })
 
-  it('leaves its claims to others when their leases end [S6, N25]', async () => {
+  it('leaves its claims to others when their leases end', async () => {
     const { left, path } = await killed()
     // The leases of the dead process last an hour. This moves their end an hour back.
     connect(path).exec(`UPDATE millrace_messages SET dueAt = dueAt - 3600000 WHERE state = 2;

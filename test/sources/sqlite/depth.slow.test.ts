@@ -25,7 +25,7 @@ async function fill(client: Client, count: number): Promise<void> {
   }
 }
 
-it('work on a deep queue does not block the event loop, and the numbers stay right [S12]', async () => {
+it('work on a deep queue does not block the event loop, and the numbers stay right', async () => {
   const path = freshPath()
   const client = new Client(backendOn(path), 'deep')
   await fill(client, 100_000)
@@ -39,7 +39,7 @@ it('work on a deep queue does not block the event loop, and the numbers stay rig
   expectWhole(connect(path))
 })
 
-it('a file does not grow with the number of messages that it has handled [S13]', async () => {
+it('a file does not grow with the number of messages that it has handled', async () => {
   const path = freshPath()
   const client = new Client(backendOn(path), 'deep')
   await client.driver.configure({ retention: { outcomesMs: 3_600_000, maxOutcomes: 10 } })

@@ -26,7 +26,7 @@ const readOnly = await bundled(new URL('./children/read-only.ts', import.meta.ur
 
 describe('a full disk', () => {
   it.skipIf(!mountable)(
-    `makes calls reject, never reports an empty queue, loses nothing, and works again when there is space${where} [S10, G10]`,
+    `makes calls reject, never reports an empty queue, loses nothing, and works again when there is space${where}`,
     async () => {
       const folder = freshFolder()
       const child = new Child<DiskReport>(disk, [folder], mounted(SMALL_DISK, folder))
@@ -50,7 +50,7 @@ describe('a full disk', () => {
 })
 
 describe('a disk that cannot be written', () => {
-  it.skipIf(!mountable)(`makes every call reject, and the messages are still there${where} [S10]`, async () => {
+  it.skipIf(!mountable)(`makes every call reject, and the messages are still there${where}`, async () => {
     const path = freshPath()
     const writer = clientOn(path)
     await writer.enqueue('a', 'b')

@@ -49,7 +49,7 @@ async function expectUsable(backend: Backend): Promise<void> {
 }
 
 describe('a path without a database', () => {
-  it('to a file of another kind is refused, and the file is not changed [S10]', async () => {
+  it('to a file of another kind is refused, and the file is not changed', async () => {
     const path = freshPath()
     const text = 'This is a letter and no database.\n'.repeat(400)
     writeFileSync(path, text)
@@ -60,7 +60,7 @@ describe('a path without a database', () => {
     await expectUsable(backend)
   })
 
-  it('to a directory is refused [S10]', async () => {
+  it('to a directory is refused', async () => {
     const path = freshPath()
     mkdirSync(path)
     const backend = backendOn(path)
@@ -69,7 +69,7 @@ describe('a path without a database', () => {
     await expectUsable(backend)
   })
 
-  it('in a missing directory is refused [S10]', async () => {
+  it('in a missing directory is refused', async () => {
     const path = `${freshPath()}/deeper/queues.db`
     const backend = backendOn(path)
     await expectRefused(backend, path, 'directory does not exist')
@@ -77,7 +77,7 @@ describe('a path without a database', () => {
     await expectUsable(backend)
   })
 
-  it('to a database with damaged pages makes calls reject, and never reports an empty queue [S10]', async () => {
+  it('to a database with damaged pages makes calls reject, and never reports an empty queue', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue(...Array.from({ length: 200 }, (_, index) => ({ id: `${index}`, bytes: new Uint8Array(500) })))
@@ -91,7 +91,7 @@ describe('a path without a database', () => {
     expect(await clientOn(path).claim(1_000)).toHaveLength(200)
   })
 
-  it('to an empty file creates the database [S10]', async () => {
+  it('to an empty file creates the database', async () => {
     const path = freshPath()
     writeFileSync(path, '')
     await expectUsable(backendOn(path))
@@ -99,7 +99,7 @@ describe('a path without a database', () => {
 })
 
 describe('a read-only database', () => {
-  it('of the caller is read-only for us too, and loses nothing [S10]', async () => {
+  it('of the caller is read-only for us too, and loses nothing', async () => {
     const path = freshPath()
     const writer = clientOn(path)
     await writer.enqueue('a', 'b')
@@ -108,7 +108,7 @@ describe('a read-only database', () => {
     expect(await writer.stats()).toMatchObject({ ready: 2, enqueuedTotal: 2 })
   })
 
-  it('of the caller without our tables is refused [S10]', async () => {
+  it('of the caller without our tables is refused', async () => {
     const path = freshPath()
     connect(path).exec('CREATE TABLE mine (a)')
     await expectRefused(backendOn(connect(path, { readonly: true })), path, 'cannot be written to')
@@ -123,7 +123,7 @@ describe('tables of another program', () => {
     ['millrace_meta', 'CREATE TABLE millrace_meta (version INTEGER)'],
     ['millrace_queues', 'CREATE VIEW millrace_queues AS SELECT 1 AS version'],
     ['millrace_ready', 'CREATE TABLE t (a); CREATE INDEX millrace_ready ON t (a)'],
-  ])('with the name %s are reported and not changed: %s [S10]', async (table, sql) => {
+  ])('with the name %s are reported and not changed: %s', async (table, sql) => {
     const path = freshPath()
     const owner = connect(path)
     owner.exec(sql)
@@ -133,7 +133,7 @@ describe('tables of another program', () => {
     expect(readFileSync(path).equals(before)).toBe(true)
   })
 
-  it('with other names stay beside ours, and the caller may use its connection in the meantime [S10]', async () => {
+  it('with other names stay beside ours, and the caller may use its connection in the meantime', async () => {
     const path = freshPath()
     const owner = connect(path)
     owner.exec('CREATE TABLE orders (id); INSERT INTO orders VALUES (1)')
@@ -149,7 +149,7 @@ describe('tables of another program', () => {
 })
 
 describe('a database of another version', () => {
-  it.each([99, 0])('is refused and not changed: version %d [S10, N88]', async (version) => {
+  it.each([99, 0])('is refused and not changed: version %d', async (version) => {
     const path = freshPath()
     await clientOn(path).enqueue('a')
     const owner = connect(path)
@@ -167,7 +167,7 @@ describe('a database of another version', () => {
 })
 
 describe('a relative path', () => {
-  it('keeps its file when the process changes its directory [S10]', async () => {
+  it('keeps its file when the process changes its directory', async () => {
     const path = freshPath()
     const before = process.cwd()
     let relative: Client

@@ -74,12 +74,12 @@ async function commitsOfTurn(stepMs: number): Promise<number> {
 }
 
 describe('one turn of the event loop', () => {
-  it('is one transaction for all of its requests [S2]', async () => expect(await commitsOfTurn(0)).toBe(1))
+  it('is one transaction for all of its requests', async () => expect(await commitsOfTurn(0)).toBe(1))
 
-  it('is split if it takes too long, and new requests come after the rest [S12]', async () =>
+  it('is split if it takes too long, and new requests come after the rest', async () =>
     expect(await commitsOfTurn(2)).toBeGreaterThan(20))
 
-  it('writes nothing if it changes nothing [S2]', async () => {
+  it('writes nothing if it changes nothing', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue('a')
@@ -92,7 +92,7 @@ describe('one turn of the event loop', () => {
     expect(readFileSync(`${path}-wal`).equals(before)).toBe(true)
   })
 
-  it('runs its steps in the order of the calls [S2]', async () => {
+  it('runs its steps in the order of the calls', async () => {
     const client = clientOn(freshPath())
     const [, first, , second, stats] = await Promise.all([
       client.enqueue('a'),
@@ -108,7 +108,7 @@ describe('one turn of the event loop', () => {
 })
 
 describe('a step that fails', () => {
-  it.each(Object.keys(POISON) as (keyof typeof POISON)[])('fails alone: %s [S2]', async (kind) => {
+  it.each(Object.keys(POISON) as (keyof typeof POISON)[])('fails alone: %s', async (kind) => {
     const { client, path } = await poisoned(kind)
     const [before, claims, fails, batch, after, stats] = await Promise.allSettled([
       client.enqueue('a', 'b'),
@@ -127,7 +127,7 @@ describe('a step that fails', () => {
     expectWhole(connect(path))
   })
 
-  it('with a refusal does not disturb the others, which share its transaction [S2]', async () => {
+  it('with a refusal does not disturb the others, which share its transaction', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.driver.configure({
@@ -148,7 +148,7 @@ describe('a step that fails', () => {
     expect(await client.stats()).toMatchObject({ ready: 2, enqueuedTotal: 2 })
   })
 
-  it('with a refused batch leaves no trace [S2]', async () => {
+  it('with a refused batch leaves no trace', async () => {
     const { client, path } = await poisoned('a statement that ends halfway')
     await expect(client.enqueue('a', 'b', 'poison')).rejects.toBeInstanceOf(BackendError)
     expect(await client.stats()).toMatchObject({ ready: 1, enqueuedTotal: 1 })

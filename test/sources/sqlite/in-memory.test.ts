@@ -5,7 +5,7 @@ import { turn } from '../../support/wait.js'
 import { backendOn, clientOn, connect, expectWhole, queueOn } from './rig.js'
 
 describe('a database in memory', () => {
-  it('is shared with the caller, and never used inside its transactions [S14]', async () => {
+  it('is shared with the caller, and never used inside its transactions', async () => {
     const database = connect(':memory:')
     const client = clientOn(database)
     await client.enqueue('a')
@@ -24,7 +24,7 @@ describe('a database in memory', () => {
     expectWhole(database)
   })
 
-  it('gets its tables after a transaction of the caller, which may be rolled back [S14]', async () => {
+  it('gets its tables after a transaction of the caller, which may be rolled back', async () => {
     const database = connect(':memory:')
     database.exec('BEGIN')
     const enqueuing = clientOn(database).enqueue('a')
@@ -49,7 +49,7 @@ describe('a database in memory', () => {
     ])
   })
 
-  it('is unavailable while the caller is in a transaction, and then works again [S10]', async () => {
+  it('is unavailable while the caller is in a transaction, and then works again', async () => {
     const database = connect(':memory:')
     const client = clientOn(database, { busyTimeoutMs: 20 })
     await client.enqueue('a')
@@ -59,7 +59,7 @@ describe('a database in memory', () => {
     expect(await client.claim()).toHaveLength(1)
   })
 
-  it('makes calls reject if the caller has closed it, and is not closed with the backend [S10]', async () => {
+  it('makes calls reject if the caller has closed it, and is not closed with the backend', async () => {
     const database = connect(':memory:')
     const backend = backendOn(database)
     const queue = queueOn(backend)
@@ -72,7 +72,7 @@ describe('a database in memory', () => {
     expect(other.open).toBe(true)
   })
 
-  it('shows the same queues to two backends, also after one has closed [N58]', async () => {
+  it('shows the same queues to two backends, also after one has closed', async () => {
     const database = connect(':memory:')
     const one = clientOn(database)
     await one.enqueue('a')
@@ -83,7 +83,7 @@ describe('a database in memory', () => {
     expect(await two.ack(claim)).toBe('acked')
   })
 
-  it('lives as long as the backend that has created it, also without a queue [N58]', async () => {
+  it('lives as long as the backend that has created it, also without a queue', async () => {
     const backend = backendOn(':memory:')
     await using first = queueOn(backend)
     await first.enqueue('a')

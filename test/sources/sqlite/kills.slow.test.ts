@@ -65,7 +65,7 @@ function expectNoneTwice(notes: readonly Note[]): void {
   expect(ends(notes).filter(({ id, fence }) => latest.get(id)?.fence !== fence)).toEqual([])
 }
 
-it(`${KILLS} kills at any instant lose, repeat and damage nothing [S6, N25, N26, B8]`, async () => {
+it(`${KILLS} kills at any instant lose, repeat and damage nothing`, async () => {
   const path = freshPath()
   const queue = queueOn<string>(backendOn(path), { maxDeliveries: 1_000, leaseMs: 250 }, 'churn')
   await queue.configure({ retention: { maxOutcomes: 1_000_000 } })

@@ -9,7 +9,7 @@ import { backendOn, connect, expectWhole, freshPath, lock, queueOn } from './rig
 const hold = await bundled(new URL('./children/hold.ts', import.meta.url))
 
 describe('a process that holds the lock for 3 s', () => {
-  it('costs no claim: a lease of 7 s is renewed, and the message is settled [B18]', async () => {
+  it('costs no claim: a lease of 7 s is renewed, and the message is settled', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path), { leaseMs: 7_000 })
     const other = queueOn(backendOn(path))
@@ -29,7 +29,7 @@ describe('a process that holds the lock for 3 s', () => {
     expect(await queue.stats()).toMatchObject({ ackedTotal: 1, ready: 0, dead: 0 })
   })
 
-  it('makes all requests wait in the meantime [B18, S1]', async () => {
+  it('makes all requests wait in the meantime', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path))
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
@@ -49,7 +49,7 @@ describe('a process that holds the lock for 3 s', () => {
     await holder.end()
   })
 
-  it('releases the lock when it is killed [B18, D1]', async () => {
+  it('releases the lock when it is killed', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path))
     await queue.enqueue('a')
@@ -62,7 +62,7 @@ describe('a process that holds the lock for 3 s', () => {
 })
 
 describe('a lock that is never released', () => {
-  it('makes every call reject in time, lets a close settle, and loses nothing [S10, D1]', async () => {
+  it('makes every call reject in time, lets a close settle, and loses nothing', async () => {
     const path = freshPath()
     const queue = new Queue<string>('q', { backend: backendOn(path, { busyTimeoutMs: 500 }) })
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])

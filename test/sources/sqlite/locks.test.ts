@@ -6,7 +6,7 @@ import { until } from '../../support/wait.js'
 import { backendOn, clientOn, connect, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
 describe('a lock that is held for longer than busyTimeoutMs', () => {
-  it('makes every verb reject as unavailable, and loses nothing [S10]', async () => {
+  it('makes every verb reject as unavailable, and loses nothing', async () => {
     const path = freshPath()
     const client = clientOn(path, { busyTimeoutMs: 40 })
     await client.enqueue('a', 'b', 'c')
@@ -41,7 +41,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expectWhole(connect(path))
   })
 
-  it('makes reads reject too, even without other requests [S10]', async () => {
+  it('makes reads reject too, even without other requests', async () => {
     const path = freshPath()
     const client = clientOn(path, { busyTimeoutMs: 10 })
     await client.stats()
@@ -60,7 +60,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await client.claim()).toEqual([])
   })
 
-  it('lets a rejected request be repeated with its token, and runs it once [S10]', async () => {
+  it('lets a rejected request be repeated with its token, and runs it once', async () => {
     const path = freshPath()
     const client = clientOn(path, { busyTimeoutMs: 20 })
     await client.enqueue('a')
@@ -76,7 +76,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await client.stats()).toMatchObject({ ready: 0, claimed: 1 })
   })
 
-  it('makes a receive with a timeout reject, and never reports an empty queue [S10]', async () => {
+  it('makes a receive with a timeout reject, and never reports an empty queue', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
     await queue.enqueue('a')
@@ -87,7 +87,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect((await queue.tryReceive())?.attempt).toBe(1)
   })
 
-  it('does not delay the timeout or the abort of a receive [S10]', async () => {
+  it('does not delay the timeout or the abort of a receive', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path))
     await queue.enqueue('a')
@@ -108,7 +108,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect([delivery?.attempt, delivery?.deliveryCount]).toEqual([1, 1])
   })
 
-  it('lets a source report that it is down and up again, and then deliver [S10]', async () => {
+  it('lets a source report that it is down and up again, and then deliver', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
     await queue.enqueue('a')
@@ -128,7 +128,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await source.stop()).toMatchObject({ abandoned: 0 })
   })
 
-  it('lets a close settle [S10, D1]', async () => {
+  it('lets a close settle', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
     await queue.enqueue('a')
@@ -144,7 +144,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     expect(await queueOn(backendOn(path)).stats()).toMatchObject({ ready: 1, claimed: 0 })
   })
 
-  it('lets the first use of a file create it later [S10]', async () => {
+  it('lets the first use of a file create it later', async () => {
     const path = freshPath()
     const other = connect(path)
     other.exec('BEGIN EXCLUSIVE')
@@ -158,7 +158,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
 })
 
 describe('a lock that is held for a moment', () => {
-  it('is waited for without blocking the event loop [S1]', async () => {
+  it('is waited for without blocking the event loop', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue('a')
@@ -174,7 +174,7 @@ describe('a lock that is held for a moment', () => {
     expect(turns).toBeGreaterThanOrEqual(10)
   })
 
-  it('delays a renewal, which still comes in time [B18]', async () => {
+  it('delays a renewal, which still comes in time', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path), { leaseMs: 900 })
     await queue.enqueue('a')
@@ -189,7 +189,7 @@ describe('a lock that is held for a moment', () => {
     expect(await delivery?.ack()).toBe('settled')
   })
 
-  it('also delays a request that reads first and then writes [S2]', async () => {
+  it('also delays a request that reads first and then writes', async () => {
     const path = freshPath()
     const one = clientOn(path)
     const two = clientOn(path)

@@ -15,7 +15,7 @@ function handled(consumers: readonly Child<Consumed>[]): string[] {
 }
 
 describe('eight consuming and two producing processes', () => {
-  it('lose none of 1 000 messages and handle none twice, and the numbers add up [S1, H8]', async () => {
+  it('lose none of 1 000 messages and handle none twice, and the numbers add up', async () => {
     const path = freshPath()
     const consumers = Array.from({ length: 8 }, () => new Child<Consumed>(consume, [path]))
     await Promise.all(consumers.map((child) => child.hear()))
@@ -47,7 +47,7 @@ describe('eight consuming and two producing processes', () => {
 })
 
 describe('equal ids from two processes', () => {
-  it('are stored once [S1]', async () => {
+  it('are stored once', async () => {
     const path = freshPath()
     const producers = ['a', 'a'].map((name) => new Child<Produced>(enqueue, [path, name, '300']))
     for (const child of producers) expect((await child.hear()).ids).toHaveLength(300)

@@ -12,7 +12,7 @@ function removeFiles(path: string): void {
   for (const suffix of ['', '-wal', '-shm']) rmSync(path + suffix, { force: true })
 }
 
-it('confirms nothing in a deleted file, and goes on in a new one [Y47]', async () => {
+it('confirms nothing in a deleted file, and goes on in a new one', async () => {
   const path = freshPath()
   const client = clientOn(path)
   await client.enqueue('a', 'b')
@@ -27,7 +27,7 @@ it('confirms nothing in a deleted file, and goes on in a new one [Y47]', async (
   expect((await clientOn(path).claim(9)).map(({ id }) => id)).toEqual(['d'])
 })
 
-it('confirms no enqueue in a transaction of the caller on a deleted file [Y47]', async () => {
+it('confirms no enqueue in a transaction of the caller on a deleted file', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path))
   await queue.size()
@@ -37,7 +37,7 @@ it('confirms no enqueue in a transaction of the caller on a deleted file [Y47]',
   expect(() => queue.enqueueIn(own, 'lost')).toThrow('was deleted or replaced')
 })
 
-it('stores the settings of an open queue again in the new file [Y45, Y47]', async () => {
+it('stores the settings of an open queue again in the new file', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path), { limits: { maxLength: 1 } })
   await queue.size()
@@ -63,7 +63,7 @@ it('refuses a closed connection with an error that names the argument', () => {
   expect(() => queue.enqueueIn(closed, 'a')).toThrow('an open SQLite connection')
 })
 
-it('confirms nothing in a replaced file, and does not damage the new one [Y47]', async () => {
+it('confirms nothing in a replaced file, and does not damage the new one', async () => {
   const [path, other] = [freshPath(), freshPath()]
   const client = clientOn(path)
   await client.enqueue('old')
@@ -77,7 +77,7 @@ it('confirms nothing in a replaced file, and does not damage the new one [Y47]',
   expectWhole(connect(path))
 })
 
-it('a waiting consumer gets the messages of the file that has replaced its own [Y47]', async () => {
+it('a waiting consumer gets the messages of the file that has replaced its own', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path))
   await queue.stats()
@@ -119,7 +119,7 @@ it.each([false, true])(
   },
 )
 
-it('a clock that is set forward a day and back ends no live claim [Y47]', async () => {
+it('a clock that is set forward a day and back ends no live claim', async () => {
   const owner = clocked()
   const [one, two] = [clientOn(owner), clientOn(owner)]
   await one.enqueue('a', 'b', 'c')
@@ -136,7 +136,7 @@ it('a clock that is set forward a day and back ends no live claim [Y47]', async 
   expect((await two.one()).attempt).toBe(2)
 })
 
-it('new ageing keeps an old message before a new one, whatever else is in the file [Y40]', async () => {
+it('new ageing keeps an old message before a new one, whatever else is in the file', async () => {
   const backend = backendOn(freshPath())
   await new Client(backend, 'other').enqueue(...Array.from({ length: 5_000 }, (_, index) => `${index}`))
   const client = new Client(backend)
@@ -146,7 +146,7 @@ it('new ageing keeps an old message before a new one, whatever else is in the fi
   expect((await client.claim(9)).map(({ id }) => id)).toEqual(['first', 'urgent', 'old', 'new', 'strict'])
 })
 
-it('an enqueue that was running when its queue closed reports whether it was stored [Y50]', async () => {
+it('an enqueue that was running when its queue closed reports whether it was stored', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path))
   const enqueues = Array.from({ length: 100 }, async (_, index) => queue.enqueue(`${index}`, { id: `${index}` }))
@@ -158,7 +158,7 @@ it('an enqueue that was running when its queue closed reports whether it was sto
   expect(stored).toEqual(confirmed)
 })
 
-it('a close waits for the enqueues that are on their way [Y50]', async () => {
+it('a close waits for the enqueues that are on their way', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path))
   // Before the first answer of the store, a close refuses the enqueues without sending them.

@@ -31,13 +31,13 @@ describe('the options of sqliteBackend', () => {
     ['busyTimeout', 5],
     ['toString', 5],
     ['readonly', true],
-  ])('are refused if one is invalid, and no file is created: %s: %s [S10]', (name, value) => {
+  ])('are refused if one is invalid, and no file is created: %s: %s', (name, value) => {
     const path = freshPath()
     expect(refusal(path, { [name]: value })).toEqual({ field: `sqliteBackend.${name}`, value })
     expect(existsSync(path)).toBe(false)
   })
 
-  it.each([[5], ['durability'], [[]], [null]])('are refused if they are no object: %j [S10]', (options) => {
+  it.each([[5], ['durability'], [[]], [null]])('are refused if they are no object: %j', (options) => {
     expect(refusal(freshPath(), options)).toEqual({ field: 'sqliteBackend', value: options })
   })
 
@@ -51,17 +51,17 @@ describe('the options of sqliteBackend', () => {
     [['a.db']],
     [Buffer.from('a.db')],
     [new URL('file:///a.db')],
-  ])('do not make up for a target that is no database: %j [S10]', (database) => {
+  ])('do not make up for a target that is no database: %j', (database) => {
     expect(refusal(database)).toEqual({ field: 'database', value: database })
   })
 
-  it('do not make up for a database that its owner has closed [S10]', () => {
+  it('do not make up for a database that its owner has closed', () => {
     const database = connect(freshPath())
     database.close()
     expect(refusal(database)).toEqual({ field: 'database', value: database })
   })
 
-  it('create no file before the first use [S10]', async () => {
+  it('create no file before the first use', async () => {
     const path = join(freshFolder(), 'a.db')
     await sqliteBackend(path, { durability: 'full', busyTimeoutMs: 0 }).close()
     await sqliteBackend(path, {}).close()

@@ -86,7 +86,7 @@ function slowSteps(database: Database.Database): string[] {
 }
 
 describe('the statements', () => {
-  it('never read all messages, and never sort them [S12]', async () => {
+  it('never read all messages, and never sort them', async () => {
     const database = connect(freshPath())
     await useEverything(database.name)
     const aboutMessages = [...prepared].filter((sql) => TABLES.test(sql))
@@ -105,7 +105,7 @@ describe('the statements', () => {
     ['millrace_open_lines', /isOpen = 1/],
     ['millrace_due_lines', /millrace_lines.* ORDER BY dueAt/],
     ['millrace_ended', /state > 3\s+ORDER BY endNumber LIMIT 1/],
-  ])('read the index %s, which has only that state [S12]', async (index, shape) => {
+  ])('read the index %s, which has only that state', async (index, shape) => {
     const database = connect(freshPath())
     await useEverything(database.name)
     const statements = [...prepared].filter((sql) => shape.test(sql))
@@ -113,7 +113,7 @@ describe('the statements', () => {
     for (const sql of statements) expect(planOf(database, sql).join('\n')).toContain(`INDEX ${index} `)
   })
 
-  it('keep their plan when the application lets SQLite collect statistics of an uneven file [S12]', async () => {
+  it('keep their plan when the application lets SQLite collect statistics of an uneven file', async () => {
     const database = connect(freshPath())
     const client = clientOn(database.name)
     await client.enqueue(...Array.from({ length: 2_000 }, (_, index) => ({ id: `${index}`, delayMs: index % 3 })))

@@ -25,7 +25,7 @@ function rowsOf(path: string): unknown {
 }
 
 describe('outcomes', () => {
-  it('are deleted behind the reply to a requester that was killed [S13]', async () => {
+  it('are deleted behind the reply to a requester that was killed', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.driver.configure({ retention: KEEP_TEN })
@@ -38,7 +38,7 @@ describe('outcomes', () => {
     expect(await client.driver.outcome(id, false)).toEqual({ state: 'done' })
   })
 
-  it('of requests are deleted together when no requester waits any more [S13]', async () => {
+  it('of requests are deleted together when no requester waits any more', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue(...Array.from({ length: 50 }, (_, index) => requestId(1_500, `killed-${index}`)))
@@ -48,7 +48,7 @@ describe('outcomes', () => {
     expect(rowsOf(path)).toBe(0)
   })
 
-  it('beyond the limit are forgotten, and the newest are known [S13]', async () => {
+  it('beyond the limit are forgotten, and the newest are known', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.driver.configure({ retention: KEEP_TEN })
@@ -62,7 +62,7 @@ describe('outcomes', () => {
     expectWhole(connect(path))
   })
 
-  it('are forgotten after their time by the next request, and their ids are free [S13]', async () => {
+  it('are forgotten after their time by the next request, and their ids are free', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.driver.configure({ retention: { outcomesMs: 30, maxOutcomes: 10_000 } })
@@ -76,7 +76,7 @@ describe('outcomes', () => {
     expectWhole(connect(path))
   })
 
-  it('are deleted in small steps when the limit gets smaller [S13]', async () => {
+  it('are deleted in small steps when the limit gets smaller', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await runThrough(client, 2_500)
@@ -90,7 +90,7 @@ describe('outcomes', () => {
     expectWhole(connect(path))
   })
 
-  it('keep nothing of the payload [S13]', async () => {
+  it('keep nothing of the payload', async () => {
     const path = freshPath()
     const client = clientOn(path)
     await client.enqueue({ id: 'a', key: 'k', headers: { h: '1' }, bytes: new Uint8Array(5_000) })
@@ -101,7 +101,7 @@ describe('outcomes', () => {
 })
 
 describe('the file', () => {
-  it('is a single file after the last connection has closed [S13]', async () => {
+  it('is a single file after the last connection has closed', async () => {
     const path = freshPath()
     const client = clientOn(path)
     const other = clientOn(path)

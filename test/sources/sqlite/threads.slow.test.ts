@@ -42,7 +42,7 @@ function forked(path: string): Helper {
 const start = { 'a worker thread': thread, 'a fork': forked }
 
 describe.each(Object.entries(start))('%s', (_, begin) => {
-  it('shares the file with the main thread through a backend of its own [S14]', async () => {
+  it('shares the file with the main thread through a backend of its own', async () => {
     const path = freshPath()
     const backend = backendOn(path)
     const queue = queueOn(backend, {}, 'shared')
@@ -69,7 +69,7 @@ describe.each(Object.entries(start))('%s', (_, begin) => {
     expectWhole(connect(path))
   })
 
-  it('that is terminated at work does not disturb the others, and leaves the file intact [S14]', async () => {
+  it('that is terminated at work does not disturb the others, and leaves the file intact', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path), {}, 'shared')
     await queue.stats()

@@ -11,7 +11,7 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] as number
 }
 
-it('a waiting process gets a message from another one within 50 ms, in the median [S11]', async () => {
+it('a waiting process gets a message from another one within 50 ms, in the median', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path), {}, 'idle')
   const child = new Child<Idle>(idle, [path])
@@ -28,7 +28,7 @@ it('a waiting process gets a message from another one within 50 ms, in the media
   expect(median(delays)).toBeLessThan(50)
 })
 
-it('waiting costs next to nothing, also while others write [S11, E3]', async () => {
+it('waiting costs next to nothing, also while others write', async () => {
   const path = freshPath()
   const other = queueOn(backendOn(path), {}, 'other')
   await other.stats()

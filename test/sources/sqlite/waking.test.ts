@@ -31,14 +31,14 @@ async function pair(): Promise<{ backend: Backend; here: Client; beside: Client;
 }
 
 describe('in one process', () => {
-  it('a consumer gets the message in the turn of its enqueue or the next one, without reading the file [S11]', async () => {
+  it('a consumer gets the message in the turn of its enqueue or the next one, without reading the file', async () => {
     const { here, beside } = await pair()
     const hints = await listening(here)
     await beside.enqueue('a')
     expect(hints).toEqual([{ kind: 'ready' }])
   })
 
-  it('a wait ends within a few turns of the event loop [S11]', async () => {
+  it('a wait ends within a few turns of the event loop', async () => {
     const { backend } = await pair()
     const waiter = queueOn(backend)
     await waiter.stats()
@@ -67,7 +67,7 @@ describe('through another backend', () => {
     ['a resume', async (client) => client.driver.resume()],
     ['a change of the settings', async (client) => client.driver.configure({ maxDeliveries: 9 })],
   ]
-  it.each(changes)('%s sends one hint [S11]', async (_, change) => {
+  it.each(changes)('%s sends one hint', async (_, change) => {
     const { here, elsewhere } = await pair()
     const hints = await listening(here)
     await change(elsewhere)
@@ -88,7 +88,7 @@ describe('through another backend', () => {
     ],
     ['a shorter lease', async (client) => client.driver.renew([{ ...(await client.one()), leaseMs: 500 }])],
   ]
-  it.each(returns)('%s sends a hint [S11]', async (_, change) => {
+  it.each(returns)('%s sends a hint', async (_, change) => {
     const { here, elsewhere } = await pair()
     await elsewhere.enqueue('a')
     const hints = await listening(here)
@@ -96,7 +96,7 @@ describe('through another backend', () => {
     await until('a hint has come', () => hints.some(({ kind }) => kind === 'ready'))
   })
 
-  it('claims and acks send no hint, because they wake no consumer [S11]', async () => {
+  it('claims and acks send no hint, because they wake no consumer', async () => {
     const { here, elsewhere } = await pair()
     await elsewhere.enqueue('a', 'b')
     const hints = await listening(here)
@@ -107,7 +107,7 @@ describe('through another backend', () => {
     expect(hints).toEqual([{ kind: 'ready' }])
   })
 
-  it('a cancel and an outcome send hints with their ids [S11]', async () => {
+  it('a cancel and an outcome send hints with their ids', async () => {
     const { here, elsewhere } = await pair()
     await here.enqueue('a', 'b')
     const [a, b] = await here.claim(2)
@@ -121,7 +121,7 @@ describe('through another backend', () => {
     expect(hints).toContainEqual({ kind: 'outcome', id: 'b' })
   })
 
-  it('hints go only to their own queue in a file with many [S11]', async () => {
+  it('hints go only to their own queue in a file with many', async () => {
     const path = freshPath()
     const backend = backendOn(path)
     const elsewhere = backendOn(path)
@@ -133,7 +133,7 @@ describe('through another backend', () => {
     expect(hints).toEqual([[], [{ kind: 'ready' }], []])
   })
 
-  it('a wait ends when the lease of another consumer expires, even if that consumer came later [S11]', async () => {
+  it('a wait ends when the lease of another consumer expires, even if that consumer came later', async () => {
     const { backend, elsewhere } = await pair()
     const waiter = queueOn(backend)
     const received = waiter.receive({ timeoutMs: 4_000 })
@@ -145,7 +145,7 @@ describe('through another backend', () => {
     expect(delivery?.attempt).toBe(2)
   })
 
-  it('hints also come over a new connection, which counts the changes of others from the start [S11]', async () => {
+  it('hints also come over a new connection, which counts the changes of others from the start', async () => {
     const { backend, here, beside, elsewhere } = await pair()
     const first = await listening(here)
     await elsewhere.enqueue('a')

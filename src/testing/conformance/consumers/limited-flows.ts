@@ -1,0 +1,164 @@
+/**
+ * Consumers of a queue with limits on claims: they keep the limits together, and go on as soon as they can.
+ */
+import assert from 'node:assert/strict'
+import type { Delivery } from '../../../contract/delivery.js'
+import { RetryAfter } from '../../../contract/errors.js'
+import type { QueueOptions } from '../../../contract/queue.js'
+import { deadLetter } from '../../../operators/dead-letter.js'
+import { mergeMap } from '../../../operators/merge-map.js'
+import { retryInPlace } from '../../../operators/retry-in-place.js'
+import { pipe } from '../../../pipe.js'
+import type { Queue } from '../../../queue.js'
+import { run } from '../../../sinks/run.js'
+import { canLimitClaims } from '../driver/claim-limits.js'
+import { type Bench, type Concern, type Scenario, scenario } from '../kit.js'
+import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
+import { pass, range, SLACK_MS, soon } from '../wait.js'
+
+function limited(title: string, body: (bench: Bench) => Promise<void>): Scenario {
+  return scenario('Z2', title, body, canLimitClaims)
+}
+
+/** Handles all messages of a queue with three clients at once. */
+async function handleAll(
+  bench: Bench,
+  options: Partial<QueueOptions<string>>,
+  keys: readonly string[],
+  work: (delivery: Delivery<string>, queue: Queue<string>) => Promise<void>,
+): Promise<void> {
+  const queue = bench.queue(options)
+  await queue.enqueueAll(keys.map((key, n) => ({ payload: String(n), key })))
+  const clients = [queue, await bench.peer(queue), await bench.peer(queue)]
+  const flows = clients.map((client) =>
+    run(
+      pipe(
+        client.source({ until: 'idle' }),
+        mergeMap((delivery) => work(delivery, client), 4),
+      ),
+    ),
+  )
+  await soon('all messages are done', Promise.all(flows))
+  await assertDepths(queue, { ackedTotal: keys.length, limited: 0 })
+}
+
+const TOGETHER: readonly Scenario[] = [
+  limited('the consumers of all processes keep `maxClaimed` and `concurrency` together', async (bench) => {
+    const working: string[] = []
+    const limits = { perKey: { concurrency: 2 }, limits: { maxClaimed: 5 } }
+    await handleAll(
+      bench,
+      limits,
+      range(60).map((n) => (n % 4 ? 'a' : `b${n % 3}`)),
+      async ({ key = '' }) => {
+        working.push(key)
+        assert.ok(working.length <= 5, `${working}`)
+        assert.ok(working.filter((other) => other === key).length <= 2, `${working}`)
+        await pass(1)
+        working.splice(working.indexOf(key), 1)
+      },
+    )
+  }),
+
+  limited('they start no more messages in any window than the `rate` allows', async (bench) => {
+    const starts: number[] = []
+    const rate = { limit: 3, perMs: 100 }
+    await handleAll(bench, { rate }, range(14).map(String), async ({ id }, queue) => {
+      const message = await queue.explain(id)
+      assert.ok(message.state === 'claimed')
+      starts.push(message.claimedAt)
+    })
+    starts.sort((a, b) => a - b)
+    for (const [index, at] of starts.slice(rate.limit).entries())
+      assert.ok(at - (starts[index] as number) >= rate.perMs, `${starts}`)
+  }),
+
+  limited(
+    'with a `concurrency` of 1, the messages of a key are handled in order, also the failed ones',
+    async (bench) => {
+      const done: Record<string, number[]> = { a: [], b: [], c: [] }
+      const keys = range(30).map((n) => 'abc'.charAt(n % 3))
+      await handleAll(bench, { perKey: { concurrency: 1 } }, keys, async (delivery) => {
+        const n = Number(delivery.payload)
+        if (n % 5 === 0 && delivery.attempt === 1) return void (await delivery.requeue({ delayMs: 5 }))
+        done[delivery.key ?? '']?.push(n)
+      })
+      for (const numbers of Object.values(done))
+        assert.deepEqual(
+          numbers,
+          numbers.toSorted((a, b) => a - b),
+        )
+    },
+  ),
+]
+
+const WAKING: readonly Scenario[] = [
+  limited('a waiting consumer gets its message when another process settles one', async (bench) => {
+    for (const options of [{ limits: { maxClaimed: 1 } }, { perKey: { concurrency: 1 } }]) {
+      const queue = bench.queue(options)
+      const peer = await bench.peer(queue)
+      await queue.enqueueAll([
+        { payload: 'a', key: 'k' },
+        { payload: 'b', key: 'k' },
+      ])
+      const first = await nextNow(queue)
+      const waiting = receive(peer)
+      await pass(50)
+      await first.ack()
+      assert.equal((await soon('the next message', waiting)).payload, 'b')
+    }
+  }),
+
+  limited('a waiting consumer gets its message when its key is resumed', async (bench) => {
+    const queue = bench.queue({ perKey: {} })
+    const peer = await bench.peer(queue)
+    await queue.pause({ key: 'k' })
+    const waiting = receive(peer)
+    await queue.enqueue('a', { key: 'k' })
+    await pass(50)
+    await assertDepth(queue, { ready: 1, limited: 1 })
+    await queue.resume({ key: 'k' })
+    assert.equal((await soon('the message', waiting)).payload, 'a')
+  }),
+]
+
+const RETRY_AFTER: readonly Scenario[] = [
+  limited('a RetryAfter lets all processes wait, counts no attempt, and is no failure', async (bench) => {
+    const queue = bench.queue({ maxDeliveries: 1 })
+    const peer = await bench.peer(queue)
+    await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+    const failures: unknown[] = []
+    const attempts: string[] = []
+    const stopped = new AbortController()
+    let restsUntil = 0
+    const policies = [deadLetter({ when: () => true }), retryInPlace({ times: 3 })] as const
+    const work = async ({ payload, attempt, deliveryCount }: Delivery<string>) => {
+      attempts.push(`${payload}${attempt}${deliveryCount}`)
+      if (deliveryCount === 1 && payload === 'a') {
+        restsUntil = performance.now() + SLACK_MS
+        throw new RetryAfter(SLACK_MS)
+      }
+      if (payload === 'b') stopped.abort()
+    }
+    const flow = run(pipe(queue.source(), ...policies, mergeMap(work, 1)), {
+      signal: stopped.signal,
+      drainMs: 1_000,
+      onFailure: (failure) => failures.push(failure),
+    })
+    await soon('the rest begins', untilLimited(peer))
+    assert.equal(await peer.tryReceive(), undefined)
+    await soon('all is done', flow)
+    assert.ok(performance.now() >= restsUntil - 5, 'the queue has rested')
+    assert.deepEqual([attempts, failures], [['a11', 'a12', 'b11'], []])
+    await assertDepths(queue, { ackedTotal: 2 })
+  }),
+]
+
+async function untilLimited(queue: Queue<string>): Promise<void> {
+  while ((await queue.stats()).limited === 0) await pass(2)
+}
+
+export const limitedFlows: Concern = {
+  name: 'flows from a queue with limits on claims',
+  scenarios: [...TOGETHER, ...WAKING, ...RETRY_AFTER],
+}

@@ -1,0 +1,122 @@
+/**
+ * Consumers that wait on an empty queue.
+ */
+import assert from 'node:assert/strict'
+import { getEventListeners } from 'node:events'
+import type { Delivery } from '../../../contract/delivery.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
+import { assertDepths, receive } from '../steps.js'
+import { callsOf, EARLY_MS, now, pass, SLACK_MS, soon, startWaiting, turn, within } from '../wait.js'
+
+/** Fails unless about `ms` milliseconds have passed. */
+function tookAbout(startedAt: number, ms: number): void {
+  const took = now() - startedAt
+  assert.ok(took >= ms - EARLY_MS, `too early: after ${took} ms of ${ms} ms`)
+  assert.ok(took < ms + SLACK_MS, `too late: after ${took} ms of ${ms} ms`)
+}
+
+async function boundedWait(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const { signal } = new AbortController()
+  await queue.stats()
+  for (const receiving of [
+    () => queue.receive({ timeoutMs: 200, signal }),
+    () => queue.take({ timeoutMs: 200, signal }),
+  ]) {
+    const startedAt = now()
+    assert.equal(await receiving(), undefined)
+    tookAbout(startedAt, 200)
+    assert.equal(getEventListeners(signal, 'abort').length, 0)
+  }
+}
+
+async function deregisters(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  for (let waiter = 0; waiter < 20; waiter += 1) assert.equal(await queue.receive({ timeoutMs: 5 }), undefined)
+  await turn()
+  const claims = callsOf(bench.backend, 'claim')
+  await peer.enqueue('late')
+  await pass(100)
+  assert.equal(callsOf(bench.backend, 'claim'), claims, 'a waiter that has left claims')
+  const delivery = await receive(peer)
+  assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['late', 1, 1])
+}
+
+async function lateArrival(bench: Bench, from: 'the same queue' | 'a peer'): Promise<void> {
+  const queue = bench.queue<number>()
+  const producer = from === 'a peer' ? await bench.peer(queue) : queue
+  await producer.stats()
+  for (const [index, delayMs] of [20, 70, 150].entries()) {
+    const { delivered } = await startWaiting(bench.backend, () => ({ delivered: queue.receive({ timeoutMs: 30_000 }) }))
+    await pass(delayMs)
+    await producer.enqueue(index)
+    const delivery = await within(SLACK_MS, 'what arrived late', delivered)
+    assert.equal(delivery?.payload, index)
+    assert.equal(await delivery?.ack(), 'settled')
+  }
+  await assertDepths(queue, { ackedTotal: 3 })
+}
+
+/** Enqueues while the first claim, or its empty answer, is on its way. */
+async function arrivalInTheGap(bench: Bench, kind: 'hold-reply' | 'hold-request'): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await queue.stats()
+  const fault = bench.backend.inject({ verb: 'claim', kind })
+  const waiter = queue.receive({ timeoutMs: 30_000 })
+  await soon('the claim', fault.reached)
+  await peer.enqueue('in the gap')
+  await turn()
+  fault.release()
+  const delivery = await within(SLACK_MS, 'what arrived in the gap', waiter)
+  assert.deepEqual([delivery?.payload, delivery?.attempt, delivery?.deliveryCount], ['in the gap', 1, 1])
+}
+
+async function arrivalBeforeSettings(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  const fault = bench.backend.inject({ verb: 'settings', kind: 'hold-reply' })
+  const waiter = queue.receive({ timeoutMs: 30_000 })
+  await soon('the first use', fault.reached)
+  await peer.enqueue('early')
+  fault.release()
+  assert.equal((await within(SLACK_MS, 'what arrived before the first claim', waiter))?.payload, 'early')
+}
+
+async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  await queue.stats()
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: 3 })
+  const waiters = [0, 1, 2].map(() => queue.receive({ timeoutMs: 30_000 }))
+  await soon('the claims', fault.reached)
+  await turn()
+  await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c' }])
+  fault.release()
+  const deliveries = await within(SLACK_MS, 'one message for each waiter', Promise.all(waiters))
+  assert.deepEqual(deliveries.map((delivery) => (delivery as Delivery<string>).payload).toSorted(), ['a', 'b', 'c'])
+}
+
+export const waiting: Concern = {
+  name: 'waiting',
+  scenarios: [
+    scenario('N5', 'a wait on an empty queue ends in time with undefined', boundedWait),
+    scenario('N5', 'a wait that has ended claims no later message', deregisters),
+    scenario('N6', 'a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
+    scenario('N6', 'a waiting consumer gets a message of another client promptly', (bench) =>
+      lateArrival(bench, 'a peer'),
+    ),
+    scenario('N7', 'a message that arrives between an empty answer and the wait is delivered at once', (bench) =>
+      arrivalInTheGap(bench, 'hold-reply'),
+    ),
+    scenario('N7', 'a message that arrives before the claim runs is delivered at once', (bench) =>
+      arrivalInTheGap(bench, 'hold-request'),
+    ),
+    scenario('N7', 'a message that arrives while the queue opens is delivered at once', arrivalBeforeSettings),
+    scenario(
+      'N7',
+      'three messages that arrive right before three consumers wait reach all three',
+      arrivalsForAllInTheGap,
+    ),
+  ],
+}

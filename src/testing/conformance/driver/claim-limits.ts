@@ -1,0 +1,304 @@
+/**
+ * Limits on claims, which the store keeps for all processes: keys that take turns, `concurrency`, `maxClaimed` and `rate`.
+ */
+import assert from 'node:assert/strict'
+import type { Claim, DriverFeatures, NewMessage, Rate, SharedSettings } from '../../../contract/driver.js'
+import { InvalidOptionError } from '../../../contract/errors.js'
+import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import { type Concern, type Scenario, scenario } from '../kit.js'
+import { pass, range, SLACK_MS } from '../wait.js'
+import { onStage, type Stage } from './lifecycle-stage.js'
+
+export const canLimitClaims = (features: DriverFeatures) => features.claimLimits
+
+const TURNS = { perKey: { concurrency: null, whenFailed: 'wait' } } as const
+const IN_ORDER = { perKey: { concurrency: 1, whenFailed: 'wait' } } as const
+const DROPPING = { ...TURNS, limits: { ...DEFAULT_SETTINGS.limits, maxLength: 3, whenFull: 'dropOldest' } } as const
+const HOUR_MS = 3_600_000
+
+function limited(
+  title: string,
+  settings: Partial<SharedSettings>,
+  play: (stage: Stage, features: DriverFeatures) => Promise<void>,
+): Scenario {
+  return scenario(
+    'Z1',
+    title,
+    (bench) => onStage(bench, settings, (stage) => play(stage, bench.features)),
+    canLimitClaims,
+  )
+}
+
+/** Stores messages in this order. The first letter of an id is the key of the message, and `-` stands for none. */
+function put(stage: Stage, ids: readonly string[], more: Partial<NewMessage> = {}): Promise<unknown> {
+  return stage.put(...ids.map((id) => ({ ...more, id, ...(id[0] !== '-' && { key: id.charAt(0) }) })))
+}
+
+async function claimIds(stage: Stage, max = 100): Promise<string[]> {
+  return (await stage.claim(max)).map(({ id }) => id)
+}
+
+/** Says for each ready message why nobody can claim it. */
+async function whyOf(stage: Stage, ...ids: readonly string[]): Promise<unknown[]> {
+  const found = await Promise.all(ids.map((id) => stage.driver.explain(id)))
+  return found.map((each) => (each.state === 'limited' ? each.limit : each.state))
+}
+
+const retry = (stage: Stage, claim: Claim, delayMs: number) =>
+  stage.settle(claim, { kind: 'requeue', delayMs, countAttempt: true })
+
+const TURNS_OF_KEYS: readonly Scenario[] = [
+  limited('the keys take turns, in one claim as in many', TURNS, async (stage) => {
+    await put(stage, ['a1', 'a2', 'a3', 'b1', 'b2', 'c1'])
+    assert.deepEqual(await claimIds(stage, 1), ['a1'])
+    assert.deepEqual(await claimIds(stage, 1), ['b1'])
+    assert.deepEqual(await claimIds(stage), ['c1', 'a2', 'b2', 'a3'])
+  }),
+
+  limited('a new key comes at its next turn, however many messages another key has', TURNS, async (stage) => {
+    await put(
+      stage,
+      range(200).map((n) => `a${n}`),
+    )
+    await stage.claim(50)
+    await put(stage, ['b1', 'b2', 'c1'])
+    assert.deepEqual(await claimIds(stage, 5), ['a50', 'b1', 'c1', 'a51', 'b2'])
+  }),
+
+  limited('a key keeps its turn when its new message pushes out its only one', DROPPING, async (stage) => {
+    await put(stage, ['a1', 'b1', 'a2'])
+    await stage.claim(1)
+    await put(stage, ['b2'])
+    assert.deepEqual(await claimIds(stage), ['b2', 'a2'])
+  }),
+
+  limited('a key keeps its turn when its requeued dead letter pushes out its only message', DROPPING, async (stage) => {
+    await put(stage, ['b0'])
+    await stage.settle(await stage.one(), { kind: 'dead-letter', reason: 'bad' })
+    await put(stage, ['a1', 'b1', 'a2'])
+    await stage.claim(1)
+    await stage.driver.requeueDead(['b0'], stage.token())
+    assert.deepEqual(await claimIds(stage), ['b0', 'a2'])
+  }),
+
+  limited('a key whose single messages follow each other does not hold up another key', TURNS, async (stage) => {
+    await put(stage, ['a1', 'a2', 'a3', 'a4'])
+    const claimed: string[] = []
+    for (const n of range(6)) {
+      await put(stage, [`b${n}`])
+      const claim = await stage.one()
+      claimed.push(claim.id)
+      await stage.settle(claim, { kind: 'ack' })
+    }
+    assert.deepEqual(
+      claimed.map((id) => id[0]),
+      ['a', 'b', 'a', 'b', 'a', 'b'],
+    )
+  }),
+
+  limited('an urgent message comes first, whichever key had the last turn', TURNS, async (stage) => {
+    await put(stage, ['a1', 'b1'], { priority: 5 })
+    await put(stage, ['a2', 'a3'])
+    assert.deepEqual(await claimIds(stage), ['a2', 'a3', 'b1', 'a1'])
+  }),
+
+  limited('messages without a key take turns as if they had one', TURNS, async (stage) => {
+    await put(stage, ['-1', '-2', '-3', 'a1', 'a2'])
+    assert.deepEqual(await claimIds(stage), ['-1', 'a1', '-2', 'a2', '-3'])
+  }),
+]
+
+const CONCURRENCY: readonly Scenario[] = [
+  limited(
+    'as many messages of a key are claimed at once as `concurrency` allows',
+    { perKey: { ...TURNS.perKey, concurrency: 2 } },
+    async (stage) => {
+      await put(stage, ['a1', 'a2', 'a3', 'a4', 'b1', '-1', '-2', '-3'])
+      const claims = await stage.claim(100)
+      assert.deepEqual(claims.map(({ id }) => id).sort(), ['-1', '-2', '-3', 'a1', 'a2', 'b1'])
+      assert.equal((await stage.driver.stats()).limited, 2)
+      assert.deepEqual(await whyOf(stage, 'a3', 'a4'), ['perKey', 'perKey'])
+      await stage.settle(claims.find(({ id }) => id === 'a2') as Claim, { kind: 'ack' })
+      assert.deepEqual(await whyOf(stage, 'a3', 'a4'), ['ready', 'ready'])
+      assert.deepEqual(await claimIds(stage), ['a3'])
+    },
+  ),
+
+  ...(['ack', 'dead-letter', 'release', 'cancel', 'purge'] as const).map((way) =>
+    limited(`the next message of a key can start after a ${way} of the last one`, IN_ORDER, async (stage) => {
+      await put(stage, ['a1', 'a2'])
+      const claim = await stage.one()
+      assert.deepEqual(await claimIds(stage), [])
+      if (way === 'purge') await stage.driver.purge(['claimed'], 1, stage.token())
+      else if (way === 'dead-letter') await stage.settle(claim, { kind: way, reason: 'no' })
+      else if (way === 'ack') await stage.settle(claim, { kind: way })
+      else {
+        if (way === 'cancel') await stage.driver.cancel('a1', stage.token())
+        await stage.settle(claim, { kind: 'release', delivered: true })
+      }
+      assert.deepEqual(await claimIds(stage), [way === 'release' ? 'a1' : 'a2'])
+    }),
+  ),
+
+  limited('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage) => {
+    await put(stage, ['a1', 'a2', 'b1'])
+    await retry(stage, await stage.one(), SLACK_MS)
+    assert.deepEqual(await claimIds(stage), ['b1'])
+    assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['delayed', 'perKey'])
+    await pass(SLACK_MS + 10)
+    assert.deepEqual(await claimIds(stage), ['a1'])
+  }),
+
+  limited(
+    "with whenFailed 'pass' it lets the others of its key go on",
+    { perKey: { concurrency: 1, whenFailed: 'pass' } },
+    async (stage) => {
+      await put(stage, ['a1', 'a2', 'a3'])
+      await retry(stage, await stage.one(), 60)
+      const second = await stage.one()
+      assert.equal(second.id, 'a2')
+      await pass(70)
+      await stage.settle(second, { kind: 'ack' })
+      assert.deepEqual(await claimIds(stage), ['a3'])
+    },
+  ),
+
+  limited('a message that was put off before its first try does not count', IN_ORDER, async (stage) => {
+    await put(stage, ['a1'], { delayMs: HOUR_MS })
+    await put(stage, ['a2'])
+    assert.deepEqual(await claimIds(stage), ['a2'])
+  }),
+]
+
+const MAX_CLAIMED: readonly Scenario[] = [
+  limited('as many messages are claimed at once as `maxClaimed` allows', {}, async (stage) => {
+    await stage.limit({ maxClaimed: 2 })
+    await put(stage, ['a1', 'a2', 'b1', 'b2'])
+    const [first] = await stage.claim(100)
+    assert.deepEqual(await claimIds(stage), [])
+    await stage.has({ ready: 2, claimed: 2, limited: 2, enqueuedTotal: 4 })
+    assert.deepEqual(await whyOf(stage, 'b1'), ['maxClaimed'])
+    await stage.settle(first as Claim, { kind: 'requeue', delayMs: HOUR_MS, countAttempt: true })
+    assert.deepEqual(await claimIds(stage), ['b1'])
+  }),
+]
+
+const RATE: Rate = { limit: 2, perMs: SLACK_MS, perKey: false }
+
+const RATES: readonly Scenario[] = [
+  limited('as many messages start in a time as `rate` allows', { rate: RATE }, async (stage) => {
+    await put(stage, ['a1', 'a2', 'a3', 'a4'])
+    const first = await stage.claim(100)
+    for (const claim of first) await stage.settle(claim, { kind: 'ack' })
+    const { claims, limited: isLimited, nextDueMs = 0 } = await stage.reply(100)
+    assert.deepEqual([first.length, claims, isLimited], [2, [], true])
+    assert.deepEqual(await whyOf(stage, 'a3'), ['rate'])
+    assert.ok(nextDueMs > 0 && nextDueMs <= RATE.perMs + 1, `the next start is in ${nextDueMs} ms`)
+    await pass(nextDueMs + 1)
+    assert.deepEqual(await claimIds(stage), ['a3', 'a4'])
+  }),
+
+  limited(
+    'a start that nobody has seen does not count, but a retry does',
+    { rate: { ...RATE, perMs: HOUR_MS } },
+    async (stage) => {
+      await put(stage, ['a1'])
+      for (const delivered of [false, false, false, true, true])
+        await stage.settle(await stage.one(), { kind: 'release', delivered })
+      assert.deepEqual(await claimIds(stage), [])
+    },
+  ),
+
+  limited(
+    'with `perKey` each key has its own rate',
+    { rate: { limit: 1, perMs: HOUR_MS, perKey: true } },
+    async (stage) => {
+      await put(stage, ['a1', 'a2', 'b1', '-1', '-2'])
+      for (const claim of await stage.claim(100)) await stage.settle(claim, { kind: 'ack' })
+      assert.deepEqual(await whyOf(stage, 'a2', 'b1', '-2'), ['rate', 'done', 'done'])
+      await put(stage, ['b2', 'c1'])
+      assert.deepEqual(await claimIds(stage), ['c1'])
+    },
+  ),
+]
+
+const RESTS: readonly Scenario[] = [
+  limited('a release with `restMs` lets the queue rest, and counts no attempt', {}, async (stage) => {
+    await put(stage, ['a1', 'b1'])
+    await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: HOUR_MS })
+    assert.deepEqual(await claimIds(stage), [])
+    assert.deepEqual(await whyOf(stage, 'a1', 'b1'), ['retryAfter', 'retryAfter'])
+    await stage.has({ ready: 2, limited: 2, enqueuedTotal: 2 })
+    await stage.driver.resume()
+    const [claim] = await stage.claim(100)
+    assert.deepEqual([claim?.id, claim?.attempt, claim?.deliveryCount], ['a1', 1, 2])
+  }),
+
+  limited('if keys take turns, only the key of the message rests', TURNS, async (stage) => {
+    await put(stage, ['a1', 'a2', 'b1'])
+    const [first, , second] = await stage.claim(3)
+    await stage.settle(first as Claim, { kind: 'release', delivered: true, restMs: HOUR_MS })
+    await stage.settle(second as Claim, { kind: 'release', delivered: true, restMs: 50 })
+    await put(stage, ['b2'])
+    await pass(60)
+    assert.deepEqual(await claimIds(stage), ['b2'])
+    assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['retryAfter', 'retryAfter'])
+    await stage.driver.resume('a')
+    assert.deepEqual(await claimIds(stage), ['a1', 'a2'])
+  }),
+
+  limited('a rest ends by itself', {}, async (stage) => {
+    await put(stage, ['a1'])
+    await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: SLACK_MS })
+    const { nextDueMs = 0 } = await stage.reply(1)
+    assert.ok(nextDueMs > 0 && nextDueMs <= SLACK_MS + 1, `it ends in ${nextDueMs} ms`)
+    await pass(nextDueMs + 1)
+    assert.deepEqual(await claimIds(stage), ['a1'])
+  }),
+]
+
+const PAUSES: readonly Scenario[] = [
+  limited('a paused key holds back its messages alone, also new ones', TURNS, async (stage) => {
+    await stage.driver.pause('a')
+    await put(stage, ['a1', 'b1'])
+    assert.deepEqual(await claimIds(stage), ['b1'])
+    assert.deepEqual(await whyOf(stage, 'a1'), ['paused'])
+    await stage.has({ ready: 1, claimed: 1, limited: 1, enqueuedTotal: 2 })
+    await stage.driver.resume('a')
+    assert.deepEqual(await claimIds(stage), ['a1'])
+  }),
+
+  limited('a queue whose keys take no turns refuses to pause one', {}, async (stage) => {
+    await assert.rejects(stage.driver.pause('a'), InvalidOptionError)
+  }),
+]
+
+const CHANGES: readonly Scenario[] = [
+  limited('changed settings hold at once', {}, async (stage) => {
+    const configure = (changes: Partial<SharedSettings>) => stage.driver.configure(changes)
+    await put(stage, ['a1', 'a2', 'a3', 'a4', 'a5', 'b1', 'b2', 'b3'])
+    assert.deepEqual(await claimIds(stage, 1), ['a1'])
+    await configure(IN_ORDER)
+    assert.deepEqual(await claimIds(stage), ['b1'])
+    await configure({ perKey: { concurrency: 2, whenFailed: 'wait' } })
+    assert.deepEqual(await claimIds(stage), ['a2', 'b2'])
+    assert.equal((await stage.driver.stats()).limited, 4)
+    await configure({ perKey: null, rate: { limit: 1, perMs: HOUR_MS, perKey: false } })
+    assert.deepEqual(await claimIds(stage), ['a3'])
+    await configure({ rate: { limit: 2, perMs: HOUR_MS, perKey: false } })
+    assert.deepEqual(await claimIds(stage), ['a4'])
+    await configure({ rate: null })
+    assert.deepEqual(await claimIds(stage), ['a5', 'b3'])
+  }),
+
+  limited('`perKey` and `ageing` exclude each other', TURNS, async (stage) => {
+    await assert.rejects(stage.driver.configure({ ageing: { stepMs: 1, cap: 9 } }), InvalidOptionError)
+    await stage.driver.configure({ perKey: null, ageing: { stepMs: 1, cap: 9 } })
+    await assert.rejects(stage.driver.configure({ rate: { ...RATE, perKey: true } }), InvalidOptionError)
+  }),
+]
+
+export const claimLimits: Concern = {
+  name: 'limits on claims',
+  scenarios: [...TURNS_OF_KEYS, ...CONCURRENCY, ...MAX_CLAIMED, ...RATES, ...RESTS, ...PAUSES, ...CHANGES],
+}

@@ -1,0 +1,70 @@
+/**
+ * Features that a backend lacks. A call that needs one must fail with an error that names it.
+ */
+import assert from 'node:assert/strict'
+import type { DriverFeatures } from '../../../contract/driver.js'
+import { RetryAfter, UnsupportedError } from '../../../contract/errors.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
+import { assertDepth, nextNow } from '../steps.js'
+
+type Flag = keyof DriverFeatures
+
+const without = (flag: Flag) => (features: DriverFeatures) => !features[flag]
+
+function unsupported(flag: Flag): (error: unknown) => boolean {
+  return (error) => error instanceof UnsupportedError && error.feature === flag
+}
+
+async function noOwnTransactions(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  assert.throws(() => queue.enqueueIn({}, 'a'), unsupported('ownTransactions'))
+  await queue.enqueue('a')
+  const delivery = await nextNow(queue)
+  assert.throws(() => delivery.ackIn({}), unsupported('ownTransactions'))
+  assert.equal(await delivery.ack(), 'settled')
+}
+
+/** Refuses the settings before it sends anything. A `RetryAfter` lets only its own message wait. */
+async function noClaimLimits(bench: Bench): Promise<void> {
+  const rate = { limit: 1, perMs: 1_000 }
+  for (const options of [{ perKey: {} }, { rate }, { limits: { maxClaimed: 1 } }])
+    assert.throws(() => bench.queue(options), unsupported('claimLimits'))
+  const queue = bench.queue()
+  await assert.rejects(queue.configure({ rate }), unsupported('claimLimits'))
+  await assert.rejects(queue.pause({ key: 'a' }), unsupported('claimLimits'))
+  assert.deepEqual(bench.backend.calls, [])
+  await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+  await (await nextNow(queue)).fail(new RetryAfter(60_000))
+  await assertDepth(queue, { ready: 1, delayed: 1 })
+  assert.equal((await nextNow(queue)).payload, 'b')
+}
+
+export const featureFlags: Concern = {
+  name: 'feature flags',
+  scenarios: [
+    scenario(
+      'X35',
+      'a backend without own transactions refuses them with an error that names the feature',
+      noOwnTransactions,
+      without('ownTransactions'),
+    ),
+    scenario(
+      'Z1',
+      'a backend without limits on claims refuses them with an error that names the feature',
+      noClaimLimits,
+      without('claimLimits'),
+    ),
+    scenario(
+      'T1',
+      'a backend without topics refuses them with an error that names the feature',
+      async (bench) => assert.throws(() => bench.topic(), unsupported('topics')),
+      without('topics'),
+    ),
+    scenario(
+      'M10',
+      'a backend without ephemeral queues refuses them with an error that names the feature',
+      async (bench) => assert.throws(() => bench.queue({ ephemeral: true }), unsupported('ephemeral')),
+      without('ephemeral'),
+    ),
+  ],
+}

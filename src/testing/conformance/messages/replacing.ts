@@ -1,0 +1,98 @@
+/**
+ * `enqueue` with `ifExists: 'replace'`: a new message takes the place of one that still waits.
+ */
+import assert from 'node:assert/strict'
+import { QueueFullError } from '../../../contract/errors.js'
+import type { Queue } from '../../../queue.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
+import { assertDepth, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
+import { all, EARLY_MS, SLACK_MS } from '../wait.js'
+
+const REPLACE = { id: 'a', ifExists: 'replace' } as const
+
+/** States in which a consumer works on a message, or has done so. */
+const TAKEN: Readonly<Record<string, (queue: Queue<string>) => Promise<unknown>>> = {
+  claimed: (queue) => nextNow(queue),
+  dead: async (queue) => (await nextNow(queue)).deadLetter('no'),
+  done: async (queue) => (await nextNow(queue)).ack(),
+}
+
+async function waiting(bench: Bench, delayMs = 0): Promise<Queue<string>> {
+  const queue = bench.queue()
+  await queue.enqueue('old', { id: 'a', delayMs, key: 'old key', headers: { old: 'header' } })
+  return queue
+}
+
+export const replacing: Concern = {
+  name: 'replacing a message that waits',
+  scenarios: [
+    ...[0, 60_000].map((delayMs) =>
+      scenario('Y34', `the new message replaces the old one completely (delayMs: ${delayMs})`, async (bench) => {
+        const queue = await waiting(bench, delayMs)
+        const answer = await queue.enqueue('new', { ...REPLACE, priority: 3, headers: { new: 'header' } })
+        assert.deepEqual(answer, { id: 'a', status: 'replaced' })
+        await assertDepth(queue, { ready: 1, delayed: 0, enqueuedTotal: 1 })
+        const { payload, priority, key, headers, attempt } = await nextNow(queue)
+        assert.deepEqual([payload, priority, key, { ...headers }, attempt], ['new', 3, undefined, { new: 'header' }, 1])
+        assert.equal(await queue.tryReceive(), undefined)
+      }),
+    ),
+
+    ...[0, 60_000].map((delayMs) =>
+      scenario('Y34', `the new message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
+        const queue = await waiting(bench, delayMs)
+        const clock = stopwatch()
+        await queue.enqueue('new', { ...REPLACE, delayMs: SLACK_MS })
+        await assertDepth(queue, { ready: 0, delayed: 1 })
+        assert.equal((await receive(queue)).payload, 'new')
+        assert.ok(clock() >= SLACK_MS - EARLY_MS, `too early: after ${clock()} ms`)
+      }),
+    ),
+
+    scenario('Y34', 'the new message comes behind the messages that wait already', async (bench) => {
+      const queue = await waiting(bench)
+      await queue.enqueue('other')
+      await queue.enqueue('new', REPLACE)
+      await queue.enqueue('last')
+      assert.deepEqual(await drainPayloads(queue), ['other', 'new', 'last'])
+    }),
+
+    scenario('Y34', 'the new message has all its attempts, and no failures', async (bench) => {
+      const queue = await waiting(bench)
+      await (await nextNow(queue)).requeue({ reason: 'no' })
+      assert.equal((await queue.enqueue('new', REPLACE)).status, 'replaced')
+      const [shown] = await all(queue.peek())
+      assert.deepEqual([shown?.attempt, shown?.deliveryCount, shown?.lastError], [1, 0, undefined])
+    }),
+
+    ...Object.entries(TAKEN).map(([state, take]) =>
+      scenario('Y34', `a message that is ${state} is not replaced`, async (bench) => {
+        const queue = await waiting(bench)
+        await take(queue)
+        assert.equal((await queue.enqueue('new', REPLACE)).status, 'duplicate')
+        await assertDepth(queue, { ready: 0, enqueuedTotal: 1 })
+      }),
+    ),
+
+    scenario('Y34', "with a free id, ifExists 'replace' enqueues", async (bench) => {
+      const queue = bench.queue()
+      assert.equal((await queue.enqueue('new', REPLACE)).status, 'enqueued')
+      await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
+    }),
+
+    scenario(
+      'Y34',
+      'in a full queue, the new message may be as large as the old one, but not larger',
+      async (bench) => {
+        const queue = bench.queue({ limits: { maxLength: 1, maxBytes: 20 } })
+        await queue.enqueue('x'.repeat(18), { id: 'a' })
+        assert.equal((await queue.enqueue('y'.repeat(18), REPLACE)).status, 'replaced')
+        await assert.rejects(
+          queue.enqueue('z'.repeat(19), REPLACE),
+          (error) => error instanceof QueueFullError && error.limit === 'maxBytes',
+        )
+        assert.deepEqual(await drainPayloads(queue), ['y'.repeat(18)])
+      },
+    ),
+  ],
+}

@@ -1,0 +1,271 @@
+/**
+ * Cancels of a consumer that waits, or whose claim is on its way.
+ */
+import assert from 'node:assert/strict'
+import { getEventListeners } from 'node:events'
+import type { Queue } from '../../../queue.js'
+import type { FaultKind } from '../../faulty-backend.js'
+import { type Bench, type Concern, type Scenario, scenario } from '../kit.js'
+import { assertDepths, receive } from '../steps.js'
+import {
+  EARLY_MS,
+  now,
+  rejectsAsCancelled,
+  SLACK_MS,
+  shortLeaseMs,
+  soon,
+  startWaiting,
+  stays,
+  turn,
+  within,
+} from '../wait.js'
+import { WAYS, type Way } from '../ways.js'
+
+/** One scenario for each way to consume. */
+function everyWay(
+  id: string,
+  title: (way: string) => string,
+  body: (bench: Bench, way: Way) => Promise<void>,
+): Scenario[] {
+  return WAYS.map((way) => scenario(id, title(way.name), (bench) => body(bench, way)))
+}
+
+/** Checks that the two messages are ready, in their order, and count as never claimed. */
+async function untouched(queue: Queue<string>): Promise<void> {
+  await assertDepths(queue, { ready: 2, enqueuedTotal: 2 })
+  for (const payload of ['first', 'second']) {
+    const delivery = await receive(queue)
+    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 1, 1])
+    assert.equal(await delivery.ack(), 'settled')
+  }
+}
+
+async function enqueueTwo(queue: Queue<string>): Promise<void> {
+  await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
+}
+
+async function whileParked(bench: Bench, way: Way): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  const consuming = await startWaiting(bench.backend, () => way.start(queue))
+  await turn()
+  const calls = bench.backend.calls.length
+  await within(SLACK_MS, 'the cancel', consuming.cancel())
+  assert.equal(bench.backend.calls.length, calls, 'cancelling an idle consumer touches the backend')
+  await enqueueTwo(peer)
+  await turn()
+  await untouched(peer)
+  assert.deepEqual(consuming.seen, [])
+}
+
+async function inFlight(bench: Bench, way: Way, kind: FaultKind): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await enqueueTwo(peer)
+  const fault = bench.backend.inject({ verb: 'claim', kind })
+  const consuming = way.start(queue)
+  await soon('the claim', fault.reached)
+  const cancelled = consuming.cancel()
+  await stays(40, 'cancelled before the claim was answered', cancelled)
+  fault.release()
+  await within(SLACK_MS, 'the cancel', cancelled)
+  assert.deepEqual(consuming.seen, [])
+  await untouched(peer)
+}
+
+/** The store has granted the claim, but its answers are lost for a while. A repeat gets the same answer. */
+async function answeredLate(bench: Bench, way: Way): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await enqueueTwo(peer)
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'fail-reply', times: 2 })
+  const consuming = way.start(queue)
+  await soon('the claim', fault.reached)
+  await within(SLACK_MS, 'the cancel', consuming.cancel())
+  assert.deepEqual(consuming.seen, [])
+  await untouched(peer)
+}
+
+/** The claim is never answered. */
+async function neverAnswered(bench: Bench, way: Way): Promise<void> {
+  const leaseMs = shortLeaseMs(bench.features, 200)
+  const queue = bench.queue({ leaseMs })
+  const peer = await bench.peer(queue, { leaseMs })
+  await peer.enqueue('first')
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
+  const startedAt = now()
+  const consuming = way.start(queue)
+  await soon('the claim', fault.reached)
+  await within(leaseMs + SLACK_MS, 'the cancel', consuming.cancel())
+  assert.ok(now() - startedAt >= leaseMs - EARLY_MS, 'cancelled before the lease had certainly ended')
+  assert.deepEqual(consuming.seen, [])
+  const delivery = await receive(peer, leaseMs + SLACK_MS)
+  assert.deepEqual([delivery.payload, delivery.attempt], ['first', 2])
+}
+
+/** With `take()` such a message counts as taken: it is dropped and counted, and never delivered again. */
+async function takenAndNeverAnswered(bench: Bench, way: Way): Promise<void> {
+  const leaseMs = shortLeaseMs(bench.features, 200)
+  const queue = bench.queue({ leaseMs })
+  const peer = await bench.peer(queue, { leaseMs })
+  await peer.enqueue('first')
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
+  const consuming = way.start(queue)
+  await soon('the claim', fault.reached)
+  await within(leaseMs + SLACK_MS, 'the cancel', consuming.cancel())
+  assert.equal(await peer.receive({ timeoutMs: leaseMs + 100 }), undefined)
+  await assertDepths(peer, { droppedTotal: 1, enqueuedTotal: 1 })
+}
+
+async function abandonedIsTold(bench: Bench): Promise<void> {
+  const leaseMs = shortLeaseMs(bench.features)
+  const queue = bench.queue({ leaseMs })
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
+  const source = queue.source({ credit: 2 })
+  source.subscribe()
+  await soon('the claim', fault.reached)
+  const { abandoned, released } = await within(leaseMs + SLACK_MS, 'stop()', source.stop())
+  assert.ok(abandoned > 0, 'the stop counts abandoned messages')
+  assert.equal(released, 0)
+}
+
+/** The claim is answered, but its release meets a fault. */
+async function releaseInTrouble(bench: Bench, kind: FaultKind, times: number): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await enqueueTwo(peer)
+  const claim = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+  bench.backend.inject({ verb: 'settle', kind, times })
+  const source = queue.source({ credit: 2 })
+  source.subscribe(() => assert.fail('delivered after the cancel'))
+  await soon('the claim', claim.reached)
+  const stopped = source.stop()
+  claim.release()
+  assert.deepEqual(await soon('stop()', stopped), { released: 2, settledDuringGrace: 0, abandoned: 0 })
+  await untouched(peer)
+}
+
+async function abortedBefore(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const reason = new Error('before it began')
+  const signal = AbortSignal.abort(reason)
+  await rejectsAsCancelled(queue.receive({ signal }), reason)
+  await rejectsAsCancelled(queue.tryReceive({ signal }), reason)
+  await rejectsAsCancelled(queue.take({ signal }), reason)
+  await rejectsAsCancelled(queue.outcome('id', { signal }), reason)
+  await rejectsAsCancelled(queue.enqueue('x', { signal }), reason)
+  await rejectsAsCancelled(queue.enqueueAll([{ payload: 'x' }], { signal }), reason)
+  await rejectsAsCancelled(queue.source({ signal })[Symbol.asyncIterator]().next(), reason)
+  await rejectsAsCancelled(new Promise((_, reject) => queue.source({ signal }).subscribe({ error: reject })), reason)
+  await turn()
+  assert.deepEqual(bench.backend.calls, [], 'the backend was called')
+  assert.equal(getEventListeners(signal, 'abort').length, 0)
+}
+
+/** Many waits share one signal. No listener may stay on it. */
+async function leavesNoListener(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const controller = new AbortController()
+  const { signal } = controller
+  for (let wait = 0; wait < 50; wait += 1) {
+    await queue.enqueue('x')
+    await (await queue.receive({ signal }))?.ack()
+    assert.equal(await queue.tryReceive({ signal }), undefined)
+  }
+  assert.equal(getEventListeners(signal, 'abort').length, 0)
+  const { waits } = await startWaiting(bench.backend, () => ({
+    waits: [queue.receive({ signal }), queue.take({ signal }), queue.source({ signal })[Symbol.asyncIterator]().next()],
+  }))
+  const ended = waits.map((wait) => rejectsAsCancelled(wait, signal.reason ?? 'over'))
+  controller.abort('over')
+  assert.equal(getEventListeners(signal, 'abort').length, 0, 'listeners are gone before abort() returns')
+  await within(SLACK_MS, 'the cancels', Promise.all(ended))
+}
+
+/** A wait that times out while its claim is on its way must release the message, as a cancel does. */
+async function timedOutInFlight(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await enqueueTwo(peer)
+  // Its first call may have to connect, which takes longer than the bound.
+  await queue.stats()
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+  const receiving = queue.receive({ timeoutMs: 200 })
+  await soon('the claim', fault.reached)
+  await stays(250, 'ended before the claim was answered', receiving)
+  fault.release()
+  assert.equal(await within(SLACK_MS, 'the wait', receiving), undefined)
+  await untouched(peer)
+}
+
+/** One claim for three readers: all three messages go back in their order. */
+async function manyInFlight(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  await queue.enqueueAll([1, 2, 3, 4].map((payload) => ({ payload })))
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+  const iterator = queue.source()[Symbol.asyncIterator]()
+  const nexts = [iterator.next(), iterator.next(), iterator.next()]
+  await soon('the claim', fault.reached)
+  const returned = iterator.return?.()
+  fault.release()
+  await soon('return()', returned as Promise<unknown>)
+  for (const next of nexts) assert.equal((await next).done, true)
+  await assertDepths(queue, { ready: 4 })
+  for (const payload of [1, 2, 3, 4]) {
+    const delivery = await receive(queue)
+    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 1, 1])
+  }
+}
+
+const TAKE = 'take() with a signal'
+
+export const cancelling: Concern = {
+  name: 'cancelling',
+  scenarios: [
+    ...everyWay('N10', (way) => `a waiting consumer claims no later message after ${way}`, whileParked),
+    ...everyWay(
+      'N11',
+      (way) => `a claim that is answered after ${way} goes back to its place uncounted`,
+      (bench, way) => inFlight(bench, way, 'hold-reply'),
+    ),
+    ...everyWay(
+      'N11',
+      (way) => `a claim that the store runs after ${way} goes back to its place uncounted`,
+      (bench, way) => inFlight(bench, way, 'hold-request'),
+    ),
+    scenario(
+      'N11',
+      'a message that is granted after receive() has timed out goes back to its place, and no attempt is counted',
+      timedOutInFlight,
+    ),
+    scenario('N11', 'three messages that are granted too late go back in their order', manyInFlight),
+    ...everyWay(
+      'N12',
+      (way) => `a claim whose answer is lost is repeated after ${way}, and its message is released`,
+      answeredLate,
+    ),
+    ...WAYS.map((way) =>
+      way.name === TAKE
+        ? scenario('N12', `counts a claim of ${way.name} as abandoned when the backend never answers`, (bench) =>
+            takenAndNeverAnswered(bench, way),
+          )
+        : scenario(
+            'N12',
+            `when a claim is never answered after ${way.name}, its message comes back after the lease`,
+            (bench) => neverAnswered(bench, way),
+          ),
+    ),
+    scenario('N12', 'stop() counts the messages that it could not release', abandonedIsTold),
+    scenario('N12', 'a release that does not reach the store is repeated', (bench) =>
+      releaseInTrouble(bench, 'fail-request', 3),
+    ),
+    scenario('N12', 'a release whose answer is lost is applied once', (bench) =>
+      releaseInTrouble(bench, 'fail-reply', 3),
+    ),
+    scenario('N12', 'a release that is never answered is repeated', (bench) =>
+      releaseInTrouble(bench, 'drop-reply', 1),
+    ),
+    scenario('N13', 'a signal that has already aborted causes an error without any I/O', abortedBefore),
+    scenario('N13', 'a wait that has ended leaves no listener on its signal', leavesNoListener),
+  ],
+}

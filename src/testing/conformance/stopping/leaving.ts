@@ -1,0 +1,347 @@
+/**
+ * Consumers that stop while messages are on their way.
+ */
+import assert from 'node:assert/strict'
+import { firstValueFrom, from, type Subscription, take, takeUntil, timer } from 'rxjs'
+import type { Delivery } from '../../../contract/delivery.js'
+import type { Queue } from '../../../queue.js'
+import { gap, jitteryBackend } from '../jitter.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
+import { assertDepths, receive } from '../steps.js'
+import {
+  all,
+  assertConserved,
+  callsOf,
+  pass,
+  range,
+  seeded,
+  soon,
+  startWaiting,
+  stays,
+  until,
+  within,
+} from '../wait.js'
+
+/** A consumer of a few messages. The test decides when to cancel it. */
+interface Taker {
+  /** Fulfils when all messages of the consumer are settled or released. */
+  readonly done: Promise<void>
+  cancel(): void
+}
+
+type Show = (delivery: Delivery<number>) => Promise<void>
+
+function receiver(queue: Queue<number>, show: Show): Taker {
+  const controller = new AbortController()
+  const done = queue.receive({ signal: controller.signal }).then(
+    (delivery) => show(delivery as Delivery<number>),
+    (error) => assert.equal(error.name, 'AbortError'),
+  )
+  return { done, cancel: () => controller.abort() }
+}
+
+function subscriber(queue: Queue<number>, show: Show): Taker {
+  const source = queue.source({ credit: 2 })
+  const shown: Promise<void>[] = []
+  const subscription: Subscription = source.subscribe((delivery) => void shown.push(show(delivery)))
+  let cancelled = () => {}
+  const done = new Promise<void>((resolve) => {
+    cancelled = resolve
+  })
+  const cancel = () => {
+    subscription.unsubscribe()
+    cancelled()
+  }
+  return {
+    done: done
+      .then(() => source.stop())
+      .then(() => Promise.all(shown))
+      .then(() => {}),
+    cancel,
+  }
+}
+
+function iterator(queue: Queue<number>, show: Show): Taker {
+  const iteration = queue.source()[Symbol.asyncIterator]()
+  const next = iteration.next().then((result) => (result.done ? undefined : show(result.value)))
+  let cancelled = () => {}
+  const done = new Promise<void>((resolve) => {
+    cancelled = () => resolve(iteration.return?.().then(() => next))
+  })
+  return { done, cancel: cancelled }
+}
+
+/** How the messages of many interleavings ended. */
+class Tally {
+  enqueued = 0
+  readonly acked = new Set<string>()
+  /** How often a consumer received each message, but acked it too late. */
+  readonly returned = new Map<string, number>()
+
+  constructor(private readonly settlesAlways: boolean) {}
+
+  readonly show: Show = async (delivery) => {
+    if (this.settlesAlways) assert.equal(delivery.attempt, 1)
+    const settlement = await delivery.ack()
+    if (settlement === 'settled') {
+      assert.equal(this.acked.has(delivery.id), false, 'acked twice')
+      this.acked.add(delivery.id)
+      return
+    }
+    assert.equal(this.settlesAlways, false, `an ack answered ${settlement}`)
+    this.returned.set(delivery.id, (this.returned.get(delivery.id) ?? 0) + 1)
+  }
+}
+
+async function interleave(
+  queue: Queue<number>,
+  producer: Queue<number>,
+  taker: (queue: Queue<number>, show: Show) => Taker,
+  tally: Tally,
+  random: () => number,
+  waitMs: number,
+): Promise<void> {
+  const produce = async () => {
+    tally.enqueued += 1
+    await producer.enqueue(tally.enqueued)
+  }
+  const early = random() < 0.5 ? produce() : undefined
+  await gap(random)
+  const { done, cancel } = taker(queue, tally.show)
+  await gap(random)
+  let late: Promise<void> | undefined
+  if (random() < 0.5) {
+    late = produce()
+    if (random() < 0.5) await gap(random)
+  }
+  // A server may take longer than a few turns. Some consumers wait for their message before they are cancelled.
+  if (random() < 0.2) await Promise.race([done, pass(waitMs)])
+  cancel()
+  if (!late && random() < 0.3) late = produce()
+  await Promise.all([early, done, late])
+}
+
+/** After every interleaving each message is acked, or ready and counts as unseen. */
+function interleavings(
+  taker: (queue: Queue<number>, show: Show) => Taker,
+  rounds: number,
+  settlesAlways: boolean,
+  network = false,
+) {
+  return async (bench: Bench): Promise<void> => {
+    const seed = 20_261_130
+    const random = seeded(seed)
+    const backend = network ? jitteryBackend(bench.backend, random) : bench.backend
+    const queue = bench.queue<number>({ maxDeliveries: 1_000, backend })
+    const peer = await bench.peer(queue)
+    const tally = new Tally(settlesAlways)
+    // A store with leases of whole seconds is slow: it asks other members and writes to a disk before it answers.
+    const slow = network || bench.features.leaseStepMs > 1
+    let waitMs = slow ? 120 : 60
+    for (let left = rounds; left > 0; left -= 100) {
+      const batch = range(100).map((index) =>
+        interleave(queue, index % 2 === 0 ? queue : peer, taker, tally, random, waitMs),
+      )
+      await within(20_000, `a batch with ${left} rounds to go (seed ${seed})`, Promise.all(batch))
+      const stats = await queue.stats()
+      assertConserved(stats, `seed ${seed}`)
+      assert.deepEqual(
+        // A delivery that is unsettled when its loop is left has failed, and waits for its retry.
+        [stats.claimed, stats.ackedTotal, stats.ready + stats.delayed],
+        [0, tally.acked.size, tally.enqueued - tally.acked.size],
+        `claimed, acked, ready with ${left} rounds to go (seed ${seed})`,
+      )
+      // On a busy machine a store takes even longer.
+      if (tally.acked.size < (rounds - left + 100) / 10) waitMs *= 1.5
+    }
+    assert.ok(tally.acked.size > rounds / 20 && tally.enqueued > rounds / 2, 'the interleavings are one-sided')
+    await remainderIsUntouched(queue, tally)
+  }
+}
+
+async function remainderIsUntouched(queue: Queue<number>, tally: Tally): Promise<void> {
+  // A listing could miss a message that becomes ready meanwhile.
+  await until('no retry waits', async () => (await queue.stats()).delayed === 0)
+  const rest = await all(queue.peek())
+  for (const { id, attempt } of rest) {
+    assert.equal(tally.acked.has(id), false, 'both delivered and remaining')
+    assert.equal(attempt, 1 + (tally.returned.get(id) ?? 0), 'an attempt that nobody made')
+  }
+  assert.equal(rest.length + tally.acked.size, tally.enqueued)
+}
+
+async function breakAfterThree(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  await queue.enqueueAll(range(6).map((payload) => ({ payload })))
+  let seen = 0
+  for await (const delivery of queue.source()) {
+    assert.equal(await delivery.ack(), 'settled')
+    seen += 1
+    if (seen === 3) break
+  }
+  await assertDepths(queue, { ready: 3, ackedTotal: 3 })
+  for (const payload of [3, 4, 5]) {
+    const delivery = await receive(queue)
+    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 1, 1])
+  }
+}
+
+async function breakUnsettled(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  await queue.enqueueAll(range(5).map((payload) => ({ payload })))
+  let last: Delivery<number> | undefined
+  for await (const delivery of queue.source()) {
+    if (delivery.payload === 2) {
+      last = delivery
+      break
+    }
+    await delivery.ack()
+  }
+  await assertDepths(queue, { ready: 2, delayed: 1, ackedTotal: 2 })
+  assert.equal(await last?.ack(), 'stale')
+  const expected = [
+    [3, 1, 1],
+    [4, 1, 1],
+    [2, 2, 2],
+  ]
+  for (const row of expected) {
+    const delivery = await receive(queue)
+    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], row)
+  }
+}
+
+async function throwInBody(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  await queue.enqueueAll(range(2).map((payload) => ({ payload })))
+  const failure = new Error('in the body')
+  await assert.rejects(
+    async () => {
+      for await (const _delivery of queue.source()) throw failure
+    },
+    (error) => error === failure,
+  )
+  await assertDepths(queue, { ready: 1, delayed: 1 })
+  assert.equal((await receive(queue)).attempt, 1)
+  assert.equal((await receive(queue)).attempt, 2)
+}
+
+/** Calls `return()` while the next claim is on its way. */
+async function returnInFlight(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  await queue.enqueueAll(range(3).map((payload) => ({ payload })))
+  const iterator = queue.source()[Symbol.asyncIterator]()
+  const first = await iterator.next()
+  await first.value?.ack()
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+  const second = iterator.next()
+  await soon('the claim', fault.reached)
+  const returned = iterator.return?.() as Promise<unknown>
+  await stays(40, 'return() before the claim was given back', returned)
+  fault.release()
+  assert.deepEqual(await soon('return()', returned), { done: true, value: undefined })
+  await assertDepths(queue, { ready: 2, ackedTotal: 1 })
+  assert.deepEqual(await second, { done: true, value: undefined })
+  const delivery = await receive(queue)
+  assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [1, 1, 1])
+}
+
+async function returnBeforeNext(bench: Bench): Promise<void> {
+  const queue = bench.queue<number>()
+  const iterator = queue.source()[Symbol.asyncIterator]()
+  assert.deepEqual(await iterator.return?.(), { done: true, value: undefined })
+  assert.deepEqual(await iterator.next(), { done: true, value: undefined })
+  assert.deepEqual(bench.backend.calls, [])
+}
+
+/** Checks that no consumer is left that would claim later messages. */
+async function staysAvailable(bench: Bench, leave: (queue: Queue<string>) => Promise<void>): Promise<void> {
+  const queue = bench.queue()
+  const peer = await bench.peer(queue)
+  await leave(queue)
+  const claims = callsOf(bench.backend, 'claim')
+  await peer.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
+  await pass(50)
+  assert.equal(callsOf(bench.backend, 'claim'), claims, 'something claims after unsubscribe()')
+  await assertDepths(peer, { ready: 2 })
+  for (const payload of ['first', 'second']) {
+    const delivery = await receive(peer)
+    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 1, 1])
+  }
+}
+
+async function takeOne(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const firstOfTwo = startWaiting(bench.backend, () => ({ value: firstValueFrom(from(queue.source()).pipe(take(1))) }))
+  const { value } = await firstOfTwo
+  await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
+  const delivery = await soon('the first', value)
+  assert.equal(delivery.payload, 'first')
+  assert.equal(await delivery.ack(), 'settled')
+  await assertDepths(queue, { ready: 1, ackedTotal: 1 })
+  const second = await receive(queue)
+  assert.deepEqual([second.payload, second.attempt, second.deliveryCount], ['second', 1, 1])
+}
+
+export const leaving: Concern = {
+  name: 'leaving',
+  scenarios: [
+    scenario(
+      'N14',
+      '6 000 interleavings of receive, enqueue and abort lose nothing',
+      interleavings(receiver, 6_000, true),
+    ),
+    scenario(
+      'N14',
+      '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
+      interleavings(subscriber, 2_000, true),
+    ),
+    scenario(
+      'N14',
+      '2 000 interleavings of next(), enqueue and return() lose nothing',
+      interleavings(iterator, 2_000, false),
+    ),
+    scenario(
+      'N14',
+      '2 000 interleavings of receive and abort over a slow network lose nothing',
+      interleavings(receiver, 2_000, true, true),
+    ),
+    scenario(
+      'N14',
+      '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
+      interleavings(subscriber, 1_000, true, true),
+    ),
+    scenario(
+      'N14',
+      '1 000 interleavings of next() and return() over a slow network lose nothing',
+      interleavings(iterator, 1_000, false, true),
+    ),
+    scenario('N15', 'a loop that is left after three messages has claimed no fourth', breakAfterThree),
+    scenario('N15', 'a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
+    scenario('N15', 'when the body of a loop throws, its message has failed', throwInBody),
+    scenario('N15', 'return() waits until the message of a claim on its way is released', returnInFlight),
+    scenario('N15', 'return() before the first next() calls no backend', returnBeforeNext),
+    scenario('N16', 'after unsubscribe() nothing claims later messages', (bench) =>
+      staysAvailable(bench, async (queue) => {
+        const subscription = await startWaiting(bench.backend, () => queue.source().subscribe())
+        subscription.unsubscribe()
+      }),
+    ),
+    scenario('N16', 'after unsubscribe() from from(source) nothing claims later messages', (bench) =>
+      staysAvailable(bench, async (queue) => {
+        const subscription = await startWaiting(bench.backend, () => from(queue.source()).subscribe())
+        subscription.unsubscribe()
+      }),
+    ),
+    scenario('N16', 'after takeUntil() nothing claims later messages', (bench) =>
+      staysAvailable(bench, async (queue) => {
+        await new Promise<void>((complete) => {
+          queue
+            .source()
+            .pipe(takeUntil(timer(30)))
+            .subscribe({ complete })
+        })
+      }),
+    ),
+    scenario('N16', 'take(1) of RxJS claims one message, which can still be acked', takeOne),
+  ],
+}

@@ -5,7 +5,7 @@
  */
 import { topicOf } from '../../contract/names.js'
 
-/** The keys of a queue, in the order that the script expects. `docs/manual/redis.md` describes each. */
+/** The keys of a queue, in the order that the script expects. `docs/formats.md` describes each. */
 export const SUFFIXES = [
   ...['queue', 'messages', 'ready', 'claimed', 'ended', 'delayed', 'expiring', 'dead', 'notes', 'arrivals'],
 ]

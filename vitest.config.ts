@@ -1,16 +1,20 @@
 /**
- * Three lanes, told apart by where a file is:
+ * The lanes, told apart by where a file is:
  *
+ * - checks: lint, types, unused code and the package, each by its npm script.
+ * - types: `*.test-d.ts`: the compiler checks them, and nothing runs.
  * - conformance: `test/sources/*.test.ts`: real backends, real time.
  * - slow: `*.slow.test.ts`: crashes, soaks, whole processes.
  * - fast: all the rest, which is most of it: in virtual time, or quick on servers and files of their own.
  *
  * `npx vitest run --project fast` runs one lane, `npx vitest run` all.
  */
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { SummaryReporter } from './test/support/summary-reporter.js'
 import { IS_WHOLE } from './test/support/whole.js'
 
+const checks = ['test/house/checks.test.ts']
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
@@ -19,12 +23,22 @@ const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
 /** The cancel sweeps compute for long. They begin first, and use the cores while the conformance suites wait. */
 class SweepsFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification) => (moduleId.endsWith('-sweep.slow.test.ts') ? 0 : 1)
+    const rankOf = ({ moduleId }: TestSpecification) => (/(-sweep\.slow|checks)\.test\.ts$/.test(moduleId) ? 0 : 1)
     return (await super.sort(files)).toSorted((one, other) => rankOf(one) - rankOf(other))
   }
 }
 
+/** Coverage slows tests down by a third, so only the fast lane measures it, unless the run is whole. */
+const coverageOfFastLane: Plugin = {
+  name: 'coverage-of-fast-lane',
+  configureVitest: ({ project }) => {
+    if (IS_WHOLE || ['', 'fast'].includes(project.name)) return
+    project.config.coverage = { ...project.config.coverage, enabled: false }
+  },
+}
+
 export default defineConfig({
+  plugins: [coverageOfFastLane],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
   test: {
@@ -34,7 +48,7 @@ export default defineConfig({
         test: {
           name: 'fast',
           include: ['test/**/*.test.ts'],
-          exclude: [...conformance, ...slow],
+          exclude: [...checks, ...conformance, ...slow],
           // A timeout only ends a test that hangs. On a busy machine a test takes five times as long.
           testTimeout: 30_000,
           hookTimeout: 30_000,
@@ -67,7 +81,22 @@ export default defineConfig({
           ...inRealTime,
         },
       },
+      { extends: true, test: { name: 'checks', include: checks, testTimeout: 600_000, ...inRealTime } },
+      {
+        extends: true,
+        test: {
+          name: 'types',
+          typecheck: {
+            enabled: true,
+            only: true,
+            include: ['test/**/*.test-d.ts'],
+            tsconfig: 'test/tsconfig.types.json',
+          },
+        },
+      },
     ],
+    reporters: ['default', new SummaryReporter()],
+    globalSetup: 'test/support/temporary-folder.ts',
     sequence: { sequencer: SweepsFirst },
     execArgv: [
       // Thousands of tests fail a message on purpose, and each failure warns.

@@ -4,9 +4,8 @@
 # Several may run at once: one installs, and the others wait for it.
 set -eu
 
-# Tests use other paths.
-policy=${MILLRACE_POLICY_FILE:-/usr/sbin/policy-rc.d}
-lock=${MILLRACE_SETUP_LOCK:-/run/millrace-setup.lock}
+policy=/usr/sbin/policy-rc.d
+lock=/run/millrace-setup.lock
 mark='# Placed by the set-up of millrace for the time of an installation.'
 export DEBIAN_FRONTEND=noninteractive
 

@@ -195,9 +195,9 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     expect(await queue.explain('a')).toMatchObject({ state: 'cancelled' })
   })
 
-  it('pauses one key, where keys take turns', async () => {
+  it('pauses one key, where keys take turns', async ({ skip }) => {
     const backend = opened(open)
-    if (!backend.features.claimLimits) return
+    skip(!backend.features.claimLimits, 'the backend has no claim limits')
     const queue = new Queue<string>('orders', { backend, perKey: {} })
     await queue.enqueueAll(['a', 'b'].map((key) => ({ payload: key, key })))
     expect((await millrace('pause', urlOf(), 'orders', '--key', 'a')).out).toBe('key a of orders is paused.\n')

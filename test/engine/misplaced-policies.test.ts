@@ -18,7 +18,7 @@ describe('a failure policy after the handler', () => {
   const source = () => memoryQueue().queue.source()
   const handler = () => 'done'
 
-  it('is refused when the pipeline is built, and by the types', () => {
+  it('is refused when the pipeline is built', () => {
     // @ts-expect-error: retryLater() gets the values of the handler, and no deliveries.
     expect(() => pipe(source(), mergeMap(handler, 1), retryLater())).toThrow('retryLater')
     // @ts-expect-error: so does retryInPlace().

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { filled, memoryQueue } from '../support/queues.js'
 
 describe('merge', () => {
-  it('gives the handler the deliveries of all queues, with their types', async () => {
+  it('gives the handler the deliveries of all queues', async () => {
     const [orders, refunds] = [await filled({ sku: 'A-1' }), await filled({ amount: 7 })]
     const nameOf = ({ payload }: { payload: { sku: string } | { amount: number } }) =>
       'sku' in payload ? payload.sku : payload.amount

@@ -128,11 +128,3 @@ function blockUntilStopped(pid: number): void {
   const runs = (thread: string) => !/\) [TZ] /.test(readFileSync(`${threads}/${thread}/stat`, 'utf8'))
   while (existsSync(threads) && readdirSync(threads).some(runs)) block(1)
 }
-
-export function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
-  }
-}

@@ -29,8 +29,6 @@ export interface RedisProxy extends TcpProxy {
   /** Counts the commands, or those that match. */
   count(match?: CommandFilter): number
   forget(): void
-  /** Calls the listener with each command before the server gets it. Returns a function that ends this. */
-  onCommand(listener: (command: SeenCommand) => void): () => void
   /**
    * Lets the server run a command, and resets the connection instead of passing on its reply. Later replies of a
    * pipeline are lost as well.
@@ -48,7 +46,6 @@ export interface RedisProxy extends TcpProxy {
  */
 export async function startProxy(targetPort: number): Promise<RedisProxy> {
   const commands: SeenCommand[] = []
-  const listeners = new Set<(command: SeenCommand) => void>()
   const drops = new ReplyDrops()
   let connections = 0
 
@@ -56,9 +53,7 @@ export async function startProxy(targetPort: number): Promise<RedisProxy> {
     connections += 1
     const connection = connections
     return tap(drops, (args) => {
-      const seen = { name: nameOf(args), args, at: performance.now(), connection }
-      commands.push(seen)
-      for (const listener of listeners) listener(seen)
+      commands.push({ name: nameOf(args), args, at: performance.now(), connection })
     })
   }
 
@@ -69,10 +64,6 @@ export async function startProxy(targetPort: number): Promise<RedisProxy> {
     count: (match: CommandFilter = () => true) => commands.filter(({ args }) => match(args)).length,
     forget: () => {
       commands.length = 0
-    },
-    onCommand: (listener: (command: SeenCommand) => void) => {
-      listeners.add(listener)
-      return () => void listeners.delete(listener)
     },
     dropReply: (options?: ReplyDropOptions) => drops.add(options),
   })

@@ -8,8 +8,6 @@ const FORM_DEADLINE_MS = 20_000
 export interface RedisClusterOptions {
   /** Whether one dead master stops all keys, as is Redis' default, or only its own keys. */
   readonly fullCoverage?: boolean
-  /** How long a node may be silent before the others count it as dead. Default 1 s. */
-  readonly nodeTimeoutMs?: number
   readonly appendOnly?: boolean
 }
 
@@ -27,10 +25,10 @@ export interface RedisCluster {
 
 /** Starts a cluster of three masters. Fulfils when each of them knows all slots and answers commands. */
 export async function startCluster(options: RedisClusterOptions = {}): Promise<RedisCluster> {
-  const { fullCoverage = true, nodeTimeoutMs = 1_000, appendOnly = false } = options
+  const { fullCoverage = true, appendOnly = false } = options
   const args = [
     ...['--cluster-require-full-coverage', fullCoverage ? 'yes' : 'no'],
-    ...['--cluster-node-timeout', String(nodeTimeoutMs)],
+    ...['--cluster-node-timeout', '1000'],
   ]
   const servers = await Promise.all([0, 1, 2].map(() => startRedis({ cluster: true, appendOnly, args })))
   const ready = () => until('every node knows all slots', () => allWell(servers), FORM_DEADLINE_MS)

@@ -18,7 +18,6 @@ export interface RedisSentinelOptions {
   readonly sentinels?: number
   /** How long the master may be silent before a sentinel counts it as dead. Default 500 ms. */
   readonly downAfterMs?: number
-  readonly appendOnly?: boolean
 }
 
 /** A master with a replica, watched by sentinels. */
@@ -43,7 +42,7 @@ export interface RedisSentinel {
 
 /** Starts a master, a replica and sentinels. Fulfils when they know of each other, so that a failover can come. */
 export async function startSentinel(options: RedisSentinelOptions = {}): Promise<RedisSentinel> {
-  const { sentinels: count = 1, appendOnly = false } = options
+  const { sentinels: count = 1 } = options
   const started: RedisServer[] = []
   const stop = async () => {
     await Promise.all(started.map((server) => server.stop()))
@@ -55,9 +54,9 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
   }
   try {
     // By default the master waits 5 s for more replicas before it sends its data.
-    const first = await start({ appendOnly, args: ['--repl-diskless-sync-delay', '0'] })
+    const first = await start({ args: ['--repl-diskless-sync-delay', '0'] })
     const replicaOf = ['--replicaof', `${HOST} ${first.port}`]
-    const second = await start({ appendOnly, args: ['--repl-diskless-sync-delay', '0', ...replicaOf] })
+    const second = await start({ args: ['--repl-diskless-sync-delay', '0', ...replicaOf] })
     // The sentinels start after the replica, so that they find it with their first request.
     await until('the replica is in touch', () => isReplica(second), FORM_DEADLINE_MS)
     const config = configFor(first, options)

@@ -1,0 +1,14 @@
+import { merge, mergeMap, pipe, type QueueSource } from 'millrace'
+import { expectTypeOf, it } from 'vitest'
+
+declare const orders: QueueSource<{ sku: string }>
+declare const refunds: QueueSource<{ amount: number }>
+
+it('merge gives the handler the payload types of all queues', () => {
+  pipe(
+    merge([[orders, { weight: 2 }], [refunds]]),
+    mergeMap(({ payload }) => {
+      expectTypeOf(payload).toEqualTypeOf<{ sku: string } | { amount: number }>()
+    }, 1),
+  )
+})

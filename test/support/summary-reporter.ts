@@ -1,0 +1,60 @@
+/** Ends the output of a run with the time of each lane and check, the failed tests, and the line `12 passed, 0 failed`. */
+import type { Reporter, SerializedError, TestModule } from 'vitest/node'
+
+export class SummaryReporter implements Reporter {
+  /** When each lane began and ended. Lanes overlap. */
+  readonly #lanes = new Map<string, { readonly beganAt: number; endedAt: number }>()
+
+  onTestModuleQueued({ project }: TestModule): void {
+    const now = performance.now()
+    if (!this.#lanes.has(project.name)) this.#lanes.set(project.name, { beganAt: now, endedAt: now })
+  }
+
+  onTestModuleEnd({ project }: TestModule): void {
+    const lane = this.#lanes.get(project.name)
+    if (lane !== undefined) lane.endedAt = performance.now()
+  }
+
+  onTestRunEnd(modules: readonly TestModule[], strayErrors: readonly SerializedError[]): void {
+    if (modules[0]?.project.vitest.config.watch) return
+    const tests = modules.flatMap((module) => [...module.children.allTests()])
+    const count = (state: string) => tests.filter((test) => test.result().state === state).length
+    const times = [
+      ...tests
+        .filter(({ project }) => project.name === 'checks')
+        .map((it) => timeOf(it.name, it.diagnostic()?.duration)),
+      ...[...this.#lanes].map(([name, { beganAt, endedAt }]) => timeOf(`lane ${name}`, endedAt - beganAt)),
+    ]
+    const failures = [
+      ...modules.flatMap(failuresIn),
+      ...strayErrors.map((error) => failureOf('outside a test', [error])),
+    ]
+    const skipped = count('skipped') + count('pending')
+
+    // Vitest reports and judges the coverage after this hook.
+    process.once('exit', (code) => {
+      if (code !== 0 && failures.length === 0) failures.push('FAILED the run, by its coverage or an error: see above')
+      const tally = `${count('passed')} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
+      console.log(['', ...times, timeOf('in all', performance.now()), '', ...failures, tally].join('\n'))
+    })
+  }
+}
+
+/** Lists the failed tests of a file. A file that does not load and a failed hook count as one each. */
+function failuresIn(module: TestModule): string[] {
+  const file = module.relativeModuleId
+  return [
+    ...[module, ...module.children.allSuites()]
+      .filter((group) => group.errors().length > 0)
+      .map((group) => failureOf(group.type === 'suite' ? `${file} > ${group.fullName}` : file, group.errors())),
+    ...[...module.children.allTests('failed')].map((it) => failureOf(`${file} > ${it.fullName}`, it.result().errors)),
+  ]
+}
+
+function failureOf(where: string, [error]: readonly SerializedError[] = []): string {
+  return `FAILED ${where}: ${String(error?.message).split('\n', 1)[0]}`
+}
+
+function timeOf(part: string, ms = 0): string {
+  return `${(ms / 1000).toFixed(1).padStart(6)} s  ${part}`
+}

@@ -38,17 +38,17 @@ import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
 const DEFAULT_ROUNDS = 7
 
 /** Runs all scenarios one after the other and prints the report. Rejects when a contender does. */
-export async function runBench(bench: Bench, print: (text: string) => void = console.log): Promise<void> {
+export async function runBench(bench: Bench): Promise<void> {
   for (const scenario of bench.scenarios) checkScenario(scenario)
-  print(headerOf(bench))
+  console.log(headerOf(bench))
   for (const scenario of bench.scenarios) {
     const samples = await measure(scenario, scenario.rounds ?? bench.rounds ?? DEFAULT_ROUNDS)
-    print(formatScenario(scenario, samples))
+    console.log(formatScenario(scenario, samples))
   }
 }
 
 /** Runs one scenario: a warm-up round, then the measured ones, the contenders taking turns in each. */
-export async function measure({ contenders, isCold }: Scenario, rounds: number): Promise<Samples> {
+async function measure({ contenders, isCold }: Scenario, rounds: number): Promise<Samples> {
   const samples = new Map<string, Sample[]>(contenders.map(({ name }) => [name, []]))
   const ready: Contender[] = []
   try {

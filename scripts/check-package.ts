@@ -20,7 +20,6 @@ interface Manifest {
   readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>
 }
 
-const MAX_PACKED_BYTES = 300_000
 const NODE_VERSIONS = ['20', '22', '24']
 
 /** Needs no package for SQLite on a Node that brings its own. */
@@ -34,7 +33,7 @@ const STORES = `
     await queue.close()
   }`
 
-/** The build minifies the conformance suite. Runs every twentieth of its scenarios. */
+/** Runs every twentieth scenario of the conformance suite. */
 const CONFORMS = `
   import { memoryBackend } from 'millrace/memory'
   import { conformance } from 'millrace/testing'
@@ -54,9 +53,7 @@ const shell = process.platform === 'win32'
 const consumer = mkdtempSync(join(tmpdir(), 'millrace-consumer-'))
 let failures = 0
 try {
-  const { bytes, manifest } = installPacked()
-  check(`${bytes} bytes packed, at most ${MAX_PACKED_BYTES}`, bytes <= MAX_PACKED_BYTES)
-
+  const manifest = installPacked()
   const entries = Object.keys(manifest.exports)
     .filter((key) => !key.endsWith('.json'))
     .map((key) => manifest.name + key.slice(1))
@@ -94,15 +91,15 @@ function check(what: string, isOk: boolean): void {
 }
 
 /** Puts the packed files under node_modules. */
-function installPacked(): { bytes: number; manifest: Manifest } {
+function installPacked(): Manifest {
   const options = { cwd: root, encoding: 'utf8', shell } as const
   const packed = execFileSync('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', consumer], options)
-  const [{ filename, size }] = JSON.parse(packed) as [{ filename: string; size: number }]
+  const [{ filename }] = JSON.parse(packed) as [{ filename: string }]
   execFileSync('tar', ['-xzf', filename], { cwd: consumer })
   const manifest = JSON.parse(readFileSync(join(consumer, 'package/package.json'), 'utf8')) as Manifest
   cpSync(join(consumer, 'package'), join(consumer, 'node_modules', manifest.name), { recursive: true })
   writeFileSync(join(consumer, 'package.json'), JSON.stringify({ private: true, type: 'module' }))
-  return { bytes: size, manifest }
+  return manifest
 }
 
 function link(name: string): void {

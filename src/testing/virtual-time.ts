@@ -14,6 +14,7 @@ import { TestScheduler } from 'rxjs/testing'
 import { Expectations } from './expectations.js'
 
 type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
+type Expectation<T> = ReturnType<typeof TestScheduler.prototype.expectObservable<T>>
 
 /** How many real immediates may follow each other within a frame. */
 const MOST_TURNS = 10
@@ -39,7 +40,7 @@ export class VirtualTime extends TestScheduler {
     this['runMode'] = true
   }
 
-  override expectObservable<T>(observable: Observable<T>, subscription: string | null = null) {
+  override expectObservable<T>(observable: Observable<T>, subscription: string | null = null): Expectation<T> {
     return this.#expectations.trace(super.expectObservable(observable, subscription), this['flushTests'].at(-1))
   }
 

@@ -6,6 +6,7 @@ import type { Delivery } from '../contract/delivery.js'
 import type { SourceOptions } from '../contract/queue.js'
 import type { QueueSource } from '../contract/source.js'
 import { helpersOf, type MarbleHelpers } from './marbles.js'
+import { supervised } from './supervised.js'
 import { type CancelWay, type Findings, verify } from './sweep-checks.js'
 import type { Arrival, TestQueue, TestQueueOptions } from './test-queue.js'
 import { VirtualTime } from './virtual-time.js'
@@ -67,6 +68,7 @@ const LONGEST_RUN = 1_000_000
  * left, and every message must be acked once or be back in its old place with its attempt unchanged.
  *
  * Fulfils with the number of runs. Rejects with an `AssertionError` that names the way, the instant and the broken rule.
+ * A forgotten `await` fails the test as it does with `marbles`.
  *
  * @example
  * ```ts
@@ -77,7 +79,11 @@ const LONGEST_RUN = 1_000_000
  * })
  * ```
  */
-export async function cancelSweep<T = string>(sweep: CancelSweep<T>): Promise<SweepReport> {
+export function cancelSweep<T = string>(sweep: CancelSweep<T>): Promise<SweepReport> {
+  return supervised(runSweep(sweep))
+}
+
+async function runSweep<T>(sweep: CancelSweep<T>): Promise<SweepReport> {
   const probe = new SweepRun(sweep, 'stop', { frame: sweep.frames, late: true })
   await probe.check()
   let runs = 0

@@ -2,13 +2,14 @@
  * Marble tests of queues and pipelines, in virtual time.
  */
 import type { TestScheduler } from 'rxjs/testing'
+import { supervised } from './supervised.js'
 import { type Arrival, arrive, TestQueue, type TestQueueOptions } from './test-queue.js'
 import { VirtualTime } from './virtual-time.js'
 
 type RunHelpers = Parameters<Parameters<TestScheduler['run']>[0]>[0]
 
 /** The helpers of a marble test: those of RxJS, and queues whose arrivals are marbles. */
-export interface MarbleHelpers extends Omit<RunHelpers, 'animate' | 'flush'> {
+export interface MarbleHelpers extends Omit<RunHelpers, 'flush'> {
   readonly scheduler: TestScheduler
   /**
    * Makes a queue on a memory backend in virtual time. Each marble enqueues a message in its frame. The character is the id
@@ -43,6 +44,8 @@ const MAX_FRAMES = 100_000
  * The test and its handlers may be async functions. The next frame begins only when all promises of this one have settled.
  * Operators of RxJS such as `delay` and `timer` use virtual time. Tests that are started together run one after the other.
  *
+ * Await it. If you forget that, a test of Vitest or `node:test` still waits for it, and fails with its error.
+ *
  * @example
  * ```ts
  * await marbles(({ testQueue, expectObservable, expectSubscriptions }) => {
@@ -58,7 +61,7 @@ export function marbles(
   { maxFrames = MAX_FRAMES }: MarbleOptions = {},
 ): Promise<void> {
   const time = new VirtualTime(maxFrames)
-  return time.play(() => test(helpersOf(time)))
+  return supervised(time.play(() => test(helpersOf(time))))
 }
 
 /** Makes the helpers of a test. */
@@ -71,6 +74,7 @@ export function helpersOf(time: VirtualTime): MarbleHelpers {
     time: time.createTime.bind(time),
     expectObservable: time.expectObservable.bind(time) as RunHelpers['expectObservable'],
     expectSubscriptions: time.expectSubscriptions.bind(time),
+    animate: (marbles) => time.animate(marbles),
     flush: () => time.until(),
     testQueue: <T>(
       marbles: string,

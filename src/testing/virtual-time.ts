@@ -5,6 +5,7 @@
  * for the same frame. When nothing is left to do, time jumps to the next frame with an action.
  */
 import type { Observable } from 'rxjs'
+import { animationFrameProvider } from 'rxjs/internal/scheduler/animationFrameProvider'
 import { dateTimestampProvider } from 'rxjs/internal/scheduler/dateTimestampProvider'
 import { immediateProvider } from 'rxjs/internal/scheduler/immediateProvider'
 import { intervalProvider } from 'rxjs/internal/scheduler/intervalProvider'
@@ -48,6 +49,13 @@ export class VirtualTime extends TestScheduler {
     return this.#expectations.trace(super.expectSubscriptions(windows), this['flushTests'].at(-1))
   }
 
+  /** Paints an animation frame of RxJS at each marble. */
+  animate(marbles: string): void {
+    const { animate, delegate } = this['createAnimator']()
+    animationFrameProvider.delegate = delegate
+    animate(marbles)
+  }
+
   /** Fulfils when everything that is scheduled up to a frame has happened. Default: the last frame. */
   until(frame = this.#lastFrame): Promise<void> {
     return new Promise((resolve) => this.#waiting.push({ frame, resolve }))
@@ -80,6 +88,7 @@ export class VirtualTime extends TestScheduler {
     performanceTimestampProvider.delegate = this
     return () => {
       TestScheduler.frameTimeFactor = frameTimeFactor
+      animationFrameProvider.delegate = undefined
       for (const provider of [immediateProvider, intervalProvider, timeoutProvider]) provider.delegate = undefined
       for (const provider of [dateTimestampProvider, performanceTimestampProvider]) provider.delegate = undefined
     }

@@ -1,0 +1,4 @@
+import { it } from 'node:test'
+import { register } from './tests.js'
+
+register(it)

@@ -1,0 +1,4 @@
+import { it } from 'vitest'
+import { register } from './tests.js'
+
+register(it)

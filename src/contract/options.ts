@@ -6,11 +6,15 @@ import { describeValue, InvalidOptionError } from './errors.js'
 /** Checks one value. Throws an `InvalidOptionError` that names `field` when the value does not fit. */
 export type Rule = (value: unknown, field: string) => void
 
+/** Deprecated options. No backend has ever taken a value for them, but programs may pass `undefined`. */
+const DEPRECATED = ['group', 'partition']
+
 /** Checks an options object. `what` is the name of the object in error messages. */
 export function checkOptions(options: unknown, what: string, rules: Readonly<Record<string, Rule>>): void {
   if (options === undefined) return
   record(options, what)
   for (const [name, value] of Object.entries(options as object)) {
+    if (value === undefined && DEPRECATED.includes(name)) continue
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined
     const field = `${what}.${name}`
     if (!rule) throw unknownOption(field, value, Object.keys(rules))

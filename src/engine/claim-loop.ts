@@ -41,7 +41,8 @@ export interface ClaimLoopOwner extends ScopeMember {
 }
 
 /** The options of a source with their defaults. */
-export interface ConsumerOptions extends Required<Omit<SourceOptions, 'signal' | 'until' | 'credit'>> {
+export interface ConsumerOptions
+  extends Required<Pick<SourceOptions, 'autoAck' | 'drainMs' | 'graceMs' | 'leaseMs' | 'maxLeaseMs'>> {
   /** Stops the consumer. Its waiting readers get an `AbortError`. */
   readonly signal: AbortSignal | undefined
   readonly until: SourceOptions['until']

@@ -32,6 +32,8 @@ export interface Policies {
   readonly observers?: readonly ((delivery: FailedDelivery, error: unknown) => void)[]
   /** The queue that gets messages without an attempt left. */
   readonly exhaustedTo?: ForwardTarget<never>
+  /** Without `later`, the first attempt that fails is the last. */
+  readonly isFinal?: boolean
 }
 
 /** A delivery with the policies that it has passed. */
@@ -63,9 +65,7 @@ export async function decide(delivery: FailedDelivery, error: unknown, run?: num
   const { held, policies } = delivery
   const restMs = restMsOf(error)
   if (restMs !== undefined) return { kind: 'release', restMs }
-  // A handler that rejects after a cancel has not failed, whatever its error: a client that it aborted may throw anything.
-  if (held.abortReason instanceof CancelledError || held.abortReason instanceof MessageCancelledError)
-    return { kind: 'release' }
+  if (isCancelled(held)) return { kind: 'release' }
   for (const { when, to } of policies.deadLetters ?? [])
     if (await callPolicy(delivery, () => when(error, delivery))) return { kind: 'dead-letter', to }
   for (const observe of policies.observers ?? []) observe(delivery, error)
@@ -73,9 +73,19 @@ export async function decide(delivery: FailedDelivery, error: unknown, run?: num
   if (run !== undefined && run <= times && held.isHeld && held.owner.isOpen)
     return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.owner.queue.clock.random()) }
   if (isRequest(delivery.id)) return { kind: 'dead-letter', to: undefined }
+  if (retriesNothing(policies)) return { kind: 'dead-letter', to: policies.exhaustedTo }
   await held.owner.queue.refreshSettings()
   if (policies.exhaustedTo && isLastAttempt(delivery)) return { kind: 'dead-letter', to: policies.exhaustedTo }
   return { kind: 'requeue', delayMs: await retryDelayMs(delivery, error) }
+}
+
+/** A handler that rejects after a cancel has not failed, whatever its error: a client that it aborted may throw anything. */
+function isCancelled({ abortReason }: HeldClaim): boolean {
+  return abortReason instanceof CancelledError || abortReason instanceof MessageCancelledError
+}
+
+function retriesNothing({ isFinal = false, later }: Policies): boolean {
+  return isFinal && later === undefined
 }
 
 async function retryDelayMs(delivery: FailedDelivery, error: unknown): Promise<number> {

@@ -15,6 +15,8 @@ export interface TestQueueOptions<T> extends Partial<Omit<QueueOptions<T>, 'back
   /** How long calls of the driver take. Default: the store answers in the same frame. */
   readonly latencies?: Latencies
   readonly faults?: readonly Fault[]
+  /** As on Redis, a consumer with many lanes may have two claims on their way. Default false. */
+  readonly pipelined?: boolean
 }
 
 /** A real `Queue` on a memory backend in virtual time. It also shows what happens to its messages. */
@@ -40,10 +42,11 @@ export class TestQueue<T> extends Queue<T> {
 
   /** @internal */
   constructor(name: string, scheduler: SchedulerLike, options: TestQueueOptions<T>) {
-    const { latencies, faults, ...queueOptions } = options
+    const { latencies, faults, pipelined = false, ...queueOptions } = options
     const record = new ClaimRecord(scheduler)
     const store = new MemoryBackend(scheduler)
-    const backend = faultyBackend(recordingBackend(store, scheduler, record, latencies), faults)
+    const recording = recordingBackend(store, scheduler, record, latencies)
+    const backend = faultyBackend({ ...recording, features: { ...store.features, pipelined } }, faults)
     super(name, { ...queueOptions, backend })
     this.backend = backend
     this.acks = record.acks

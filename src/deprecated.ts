@@ -1,0 +1,68 @@
+/**
+ * Names and forms that earlier releases of `millrace` exported. Only `index.ts` imports this file.
+ */
+import type { Observable } from 'rxjs'
+import type { Flow } from './contract/flow.js'
+import { checkOptions } from './contract/options.js'
+import { deadLetterOptions } from './contract/rules.js'
+import { type DeadLetterOptions, deadLetter as deadLetterByRule } from './operators/dead-letter.js'
+import { mergeMapSettled, type Settled } from './operators/merge-map-settled.js'
+import { policyOperator, type WithDeliveries } from './operators/transform.js'
+
+declare module './contract/queue.js' {
+  interface EnqueueOptions {
+    /** @deprecated Leave it out. Only `undefined` is accepted. */
+    readonly partition?: string | undefined
+  }
+  interface SourceOptions {
+    /** @deprecated Leave it out, or use a `Topic`. A queue accepts only `undefined`. */
+    readonly group?: string | undefined
+    /** @deprecated Leave it out. Only `undefined` is accepted. */
+    readonly partition?: string | undefined
+  }
+}
+
+/** @deprecated Write `mergeMapSettled`. */
+export const process: typeof mergeMapSettled = mergeMapSettled
+
+/** @deprecated Write `Settled`. */
+export type Processed<T, R> = Settled<T, R>
+
+/** @deprecated Write `Promise`. */
+export type Reply<T> = Promise<T>
+
+/** @deprecated Write `Promise.resolve(value)`. */
+export function replied<T>(value: T): Promise<T> {
+  return Promise.resolve(value)
+}
+
+/** @deprecated Write `Promise.reject(error)`. */
+export function refused<T = never>(error: Error): Promise<T> {
+  const refusal = Promise.reject(error)
+  // A refusal may be made long before it is used, and must not end the process meanwhile.
+  refusal.catch(() => {})
+  return refusal
+}
+
+/** @deprecated Releases no longer make a message a dead letter. For a limit of your own, read `delivery.deliveryCount`. */
+export const DELIVERIES_PER_ATTEMPT = 3
+
+type PolicyOperator = <V extends WithDeliveries>(source: Observable<V>) => Flow<V>
+
+interface BareDeadLetter {
+  /**
+   * Failure policy: every failure is final, unless a policy nearer to the handler takes it.
+   *
+   * @deprecated Write `deadLetter({ when: () => true })`. Together with `retryInPlace`, give the queue `maxDeliveries: 1`.
+   */
+  // biome-ignore lint/style/useShorthandFunctionType: editors read the tag from a call signature
+  <T = never>(options?: DeadLetterOptions<T>): PolicyOperator
+}
+
+// The order of the types matters: the compiler takes the first form that fits, and only the second is deprecated.
+export const deadLetter: typeof deadLetterByRule & BareDeadLetter = <T>(options: DeadLetterOptions<T> = {}) => {
+  checkOptions(options, 'deadLetter', deadLetterOptions)
+  if (options.to !== undefined || options.when !== undefined) return deadLetterByRule(options)
+  // No failure gets past this policy, so it replaces those before it. A circuit breaker still counts.
+  return policyOperator('deadLetter', ({ observers = [] }) => ({ observers, isFinal: true }))
+}

@@ -1,0 +1,31 @@
+/**
+ * Reads the routes, their methods and their arguments from a running server. Its refusals name what it would accept.
+ */
+import { Queue } from 'millrace'
+import { serve } from 'millrace/http'
+import { memoryBackend } from 'millrace/memory'
+import type { Surface } from './entries.js'
+
+export async function readRoutes(): Promise<Surface> {
+  await using queue = new Queue('NAME', { backend: memoryBackend() })
+  await using server = await serve({ queues: [queue], authorize: () => true })
+  const surface: Surface = new Map()
+  for (const action of await namesIn(await fetch(server.url), 'actions')) {
+    const route = `/queues/NAME/${action}`
+    const method = (await fetch(server.url + route, { method: 'PUT' })).headers.get('allow') ?? 'none'
+    surface.set(route, { isOptional: true, direction: 'in', types: [method] })
+    const refusal = await (method === 'GET'
+      ? fetch(`${server.url}${route}?unknown=1`)
+      : fetch(server.url + route, { method, body: '{"unknown": 1}' }))
+    for (const name of await namesIn(refusal, 'options'))
+      surface.set(`${route}.${name}`, { isOptional: true, direction: 'in', types: ['argument'] })
+  }
+  return surface
+}
+
+async function namesIn(refusal: Response, list: 'actions' | 'options'): Promise<string[]> {
+  const { message } = (await refusal.json()) as { message: string }
+  const [, names] = message.split(`The ${list} are`)
+  if (names === undefined) throw new Error(`${refusal.url} does not name its ${list}: ${message}`)
+  return names.match(/[\w-]+/g) ?? []
+}

@@ -41,6 +41,8 @@ export default defineConfig({
   plugins: [coverageOfFastLane],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
+  // By default, Vite leaves .cts files out.
+  oxc: { include: /\.[cm]?ts$/ },
   test: {
     projects: [
       {

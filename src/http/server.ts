@@ -11,7 +11,7 @@ import { ClosedError, describeValue, InvalidOptionError } from '../contract/erro
 import { callable, checkOptions, integer, name, type Rule, record } from '../contract/options.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { Queue } from '../queue.js'
-import { clientPackage } from '../sources/backend/client-package.js'
+import { explainMissing } from '../sources/backend/client-package.js'
 import { Topic } from '../topic.js'
 import { ACTIONS, type Action } from './actions.js'
 import { Exchange } from './exchange.js'
@@ -74,12 +74,10 @@ class Server {
   constructor(readonly options: HttpOptions) {}
 
   async listen(): Promise<string> {
-    const { Hono } = clientPackage<typeof import('hono')>('http', 'hono')
-    const { getRequestListener } = clientPackage<typeof import('@hono/node-server')>('http', '@hono/node-server')
-    const { RESPONSE_ALREADY_SENT } = clientPackage<typeof import('@hono/node-server/utils/response')>(
-      'http',
-      '@hono/node-server/utils/response',
-    )
+    const { Hono } = await import('hono').catch(explainMissing('http', 'hono'))
+    const needsServer = explainMissing('http', '@hono/node-server')
+    const { getRequestListener } = await import('@hono/node-server').catch(needsServer)
+    const { RESPONSE_ALREADY_SENT } = await import('@hono/node-server/utils/response').catch(needsServer)
     const app = new Hono<{ Bindings: HttpBindings }>().on('ALL', ['/queues/:queue/:action', '*'], async (routed) => {
       const answer = this.#answer(routed)
       this.#answers.add(answer)

@@ -1,3 +1,8 @@
+/**
+ * Loads the optional packages. A static import of a missing package would end the program before we can say what to install.
+ *
+ * Bundlers and file tracers follow only a literal name, so each caller names its package itself.
+ */
 import { createRequire } from 'node:module'
 import { BackendError, InvalidOptionError } from '../../contract/errors.js'
 
@@ -9,16 +14,29 @@ export function invalidTarget(target: unknown, expected: string): InvalidOptionE
   return new InvalidOptionError('target', typeof target === 'object' && target !== null ? HIDDEN : target, expected)
 }
 
+/** Returns the handler for a failed `require()` or `import()`. It throws, and says what to install if the package is missing. */
+export function explainMissing(entry: string, name: string): (cause: unknown) => never {
+  return (cause) => {
+    const { code } = cause as { readonly code?: unknown }
+    if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') throw cause
+    throw new BackendError(`millrace/${entry} needs the package ${name}: npm install ${name}`, { cause })
+  }
+}
+
 /**
- * Loads the client package of a backend. The package is optional, so this is no static import: a missing package would
- * then end the program before this function can say what to install.
+ * Loads a CommonJS package at once, by the function of a `.cts` file.
+ *
+ * In a bundle that is an ES module, the package has no `require` for Node's modules and no `__dirname`. So both are globals while
+ * it loads. Everywhere else the package sees its own.
  */
-export function clientPackage<T>(backend: string, name: string): T {
+export function clientPackage<T>(entry: string, name: string, load: (fail: (cause: unknown) => never) => T): T {
+  // Where esbuild writes CommonJS, `import.meta` is empty.
+  const globals = { require: createRequire(import.meta.url ?? __filename), __dirname: '.' }
+  const added = Object.entries(globals).filter(([key]) => !(key in globalThis))
+  Object.assign(globalThis, Object.fromEntries(added))
   try {
-    // Where esbuild writes CommonJS, `import.meta` is empty.
-    return createRequire(import.meta.url ?? __filename)(name) as T
-  } catch (cause) {
-    if ((cause as { readonly code?: unknown }).code !== 'MODULE_NOT_FOUND') throw cause
-    throw new BackendError(`millrace/${backend} needs the package ${name}: npm install ${name}`, { cause })
+    return load(explainMissing(entry, name))
+  } finally {
+    for (const [key] of added) Reflect.deleteProperty(globalThis, key)
   }
 }

@@ -2,6 +2,9 @@ import type { Etcd3, IOptions, Namespace } from 'etcd3'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { clientPackage, HIDDEN, invalidTarget } from '../backend/client-package.js'
 import { EtcdClient } from './client.js'
+import { withProtoFiles } from './proto-files.js'
+// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+import requireEtcd3 from './require-etcd3.cjs'
 
 /** A client of etcd3 or a namespace of one, whose options are copied, or the options of one. */
 export type EtcdTarget = Etcd3 | Namespace | EtcdOptions
@@ -15,7 +18,7 @@ export interface EtcdOptions extends IOptions {
 /** Checks the target of `etcdBackend`, without I/O. Returns the function that creates our client. */
 export function clientFactory(target: EtcdTarget): () => EtcdClient {
   const { options, prefix } = readTarget(target)
-  const { Etcd3 } = clientPackage<typeof import('etcd3')>('etcd', 'etcd3')
+  const { Etcd3 } = withProtoFiles(() => clientPackage('etcd', 'etcd3', requireEtcd3))
   return () => new EtcdClient((own) => new Etcd3(own), options, prefix)
 }
 

@@ -2,8 +2,8 @@
  * The parts of better-sqlite3 and of Node's own `node:sqlite` that this backend uses. Both run each statement on this
  * thread. Only this file and `errors.ts` know the differences between them.
  */
+import { createRequire } from 'node:module'
 import { BackendError } from '../../contract/errors.js'
-import { clientPackage } from '../backend/client-package.js'
 import { isInTransaction } from './errors.js'
 
 export interface SqliteStatement {
@@ -33,7 +33,9 @@ export type SqliteConstructor = new (
 /** better-sqlite3 if it loads, and otherwise `node:sqlite`. */
 export function installedSqlite(): SqliteConstructor {
   try {
-    const Sqlite = clientPackage<SqliteConstructor>('sqlite', 'better-sqlite3')
+    // File tracers follow this `require`, and esbuild does not: inside a bundle, the package would not find its binary.
+    const require = createRequire(import.meta.url ?? __filename)
+    const Sqlite: SqliteConstructor = require('better-sqlite3')
     // Load the binary too. It is missing if the package manager ran no install scripts, and unfit after an update of
     // Node.
     new Sqlite(':memory:', { timeout: 0, readonly: false }).close()
@@ -41,7 +43,8 @@ export function installedSqlite(): SqliteConstructor {
   } catch (cause) {
     const builtIn = process.getBuiltinModule?.('node:sqlite') as { DatabaseSync: SqliteConstructor } | undefined
     if (builtIn) return builtIn.DatabaseSync
-    const remedy = `npm ${cause instanceof BackendError ? 'install' : 'rebuild'} better-sqlite3, or use Node 22.13 or later`
+    const isMissing = (cause as { readonly code?: unknown }).code === 'MODULE_NOT_FOUND'
+    const remedy = `npm ${isMissing ? 'install' : 'rebuild'} better-sqlite3, or use Node 22.13 or later`
     throw new BackendError(`millrace/sqlite needs the package better-sqlite3: ${remedy}`, { cause })
   }
 }

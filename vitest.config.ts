@@ -1,7 +1,8 @@
 /**
  * The lanes, told apart by where a file is:
  *
- * - checks: lint, types, unused code and the package, each by its npm script.
+ * - checks: lint, types and unused code, each by its npm script.
+ * - package: `test/package`: installs the package in each way, and uses it.
  * - types: `*.test-d.ts`: the compiler checks them, and nothing runs.
  * - conformance: `test/sources/*.test.ts`: real backends, real time.
  * - slow: `*.slow.test.ts`: crashes, soaks, whole processes.
@@ -15,6 +16,7 @@ import { SummaryReporter } from './test/support/summary-reporter.js'
 import { IS_WHOLE } from './test/support/whole.js'
 
 const checks = ['test/house/checks.test.ts']
+const packaged = ['test/package/*.test.ts']
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
@@ -50,7 +52,7 @@ export default defineConfig({
         test: {
           name: 'fast',
           include: ['test/**/*.test.ts'],
-          exclude: [...checks, ...conformance, ...slow],
+          exclude: [...checks, ...packaged, ...conformance, ...slow],
           // A timeout only ends a test that hangs. On a busy machine a test takes five times as long.
           testTimeout: 30_000,
           hookTimeout: 30_000,
@@ -84,6 +86,17 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'checks', include: checks, testTimeout: 600_000, ...inRealTime } },
+      {
+        extends: true,
+        test: {
+          name: 'package',
+          include: packaged,
+          globalSetup: 'test/package/global-setup.ts',
+          testTimeout: 600_000,
+          hookTimeout: 600_000,
+          ...inRealTime,
+        },
+      },
       {
         extends: true,
         test: {

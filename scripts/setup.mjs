@@ -1,18 +1,20 @@
 /**
  * Installs the packages of package-lock.json when node_modules is missing or differs from it.
  *
- * Builds better-sqlite3 only where this Node has no `node:sqlite`, or with `--all`: the tests and benches run on both. Where
- * npm finds no binary it compiles one, which takes a minute.
+ * Adds better-sqlite3, which has a lock of its own, only where this Node has no `node:sqlite`, or with `--all`: the tests and
+ * benches run on both. Where npm finds no binary it compiles one, which takes a minute.
  *
  * Silent when there is nothing to do. Uses only Node, because it runs before the installation.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, lstatSync, readFileSync } from 'node:fs'
+import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
+const SQLITE_FOLDER = 'scripts/better-sqlite3'
+const SQLITE = 'node_modules/better-sqlite3'
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
 function staleBecause() {
@@ -36,15 +38,18 @@ function readPackages(file) {
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).packages : undefined
 }
 
-/** The reason for a build of better-sqlite3, or undefined when it loads or nobody needs it. */
-function unbuiltBecause() {
-  if (process.getBuiltinModule?.('node:sqlite') && !process.argv.includes('--all')) return undefined
+/** Whether the better-sqlite3 below a folder has the locked version, and loads on this Node. */
+function hasSqlite(folder) {
+  const require = createRequire(import.meta.url)
+  const path = join(root, folder, SQLITE)
   try {
-    const Database = createRequire(import.meta.url)('better-sqlite3')
+    const Database = require(path)
     new Database(':memory:').close()
-    return undefined
+    return (
+      require(`${path}/package.json`).version === readPackages(`${SQLITE_FOLDER}/package-lock.json`)[SQLITE].version
+    )
   } catch {
-    return 'better-sqlite3 does not load'
+    return false
   }
 }
 
@@ -54,20 +59,14 @@ function headers() {
   return existsSync(join(prefix, 'include/node/node.h')) ? { npm_config_nodedir: prefix } : {}
 }
 
-/** Runs npm if there is a reason to. Answers whether all is well. */
-function npm(reason, ...args) {
-  if (reason === undefined) return true
-  if (lstatSync(join(root, 'node_modules'), { throwIfNoEntry: false })?.isSymbolicLink()) {
-    // Worktrees may share their packages. npm would delete them for all.
-    console.log(`setup: ${reason}, but node_modules is a link: run npm ${args.join(' ')} where it leads`)
-    return true
-  }
+/** Runs npm in a folder. Answers whether all is well. */
+function npm(reason, folder, ...args) {
   console.log(`setup: ${reason}, running npm ${args.join(' ')}`)
   // `npm run` names its own npm. Without it, take the npm on the PATH.
   const own = process.env.npm_execpath
   const [command, ...before] = own?.endsWith('.js') ? [process.execPath, own] : ['npm']
   const { status, error } = spawnSync(command, [...before, ...args], {
-    cwd: root,
+    cwd: join(root, folder),
     env: { ...process.env, ...headers() },
     stdio: 'inherit',
     shell: command === 'npm' && process.platform === 'win32',
@@ -76,6 +75,27 @@ function npm(reason, ...args) {
   return status === 0
 }
 
-// No other package needs its install script.
-const isReady = npm(staleBecause(), 'ci', '--ignore-scripts') && npm(unbuiltBecause(), 'rebuild', 'better-sqlite3')
-process.exitCode = isReady ? 0 : 1
+/** Worktrees may share their packages through a link. A change would hit them all. */
+function isShared(reason) {
+  const isLink = lstatSync(join(root, 'node_modules'), { throwIfNoEntry: false })?.isSymbolicLink()
+  if (isLink) console.log(`setup: ${reason}, but node_modules is a link: run npm run setup where it leads`)
+  return isLink
+}
+
+function installPackages() {
+  const reason = staleBecause()
+  // No package needs its install script, and the tests need no build.
+  return reason === undefined || isShared(reason) || npm(reason, '.', 'ci', '--ignore-scripts')
+}
+
+function linkSqlite() {
+  const isNeeded = process.argv.includes('--all') || !process.getBuiltinModule?.('node:sqlite')
+  const reason = 'better-sqlite3 is missing or unfit'
+  if (!isNeeded || hasSqlite('.') || isShared(reason)) return true
+  if (!hasSqlite(SQLITE_FOLDER) && !npm(reason, SQLITE_FOLDER, 'ci')) return false
+  rmSync(join(root, SQLITE), { recursive: true, force: true })
+  symlinkSync(join(root, SQLITE_FOLDER, SQLITE), join(root, SQLITE), 'junction')
+  return true
+}
+
+process.exitCode = installPackages() && linkSqlite() ? 0 : 1

@@ -3,7 +3,7 @@ import { exec } from 'node:child_process'
 import { promisify } from 'node:util'
 import { it } from 'vitest'
 
-it.each(['lint', 'types', 'unused', 'package'])('npm run %s', async (script) => {
+it.each(['lint', 'types', 'unused'])('npm run %s', async (script) => {
   // Rejects unless the script exits with 0. The error quotes only stderr, so all output goes there.
   await promisify(exec)(`npm run --silent ${script} 1>&2`)
 })

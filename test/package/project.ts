@@ -1,0 +1,60 @@
+/** A stranger's project: a folder outside the checkout, with only the packages that npm installs there. */
+import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect } from 'vitest'
+import { ROOT, type RunOptions, run } from './run.js'
+
+const manifest: { name: string; version: string; exports: object; peerDependenciesMeta: object } = JSON.parse(
+  readFileSync(join(ROOT, 'package.json'), 'utf8'),
+)
+
+export const ENTRIES = Object.keys(manifest.exports)
+  .filter((path) => !path.endsWith('.json'))
+  .map((path) => manifest.name + path.slice(1))
+
+/** The optional packages, without versions, as the manual names them. better-sqlite3 may need a compiler, and is left out. */
+export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
+
+const README_WORKER = /## A worker\n.*?```js\n(.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? ''
+
+const projects = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
+afterAll(() => rmSync(projects, { recursive: true, force: true }))
+
+export class Project {
+  readonly folder = mkdtempSync(join(projects, 'project-'))
+  readonly #options: RunOptions
+
+  constructor(options: RunOptions = {}) {
+    this.#options = options
+    this.write('package.json', '{}')
+  }
+
+  write(file: string, text: string): void {
+    writeFileSync(join(this.folder, file), text)
+  }
+
+  run(...command: string[]): Promise<string> {
+    return run(this.folder, command, this.#options)
+  }
+
+  async install(...packages: string[]): Promise<void> {
+    await this.run('npm', 'install', '--prefer-offline', '--no-audit', ...packages)
+  }
+
+  /** Links the better-sqlite3 of the checkout, which saves a minute of compiling. A later install removes the link. */
+  linkBetterSqlite(): void {
+    const path = 'node_modules/better-sqlite3'
+    symlinkSync(join(ROOT, path), join(this.folder, path), 'junction')
+  }
+
+  /** Runs the worker of the README, and then the command on its file. */
+  async expectReadmeToWork(): Promise<void> {
+    this.write('worker.mjs', README_WORKER)
+    const lines = (await this.run('node', 'worker.mjs')).trim().split('\n')
+    expect(lines.toSorted()).toEqual(Array.from({ length: 50 }, (_, n) => `sent mail ${n}`).toSorted())
+    // Without `--no`, npx would fetch a package of that name if ours had no command.
+    expect(await this.run('npx', '--no', '--', 'millrace', 'status', 'sqlite:mails.db')).toContain('mails')
+    expect(await this.run('npx', '--no', '--', 'millrace', '--version')).toBe(`${manifest.version}\n`)
+  }
+}

@@ -1,0 +1,29 @@
+import { execFile } from 'node:child_process'
+import { delimiter, dirname } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+/** `npm run` puts the tools of the checkout on the PATH. A stranger does not have them. */
+const PATH = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('.bin'))
+
+export interface RunOptions {
+  /** The Node that comes first on the PATH, so that npm runs on it too. Default: the one that runs the tests. */
+  readonly node?: string
+  readonly env?: NodeJS.ProcessEnv
+}
+
+/** Runs a program in a folder. Fulfils with its stdout. Rejects with all its output unless it exits with 0. */
+export function run(
+  cwd: string,
+  [program = '', ...args]: readonly string[],
+  options: RunOptions = {},
+): Promise<string> {
+  const path = [dirname(options.node ?? process.execPath), ...PATH].join(delimiter)
+  const env = { ...process.env, PATH: path, ...options.env }
+  return new Promise((resolve, reject) => {
+    execFile(program, args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout) =>
+      error ? reject(new Error(`${error.message}\n${stdout}`)) : resolve(stdout),
+    )
+  })
+}

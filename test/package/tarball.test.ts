@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, describe, expect, inject, it } from 'vitest'
+import { CLIENTS, ENTRIES, Project } from './project.js'
+import { ROOT, run } from './run.js'
+
+const tarball = inject('tarball')
+const bare = new Project()
+beforeAll(() => bare.install(tarball, 'rxjs'))
+
+describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
+  it('installs beside the newest clients, and runs the worker of the README and the command', async () => {
+    const project = new Project({ node })
+    // From Node 22 on, npm takes a better-sqlite3 that brings its binaries.
+    await project.install(tarball, 'rxjs', ...CLIENTS, ...(version === '20' ? [] : ['better-sqlite3']))
+    if (version === '20') project.linkBetterSqlite()
+    await project.expectReadmeToWork()
+  })
+
+  it.each([
+    ['module', 'await import'],
+    ['commonjs', 'require'],
+  ])('loads each entry without a client, as %s', async (type, load) => {
+    const lines = ENTRIES.map((entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`)
+    const loaded = await bare.run(node, `--input-type=${type}`, '--eval', lines.join('\n'))
+    expect(loaded.trim().split('\n')).toEqual(ENTRIES)
+  })
+})
+
+it('passes publint', async () => {
+  expect(await run(ROOT, ['npx', '--no', '--', 'publint', '--strict', tarball])).toContain('All good')
+})
+
+it.each(['.', 'scripts/better-sqlite3', 'bench/peers'])('names no registry in the lock file of %s', (folder) => {
+  expect(readFileSync(join(ROOT, folder, 'package-lock.json'), 'utf8')).not.toContain('"resolved"')
+})

@@ -28,7 +28,7 @@ beforeAll(async () => {
   ])
 })
 
-/** Compiles and runs a program that imports the entries. Library checks are on. */
+/** Compiles and runs a program that imports the entries. Returns the output of both. */
 async function compileAndRun(project: Project, tsc: string, entries: string[], file: string, settings: object) {
   const imports = entries.map((entry, index) => `export * as entry${index} from '${entry}'`)
   project.write(file, [PROGRAM, ...imports].join('\n'))
@@ -44,7 +44,9 @@ it.each([
   [7, 'main.mts', 'nodenext', 'nodenext'],
   [7, 'main.mts', 'esnext', 'bundler'],
 ] as const)('TypeScript %i compiles %s as %s, resolving as %s', async (version, file, module, moduleResolution) => {
-  const settings = { module, moduleResolution, types: ['node'], lib: ['es2022'] }
+  // TypeScript 5 takes seconds to check the libraries, so it does that once.
+  const skipLibCheck = version === 5 && module !== 'commonjs'
+  const settings = { module, moduleResolution, skipLibCheck, types: ['node'], lib: ['es2022'] }
   expect(await compileAndRun(full, COMPILERS[version], ENTRIES, file, settings)).toBe('')
 })
 

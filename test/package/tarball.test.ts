@@ -12,7 +12,9 @@ describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version
   it('installs beside the newest clients, and runs the worker of the README and the command', async () => {
     const project = new Project({ node })
     // From Node 22 on, npm takes a better-sqlite3 that brings its binaries.
-    await project.install(tarball, 'rxjs', ...CLIENTS, ...(version === '20' ? [] : ['better-sqlite3']))
+    await project.install('rxjs', ...CLIENTS, ...(version === '20' ? [] : ['better-sqlite3']))
+    // In one command, npm would choose the clients by our peer ranges, and hide a range that is too narrow.
+    await project.install(tarball)
     if (version === '20') project.linkBetterSqlite()
     await project.expectReadmeToWork()
   })

@@ -1,7 +1,6 @@
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
@@ -31,7 +30,7 @@ it('SQLite falls back to node:sqlite when better-sqlite3 was installed without i
   const beside = join(folder, 'unbuilt')
   mkdirSync(beside)
   copyFileSync(program, join(beside, 'open-all.mjs'))
-  const packages = fileURLToPath(new URL('../../../node_modules/', import.meta.url))
+  const packages = join(realpathSync(new URL('../../../node_modules/better-sqlite3', import.meta.url)), '..')
   for (const name of ['better-sqlite3', 'bindings', 'file-uri-to-path'])
     cpSync(join(packages, name), join(beside, 'node_modules', name), {
       recursive: true,

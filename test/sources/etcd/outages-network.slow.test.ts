@@ -1,86 +1,25 @@
 /** A network that cuts, delays or swallows data, and watches that die, while queues are at work. */
-import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
+import type { Queue } from 'millrace'
+import { afterAll, describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { Effects, timed } from '../../support/rig.js'
+import { timed } from '../../support/rig.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { connects, consume, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
-import { gate, pause, until } from '../../support/wait.js'
+import { followed, idsOf } from '../../support/traffic.js'
+import { pause, until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
-import { isTxn, leaseStates, Rig, urlOf } from './rig.js'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.js'
+import { ETCD } from './outage-store.js'
+import { isTxn, Rig, urlOf } from './rig.js'
 
-let server: EtcdServer
-let names = 0
-
-beforeAll(async () => {
-  server = await startEtcd()
-})
-
+const server = await startEtcd()
 afterAll(() => server.stop())
 
-function freshName(): string {
-  names += 1
-  return `net-${names}`
-}
+describeNetworkOutages(ETCD, server)
 
-describe.concurrent('a network under load', () => {
-  it('resets all connections again and again: each of 150 messages is handled once', async ({ onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const line = await rig.use(startTcpProxy(server.port))
-    const name = freshName()
-    const queues = Array.from({ length: 3 }, () => rig.queue(rig.backend(urlOf(line)), {}, name))
-    const effects = new Effects()
-    const consumers = consume(queues, effects, { ms: 5 })
-    let isOver = false
-    const resetting = (async () => {
-      let resets = 0
-      for (let before = -1; !isOver; resets += 1) {
-        await pause(50 + Math.random() * 350)
-        // Waits until each client got on. On a slow machine, resets without progress would count as an outage and fail calls.
-        await until('it got on', () => isOver || effects.size > before, 30_000)
-        await Promise.all(queues.map((queue) => queue.stats()))
-        before = effects.size
-        line.resetAll()
-      }
-      return resets
-    })()
-    await produce(queues, idsOf(150))
-    await until('all are handled', () => effects.size === 150, 60_000)
-    isOver = true
-    expect(await resetting).toBeGreaterThan(2)
-    await untilAcked(queues[0] as Queue<string>, 150, 60_000)
-    await consumers.stop()
-    expect(effects.doubled).toEqual([])
-    await expectStats(queues[0] as Queue<string>, {
-      ackedTotal: 150,
-      enqueuedTotal: 150,
-      ready: 0,
-      claimed: 0,
-      dead: 0,
-    })
-  })
-
-  it('delays replies by 50 ms: that costs time, and nothing else', async ({ onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const line = await rig.use(startTcpProxy(server.port))
-    line.delay(50)
-    const name = freshName()
-    const queues = Array.from({ length: 3 }, () => rig.queue(rig.backend(urlOf(line)), {}, name))
-    const effects = new Effects()
-    const events = eventsOf((queues[0] as Queue<string>).source())
-    const consumers = consume(queues, effects)
-    await produce(queues, idsOf(100))
-    await until('all are handled', () => effects.size === 100, 60_000)
-    await untilAcked(queues[0] as Queue<string>, 100, 60_000)
-    await consumers.stop()
-    expect([effects.doubled, events]).toEqual([[], []])
-    await expectStats(queues[0] as Queue<string>, { ackedTotal: 100, enqueuedTotal: 100, ready: 0, claimed: 0 })
-  })
-
+describe.concurrent('a member', () => {
   it.for([
     [14, 'etcdserver: leader changed', false],
     [14, 'etcdserver: request timed out', true],
@@ -92,97 +31,15 @@ describe.concurrent('a network under load', () => {
     [13, 'stream terminated by RST_STREAM with error code: INTERNAL_ERROR', true],
     [14, 'etcdserver: server stopped', false],
   ] as const)(
-    'with a member that answers %i %s (after storing the change: %s) gets the request again',
+    'that answers %i %s (after storing the change: %s) gets the request again',
     async ([code, message, ran], { onTestFinished }) => {
       const rig = new Rig(onTestFinished)
       const proxy = await rig.use(startEtcdProxy(server.port))
-      const queue = rig.queue(rig.backend(proxy.url), {}, freshName())
-      const effects = new Effects()
-      const source = queue.source()
-      const events = eventsOf(source)
-      const running = run(
-        pipe(
-          source,
-          mergeMap(({ id }: Delivery<string>) => effects.note(id), 2),
-        ),
+      await expectWorkDespiteRefusals(rig.queue(rig.backend(proxy.url)), (times) =>
+        proxy.lie({ code, message, times, match: isTxn, ran }),
       )
-      running.catch(() => {})
-      await queue.stats()
-      for (const [index, id] of idsOf(6).entries()) {
-        const lie = proxy.lie({ code, message, times: index % 2 === 0 ? 2 : 0, match: isTxn, ran })
-        expect(await queue.enqueue(id, { id })).toEqual({ id, status: 'enqueued' })
-        await until(`${id} is handled`, () => effects.size === index + 1, 8_000)
-        lie.end()
-      }
-      await until('the source has reconnected', () => events.at(-1)?.type !== 'reconnecting')
-      const summary = await source.stop().then(() => running)
-      expect([summary.acked, effects.doubled]).toEqual([6, []])
-      expect(events.filter(({ type }) => type === 'error')).toEqual([])
-      await expectStats(queue, { ackedTotal: 6, enqueuedTotal: 6, ready: 0, claimed: 0 })
     },
   )
-})
-
-describe.concurrent('a network that swallows everything for 6 s', () => {
-  it('costs no claim with a longer lease. All claims with a shorter one are reported as lost', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const line = await rig.use(startTcpProxy(server.port))
-    const backend = rig.backend(urlOf(line))
-    const long = rig.queue(backend, { leaseMs: 20_000 })
-    const short = rig.queue(backend, { leaseMs: 2_000 })
-    const elsewhere = rig.queue(rig.backend(server.url), { leaseMs: 20_000 }, short.name)
-    const silent = gate()
-    const reasons: unknown[] = []
-    const handled: string[] = []
-    let started = 0
-    const work = async (delivery: Delivery<string>) => {
-      started += 1
-      delivery.signal.addEventListener('abort', () => reasons.push(delivery.signal.reason.why))
-      await silent.promise
-      handled.push(`${delivery.id} ${delivery.attempt} ${delivery.signal.aborted}`)
-    }
-    const [longSource, shortSource] = [long.source(), short.source()]
-    const [longEvents, shortEvents] = [eventsOf(longSource), eventsOf(shortSource)]
-    const ends = [longSource, shortSource].map((source) => run(pipe(source, mergeMap(work, 3))))
-    for (const end of ends) end.catch(() => {})
-    const ids = idsOf(3)
-    await Promise.all([long, short].map((queue) => queue.enqueueAll(ids.map((id) => ({ payload: id, id })))))
-    await until('all are being handled', () => started === 6)
-
-    line.hold()
-    const began = performance.now()
-    const late = long.enqueue('late', { id: 'late' })
-    late.catch(() => {})
-    await until('the short leases are over', () => reasons.length === 3, 3_500)
-    expect(reasons).toEqual(['expired', 'expired', 'expired'])
-    // Others take them over while our handlers go on.
-    const taken = await Promise.all(ids.map(() => elsewhere.receive({ timeoutMs: 5_000 })))
-    expect(performance.now() - began).toBeLessThan(2_000 + 1_500)
-    expect(taken.map((delivery) => delivery?.attempt)).toEqual([2, 2, 2])
-    expect(await Promise.all(taken.map((delivery) => delivery?.ack()))).toEqual(ids.map(() => 'settled'))
-    await pause(Math.max(0, 6_000 - (performance.now() - began)))
-    silent.open()
-    line.resume()
-
-    expect(await late).toEqual({ id: 'late', status: 'enqueued' })
-    await until('the long ones are acked', async () => (await long.stats()).ackedTotal === 4, 10_000)
-    await Promise.all([longSource.stop(), shortSource.stop(), ...ends])
-    expect(handled.filter((each) => each.endsWith('false')).sort()).toEqual([
-      'late 1 false',
-      ...ids.map((id) => `${id} 1 false`),
-    ])
-    for (const heard of [connects(longEvents), connects(shortEvents)]) {
-      expect([heard[0], heard.at(-1)]).toEqual(['reconnecting', 'reconnected'])
-    }
-    expect(shortEvents.filter(({ type }) => type === 'lease-expired')).toHaveLength(3)
-    expect(longEvents.filter(({ type }) => type === 'lease-expired' || type === 'lease-lost')).toEqual([])
-    expect(leaseStates(longEvents)).not.toContain('expired')
-    expect(leaseStates(shortEvents)).toContain('expired')
-    await expectStats(long, { ackedTotal: 4, claimed: 0, ready: 0, dead: 0 })
-    await expectStats(short, { ackedTotal: 3, claimed: 0, ready: 0, dead: 0 })
-  })
 })
 
 /** A message that comes within this time was not found by the poll of {@link seldomPolled}. */
@@ -196,38 +53,10 @@ function seldomPolled(rig: Rig, url: string): Queue<string> {
       .queue(backend)
       .source()
       .subscribe({ error: () => {} })
-  return rig.queue(backend, {}, freshName())
+  return rig.queue(backend)
 }
 
-/** The client notices a silent connection after 9 s. Calls time out sooner. */
-const HALF_OPEN_MS = 12_000
-
 describe.concurrent('a half-open connection', () => {
-  it('is found and replaced within seconds, while claims and calls are on their way', async ({ onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const relay = await rig.use(startRelay(server.port))
-    const queue = rig.queue(rig.backend(urlOf(relay)), { leaseMs: 20_000 })
-    const producer = rig.queue(rig.backend(server.url), {}, queue.name)
-    await producer.enqueue('held', { id: 'held' })
-    const held = await queue.receive()
-    const waiting = followed(queue)
-    await producer.enqueue('a', { id: 'a' })
-    await until('it has come', () => waiting.seen.length === 1)
-    const made = relay.made
-    expect(relay.deafen()).toBeGreaterThan(0)
-    const tookMs = await timed(async () => {
-      await producer.enqueue('b', { id: 'b' })
-      const [acked, enqueued] = await Promise.all([held?.ack(), queue.enqueue('c', { id: 'c' })])
-      expect([acked, enqueued]).toEqual(['settled', { id: 'c', status: 'enqueued' }])
-      await until('both have come', () => waiting.seen.length === 3, HALF_OPEN_MS)
-    })
-    expect(tookMs).toBeLessThan(HALF_OPEN_MS)
-    expect(relay.made).toBeGreaterThan(made)
-    expect(waiting.seen).toEqual(['a 1', 'b 1', 'c 1'])
-    await waiting.stop()
-    await expectStats(producer, { ackedTotal: 4, ready: 0, claimed: 0 })
-  })
-
   it('is found and replaced within seconds, while a consumer only waits', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const relay = await rig.use(startRelay(server.port))
@@ -243,9 +72,9 @@ describe.concurrent('a half-open connection', () => {
     expect(relay.deafen()).toBeGreaterThan(0)
     const tookMs = await timed(async () => {
       await producer.enqueue('b', { id: 'b' })
-      await until('it has come', () => waiting.seen.length === 2, HALF_OPEN_MS)
+      await until('it has come', () => waiting.seen.length === 2, ETCD.withinMs.replacingHalfOpen)
     })
-    expect(tookMs).toBeLessThan(HALF_OPEN_MS)
+    expect(tookMs).toBeLessThan(ETCD.withinMs.replacingHalfOpen)
     expect(relay.made).toBeGreaterThan(made)
     await waiting.stop()
     await expectStats(producer, { ackedTotal: 2, ready: 0, claimed: 0 })

@@ -1,115 +1,21 @@
 /** A server that dies, restarts, freezes, compacts its revisions or is full, while consumers wait and work. */
 import { cp, rm } from 'node:fs/promises'
-import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
+import { type Delivery, type Queue, run } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { timed } from '../../support/rig.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { connects, expectAllOnce, followed, idsOf, nameOf } from '../../support/traffic.js'
+import { startEtcd } from '../../support/servers/etcd-server.js'
+import { connects, followed, idsOf, nameOf } from '../../support/traffic.js'
 import { pause, until, withoutTimers } from '../../support/wait.js'
-import { Rig, urlOf } from './rig.js'
+import { describeServerOutages } from '../outages/server.js'
+import { ETCD } from './outage-store.js'
+import { Rig } from './rig.js'
 
-describe.concurrent('a server that is down for 10 s', () => {
-  it('is reported once to each source, and cancels and waits work as ever', async ({ onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd())
-    const backend = rig.backend(server.url)
-    const queues = [rig.queue(backend), rig.queue(backend)] as const
-    const cancel = new AbortController()
-    const waiting = [...queues, queues[0]].map((queue) => followed(queue))
-    const cancelled = followed(queues[0], cancel.signal)
-    await Promise.all(queues.map((queue) => queue.stats()))
-    await until('both watch', async () => (await server.gateway.watchers()) === 2)
-
-    await server.kill()
-    const downAt = performance.now()
-    await until('each source reports the outage', () => waiting.every(({ events }) => connects(events).length === 1))
-    // `receive` does not report an empty queue, and keeps its timeout.
-    const [received, receivedMs] = await Promise.all([
-      queues[0].receive({ timeoutMs: 700 }).catch(nameOf),
-      timed(() => queues[1].receive({ timeoutMs: 700 }).catch(() => {})),
-    ])
-    expect(received).toBe('BackendUnavailableError')
-    expect(receivedMs).toBeLessThan(5_000)
-    await expect(queues[0].size()).rejects.toMatchObject({ name: 'BackendUnavailableError' })
-    const cancelMs = await timed(async () => {
-      cancel.abort()
-      expect(await cancelled.ended).toBe('AbortError')
-    })
-    expect(cancelMs).toBeLessThan(5_500)
-    await pause(Math.max(0, 5_000 - (performance.now() - downAt)))
-    const enqueued = queues[0].enqueue('while down', { id: 'd' })
-    await pause(Math.max(0, 9_000 - (performance.now() - downAt)))
-    expect(waiting.map(({ events }) => connects(events))).toEqual(waiting.map(() => ['reconnecting']))
-
-    await server.restart()
-    expect(await enqueued).toEqual({ id: 'd', status: 'enqueued' })
-    await queues[1].enqueueAll([{ payload: 'x' }, { payload: 'y' }])
-    await until('all have come', () => waiting.flatMap((each) => each.seen).length === 3, 8_000)
-    await until('each source has reconnected', () => waiting.every(({ events }) => connects(events).length === 2))
-    expect(waiting.map(({ events }) => connects(events))).toEqual(waiting.map(() => ['reconnecting', 'reconnected']))
-    expect(waiting.flatMap(({ events }) => events).filter(({ type }) => type === 'error')).toEqual([])
-    await Promise.all(waiting.map(({ stop }) => stop()))
-    expect(await Promise.all(waiting.map(({ ended }) => ended))).toEqual(waiting.map(() => 'complete'))
-  })
-
-  it('before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd())
-    await server.kill()
-    const queue = rig.queue(rig.backend(server.url))
-    const cancel = new AbortController()
-    const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
-    await until('the source reports the outage', () => cancelled.events.length > 0)
-    const calling = timed(async () => expect(await queue.enqueue('a').catch(nameOf)).toBe('BackendUnavailableError'))
-    const cancelMs = await timed(async () => {
-      cancel.abort()
-      expect(await cancelled.ended).toBe('AbortError')
-    })
-    expect(cancelMs).toBeLessThan(5_500)
-    const callMs = await calling
-    expect(callMs).toBeGreaterThan(5_000)
-    expect(callMs).toBeLessThan(12_000)
-    expect(await Promise.race([waiting.ended, pause(1_000).then(() => 'waits')])).toBe('waits')
-    await server.restart()
-    await queue.enqueue('b', { id: 'b' })
-    await until('it has come', () => waiting.seen.length > 0, 8_000)
-    await waiting.stop()
-    expect([waiting.seen.at(-1), connects(waiting.events)]).toEqual(['b 1', ['reconnecting', 'reconnected']])
-  })
-})
-
-/** Disturbs a server while consumers work. */
-type Disturbance = (server: EtcdServer) => Promise<unknown>
-
-async function frozen(server: EtcdServer, ms: number): Promise<void> {
-  server.freeze()
-  await pause(ms)
-  server.thaw()
-}
-
-const DISTURBANCES: readonly (readonly [string, number, number, Disturbance])[] = [
+describeServerOutages(ETCD, [
   ['compacts its old revisions', 100, Number.POSITIVE_INFINITY, ({ gateway }) => gateway.compact()],
-  ['is killed and started again', 900, 5, (server) => server.restart()],
-  ['freezes for 4 s', 500, 1, (server) => frozen(server, 4_000)],
-]
-
-describe.concurrent('a server under load', () => {
-  it.for(DISTURBANCES)(
-    'delivers each message once, although it %s',
-    async ([, everyMs, most, disturb], { onTestFinished }) => {
-      const rig = new Rig(onTestFinished)
-      const server = await rig.use(startEtcd())
-      const queues = [1, 2, 3].map(() => rig.queue(rig.backend(server.url), {}, 'work'))
-      await expectAllOnce(queues, () => disturb(server), { everyMs, most, count: 50, betweenMs: 50, withinMs: 20_000 })
-    },
-  )
-})
+])
 
 describe.concurrent('a server that was restored from a backup', () => {
   it('goes on from there: later messages are gone, and new ones are handled', async ({ onTestFinished }) => {
@@ -251,71 +157,6 @@ describe.concurrent('a server without free space', () => {
   })
 })
 
-describe.concurrent('closing', () => {
-  it('settles in time while the server is down, or dies in the meantime', async ({ onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd())
-    const line = await rig.use(startTcpProxy(server.port))
-    const [idle, working, dying] = [1, 2, 3].map(() => rig.queue(rig.backend(urlOf(line)), { leaseMs: 20_000 })) as [
-      Queue<string>,
-      Queue<string>,
-      Queue<string>,
-    ]
-    const waiting = followed(idle)
-    await Promise.all([working, dying].map((queue) => queue.enqueue('a', { id: 'a' })))
-    await Promise.all([working, dying].map((queue) => queue.receive()))
-    await idle.stats()
-    // The server runs the release of the closing queue, and dies before the reply arrives.
-    line.hold('replies')
-    const onServer = rig.queue(rig.backend(server.url), {}, dying.name)
-    const closingMs = timed(async () => {
-      expect(await dying.close({ graceMs: 300 })).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })
-    })
-    await until('the release has arrived', async () => (await onServer.stats()).ready === 1)
-    await server.kill()
-    line.resetAll()
-    const tookMs = await Promise.all([
-      closingMs,
-      timed(() => idle.close({ graceMs: 300 })),
-      timed(async () => expect(await working.close({ graceMs: 300 })).toMatchObject({ released: 0, abandoned: 1 })),
-    ])
-    for (const ms of tookMs) expect(ms).toBeLessThan(5_300 + 1_000 + 2_500)
-    expect(await waiting.ended).toBe('ClosedError')
-    await server.restart()
-    line.resume()
-    await expectStats(onServer, { ready: 1, claimed: 0, enqueuedTotal: 1 })
-  })
-
-  it('with a handler that never ends sends nothing more to the server, and leaves no connection', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd())
-    const proxy = await rig.use(startEtcdProxy(server.port))
-    const queue = rig.queue(rig.backend(proxy.url), { leaseMs: 6_000 })
-    let started = 0
-    const stuck = mergeMap(() => {
-      started += 1
-      return new Promise(() => {})
-    }, 2)
-    const running = run(pipe(queue.source(), stuck)).catch(nameOf)
-    await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-    await until('they are stuck', () => started === 2)
-    const closeMs = await timed(async () =>
-      expect(await queue.close({ graceMs: 1_000 })).toMatchObject({ released: 2 }),
-    )
-    // A close takes its grace, and at most five seconds for the releases.
-    expect(closeMs).toBeLessThan(1_000 + 5_000)
-    expect(await running).toBe('ClosedError')
-    await until('no connection stays', () => proxy.connections === 0, 1_000)
-    const asked = proxy.count()
-    await pause(3_000)
-    expect(proxy.calls.slice(asked).map(({ method }) => method)).toEqual([])
-    expect(await server.gateway.leases()).toEqual([])
-    await expectStats(rig.queue(rig.backend(server.url), {}, queue.name), { ready: 2, claimed: 0 })
-  })
-})
-
 describe('closing a queue with an idle source', () => {
   it('waits for no timer, and leaves no connection', async () => {
     const rig = new Rig(onTestFinished)
@@ -331,23 +172,7 @@ describe('closing a queue with an idle source', () => {
   })
 })
 
-describe('closing in an outage', () => {
-  it('leaves no timer, also while the client waits to connect again', async () => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd())
-    await server.kill()
-    const timers = () => process.getActiveResourcesInfo().filter((each) => each === 'Timeout').length
-    await pause(500)
-    const before = timers()
-    const queues = Array.from({ length: 20 }, () => rig.queue(rig.backend(server.url)))
-    for (const queue of queues) queue.source().subscribe({ error: () => {} })
-    const answers = queues.map((queue) => queue.enqueue('a').catch(nameOf))
-    await pause(2_000)
-    for (const queue of queues) await Promise.all([queue.close({ graceMs: 0 }), pause(40)])
-    await until('no timer is left', () => timers() <= before, 4_000)
-    expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
-  })
-
+describe('closing', () => {
   it('leaves nothing open, at once or while the backend connects', async () => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())

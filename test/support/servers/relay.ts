@@ -5,6 +5,8 @@ const HOST = '127.0.0.1'
 /** A relay in front of a server. A test can silence single connections. */
 export interface Relay {
   readonly port: number
+  /** The number of open connections. */
+  readonly connections: number
   /** The number of connections so far. */
   readonly made: number
   /** Silences the matching open connections in both directions. New connections work. */
@@ -57,6 +59,9 @@ export async function startRelay(targetPort: number): Promise<Relay> {
   const chosen = (fits: (connection: RelayedConnection) => boolean) => [...open].filter(fits)
   return {
     port,
+    get connections() {
+      return open.size
+    },
     get made() {
       return made
     },

@@ -1,0 +1,28 @@
+/** etcd, as the outage suite sees it. */
+import { etcdBackend } from 'millrace/etcd'
+import { expect } from 'vitest'
+import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import type { Store } from '../outages/store.js'
+import { leaseStates, urlOf } from './rig.js'
+
+export const ETCD: Store<EtcdServer> = {
+  start: () => startEtcd(),
+  backend: (port) => etcdBackend({ hosts: urlOf({ port }) }),
+  listenedQueues: ({ gateway }) => gateway.watchers(),
+  heldForClients: ({ gateway }) => gateway.leases(),
+  expectAfterSilence: (ofLongLease, ofShortLease) => {
+    expect(leaseStates(ofLongLease)).not.toContain('expired')
+    expect(leaseStates(ofShortLease)).toContain('expired')
+  },
+  load: 100,
+  maxConnectsInOutage: 200,
+  givesUpMs: [5_000, 12_000],
+  withinMs: {
+    // The client notices a silent connection after 9 s. Calls time out sooner.
+    replacingHalfOpen: 12_000,
+    deliveringAfterRestart: 8_000,
+    workingOffBacklog: 20_000,
+    closingInOutage: 8_800,
+    lastTimerAfterClose: 4_000,
+  },
+}

@@ -1,0 +1,181 @@
+/** The outage suite, part one: a network that cuts, delays or swallows data while queues are at work. */
+import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { eventsOf } from '../../support/events.js'
+import { expectStats } from '../../support/queues.js'
+import { Effects, timed } from '../../support/rig.js'
+import { startRelay } from '../../support/servers/relay.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { connects, consume, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
+import { gate, pause, until } from '../../support/wait.js'
+import { OutageRig, type Server, type Store } from './store.js'
+
+const RESETS = 5
+
+/** Registers the tests. They share `server`, which nothing disturbs. */
+export function describeNetworkOutages<S extends Server>(store: Store<S>, server: S): void {
+  const { load, withinMs } = store
+
+  describe.concurrent('a network', () => {
+    it('that resets all connections again and again lets each message be handled once', async ({ onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const network = await rig.use(startTcpProxy(server.port))
+      const queues = rig.rivalsAt(network)
+      const effects = new Effects()
+      const consumers = consume(queues, effects, { ms: 5 })
+      let resets = 0
+      const resetting = (async () => {
+        for (let handled = 0; handled < load; resets += 1) {
+          await pause(20 + Math.random() * 250)
+          // On a slow machine, resets without progress would count as an outage and fail calls.
+          await until('the consumers have got on', () => effects.size > handled, 30_000)
+          await Promise.all(queues.map((queue) => queue.stats()))
+          handled = effects.size
+          network.resetAll()
+        }
+      })()
+      const producing = (async () => {
+        const left = idsOf(load)
+        for (let part = 0; part < RESETS; part += 1) {
+          await produce(queues, left.splice(0, load / RESETS))
+          await until('all was reset again', () => resets > part, 30_000)
+        }
+      })()
+      await Promise.all([resetting, producing])
+      await untilAcked(queues[0], load, 30_000)
+      await consumers.stop()
+      expect(effects.doubled).toEqual([])
+      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0, dead: 0 })
+    })
+
+    it('that delays replies by 50 ms costs time, and nothing else', async ({ onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const network = await rig.use(startTcpProxy(server.port))
+      network.delay(50)
+      const queues = rig.rivalsAt(network)
+      const effects = new Effects()
+      const consumers = consume(queues, effects)
+      await produce(queues, idsOf(load))
+      await until('all are handled', () => effects.size === load, 30_000)
+      await untilAcked(queues[0], load, 30_000)
+      await consumers.stop()
+      expect(effects.doubled).toEqual([])
+      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0 })
+    })
+
+    it('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
+      onTestFinished,
+    }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const network = await rig.use(startTcpProxy(server.port))
+      const backend = store.backend(network.port)
+      const long = rig.queue(backend, { leaseMs: 20_000 })
+      const short = rig.queue(backend, { leaseMs: 2_000 })
+      const elsewhere = rig.queueAt(server, { leaseMs: 20_000 }, short.name)
+      const silent = gate()
+      const reasons: unknown[] = []
+      const handled: string[] = []
+      let started = 0
+      const work = async (delivery: Delivery<string>) => {
+        started += 1
+        delivery.signal.addEventListener('abort', () => reasons.push(delivery.signal.reason.why))
+        await silent.promise
+        handled.push(`${delivery.id} ${delivery.attempt} ${delivery.signal.aborted}`)
+      }
+      const [longSource, shortSource] = [long.source(), short.source()]
+      const [longEvents, shortEvents] = [eventsOf(longSource), eventsOf(shortSource)]
+      const ends = [longSource, shortSource].map((source) => run(pipe(source, mergeMap(work, 3))))
+      for (const end of ends) end.catch(() => {})
+      const ids = idsOf(3)
+      await Promise.all([long, short].map((queue) => queue.enqueueAll(ids.map((id) => ({ payload: id, id })))))
+      await until('all are being handled', () => started === 6)
+
+      network.hold()
+      const began = performance.now()
+      const late = long.enqueue('late', { id: 'late' })
+      late.catch(() => {})
+      await until('the short leases are over', () => reasons.length === 3, 3_500)
+      expect(reasons).toEqual(['expired', 'expired', 'expired'])
+      // Others take them over while our handlers go on.
+      const taken = await Promise.all(ids.map(() => elsewhere.receive({ timeoutMs: 5_000 })))
+      expect(performance.now() - began).toBeLessThan(2_000 + 1_500)
+      expect(taken.map((delivery) => delivery?.attempt)).toEqual([2, 2, 2])
+      expect(await Promise.all(taken.map((delivery) => delivery?.ack()))).toEqual(ids.map(() => 'settled'))
+      await pause(6_000 - (performance.now() - began))
+      silent.open()
+      network.resume()
+
+      expect(await late).toEqual({ id: 'late', status: 'enqueued' })
+      await untilAcked(long, 4, 10_000)
+      await Promise.all([longSource.stop(), shortSource.stop(), ...ends])
+      expect(handled.filter((line) => line.endsWith('false')).sort()).toEqual([
+        'late 1 false',
+        ...ids.map((id) => `${id} 1 false`),
+      ])
+      for (const heard of [connects(longEvents), connects(shortEvents)]) {
+        expect([heard[0], heard.at(-1)]).toEqual(['reconnecting', 'reconnected'])
+      }
+      expect(shortEvents.filter(({ type }) => type === 'lease-expired')).toHaveLength(3)
+      expect(longEvents.filter(({ type }) => type.startsWith('lease-'))).toEqual([])
+      store.expectAfterSilence(longEvents, shortEvents)
+      await expectStats(long, { ackedTotal: 4, claimed: 0, ready: 0, dead: 0 })
+      await expectStats(short, { ackedTotal: 3, claimed: 0, ready: 0, dead: 0 })
+    })
+
+    it('that leaves a connection half-open has it replaced within seconds, while claims and calls are on their way', async ({
+      onTestFinished,
+    }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const own = await rig.server()
+      const relay = await rig.use(startRelay(own.port))
+      const queue = rig.queueAt(relay, { leaseMs: 20_000 })
+      await queue.enqueueAll(['held', 'a'].map((id) => ({ payload: id, id })))
+      const held = await queue.receive()
+      const waiting = followed(queue)
+      await until('it has had a', () => waiting.seen.length === 1)
+      await until('it listens', async () => (await store.listenedQueues(own)) === 1)
+      const producer = rig.queueAt(own, {}, queue.name)
+      await Promise.all([queue.stats(), producer.stats()])
+      const made = relay.made
+      expect(relay.deafen(({ subscribes }) => !subscribes)).toBe(1)
+      const tookMs = await timed(async () => {
+        await producer.enqueue('b', { id: 'b' })
+        const [acked, enqueued] = await Promise.all([held?.ack(), queue.enqueue('c', { id: 'c' })])
+        expect([acked, enqueued]).toEqual(['settled', { id: 'c', status: 'enqueued' }])
+        await until('both have come', () => waiting.seen.length === 3)
+      })
+      expect(tookMs).toBeLessThan(withinMs.replacingHalfOpen)
+      expect(waiting.seen).toEqual(['a 1', 'b 1', 'c 1'])
+      expect([1, 2, 3]).toContain(relay.made - made)
+      await until('the source has reconnected', () => connects(waiting.events).includes('reconnected'))
+      await waiting.stop()
+      await expectStats(producer, { ackedTotal: 4, enqueuedTotal: 4, ready: 0, claimed: 0 })
+    })
+  })
+}
+
+/** Checks that work goes on while the server is unavailable. `refuse` lets a proxy answer the next calls with an error. */
+export async function expectWorkDespiteRefusals(
+  queue: Queue<string>,
+  refuse: (times: number) => { readonly left: number },
+): Promise<void> {
+  const source = queue.source()
+  const events = eventsOf(source)
+  const effects = new Effects()
+  const note = ({ id }: Delivery<string>) => effects.note(id)
+  const running = run(pipe(source, mergeMap(note, 2)))
+  // If the stream fails, a later check fails too, because messages are left.
+  running.catch(() => {})
+  await queue.stats()
+  for (const [index, id] of idsOf(6).entries()) {
+    const refusals = refuse(index % 2 === 0 ? 2 : 0)
+    expect(await queue.enqueue(id, { id })).toEqual({ id, status: 'enqueued' })
+    await until(`${id} is handled`, () => effects.size === index + 1, 6_000)
+    await until('the proxy has sent its errors', () => refusals.left === 0)
+  }
+  await until('the source has reconnected', () => events.at(-1)?.type !== 'reconnecting')
+  const summary = await source.stop().then(() => running)
+  expect([summary.acked, effects.doubled]).toEqual([6, []])
+  expect(events.filter(({ type }) => type === 'error')).toEqual([])
+  await expectStats(queue, { ackedTotal: 6, enqueuedTotal: 6, ready: 0, claimed: 0 })
+}

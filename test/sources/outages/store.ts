@@ -1,0 +1,63 @@
+/** What the outage suite needs to know of a backend with a server. `network.ts` and `server.ts` are the suite. */
+import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
+import { type Finished, QueueRig } from '../../support/rig.js'
+
+export interface Server {
+  readonly port: number
+  kill(): Promise<void>
+  restart(): Promise<void>
+  freeze(): void
+  thaw(): void
+  stop(): Promise<void>
+}
+
+export interface Store<S extends Server = Server> {
+  /** Starts a server whose data outlast a kill. */
+  start(): Promise<S>
+  /** Makes a backend for the server or proxy on a local port. */
+  backend(port: number): Backend
+  /** Counts the queues whose hints a client listens to. */
+  listenedQueues(server: S): Promise<number>
+  /** Lists what the server still holds for clients, such as subscriptions or leases. */
+  heldForClients(server: S): Promise<readonly unknown[]>
+  /** Checks what only this backend reports when its network was silent for longer than the short lease. */
+  expectAfterSilence(ofLongLease: readonly SourceEvent[], ofShortLease: readonly SourceEvent[]): void
+  /** How many messages keep the backend busy for about a second. */
+  readonly load: number
+  /** A client with five consumers tries less often than this to connect to a server that is down for 9 s. */
+  readonly maxConnectsInOutage: number
+  /** A call to a dead server rejects between these two times. */
+  readonly givesUpMs: readonly [number, number]
+  /** The longest time that each of these may take. */
+  readonly withinMs: {
+    readonly replacingHalfOpen: number
+    readonly deliveringAfterRestart: number
+    readonly workingOffBacklog: number
+    readonly closingInOutage: number
+    readonly lastTimerAfterClose: number
+  }
+}
+
+/** A rig that gives each queue a client of its own, as in a separate process. */
+export class OutageRig<S extends Server> extends QueueRig {
+  readonly #store: Store<S>
+
+  constructor(store: Store<S>, finished: Finished) {
+    super(finished)
+    this.#store = store
+  }
+
+  server(): Promise<S> {
+    return this.use(this.#store.start())
+  }
+
+  queueAt({ port }: { readonly port: number }, options?: Partial<QueueOptions<string>>, name?: string): Queue<string> {
+    return this.queue(this.#store.backend(port), options, name)
+  }
+
+  /** Makes three objects of one new queue. */
+  rivalsAt(target: { readonly port: number }): readonly [Queue<string>, Queue<string>, Queue<string>] {
+    const first = this.queueAt(target)
+    return [first, this.queueAt(target, {}, first.name), this.queueAt(target, {}, first.name)]
+  }
+}

@@ -1,0 +1,30 @@
+/** Redis, as the outage suite sees it. */
+import { redisBackend } from 'millrace/redis'
+import { expect } from 'vitest'
+import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
+import { connects } from '../../support/traffic.js'
+import type { Store } from '../outages/store.js'
+import { urlOf } from './rig.js'
+
+const channelsOf = async (server: RedisServer) => (await server.command('PUBSUB', 'CHANNELS')) as string[]
+
+export const REDIS: Store<RedisServer> = {
+  start: () => startRedis({ appendOnly: true }),
+  backend: (port) => redisBackend(urlOf({ port })),
+  listenedQueues: async (server) => (await channelsOf(server)).filter((name) => name.endsWith(':hints')).length,
+  heldForClients: channelsOf,
+  expectAfterSilence: (...sources) => {
+    for (const events of sources) expect(connects(events)).toEqual(['reconnecting', 'reconnected'])
+  },
+  load: 500,
+  maxConnectsInOutage: 60,
+  givesUpMs: [9_000, 11_500],
+  withinMs: {
+    replacingHalfOpen: 4_000,
+    deliveringAfterRestart: 5_000,
+    workingOffBacklog: 15_000,
+    closingInOutage: 7_000,
+    // A request notices the close at its next try, after at most 2 s.
+    lastTimerAfterClose: 2_800,
+  },
+}

@@ -10,6 +10,7 @@
  *
  * `npx vitest run --project fast` runs one lane, `npx vitest run` all.
  */
+import { availableParallelism } from 'node:os'
 import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { SummaryReporter } from './test/support/summary-reporter.js'
@@ -20,12 +21,16 @@ const packaged = ['test/package/*.test.ts']
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
-const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
+const inRealTime = { maxWorkers: 6, sequence: { groupOrder: 1 } }
 
-/** The cancel sweeps compute for long. They begin first, and use the cores while the conformance suites wait. */
-class SweepsFirst extends BaseSequencer {
+/** Node reads these certificates at each start, which takes 90 ms. The tests start hundreds of processes that need none. */
+const withoutCertificates = { NODE_EXTRA_CA_CERTS: '' }
+
+/** Some files compute for long. They begin first, and use the cores while the conformance suites wait. */
+class ComputingFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification) => (/(-sweep\.slow|checks)\.test\.ts$/.test(moduleId) ? 0 : 1)
+    const computes = /\/test\/(package\/|house\/checks|marbles\/.*-sweep)/
+    const rankOf = ({ moduleId }: TestSpecification) => (computes.test(moduleId) ? 0 : 1)
     return (await super.sort(files)).toSorted((one, other) => rankOf(one) - rankOf(other))
   }
 }
@@ -58,7 +63,9 @@ export default defineConfig({
           hookTimeout: 30_000,
           // Most files take less time than a process of their own would; virtual time minds no neighbour.
           isolate: false,
-          maxWorkers: '100%',
+          // One more than there are cores, because some tests wait for their server.
+          maxWorkers: availableParallelism() + 1,
+          env: withoutCertificates,
           sequence: { groupOrder: 0 },
         },
       },
@@ -80,6 +87,7 @@ export default defineConfig({
           include: slow,
           testTimeout: 120_000,
           hookTimeout: 120_000,
+          env: withoutCertificates,
           // A file's imports cost as much as many of its tests.
           isolate: false,
           ...inRealTime,
@@ -112,7 +120,7 @@ export default defineConfig({
     ],
     reporters: ['default', new SummaryReporter()],
     globalSetup: 'test/support/temporary-folder.ts',
-    sequence: { sequencer: SweepsFirst },
+    sequence: { sequencer: ComputingFirst },
     execArgv: [
       // Thousands of tests fail a message on purpose, and each failure warns.
       '--no-warnings',

@@ -29,8 +29,8 @@ export async function allBundled(programs: readonly URL[]): Promise<string[]> {
     root: ROOT,
     logLevel: 'warn',
     plugins: [embeddedScripts],
-    // RxJS has two hundred files, which take as long to load as everything else.
-    ssr: { noExternal: ['rxjs'] },
+    // RxJS has two hundred files, which take as long to load as everything else. Its ES modules shed what is not used.
+    ssr: { noExternal: ['rxjs', 'tslib', 'abort-controller-x'], resolve: { conditions: ['es2015', 'module'] } },
     resolve: { tsconfigPaths: true },
     build: {
       ssr: true,

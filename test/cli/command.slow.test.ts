@@ -12,6 +12,7 @@ import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vite
 import { bundled } from '../support/bundled.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { IS_WHOLE } from '../support/whole.js'
 
 const HOUR_MS = 3_600_000
 const program = await bundled(new URL('../../src/cli/main.ts', import.meta.url))
@@ -107,6 +108,43 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     ])
   })
 
+  it('changes nothing by looking, whatever the codec of the queue', async () => {
+    const backend = opened(open)
+    const codec: Codec<unknown> = { ...json(), name: 'our own' }
+    const queue = new Queue('orders', { backend, codec, maxDeliveries: 7 })
+    await queue.enqueue('a', { id: 'a' })
+    const driver = backend.open('orders', { close: () => driver.close() })
+    const look = async () => [await driver.settings({}), { ...(await queue.stats()), oldestReadyAgeMs: 0 }]
+    const before = await look()
+    for (const args of [['status'], ['peek', 'orders'], ['why', 'orders', 'a'], ['dead', 'orders']]) {
+      const [verb = '', ...rest] = args
+      expect(await millrace(verb, urlOf(), ...rest)).toMatchObject({ code: 0, err: '' })
+    }
+    const missing = await millrace('dead', urlOf(), 'oders')
+    expect(missing).toMatchObject({
+      code: 1,
+      out: '',
+      err: 'millrace: there is no queue oders. The store has: orders\n',
+    })
+    expect(await look()).toEqual(before)
+    expect(await backend.queues()).toEqual(['orders'])
+  })
+
+  it('leaves nothing behind when Ctrl-C ends it', async () => {
+    const backend = open()
+    await new Queue('orders', { backend }).enqueue('a')
+    await backend.close()
+    const before = await leftIn()
+    const { child, ended } = start(process.execPath, [program, 'status', urlOf(), '--watch'])
+    await once(child.stdout, 'data')
+    child.kill('SIGINT')
+    expect(await ended).toMatchObject({ code: 'SIGINT', err: '' })
+    await expect.poll(leftIn).toEqual(before)
+  })
+})
+
+// These verbs use only what the conformance suite checks on each store.
+describe.each(IS_WHOLE ? STORES : STORES.slice(0, 1))('on %s', (_, urlOf, open) => {
   it('says why a message is where it is', async () => {
     const queue = new Queue<string>('orders', { backend: opened(open), consumer: 'worker 7' })
     releaseAtEnd(queue)
@@ -205,40 +243,6 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     expect(await queue.tryTake()).toBeUndefined()
     await millrace('resume', urlOf(), 'orders', '--key', 'a')
     expect(await queue.tryTake()).toBe('a')
-  })
-
-  it('changes nothing by looking, whatever the codec of the queue', async () => {
-    const backend = opened(open)
-    const codec: Codec<unknown> = { ...json(), name: 'our own' }
-    const queue = new Queue('orders', { backend, codec, maxDeliveries: 7 })
-    await queue.enqueue('a', { id: 'a' })
-    const driver = backend.open('orders', { close: () => driver.close() })
-    const look = async () => [await driver.settings({}), { ...(await queue.stats()), oldestReadyAgeMs: 0 }]
-    const before = await look()
-    for (const args of [['status'], ['peek', 'orders'], ['why', 'orders', 'a'], ['dead', 'orders']]) {
-      const [verb = '', ...rest] = args
-      expect(await millrace(verb, urlOf(), ...rest)).toMatchObject({ code: 0, err: '' })
-    }
-    const missing = await millrace('dead', urlOf(), 'oders')
-    expect(missing).toMatchObject({
-      code: 1,
-      out: '',
-      err: 'millrace: there is no queue oders. The store has: orders\n',
-    })
-    expect(await look()).toEqual(before)
-    expect(await backend.queues()).toEqual(['orders'])
-  })
-
-  it('leaves nothing behind when Ctrl-C ends it', async () => {
-    const backend = open()
-    await new Queue('orders', { backend }).enqueue('a')
-    await backend.close()
-    const before = await leftIn()
-    const { child, ended } = start(process.execPath, [program, 'status', urlOf(), '--watch'])
-    await once(child.stdout, 'data')
-    child.kill('SIGINT')
-    expect(await ended).toMatchObject({ code: 'SIGINT', err: '' })
-    await expect.poll(leftIn).toEqual(before)
   })
 })
 

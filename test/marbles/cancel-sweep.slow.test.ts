@@ -21,6 +21,7 @@ import { memoryBackend } from 'millrace/memory'
 import { type CancelSweep, cancelSweep, type Latencies } from 'millrace/testing'
 import { map, NEVER, mergeMap as rxMergeMap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { sampleOf } from '../support/whole.js'
 import { failsAfter, frames, takes } from './handlers.js'
 
 /** The latencies of the store: none, of requests, of answers, and of both. */
@@ -239,12 +240,15 @@ const sinks: Record<string, Sink> = {
 const options = { timeout: 30_000 }
 
 describe.each(LATENCIES)('a cancel at any instant loses nothing when the store answers %s', options, (_, latencies) => {
-  it.each(Object.entries(pipelines))('%s', async (_title, sweep) => {
+  // Each scenario runs with one of the latencies, or in a whole run with all.
+  const place = LATENCIES.findIndex(([, each]) => each === latencies)
+
+  it.each(sampleOf(Object.entries(pipelines), LATENCIES.length, place))('%s', async (_title, sweep) => {
     const { runs, steps } = await cancelSweep({ ...sweep, options: { latencies } })
     expect(runs).toBe(4 * 2 * (sweep.frames + 1 + steps))
   })
 
-  it.each(Object.entries(sinks))('%s', async (_title, scenario) => {
+  it.each(sampleOf(Object.entries(sinks), LATENCIES.length, place))('%s', async (_title, scenario) => {
     const { runs, steps } = await cancelSweep({ arrivals: 'ab-(cd)', frames: 14, scenario, options: { latencies } })
     expect(runs).toBe(2 * 2 * (15 + steps))
   })

@@ -94,19 +94,22 @@ const scenarios: Record<string, (lanes: number) => Scenario> = {
   forEach: () => ({ scenario: (source, { signal }) => forEach(source, acksAfter(2), { signal }) }),
 }
 
-it.each(Object.entries(scenarios))('%s', (_name, scenarioOf) => {
-  const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
-  const property = fc.asyncProperty(
-    // A sweep over many messages takes many times as long.
-    fc.oneof({ arbitrary: few, weight: IS_WHOLE ? 1 : 4 }, many),
-    latencies,
-    bounds,
-    async ([arrivals, lanes], delays, source) => {
-      await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
-    },
-  )
-  return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 12 })
-})
+it.each(Object.entries(scenarios))(
+  'a cancel at any instant loses nothing on a random store: %s',
+  (_name, scenarioOf) => {
+    const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
+    const property = fc.asyncProperty(
+      // A sweep over many messages takes many times as long.
+      fc.oneof({ arbitrary: few, weight: IS_WHOLE ? 1 : 4 }, many),
+      latencies,
+      bounds,
+      async ([arrivals, lanes], delays, source) => {
+        await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
+      },
+    )
+    return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 3 })
+  },
+)
 
 it('a renewal whose answer was lost is not repeated after its consumer has stopped', () =>
   cancelSweep({

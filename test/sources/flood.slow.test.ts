@@ -3,15 +3,19 @@ import { expect, it, onTestFinished } from 'vitest'
 import { nextNow } from '../../src/testing/conformance/steps.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/course/stores.js'
+import { IS_WHOLE } from '../support/whole.js'
+
+const FLOOD = IS_WHOLE ? 100_000 : 10_000
 
 it.each(['memory', 'sqlite', 'redis'] as const)(
-  '%s serves each of 50 keys with one message within 102 claims, while another key has 100,000',
+  `%s serves each of 50 keys with one message within 102 claims, while another key has ${FLOOD}`,
   async (name) => {
     const store = await STORES[name]()
     onTestFinished(async () => void (await store.stop()))
     const queue = new Queue<number>('shared', { backend: store.client(), perKey: {} })
     onTestFinished(async () => void (await queue.close()))
-    for (const _ of range(100)) await queue.enqueueAll(range(1_000).map((payload) => ({ payload, key: 'flood' })))
+    for (const _ of range(FLOOD / 1_000))
+      await queue.enqueueAll(range(1_000).map((payload) => ({ payload, key: 'flood' })))
     for (const _ of range(500)) await (await nextNow(queue)).ack()
     await queue.enqueueAll(range(50).map((payload) => ({ payload, key: `small ${payload}` })))
     const served = new Set<string | undefined>()

@@ -4,6 +4,7 @@ import { expect } from 'vitest'
 import { conserved } from '../../src/testing/conserved.js'
 import { Effects, inGroups } from './rig.js'
 import { gate } from './wait.js'
+import { sampleOf } from './whole.js'
 
 /** Two new queues on their own connection, whose replies a test can lose. */
 export interface Life {
@@ -47,12 +48,12 @@ export async function lived(fresh: () => Promise<Life>, course: Course, k?: numb
   }
 }
 
-/** Checks for every k that the course ends like one without losses. */
+/** Checks for every k that the course ends like one without losses. With several losses in a row, samples the k. */
 export async function expectSameWithAnyLost(fresh: () => Promise<Life>, course: Course, lost = 1): Promise<void> {
   // The first run may make more calls, because the server learns its scripts.
   await lived(fresh, course)
   const whole = await lived(fresh, course)
-  await expectSameAs(whole, fresh, course, placesIn(whole, lost), lost)
+  await expectSameAs(whole, fresh, course, sampleOf(placesIn(whole, lost), lost), lost)
 }
 
 /** Which replies to lose, and how many after each. */

@@ -8,6 +8,7 @@ import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import { isTxn, lostIn, Rig } from './rig.js'
 
 const CONSUMERS = 8
@@ -77,7 +78,7 @@ describe('eight consumers of one queue', () => {
     'with %i handlers each handle each message once, in at most 2.5 transactions',
     async (lanes) => {
       const { proxy, producer, queues } = await rivals()
-      const count = { 1: 480, 10: 400, 100: 600 }[lanes] ?? 0
+      const count = { 1: IS_WHOLE ? 480 : 240, 10: 400, 100: 600 }[lanes] ?? 0
       await fill(producer, idsOf(count))
       const effects = await share(queues, count, lanes)
       expect(effects.doubled).toEqual([])
@@ -89,7 +90,7 @@ describe('eight consumers of one queue', () => {
   it('that wait get each message once, and do not all try to claim it', async () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
-    const ids = idsOf(300)
+    const ids = idsOf(IS_WHOLE ? 300 : 200)
     // One quick consumer could keep up with the producer. So each stays busy until all others have woken.
     let started = 0
     const sharing = share(queues, ids.length, 1, async () => {

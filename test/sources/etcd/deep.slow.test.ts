@@ -103,7 +103,6 @@ describe('a queue of ten thousand messages', () => {
     }
     const grown: unknown[] = []
     for (const [what, [few, many]] of costs) {
-      console.log(`${what}: ${JSON.stringify(few)} ${JSON.stringify(many)}`)
       if (few === undefined || many === undefined) throw new Error(`${what} was not measured twice`)
       expect({ what, sorted: many.sorted }).toEqual({ what, sorted: 0 })
       if (many.calls > few.calls + 1 || many.keys > few.keys + WINDOW) grown.push([what, few, many])
@@ -124,9 +123,6 @@ describe('a queue of ten thousand messages', () => {
       acked += answers.filter((answer) => answer === 'settled').length
     }
     expect(acked).toBe(1_000)
-    console.log(
-      `claims of a hundred: ${proxy.count(isUnary) / 10} calls and ${keysIn(proxy) / 1_000} keys for each message`,
-    )
     expect(keysIn(proxy) / acked).toBeLessThan(6)
     expect(proxy.count(isUnary) / acked).toBeLessThan(0.2)
   })
@@ -215,9 +211,6 @@ describe('waiting', () => {
     for (const queue of queues) await queue.stats()
     await quiet(proxy)
     const cost = await costOf(proxy, () => pause(6_000))
-    console.log(
-      `idle: ${JSON.stringify(cost)}, ${proxy.connections} connections, ${await own.gateway.watchers()} watchers`,
-    )
     expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
     expect(cost.calls).toBeGreaterThan(0)
     expect(await own.gateway.watchers()).toBeLessThanOrEqual(20)

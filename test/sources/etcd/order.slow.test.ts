@@ -5,6 +5,7 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { pause, until } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import type { ProducerMessage } from './children/producer.js'
 import { startRig } from './rig.js'
 
@@ -103,7 +104,8 @@ describe('a consumer that remembers where the queue began', () => {
   }
 
   it('gets the first message, whatever others add in front, claim and release in the meantime', async () => {
-    for (let round = 0; round < 400; round += 1) {
+    const rounds = IS_WHOLE ? 400 : 80
+    for (let round = 0; round < rounds; round += 1) {
       await disorder(round)
       // A listing always reads from the true beginning.
       const [first] = await listed(any(queues))
@@ -111,7 +113,7 @@ describe('a consumer that remembers where the queue began', () => {
       expect([round, delivery?.id]).toEqual([round, first])
       if (delivery) await keepOrAck(delivery)
     }
-    expect(count).toBeGreaterThan(100)
+    expect(count).toBeGreaterThan(rounds / 4)
   })
 })
 

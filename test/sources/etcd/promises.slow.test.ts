@@ -6,6 +6,7 @@ import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { nameOf } from '../../support/traffic.js'
 import { pause, until, withoutTimers } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -231,7 +232,7 @@ describe('a transaction', () => {
   it('grants no claim after a pause was confirmed', { timeout: 60_000 }, async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueueAll(Array.from({ length: 100 }, () => ({ payload: 'a' })))
-    for (let round = 0; round < 100; round += 1) {
+    for (let round = 0; round < (IS_WHOLE ? 100 : 32); round += 1) {
       const pausing = queue.pause()
       // The claim is planned before, while and after the pause is stored.
       if (round % 4 > 0) await pause((round % 4) - 1)

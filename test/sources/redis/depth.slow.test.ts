@@ -4,6 +4,7 @@ import { conserved } from '../../../src/testing/conserved.js'
 import { cpuUsOf, infoOf, numberIn } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { pause, until } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import { message } from '../memory/harness.js'
 import { backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 
@@ -200,7 +201,7 @@ describe('large numbers', () => {
 
   it('of expired claims return in steps that cost as much as those of a small number', async () => {
     const few = await costOfSweeps(10 * SWEEP_LIMIT)
-    const many = await costOfSweeps(400 * SWEEP_LIMIT)
+    const many = await costOfSweeps((IS_WHOLE ? 400 : 200) * SWEEP_LIMIT)
     expect(many.commands).toBeLessThan(1.1 * few.commands)
     // One command can read a whole set. Only the processor time shows that, and other processes do not add to it.
     expect(many.cpuUs).toBeLessThan(5 * few.cpuUs)
@@ -210,7 +211,7 @@ describe('large numbers', () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = new Client(backendOn(server.url), 'q')
-    for (let from = 0; from < 100_000; from += 10_000) {
+    for (let from = 0; from < (IS_WHOLE ? 100_000 : 20_000); from += 10_000) {
       await queue.enqueue(
         ...Array.from({ length: 10_000 }, (_, index) => ({ id: `m${from + index}`, delayMs: HOUR_MS + from + index })),
       )

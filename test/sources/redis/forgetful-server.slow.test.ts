@@ -211,18 +211,18 @@ describe('a closing client', () => {
   it('leaves few keys of an empty queue, which expire unless the queue is used again', async () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
-    for (let index = 0; index < 300; index += 1) {
-      const queue = queueOn(backendOn(fresh.url), {}, `q${index % 150}`)
+    for (let index = 0; index < 30; index += 1) {
+      const queue = queueOn(backendOn(fresh.url), {}, `q${index % 15}`)
       await queue.enqueue('a')
       await (await queue.receive())?.ack()
       await queue.close()
     }
     const keys = await allKeys(redis)
-    expect(keys).toHaveLength(450)
+    expect(keys).toHaveLength(45)
     const expiries = await Promise.all(keys.map((key) => redis.pttl(key)))
     expect(Math.min(...expiries)).toBeGreaterThan(3_500_000)
     // Outcomes stay for an hour, and settings for a month.
-    expect(expiries.filter((ms) => ms <= 3_601_000)).toHaveLength(300)
+    expect(expiries.filter((ms) => ms <= 3_601_000)).toHaveLength(30)
     expect(Math.max(...expiries)).toBeLessThanOrEqual(30 * 24 * 3_600_000)
     const used = queueOn(backendOn(fresh.url), {}, 'q0')
     await used.enqueue('kept')

@@ -8,6 +8,7 @@ import { inGroups, timed } from '../../support/rig.js'
 import { type RedisProxy, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
+import { sampleOf } from '../../support/whole.js'
 import { Client } from './harness.js'
 import { isScript, Rig } from './rig.js'
 
@@ -94,7 +95,7 @@ describe('on a server that forgets its scripts all the time,', () => {
       client.disconnect()
     })()
     try {
-      await inGroups([undefined, 1, 4, 7, 10, 13], 3, async (k) => {
+      await inGroups(sampleOf([undefined, 1, 4, 7, 10, 13], 2), 3, async (k) => {
         const forgotten = await lived(freshLife, course, k, 2)
         expect({ k, answers: forgotten.answers, stats: forgotten.stats }).toEqual({ k, answers, stats })
       })

@@ -21,7 +21,7 @@ const packaged = ['test/package/*.test.ts']
 const conformance = ['test/sources/*.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
-const inRealTime = { maxWorkers: 6, sequence: { groupOrder: 1 } }
+const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
 
 /** Node reads these certificates at each start, which takes 90 ms. The tests start hundreds of processes that need none. */
 const withoutCertificates = { NODE_EXTRA_CA_CERTS: '' }

@@ -33,26 +33,6 @@ export function describeServerOutages<S extends Server>(
 ): void {
   const { load, givesUpMs, withinMs } = store
 
-  // First and alone, because it counts the timers of the whole process.
-  it('closing in an outage leaves no timer, also while the client waits to connect again', async ({
-    onTestFinished,
-  }) => {
-    const rig = new OutageRig(store, onTestFinished)
-    const server = await rig.server()
-    await server.kill()
-    const timers = () => process.getActiveResourcesInfo().filter((each) => each === 'Timeout').length
-    await pause(500)
-    const before = timers()
-    const queues = Array.from({ length: load / 5 }, () => rig.queueAt(server))
-    for (const queue of queues) queue.source().subscribe({ error: () => {} })
-    const answers = queues.map((queue) => queue.enqueue('a').catch(nameOf))
-    await pause(2_000)
-    // Closes the queues at different instants of their pauses between tries.
-    for (const queue of queues) await Promise.all([queue.close({ graceMs: 0 }), pause(1_500 / queues.length)])
-    await until('no timer is left', () => timers() <= before, withinMs.lastTimerAfterClose)
-    expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
-  })
-
   describe.concurrent('a server that is down for 10 s', () => {
     it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
       onTestFinished,
@@ -194,6 +174,26 @@ export function describeServerOutages<S extends Server>(
       expect(await store.heldForClients(server)).toEqual([])
       await expectStats(rig.queueAt(server, {}, queue.name), { ready: 2, claimed: 0 })
     })
+  })
+
+  // Runs alone, because it counts the timers of the whole process. It also keeps the load below away from the time limits above.
+  it('closing in an outage leaves no timer, also while the client waits to connect again', async ({
+    onTestFinished,
+  }) => {
+    const rig = new OutageRig(store, onTestFinished)
+    const server = await rig.server()
+    await server.kill()
+    const timers = () => process.getActiveResourcesInfo().filter((each) => each === 'Timeout').length
+    await pause(500)
+    const before = timers()
+    const queues = Array.from({ length: load / 5 }, () => rig.queueAt(server))
+    for (const queue of queues) queue.source().subscribe({ error: () => {} })
+    const answers = queues.map((queue) => queue.enqueue('a').catch(nameOf))
+    await pause(2_000)
+    // Closes the queues at different instants of their pauses between tries.
+    for (const queue of queues) await Promise.all([queue.close({ graceMs: 0 }), pause(1_500 / queues.length)])
+    await until('no timer is left', () => timers() <= before, withinMs.lastTimerAfterClose)
+    expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
   })
 
   describe.concurrent('a server under load', () => {

@@ -100,11 +100,6 @@ export class EtcdServer {
     this.#reservation = reservation
   }
 
-  /** The id of the present or the last process. */
-  get pid(): number {
-    return this.#process?.pid ?? 0
-  }
-
   get running(): boolean {
     return this.#process !== undefined && this.#process.exitCode === undefined
   }

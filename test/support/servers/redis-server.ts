@@ -20,8 +20,6 @@ export interface RedisServerOptions {
   readonly config?: string
   /** Default: a free port that is reserved for this server. */
   readonly port?: number
-  /** A data folder, which the server leaves when it stops. Default: a temporary folder. */
-  readonly keep?: string
   /** Whether acknowledged changes outlast `kill` and `restart`. Default: the server comes back empty. */
   readonly appendOnly?: boolean
   /** Makes the server a node of a cluster. It then has a second port. */
@@ -67,23 +65,13 @@ export class RedisServer {
   constructor(options: RedisServerOptions, reservation: PortReservation | undefined) {
     this.port = options.port ?? reservation?.port ?? 0
     this.url = `redis://${HOST}:${this.port}`
-    this.dir = options.keep ?? mkdtempSync(join(tmpdir(), 'millrace-redis-'))
+    this.dir = mkdtempSync(join(tmpdir(), 'millrace-redis-'))
     this.#options = options
     this.#reservation = reservation
   }
 
-  /** The id of the present or the last process. */
-  get pid(): number {
-    return this.#process?.pid ?? 0
-  }
-
   get running(): boolean {
     return this.#process !== undefined && this.#process.exitCode === undefined
-  }
-
-  /** The end of the server's log. */
-  get log(): string {
-    return this.#process?.output() ?? ''
   }
 
   /** Kills the server, as `kill -9` does, and keeps the data. Fulfils when the process has exited. */
@@ -96,18 +84,17 @@ export class RedisServer {
   /** Starts it again on the same port and data, having killed it if it runs. Fulfils when it answers. */
   async restart(): Promise<void> {
     await this.kill()
-    const throwaway = this.#options.keep === undefined ? this.dir : undefined
-    const guarded = await spawnGuarded(BINARY, this.#commandLine(), throwaway)
+    const guarded = await spawnGuarded(BINARY, this.#commandLine(), this.dir)
     this.#process = guarded
     await until(`redis-server on port ${this.port} answers`, () => this.#answers(guarded), START_DEADLINE_MS)
   }
 
-  /** Stops the server and deletes its data, unless the caller gave the folder. */
+  /** Stops the server and deletes its data. */
   async stop(): Promise<void> {
     // Acknowledged changes are written already, and a shutdown would wait for replicas.
     await this.kill()
     // A child that rewrites the append-only file may outlive it for a moment.
-    if (this.#options.keep === undefined) rmSync(this.dir, { recursive: true, force: true, maxRetries: 10 })
+    rmSync(this.dir, { recursive: true, force: true, maxRetries: 10 })
     await this.#reservation?.release()
   }
 

@@ -49,7 +49,6 @@ export interface Bench {
 
 /** A test of the suite. */
 export interface Scenario {
-  readonly id: string
   readonly title: string
   /** The test runs only if the features of the backend fulfil this condition. Default: always. */
   readonly when?: (features: DriverFeatures) => boolean
@@ -64,15 +63,15 @@ export interface Concern {
   readonly scenarios: readonly Scenario[]
 }
 
-export function scenario(id: string, title: string, body: Scenario['body'], when?: Scenario['when']): Scenario {
-  return { id, title, body, ...(when && { when }) }
+export function scenario(title: string, body: Scenario['body'], when?: Scenario['when']): Scenario {
+  return { title, body, ...(when && { when }) }
 }
 
 /** Registers every scenario of a concern with the test runner. */
 export function registerConcern(options: ConformanceOptions, concern: Concern): void {
   options.describe(concern.name, () => {
     for (const entry of concern.scenarios) {
-      options.it(`${entry.title} [${entry.id}]`, () => runScenario(options, concern, entry))
+      options.it(entry.title, () => runScenario(options, concern, entry))
     }
   })
 }

@@ -23,7 +23,6 @@ export const changedSettings: Concern = {
   scenarios: [
     ...CHANGES.map(([field, from, to, settings]) =>
       scenario(
-        'Y32',
         `a process that opens the queue with another ${field} changes it, and one event says so`,
         async (bench) => {
           const queue = bench.queue(settings(from))
@@ -38,7 +37,7 @@ export const changedSettings: Concern = {
       ),
     ),
 
-    scenario('Y32', 'a running process does not restore the old value', async (bench) => {
+    scenario('a running process does not restore the old value', async (bench) => {
       const queue = bench.queue({ maxDeliveries: 4 })
       await queue.enqueue('a')
       const newer = await bench.peer(queue, { maxDeliveries: 6 })
@@ -49,7 +48,7 @@ export const changedSettings: Concern = {
       assert.equal(letter?.attempts, 6)
     }),
 
-    scenario('Y32', 'configure() works on every queue object, whatever its options are', async (bench) => {
+    scenario('configure() works on every queue object, whatever its options are', async (bench) => {
       const older = bench.queue({ limits: { maxLength: 1 } })
       await assertDepth(older, { ready: 0 })
       const newer = await bench.peer(older, { limits: { maxLength: 2 } })
@@ -62,7 +61,7 @@ export const changedSettings: Concern = {
       await assertDepth(older, { ready: 4 })
     }),
 
-    scenario('Y32', 'no process is refused when many open a queue with different values at once', async (bench) => {
+    scenario('no process is refused when many open a queue with different values at once', async (bench) => {
       const queue = bench.queue()
       const peers = await Promise.all(range(8).map((n) => bench.peer(queue, { maxDeliveries: 2 + (n % 4) })))
       await soon('all have enqueued', Promise.all(peers.map((peer) => peer.enqueue('a'))))

@@ -97,24 +97,12 @@ async function readWhileItChanges(bench: Bench): Promise<void> {
 export const deadLetterChanges: Concern = {
   name: 'changes of dead letters',
   scenarios: [
-    scenario('N43', 'a requeue whose answers are lost happens once and returns true', (bench) =>
-      answerLost(bench, 'requeue'),
-    ),
-    scenario(
-      'N43',
-      'requeueAll() and purgeAll() change the dead letters that pass the filter, and count them',
-      allOrSome,
-    ),
-    scenario('N43', 'two clients that requeue all dead letters at the same time count each once', allByTwo),
-    scenario('N44', 'a purge whose answers are lost happens once and returns true', (bench) =>
-      answerLost(bench, 'purge'),
-    ),
-    scenario('N46', 'dead letters outlast the client that made them', survivesClose),
-    scenario(
-      'N46',
-      'a dead letter that moves to another queue is stored there, and its outcome stays here',
-      goesElsewhere,
-    ),
-    scenario('N46', 'a listing shows every dead letter once although others are purged meanwhile', readWhileItChanges),
+    scenario('a requeue whose answers are lost happens once and returns true', (bench) => answerLost(bench, 'requeue')),
+    scenario('requeueAll() and purgeAll() change the dead letters that pass the filter, and count them', allOrSome),
+    scenario('two clients that requeue all dead letters at the same time count each once', allByTwo),
+    scenario('a purge whose answers are lost happens once and returns true', (bench) => answerLost(bench, 'purge')),
+    scenario('dead letters outlast the client that made them', survivesClose),
+    scenario('a dead letter that moves to another queue is stored there, and its outcome stays here', goesElsewhere),
+    scenario('a listing shows every dead letter once although others are purged meanwhile', readWhileItChanges),
   ],
 }

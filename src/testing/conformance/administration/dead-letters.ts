@@ -247,23 +247,19 @@ async function leftEarly(bench: Bench, queue: Queue<string>): Promise<void> {
 export const deadLetters: Concern = {
   name: 'dead letters',
   scenarios: [
-    scenario('N43', 'a requeued dead letter is a new arrival with attempt 1, and leaves the list', requeuesAfresh),
-    scenario('N43', 'a requeued dead letter that dies again shows only its new failures', diesAnew),
-    scenario('N43', 'of concurrent requeues of one dead letter, one returns true', oneRequeueWins),
-    scenario('N43', 'of a requeue and a purge of one dead letter, one returns true', requeueOrPurge),
-    scenario('N43', 'a requeued dead letter reaches a waiting consumer', wakesWaiters),
-    scenario(
-      'N44',
-      'a purge deletes a dead letter and frees its id, and returns false for an unknown id',
-      purgesForGood,
-    ),
-    scenario('N44', 'a message that is not dead cannot be requeued or purged as a dead letter', onlyTheDead),
+    scenario('a requeued dead letter is a new arrival with attempt 1, and leaves the list', requeuesAfresh),
+    scenario('a requeued dead letter that dies again shows only its new failures', diesAnew),
+    scenario('of concurrent requeues of one dead letter, one returns true', oneRequeueWins),
+    scenario('of a requeue and a purge of one dead letter, one returns true', requeueOrPurge),
+    scenario('a requeued dead letter reaches a waiting consumer', wakesWaiters),
+    scenario('a purge deletes a dead letter and frees its id, and returns false for an unknown id', purgesForGood),
+    scenario('a message that is not dead cannot be requeued or purged as a dead letter', onlyTheDead),
     ...Object.keys(DEATHS).map((how) =>
-      scenario('N46', `a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
+      scenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
         keepsEverything(bench, how),
       ),
     ),
-    scenario('N46', 'a dead letter keeps its last ten failures, in its own queue', keepsTheLastTen),
-    scenario('N46', 'a listing of ten thousand dead letters makes one call for each page', listsInPages),
+    scenario('a dead letter keeps its last ten failures, in its own queue', keepsTheLastTen),
+    scenario('a listing of ten thousand dead letters makes one call for each page', listsInPages),
   ],
 }

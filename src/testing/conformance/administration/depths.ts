@@ -10,7 +10,7 @@ import { assertConserved, pass, range, seeded, shortLeaseMs, until, within } fro
 export const depths: Concern = {
   name: 'depths and totals',
   scenarios: [
-    scenario('N77', 'all counts of a new queue are zero', async (bench) => {
+    scenario('all counts of a new queue are zero', async (bench) => {
       assert.deepEqual(await bench.queue().stats(), {
         ready: 0,
         delayed: 0,
@@ -29,7 +29,7 @@ export const depths: Concern = {
       })
     }),
 
-    scenario('N77', 'each state is counted exactly, in every process', async (bench) => {
+    scenario('each state is counted exactly, in every process', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await makeDeadLetters(queue, ['x', 'y'])
@@ -42,7 +42,7 @@ export const depths: Concern = {
       }
     }),
 
-    scenario('N77', 'each way in which a message can end has a total of its own', async (bench) => {
+    scenario('each way in which a message can end has a total of its own', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 6, whenFull: 'dropOldest' } })
       await queue.enqueueAll(range(6).map((n) => ({ id: String(n), payload: String(n) })))
       await queue.enqueue('6', { id: '6' })
@@ -59,13 +59,13 @@ export const depths: Concern = {
       await assertDepth(queue, { expiredTotal: 1, purgedTotal: 2 })
     }),
 
-    scenario('N77', 'a duplicate is not counted', async (bench) => {
+    scenario('a duplicate is not counted', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(4).map(() => ({ id: 'a', payload: 'a' })))
       await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario('N77', 'the age of the oldest ready message grows until that message is claimed', async (bench) => {
+    scenario('the age of the oldest ready message grows until that message is claimed', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('old', { priority: 9 })
       await pass(120)
@@ -78,7 +78,7 @@ export const depths: Concern = {
       assert.equal((await queue.stats()).oldestReadyAgeMs, 0)
     }),
 
-    scenario('N77', 'stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
+    scenario('stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       for (const ask of [() => queue.stats(), () => queue.size()]) {
@@ -91,7 +91,7 @@ export const depths: Concern = {
       assert.equal(await queue.size(), 1)
     }),
 
-    scenario('N77', 'stats() tries again when the store cannot be read for a moment', async (bench) => {
+    scenario('stats() tries again when the store cannot be read for a moment', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       bench.backend.inject({ verb: 'stats', kind: 'fail-request', times: 3 })
@@ -99,9 +99,7 @@ export const depths: Concern = {
     }),
 
     ...[1, 2, 3].map((seed) =>
-      scenario('X15', `the counts add up at every instant of a random course (seed ${seed})`, (bench) =>
-        workout(bench, seed),
-      ),
+      scenario(`the counts add up at every instant of a random course (seed ${seed})`, (bench) => workout(bench, seed)),
     ),
   ],
 }

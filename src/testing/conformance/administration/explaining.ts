@@ -16,7 +16,7 @@ const HOUR_MS = 3_600_000
 export const explaining: Concern = {
   name: 'explaining',
   scenarios: [
-    scenario('X35', 'explain() counts the messages before a ready one', async (bench) => {
+    scenario('explain() counts the messages before a ready one', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await enqueueMany(
@@ -33,14 +33,14 @@ export const explaining: Concern = {
       assert.deepEqual(await queue.explain('99'), { state: 'paused', ahead: 89, attempt: 1 })
     }),
 
-    scenario('X35', 'with ageing, explain() counts the messages that will be delivered before', async (bench) => {
+    scenario('with ageing, explain() counts the messages that will be delivered before', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: HOUR_MS, cap: 10 } })
       await queue.enqueueAll([5, 20, 1, 5].map((priority, n) => ({ id: `${n}`, payload: 'x', priority })))
       const aheads = await Promise.all(['0', '1', '2', '3'].map(async (id) => aheadIn(await queue.explain(id))))
       assert.deepEqual(aheads, [1, 3, 0, 2])
     }),
 
-    scenario('X35', 'explain() names the consumer of a claimed message, its start and its progress', async (bench) => {
+    scenario('explain() names the consumer of a claimed message, its start and its progress', async (bench) => {
       const queue = bench.queue({ consumer: 'worker 7' })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })
@@ -56,7 +56,7 @@ export const explaining: Concern = {
       await until('its progress is there', isShown, SLACK_MS)
     }),
 
-    scenario('X35', 'explain() says when a delayed message is due, and why it failed', async (bench) => {
+    scenario('explain() says when a delayed message is due, and why it failed', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).requeue({ reason: 'out of paper', delayMs: HOUR_MS })
@@ -67,7 +67,7 @@ export const explaining: Concern = {
       assert.ok(Math.abs(dueAt - Date.now() - HOUR_MS) < 60_000, `due at ${dueAt}`)
     }),
 
-    scenario('X35', 'explain() says how a message ended', async (bench) => {
+    scenario('explain() says how a message ended', async (bench) => {
       const queue = bench.queue()
       const graveyard = bench.queue()
       await queue.enqueue('done', { id: 'done' })
@@ -98,7 +98,7 @@ export const explaining: Concern = {
       ])
     }),
 
-    scenario('X36', 'a backend lists the queues of its store, and creates none', async (bench) => {
+    scenario('a backend lists the queues of its store, and creates none', async (bench) => {
       const client = await bench.client()
       assert.deepEqual(await soon('no names', client.queues()), [])
       const names = ['a b', 'a/b', '{a}%7B:*?[x]', 'ä\\', 'queue', 'queue:queue']

@@ -8,7 +8,7 @@ import { all, callsOf, range, soon } from '../wait.js'
 export const listing: Concern = {
   name: 'listing',
   scenarios: [
-    scenario('X29', 'peek() shows the ready messages in the order of delivery, and claims none', async (bench) => {
+    scenario('peek() shows the ready messages in the order of delivery, and claims none', async (bench) => {
       const queue = await filled(bench, 250)
       const shown = (await all(queue.peek({ state: 'ready' }))).map(({ payload }) => payload)
       await assertDepth(queue, { ready: 250, claimed: 0 })
@@ -20,13 +20,13 @@ export const listing: Concern = {
       assert.ok(deliveries.every(({ attempt, deliveryCount }) => attempt === 1 && deliveryCount === 1))
     }),
 
-    scenario('X29', 'a listing makes one call for each page', async (bench) => {
+    scenario('a listing makes one call for each page', async (bench) => {
       const queue = await filled(bench, 250)
       assert.equal((await all(queue.peek({ state: 'ready' }))).length, 250)
       assert.ok(callsOf(bench.backend, 'list') <= 4, `${callsOf(bench.backend, 'list')} reads of 250 messages`)
     }),
 
-    scenario('X29', 'a listing with a limit reads no more than it needs', async (bench) => {
+    scenario('a listing with a limit reads no more than it needs', async (bench) => {
       const queue = await filled(bench, 250)
       assert.equal((await all(queue.peek({ limit: 120 }))).length, 120)
       const reads = callsOf(bench.backend, 'list')
@@ -35,14 +35,14 @@ export const listing: Concern = {
       assert.equal((await all(queue.peek({ limit: 1_000 }))).length, 250)
     }),
 
-    scenario('X29', 'a listing whose loop is left reads no further', async (bench) => {
+    scenario('a listing whose loop is left reads no further', async (bench) => {
       const queue = await filled(bench, 250)
       for await (const { payload } of queue.peek()) if (payload === (await firstOf(queue))) break
       const reads = callsOf(bench.backend, 'list')
       assert.ok(reads <= 2, `${reads} reads for one message`)
     }),
 
-    scenario('X29', 'a listing of all states shows each message once, with its state', async (bench) => {
+    scenario('a listing of all states shows each message once, with its state', async (bench) => {
       const queue = bench.queue({ consumer: 'worker 7' })
       await queue.enqueueAll(range(5).map((n) => ({ id: String(n), payload: String(n) })))
       await queue.enqueue('d', { id: 'd', delayMs: 60_000 })
@@ -67,7 +67,7 @@ export const listing: Concern = {
       assert.ok(shown.every(({ enqueuedAt }) => Math.abs(enqueuedAt - Date.now()) < 60_000))
     }),
 
-    scenario('X29', 'a listing says when a message was claimed, and why its last attempt failed', async (bench) => {
+    scenario('a listing says when a message was claimed, and why its last attempt failed', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(['fresh', 'failed'].map((id) => ({ id, payload: id, priority: id === 'fresh' ? 1 : 0 })))
       for (const reason of ['first', 'last']) await (await nextNow(queue)).requeue({ reason })
@@ -84,7 +84,7 @@ export const listing: Concern = {
       assert.deepEqual([delayed?.lastError, delayed?.claimedAt], ['last', undefined])
     }),
 
-    scenario('X29', 'delayed messages are listed in the order in which they become due', async (bench) => {
+    scenario('delayed messages are listed in the order in which they become due', async (bench) => {
       const queue = bench.queue()
       for (const delayMs of [300_000, 100_000, 200_000]) await queue.enqueue(String(delayMs), { delayMs })
       const shown = await all(queue.peek({ state: 'delayed' }))
@@ -94,7 +94,7 @@ export const listing: Concern = {
       )
     }),
 
-    scenario('X29', 'a listing shows a message once although others come and go between its pages', async (bench) => {
+    scenario('a listing shows a message once although others come and go between its pages', async (bench) => {
       const queue = await filled(bench, 300)
       const peer = await bench.peer(queue)
       const stays = new Set((await all(peer.peek())).slice(150).map(({ id }) => id))
@@ -111,13 +111,13 @@ export const listing: Concern = {
       assert.deepEqual(missed, [])
     }),
 
-    scenario('X29', 'a listing of an empty queue is empty', async (bench) => {
+    scenario('a listing of an empty queue is empty', async (bench) => {
       const queue = bench.queue()
       assert.deepEqual(await all(queue.peek()), [])
       assert.deepEqual(await all(queue.deadLetters), [])
     }),
 
-    scenario('X30', 'requeueAll() requeues all dead letters, however many pages they fill', async (bench) => {
+    scenario('requeueAll() requeues all dead letters, however many pages they fill', async (bench) => {
       const queue = await dead(bench, 250)
       assert.equal(await queue.deadLetters.requeueAll(), 250)
       await assertDepth(queue, { dead: 0, ready: 250 })
@@ -130,7 +130,7 @@ export const listing: Concern = {
       assert.equal(await queue.deadLetters.requeueAll(), 0)
     }),
 
-    scenario('X30', 'a requeued dead letter comes behind the messages that wait already', async (bench) => {
+    scenario('a requeued dead letter comes behind the messages that wait already', async (bench) => {
       const queue = bench.queue()
       await makeDeadLetters(queue, ['x', 'y'])
       await queue.enqueue('there already')
@@ -139,7 +139,7 @@ export const listing: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['there already', 'x', 'y', 'newer'])
     }),
 
-    scenario('X30', 'the filter of requeueAll() is called once for each dead letter, and decides', async (bench) => {
+    scenario('the filter of requeueAll() is called once for each dead letter, and decides', async (bench) => {
       const queue = await dead(bench, 230)
       const shown: string[] = []
       const count = await queue.deadLetters.requeueAll(({ id, reason }) => {
@@ -157,7 +157,7 @@ export const listing: Concern = {
       )
     }),
 
-    scenario('X30', 'the filter of purgeAll() decides which dead letters are deleted', async (bench) => {
+    scenario('the filter of purgeAll() decides which dead letters are deleted', async (bench) => {
       const queue = await dead(bench, 130)
       assert.equal(await queue.deadLetters.purgeAll(({ payload }) => payload?.endsWith('7') === true), 13)
       await assertDepth(queue, { dead: 117, purgedTotal: 13 })
@@ -167,7 +167,7 @@ export const listing: Concern = {
       await assertDepth(queue, { dead: 0, ready: 1, purgedTotal: 130 })
     }),
 
-    scenario('X30', 'a filter that throws ends the call, which changes nothing more', async (bench) => {
+    scenario('a filter that throws ends the call, which changes nothing more', async (bench) => {
       const queue = await dead(bench, 10)
       const error = new Error('filter')
       const failing = queue.deadLetters.purgeAll(() => {
@@ -177,36 +177,28 @@ export const listing: Concern = {
       await assertDepth(queue, { dead: 10 })
     }),
 
-    scenario(
-      'X30',
-      'requeueAll() requeues the present dead letters once, although they die again at once',
-      async (bench) => {
-        const queue = await dead(bench, 250)
-        const peer = await bench.peer(queue)
-        const page = bench.backend.inject({ verb: 'deadLetters', kind: 'hold-request', nth: 2 })
-        const requeued = queue.deadLetters.requeueAll()
-        await soon('the first page is requeued', page.reached)
-        // All at once, because the engine repeats a request that is held for five seconds.
-        await Promise.all(range(100).map(async () => (await nextNow(peer)).deadLetter('again')))
-        await assertDepth(peer, { ready: 0, dead: 250 })
-        page.release()
-        assert.equal(await soon('it ends', requeued), 250)
-        await assertDepth(peer, { ready: 150, dead: 100 })
-      },
-    ),
+    scenario('requeueAll() requeues the present dead letters once, although they die again at once', async (bench) => {
+      const queue = await dead(bench, 250)
+      const peer = await bench.peer(queue)
+      const page = bench.backend.inject({ verb: 'deadLetters', kind: 'hold-request', nth: 2 })
+      const requeued = queue.deadLetters.requeueAll()
+      await soon('the first page is requeued', page.reached)
+      // All at once, because the engine repeats a request that is held for five seconds.
+      await Promise.all(range(100).map(async () => (await nextNow(peer)).deadLetter('again')))
+      await assertDepth(peer, { ready: 0, dead: 250 })
+      page.release()
+      assert.equal(await soon('it ends', requeued), 250)
+      await assertDepth(peer, { ready: 150, dead: 100 })
+    }),
 
-    scenario(
-      'X30',
-      'when two processes call requeueAll() together, each dead letter is counted once',
-      async (bench) => {
-        const queue = await dead(bench, 150)
-        const peer = await bench.peer(queue)
-        const [first, second] = await Promise.all([queue.deadLetters.requeueAll(), peer.deadLetters.requeueAll()])
-        assert.equal(first + second, 150)
-        await assertDepth(queue, { ready: 150, dead: 0 })
-        assert.equal(new Set(await drainPayloads(queue)).size, 150)
-      },
-    ),
+    scenario('when two processes call requeueAll() together, each dead letter is counted once', async (bench) => {
+      const queue = await dead(bench, 150)
+      const peer = await bench.peer(queue)
+      const [first, second] = await Promise.all([queue.deadLetters.requeueAll(), peer.deadLetters.requeueAll()])
+      assert.equal(first + second, 150)
+      await assertDepth(queue, { ready: 150, dead: 0 })
+      assert.equal(new Set(await drainPayloads(queue)).size, 150)
+    }),
   ],
 }
 

@@ -12,7 +12,7 @@ import { pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
 export const messageCancel: Concern = {
   name: 'cancelling a message',
   scenarios: [
-    scenario('N71', 'a waiting message that is cancelled is never delivered', async (bench) => {
+    scenario('a waiting message that is cancelled is never delivered', async (bench) => {
       const queue = await named(bench, ['a', 'b', 'c'])
       const peer = await bench.peer(queue)
       assert.equal(await peer.cancel('b'), 'cancelled')
@@ -21,7 +21,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { ready: 0, dead: 0, cancelledTotal: 1, ackedTotal: 2 })
     }),
 
-    scenario('N71', 'a delayed message that is cancelled never becomes ready', async (bench) => {
+    scenario('a delayed message that is cancelled never becomes ready', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: 60 })
       assert.equal(await queue.cancel('a'), 'cancelled')
@@ -29,7 +29,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { delayed: 0, cancelledTotal: 1 })
     }),
 
-    scenario('N71', 'a cancel aborts the signal of a running message, which ends as cancelled', async (bench) => {
+    scenario('a cancel aborts the signal of a running message, which ends as cancelled', async (bench) => {
       const queue = await named(bench, ['a'])
       const peer = await bench.peer(queue)
       const reasons: unknown[] = []
@@ -50,7 +50,7 @@ export const messageCancel: Concern = {
     }),
 
     ...(['requeue', 'release', 'deadLetter', 'fail'] as const).map((settle) =>
-      scenario('N71', `a running message that was cancelled ends as cancelled after a ${settle}`, async (bench) => {
+      scenario(`a running message that was cancelled ends as cancelled after a ${settle}`, async (bench) => {
         const queue = await named(bench, ['a'])
         const delivery = await nextNow(queue)
         assert.equal(await queue.cancel('a'), 'cancelling')
@@ -60,7 +60,7 @@ export const messageCancel: Concern = {
       }),
     ),
 
-    scenario('N71', 'a running message that was cancelled and is still acked is done', async (bench) => {
+    scenario('a running message that was cancelled and is still acked is done', async (bench) => {
       const queue = await named(bench, ['a'])
       const delivery = await nextNow(queue)
       assert.equal(await queue.cancel('a'), 'cancelling')
@@ -70,7 +70,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { claimed: 0, ackedTotal: 1, cancelledTotal: 0 })
     }),
 
-    scenario('N71', 'a cancelled message whose consumer dies is not delivered again', async (bench) => {
+    scenario('a cancelled message whose consumer dies is not delivered again', async (bench) => {
       const queue = await named(bench, ['a'])
       const peer = await bench.peer(queue)
       bench.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
@@ -81,7 +81,7 @@ export const messageCancel: Concern = {
       await assertDepth(peer, { ready: 0, claimed: 0, dead: 0, cancelledTotal: 1 })
     }),
 
-    scenario('N71', 'cancelling a message that has ended answers finished, and changes nothing', async (bench) => {
+    scenario('cancelling a message that has ended answers finished, and changes nothing', async (bench) => {
       const queue = await named(bench, ['done', 'dead', 'cancelled'])
       await (await nextNow(queue)).ack('kept')
       await (await nextNow(queue)).deadLetter('kept too')
@@ -92,20 +92,20 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { dead: 1, ackedTotal: 1, cancelledTotal: 1 })
     }),
 
-    scenario('N71', 'cancelling an unknown id answers unknown', async (bench) => {
+    scenario('cancelling an unknown id answers unknown', async (bench) => {
       const queue = bench.queue()
       assert.equal(await queue.cancel('nobody'), 'unknown')
       await assertDepth(queue, { cancelledTotal: 0, enqueuedTotal: 0 })
     }),
 
-    scenario('N71', 'a cancel whose answer is lost is repeated, and gets its first answer', async (bench) => {
+    scenario('a cancel whose answer is lost is repeated, and gets its first answer', async (bench) => {
       const queue = await named(bench, ['a'])
       bench.backend.inject({ verb: 'cancel', kind: 'fail-reply' })
       assert.equal(await soon('the cancel', queue.cancel('a')), 'cancelled')
       await assertDepth(queue, { cancelledTotal: 1, ready: 0 })
     }),
 
-    scenario('N71', 'cancelling a running message twice is the same as once', async (bench) => {
+    scenario('cancelling a running message twice is the same as once', async (bench) => {
       const queue = await named(bench, ['a'])
       const delivery = await nextNow(queue)
       assert.equal(await queue.cancel('a'), 'cancelling')
@@ -114,7 +114,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { cancelledTotal: 1, ready: 0 })
     }),
 
-    scenario('N71', 'a cancel does not touch the other messages of its consumer', async (bench) => {
+    scenario('a cancel does not touch the other messages of its consumer', async (bench) => {
       const queue = await named(bench, ['a', 'b'])
       const [a, b] = [await nextNow(queue), await nextNow(queue)]
       await queue.cancel('a')
@@ -125,7 +125,6 @@ export const messageCancel: Concern = {
     }),
 
     scenario(
-      'N71',
       'a cancel that meets a claim either keeps the message from delivery or aborts its signal',
       async (bench) => {
         const queue = bench.queue<number>()
@@ -148,7 +147,7 @@ export const messageCancel: Concern = {
       },
     ),
 
-    scenario('N71', 'a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
+    scenario('a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: SLACK_MS })
       const wait = receive(queue)
@@ -159,7 +158,7 @@ export const messageCancel: Concern = {
       assert.equal((await wait).payload, 'b')
     }),
 
-    scenario('Y34', 'a cancelled message frees its id at once, whether it was waiting or running', async (bench) => {
+    scenario('a cancelled message frees its id at once, whether it was waiting or running', async (bench) => {
       const queue = await named(bench, ['claimed', 'ready'])
       await queue.enqueue('delayed', { id: 'delayed', delayMs: 60_000 })
       const held = await nextNow(queue)

@@ -11,7 +11,7 @@ import { EARLY_MS, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } fr
 export const outcomes: Concern = {
   name: 'outcomes',
   scenarios: [
-    scenario('N72', 'a producer in another process gets the result of a message that is done', async (bench) => {
+    scenario('a producer in another process gets the result of a message that is done', async (bench) => {
       const { queue, peer, delivery } = await claimed(bench)
       const wait = peer.outcome('a')
       await pass(20)
@@ -20,14 +20,14 @@ export const outcomes: Concern = {
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: { total: 3, list: ['x', null] } })
     }),
 
-    scenario('N72', 'a producer learns that its message is dead, and why', async (bench) => {
+    scenario('a producer learns that its message is dead, and why', async (bench) => {
       const { peer, delivery } = await claimed(bench)
       const wait = peer.outcome('a')
       await delivery.deadLetter(new RangeError('too far'))
       assert.deepEqual(await soon('the outcome', wait), { state: 'dead', reason: 'RangeError: too far' })
     }),
 
-    scenario('N72', 'a producer learns that its message was cancelled', async (bench) => {
+    scenario('a producer learns that its message was cancelled', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })
@@ -36,7 +36,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await soon('the outcome', wait), { state: 'cancelled' })
     }),
 
-    scenario('N72', 'a producer learns that its message has expired', async (bench) => {
+    scenario('a producer learns that its message has expired', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a', ttlMs: 60 })
@@ -45,7 +45,7 @@ export const outcomes: Concern = {
       await assertDepth(peer, { ready: 0, expiredTotal: 1 })
     }),
 
-    scenario('N72', 'a wait for an outcome answers pending when its time is up', async (bench) => {
+    scenario('a wait for an outcome answers pending when its time is up', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       const clock = stopwatch()
@@ -54,12 +54,12 @@ export const outcomes: Concern = {
       assert.deepEqual(await queue.outcome('a', { timeoutMs: 0 }), { state: 'pending' })
     }),
 
-    scenario('N72', 'the outcome of an unknown id is unknown at once', async (bench) => {
+    scenario('the outcome of an unknown id is unknown at once', async (bench) => {
       const queue = bench.queue()
       assert.deepEqual(await within(SLACK_MS, 'the outcome', queue.outcome('nobody')), { state: 'unknown' })
     }),
 
-    scenario('N72', 'after its retention an outcome is unknown, and the id is free again', async (bench) => {
+    scenario('after its retention an outcome is unknown, and the id is free again', async (bench) => {
       const queue = bench.queue({ retention: { outcomesMs: SLACK_MS } })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).ack('kept')
@@ -70,7 +70,7 @@ export const outcomes: Concern = {
       assert.equal((await nextNow(queue)).payload, 'again')
     }),
 
-    scenario('N72', 'a queue with too many outcomes forgets the oldest', async (bench) => {
+    scenario('a queue with too many outcomes forgets the oldest', async (bench) => {
       const queue = bench.queue({ retention: { maxOutcomes: 5 } })
       const ids = range(30).map(String)
       await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
@@ -80,24 +80,20 @@ export const outcomes: Concern = {
       assert.equal(states[0], 'unknown')
     }),
 
-    scenario(
-      'N72',
-      'a queue with too many outcomes forgets the oldest, whichever process ended them',
-      async (bench) => {
-        const queue = bench.queue({ retention: { maxOutcomes: 20 } })
-        const peer = await bench.peer(queue)
-        const [old, fresh] = [range(20).map((n) => `old ${n}`), range(15).map((n) => `fresh ${n}`)]
-        await queue.enqueueAll(old.map((id) => ({ id, payload: id })))
-        for (const _ of old) await (await nextNow(queue)).ack()
-        await peer.enqueueAll(fresh.map((id) => ({ id, payload: id })))
-        for (const _ of fresh) await (await nextNow(peer)).ack()
-        const stateOf = async (id: string) => (await queue.outcome(id)).state
-        assert.deepEqual(await Promise.all(fresh.map(stateOf)), Array(15).fill('done'))
-        assert.equal(await stateOf('old 0'), 'unknown')
-      },
-    ),
+    scenario('a queue with too many outcomes forgets the oldest, whichever process ended them', async (bench) => {
+      const queue = bench.queue({ retention: { maxOutcomes: 20 } })
+      const peer = await bench.peer(queue)
+      const [old, fresh] = [range(20).map((n) => `old ${n}`), range(15).map((n) => `fresh ${n}`)]
+      await queue.enqueueAll(old.map((id) => ({ id, payload: id })))
+      for (const _ of old) await (await nextNow(queue)).ack()
+      await peer.enqueueAll(fresh.map((id) => ({ id, payload: id })))
+      for (const _ of fresh) await (await nextNow(peer)).ack()
+      const stateOf = async (id: string) => (await queue.outcome(id)).state
+      assert.deepEqual(await Promise.all(fresh.map(stateOf)), Array(15).fill('done'))
+      assert.equal(await stateOf('old 0'), 'unknown')
+    }),
 
-    scenario('N72', 'with a retention of 0, no outcome is kept', async (bench) => {
+    scenario('with a retention of 0, no outcome is kept', async (bench) => {
       const queue = bench.queue({ retention: { outcomesMs: 0 } })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).ack()
@@ -106,39 +102,31 @@ export const outcomes: Concern = {
     }),
 
     ...[{ maxOutcomes: 0 }, { outcomesMs: 0 }].map((retention) =>
-      scenario(
-        'Y39',
-        `a shorter retention forgets older outcomes at once (${JSON.stringify(retention)})`,
-        async (bench) => {
-          const queue = bench.queue()
-          const peer = await bench.peer(queue)
-          await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ id, payload: id })))
-          for (const _ of range(3)) await (await nextNow(queue)).ack()
-          await peer.configure({ retention })
-          assert.deepEqual(await queue.outcome('a'), { state: 'unknown' })
-          assert.equal(await queue.cancel('b'), 'unknown')
-          assert.equal((await queue.enqueue('again', { id: 'c' })).status, 'enqueued')
-          await assertDepth(queue, { ready: 1, enqueuedTotal: 4, ackedTotal: 3 })
-        },
-      ),
-    ),
-
-    scenario(
-      'Y39',
-      'outcomes are forgotten at once, although the store deletes them in several steps',
-      async (bench) => {
+      scenario(`a shorter retention forgets older outcomes at once (${JSON.stringify(retention)})`, async (bench) => {
         const queue = bench.queue()
-        const entries = range(2_500).map((n) => ({ id: `m${n}`, payload: 'old' }))
-        await enqueueMany(queue, bench.features, entries)
-        const handler = () => {}
-        await run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 250)))
-        await queue.configure({ retention: { maxOutcomes: 0 } })
-        assert.deepEqual(await queue.outcome('m2498'), { state: 'unknown' })
-        assert.equal((await queue.enqueue('again', { id: 'm2499' })).status, 'enqueued')
-      },
+        const peer = await bench.peer(queue)
+        await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ id, payload: id })))
+        for (const _ of range(3)) await (await nextNow(queue)).ack()
+        await peer.configure({ retention })
+        assert.deepEqual(await queue.outcome('a'), { state: 'unknown' })
+        assert.equal(await queue.cancel('b'), 'unknown')
+        assert.equal((await queue.enqueue('again', { id: 'c' })).status, 'enqueued')
+        await assertDepth(queue, { ready: 1, enqueuedTotal: 4, ackedTotal: 3 })
+      }),
     ),
 
-    scenario('Y39', 'a lower maxOutcomes forgets the oldest outcomes', async (bench) => {
+    scenario('outcomes are forgotten at once, although the store deletes them in several steps', async (bench) => {
+      const queue = bench.queue()
+      const entries = range(2_500).map((n) => ({ id: `m${n}`, payload: 'old' }))
+      await enqueueMany(queue, bench.features, entries)
+      const handler = () => {}
+      await run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 250)))
+      await queue.configure({ retention: { maxOutcomes: 0 } })
+      assert.deepEqual(await queue.outcome('m2498'), { state: 'unknown' })
+      assert.equal((await queue.enqueue('again', { id: 'm2499' })).status, 'enqueued')
+    }),
+
+    scenario('a lower maxOutcomes forgets the oldest outcomes', async (bench) => {
       const queue = bench.queue()
       const ids = range(6).map(String)
       await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
@@ -148,7 +136,7 @@ export const outcomes: Concern = {
       assert.deepEqual(states, [...Array(4).fill('unknown'), 'done', 'done'])
     }),
 
-    scenario('X10', 'all of many waits for one message get its outcome', async (bench) => {
+    scenario('all of many waits for one message get its outcome', async (bench) => {
       const { queue, peer, delivery } = await claimed(bench)
       const waits = range(20).map((n) => (n % 2 ? queue : peer).outcome('a'))
       await pass(20)
@@ -157,7 +145,7 @@ export const outcomes: Concern = {
         assert.deepEqual(outcome, { state: 'done', result: 7 })
     }),
 
-    scenario('X10', 'a wait for an outcome outlasts retries, and ends with the message', async (bench) => {
+    scenario('a wait for an outcome outlasts retries, and ends with the message', async (bench) => {
       const { peer, delivery } = await claimed(bench)
       let ended = false
       const wait = peer.outcome('a').then((outcome) => {
@@ -171,7 +159,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await soon('the outcome', wait), { state: 'done', result: 'third time' })
     }),
 
-    scenario('X10', 'a wait for an outcome that is cancelled rejects, and the next one gets it', async (bench) => {
+    scenario('a wait for an outcome that is cancelled rejects, and the next one gets it', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       const controller = new AbortController()
       const cancelled = assert.rejects(queue.outcome('a', { signal: controller.signal }), (error: Error) => {
@@ -186,7 +174,7 @@ export const outcomes: Concern = {
       assert.equal((await soon('the other wait ends', wait)).state, 'done')
     }),
 
-    scenario('X10', 'a wait for the outcome of a purged message ends', async (bench) => {
+    scenario('a wait for the outcome of a purged message ends', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       const wait = queue.outcome('a')
@@ -195,7 +183,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await soon('the wait ends', wait), { state: 'unknown' })
     }),
 
-    scenario('X10', 'a wait for the outcome of a dropped message ends', async (bench) => {
+    scenario('a wait for the outcome of a dropped message ends', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1, whenFull: 'dropOldest' } })
       await queue.enqueue('a', { id: 'a' })
       const wait = queue.outcome('a')
@@ -204,13 +192,13 @@ export const outcomes: Concern = {
       assert.deepEqual(await soon('the wait ends', wait), { state: 'unknown' })
     }),
 
-    scenario('X11', 'an ack without a result leaves an outcome without a result', async (bench) => {
+    scenario('an ack without a result leaves an outcome without a result', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       await delivery.ack()
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: undefined })
     }),
 
-    scenario('X11', 'every JSON value can be a result', async (bench) => {
+    scenario('every JSON value can be a result', async (bench) => {
       const queue = bench.queue()
       const results = [null, 0, '', false, [], {}, 'ü\u0000🐟', { deep: [{ a: 1.5 }] }]
       for (const [index, result] of results.entries()) {
@@ -221,7 +209,7 @@ export const outcomes: Concern = {
       }
     }),
 
-    scenario('X11', 'a result that JSON would change is refused, and the message stays claimed', async (bench) => {
+    scenario('a result that JSON would change is refused, and the message stays claimed', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       await assert.rejects(delivery.ack(new Map()), PayloadError)
       await assert.rejects(delivery.ack({ at: 1n }), PayloadError)
@@ -230,7 +218,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'fine' })
     }),
 
-    scenario('X11', 'only a handler with storeResult stores its result', async (bench) => {
+    scenario('only a handler with storeResult stores its result', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       await run(
@@ -250,7 +238,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await queue.outcome('b'), { state: 'done', result: undefined })
     }),
 
-    scenario('X11', 'a dead letter that is requeued is pending again, and then done', async (bench) => {
+    scenario('a dead letter that is requeued is pending again, and then done', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       await delivery.deadLetter('no')
       assert.equal((await queue.outcome('a')).state, 'dead')
@@ -260,7 +248,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'at last' })
     }),
 
-    scenario('X11', 'the outcome of a forwarded message is done', async (bench) => {
+    scenario('the outcome of a forwarded message is done', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       const target = bench.queue()
       assert.equal(await delivery.forward(target, 'moved'), 'settled')

@@ -10,7 +10,7 @@ import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 export const pausing: Concern = {
   name: 'pausing',
   scenarios: [
-    scenario('N69', 'a pause that has to be repeated does not undo the resume that follows it', async (bench) => {
+    scenario('a pause that has to be repeated does not undo the resume that follows it', async (bench) => {
       const queue = bench.queue()
       await queue.size()
       bench.backend.inject({ verb: 'pause', kind: 'fail-reply', times: 1 })
@@ -18,7 +18,7 @@ export const pausing: Concern = {
       assert.equal((await queue.stats()).paused, false)
     }),
 
-    scenario('N69', 'no process can claim from a paused queue, in any way', async (bench) => {
+    scenario('no process can claim from a paused queue, in any way', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
@@ -34,7 +34,7 @@ export const pausing: Concern = {
       await assertDepth(queue, { paused: false })
     }),
 
-    scenario('N69', 'a paused queue still takes messages and settlements', async (bench) => {
+    scenario('a paused queue still takes messages and settlements', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(4).map((n) => ({ payload: String(n) })))
       const [ack, requeue, dead, release] = [
@@ -54,7 +54,7 @@ export const pausing: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['1', '3', 'new'])
     }),
 
-    scenario('N69', 'a lease is renewed while its queue is paused', async (bench) => {
+    scenario('a lease is renewed while its queue is paused', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -65,7 +65,7 @@ export const pausing: Concern = {
       assert.equal(await held.ack(), 'settled')
     }),
 
-    scenario('N69', 'a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
+    scenario('a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       let received = false
@@ -82,7 +82,7 @@ export const pausing: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('N69', 'a resume wakes as many consumers as there are messages', async (bench) => {
+    scenario('a resume wakes as many consumers as there are messages', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.pause()
@@ -94,7 +94,7 @@ export const pausing: Concern = {
       assert.equal(new Set(deliveries.map(({ id }) => id)).size, 6)
     }),
 
-    scenario('N69', 'a message whose delay ends during a pause comes after the pause', async (bench) => {
+    scenario('a message whose delay ends during a pause comes after the pause', async (bench) => {
       const queue = bench.queue()
       await queue.pause()
       await queue.enqueue('a', { delayMs: 60 })
@@ -105,7 +105,7 @@ export const pausing: Concern = {
       assert.equal((await wait).payload, 'a')
     }),
 
-    scenario('N69', 'a pause outlasts the queue object that began it', async (bench) => {
+    scenario('a pause outlasts the queue object that began it', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       await queue.pause()
@@ -117,7 +117,7 @@ export const pausing: Concern = {
       assert.equal((await nextNow(peer)).payload, 'a')
     }),
 
-    scenario('N69', 'a second pause or resume changes nothing', async (bench) => {
+    scenario('a second pause or resume changes nothing', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       await queue.pause()
@@ -128,7 +128,7 @@ export const pausing: Concern = {
       await assertDepth(queue, { paused: false })
     }),
 
-    scenario('N69', 'a pause stops a running consumer between two messages', async (bench) => {
+    scenario('a pause stops a running consumer between two messages', async (bench) => {
       const queue = bench.queue<number>()
       const peer = await bench.peer(queue)
       await queue.enqueueAll(range(50).map((payload) => ({ payload })))
@@ -148,7 +148,7 @@ export const pausing: Concern = {
       assert.deepEqual(seen, range(50))
     }),
 
-    scenario('X8', "a source until 'empty' waits while a queue with messages is paused", async (bench) => {
+    scenario("a source until 'empty' waits while a queue with messages is paused", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       await queue.pause()
@@ -168,7 +168,7 @@ export const pausing: Concern = {
       assert.deepEqual(seen, ['a'])
     }),
 
-    scenario('X8', 'a message whose lease ends during a pause comes back after the pause', async (bench) => {
+    scenario('a message whose lease ends during a pause comes back after the pause', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 60)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)

@@ -11,7 +11,7 @@ import { all, pass, range, SLACK_MS, shortLeaseMs, until } from '../wait.js'
 export const purging: Concern = {
   name: 'purging',
   scenarios: [
-    scenario('N76', 'a purge leaves claimed messages, whose acks still count', async (bench) => {
+    scenario('a purge leaves claimed messages, whose acks still count', async (bench) => {
       const { queue, claimed } = await oneOfEach(bench)
       assert.equal(await queue.purge(), 4)
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 1, dead: 1, purgedTotal: 4 })
@@ -19,7 +19,7 @@ export const purging: Concern = {
       await assertDepth(queue, { claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('N76', 'a claimed message that is purged never comes back, and its ack is stale', async (bench) => {
+    scenario('a claimed message that is purged never comes back, and its ack is stale', async (bench) => {
       const { queue, claimed } = await oneOfEach(bench)
       assert.equal(await queue.purge({ state: 'claimed' }), 1)
       assert.equal(await claimed.ack(), 'stale')
@@ -27,7 +27,7 @@ export const purging: Concern = {
       await assertDepth(queue, { ready: 2, delayed: 2, claimed: 0, dead: 1, purgedTotal: 1, ackedTotal: 0 })
     }),
 
-    scenario('N76', 'the signal of a purged message aborts', async (bench) => {
+    scenario('the signal of a purged message aborts', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 100) })
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
@@ -39,14 +39,14 @@ export const purging: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, purgedTotal: 1 })
     }),
 
-    scenario('N76', 'a purge whose answer is lost is repeated, and gets the count of the first time', async (bench) => {
+    scenario('a purge whose answer is lost is repeated, and gets the count of the first time', async (bench) => {
       const { queue } = await oneOfEach(bench)
       bench.backend.inject({ verb: 'purge', kind: 'fail-reply' })
       assert.equal(await queue.purge(), 4)
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 1, purgedTotal: 4 })
     }),
 
-    scenario('N76', 'the claim of a purged message cannot settle a new message with the same id', async (bench) => {
+    scenario('the claim of a purged message cannot settle a new message with the same id', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('old', { id: 'a' })
       const old = await nextNow(queue)
@@ -62,27 +62,27 @@ export const purging: Concern = {
     }),
 
     ...(['ready', 'delayed', 'claimed', 'dead'] as const).map((state) =>
-      scenario('X14', `a purge of ${state} messages deletes no others`, async (bench) => {
+      scenario(`a purge of ${state} messages deletes no others`, async (bench) => {
         const { queue, counts } = await oneOfEach(bench)
         assert.equal(await queue.purge({ state }), counts[state])
         await assertDepth(queue, { ...counts, [state]: 0, purgedTotal: counts[state] })
       }),
     ),
 
-    scenario('X14', 'a purge of several states deletes their messages, and counts them', async (bench) => {
+    scenario('a purge of several states deletes their messages, and counts them', async (bench) => {
       const { queue, counts } = await oneOfEach(bench)
       assert.equal(await queue.purge({ state: ['claimed', 'dead', 'ready'] }), 4)
       await assertDepth(queue, { ready: 0, claimed: 0, dead: 0, delayed: counts.delayed, purgedTotal: 4 })
     }),
 
-    scenario('X14', 'a purge of no state, or of an empty queue, deletes nothing', async (bench) => {
+    scenario('a purge of no state, or of an empty queue, deletes nothing', async (bench) => {
       const { queue, counts } = await oneOfEach(bench)
       assert.equal(await queue.purge({ state: [] }), 0)
       await assertDepth(queue, { ...counts, purgedTotal: 0 })
       assert.equal(await bench.queue().purge(), 0)
     }),
 
-    scenario('X14', 'purged ids are free again', async (bench) => {
+    scenario('purged ids are free again', async (bench) => {
       const { queue } = await oneOfEach(bench)
       await queue.purge({ state: ['ready', 'delayed', 'claimed', 'dead'] })
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 0, dead: 0, purgedTotal: 6 })
@@ -92,7 +92,7 @@ export const purging: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['r1 again', 'd1 again', 'c again', 'x again'])
     }),
 
-    scenario('X14', 'a purge deletes and counts thousands of messages', async (bench) => {
+    scenario('a purge deletes and counts thousands of messages', async (bench) => {
       const queue = bench.queue()
       const count = 2_500
       await enqueueMany(
@@ -104,34 +104,30 @@ export const purging: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 0, purgedTotal: count })
     }),
 
-    scenario(
-      'X14',
-      'beside running consumers, each message is either purged or delivered, never both',
-      async (bench) => {
-        const queue = bench.queue()
-        const peer = await bench.peer(queue)
-        const count = 300
-        await queue.enqueueAll(range(count).map((n) => ({ payload: String(n) })))
-        let handled = 0
-        const running = run(
-          pipe(
-            queue.source({ until: 'idle' }),
-            mergeMap(async () => {
-              await pass(2)
-              handled += 1
-            }, 5),
-          ),
-        )
-        await until('some are handled', () => handled > 10)
-        const purged = await peer.purge()
-        await running
-        assert.ok(purged > 0, 'the purge came too late to say anything')
-        assert.equal(handled + purged, count)
-        await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: handled, purgedTotal: purged })
-      },
-    ),
+    scenario('beside running consumers, each message is either purged or delivered, never both', async (bench) => {
+      const queue = bench.queue()
+      const peer = await bench.peer(queue)
+      const count = 300
+      await queue.enqueueAll(range(count).map((n) => ({ payload: String(n) })))
+      let handled = 0
+      const running = run(
+        pipe(
+          queue.source({ until: 'idle' }),
+          mergeMap(async () => {
+            await pass(2)
+            handled += 1
+          }, 5),
+        ),
+      )
+      await until('some are handled', () => handled > 10)
+      const purged = await peer.purge()
+      await running
+      assert.ok(purged > 0, 'the purge came too late to say anything')
+      assert.equal(handled + purged, count)
+      await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: handled, purgedTotal: purged })
+    }),
 
-    scenario('X14', 'a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
+    scenario('a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('later', { delayMs: SLACK_MS })
       const wait = receive(queue)
@@ -142,7 +138,7 @@ export const purging: Concern = {
       assert.equal((await wait).payload, 'new')
     }),
 
-    scenario('M11', 'a queue from which everything was purged has all of its room again', async (bench) => {
+    scenario('a queue from which everything was purged has all of its room again', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 4, maxBytes: 400 } })
       const payload = 'x'.repeat(40)
       for (const _ of range(3)) {

@@ -33,7 +33,7 @@ async function changesAgeing(queue: Queue<string>, ageing: SettingChanges<string
 export const settings: Concern = {
   name: 'shared settings',
   scenarios: [
-    scenario('N88', 'a process with another codec gets an error that names both codecs', async (bench) => {
+    scenario('a process with another codec gets an error that names both codecs', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const peer = await bench.peer(queue, { codec: { ...json<string>(), name: 'json-2' } })
@@ -55,7 +55,7 @@ export const settings: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['a'])
     }),
 
-    scenario('N88', 'a process without the stored codec gets an error, and claims nothing', async (bench) => {
+    scenario('a process without the stored codec gets an error, and claims nothing', async (bench) => {
       const shout: Codec<string> = { ...json<string>(), name: 'shout-1', encode: (value) => Buffer.from(`${value}!`) }
       const queue = bench.queue({ codec: shout })
       await queue.enqueue('a')
@@ -65,14 +65,14 @@ export const settings: Concern = {
       await assertDepth(queue, { ready: 1, claimed: 0, dead: 0, enqueuedTotal: 1 })
     }),
 
-    scenario('N88', 'codecs with the same name count as the same', async (bench) => {
+    scenario('codecs with the same name count as the same', async (bench) => {
       const queue = bench.queue({ codec: json<string>() })
       await queue.enqueue('a')
       const peer = await bench.peer(queue, { codec: { ...json<string>() } })
       assert.equal((await nextNow(peer)).payload, 'a')
     }),
 
-    scenario('X19', 'a process that leaves out the settings uses the stored ones', async (bench) => {
+    scenario('a process that leaves out the settings uses the stored ones', async (bench) => {
       const queue = bench.queue<Uint8Array>({
         codec: bytes(),
         maxDeliveries: 2,
@@ -90,7 +90,7 @@ export const settings: Concern = {
       await assertDepth(peer, { dead: 1, ready: 1 })
     }),
 
-    scenario('X19', 'a process may repeat the stored settings, in whole or in part', async (bench) => {
+    scenario('a process may repeat the stored settings, in whole or in part', async (bench) => {
       const shared: Shared = {
         codec: json<string>(),
         maxDeliveries: 7,
@@ -111,7 +111,7 @@ export const settings: Concern = {
       for (const other of others) await assertDepth(await bench.peer(queue, other), { ready: 1 })
     }),
 
-    scenario('X20', 'a changed setting applies to all processes', async (bench) => {
+    scenario('a changed setting applies to all processes', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1 } })
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -123,7 +123,7 @@ export const settings: Concern = {
       await assertDepth(later, { ready: 2 })
     }),
 
-    scenario('X20', 'a change of one limit does not change the others', async (bench) => {
+    scenario('a change of one limit does not change the others', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 5, maxBytes: 1_000, whenFull: 'dropOldest' } })
       const peer = await bench.peer(queue)
       await peer.size()
@@ -135,7 +135,7 @@ export const settings: Concern = {
       await assertDepth(await bench.peer(queue, { limits, retention: { maxOutcomes: 3 } }), { ready: 0 })
     }),
 
-    scenario('X20', 'a lower maxDeliveries applies to waiting messages', async (bench) => {
+    scenario('a lower maxDeliveries applies to waiting messages', async (bench) => {
       const queue = bench.queue({ maxDeliveries: 5 })
       await queue.enqueue('a')
       await (await nextNow(queue)).requeue()
@@ -145,7 +145,7 @@ export const settings: Concern = {
     }),
 
     ...AGEING_CHANGES.map(({ name, from, to, order }) =>
-      scenario('X20', `${name} applies to waiting messages, or is refused`, async (bench) => {
+      scenario(`${name} applies to waiting messages, or is refused`, async (bench) => {
         const queue = bench.queue({ ...(from && { ageing: from }) })
         await queue.enqueue('low', { priority: 2 })
         await pass(150)
@@ -157,7 +157,7 @@ export const settings: Concern = {
       }),
     ),
 
-    scenario('Y40', 'no new message overtakes an old one because of a change of ageing', async (bench) => {
+    scenario('no new message overtakes an old one because of a change of ageing', async (bench) => {
       const [queue, busy] = [bench.queue(), bench.queue()]
       const others = range(5_000).map((n) => ({ payload: String(n) }))
       await queue.enqueue('oldest')
@@ -168,7 +168,7 @@ export const settings: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['oldest', 'old', 'new'])
     }),
 
-    scenario('Y40', 'no new message overtakes an old one because ageing has ended', async (bench) => {
+    scenario('no new message overtakes an old one because ageing has ended', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 1_000 } })
       await queue.enqueue('old', { priority: 1 })
       await changesAgeing(queue, null)
@@ -176,18 +176,14 @@ export const settings: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['old', 'new'])
     }),
 
-    scenario(
-      'X20',
-      'after a change of the codec, old messages that it cannot decode become dead letters',
-      async (bench) => {
-        const queue = bench.queue<unknown>({ codec: json<unknown>() })
-        await queue.enqueue('old')
-        await queue.configure({ codec: bytes() as unknown as Codec<unknown> })
-        await queue.enqueue(Uint8Array.of(1, 2))
-        const [old, fresh] = await drainPayloads(queue)
-        assert.equal(Buffer.from(old as Uint8Array).toString(), '"old"')
-        assert.deepEqual([...(fresh as Uint8Array)], [1, 2])
-      },
-    ),
+    scenario('after a change of the codec, the new codec decodes the old messages too', async (bench) => {
+      const queue = bench.queue<unknown>({ codec: json<unknown>() })
+      await queue.enqueue('old')
+      await queue.configure({ codec: bytes() as unknown as Codec<unknown> })
+      await queue.enqueue(Uint8Array.of(1, 2))
+      const [old, fresh] = await drainPayloads(queue)
+      assert.equal(Buffer.from(old as Uint8Array).toString(), '"old"')
+      assert.deepEqual([...(fresh as Uint8Array)], [1, 2])
+    }),
   ],
 }

@@ -23,7 +23,7 @@ import { range, soon, startWaiting, until } from '../wait.js'
 export const asyncContexts: Concern = {
   name: 'async contexts',
   scenarios: [
-    scenario('Y25', 'runs every function of a worker in the async context of that worker', async (bench) => {
+    scenario('runs every function of a worker in the async context of that worker', async (bench) => {
       const context = new AsyncLocalStorage<string>()
       const queue = bench.queue<number>()
       const contexts = new Map<string, Set<string | undefined>>()
@@ -57,7 +57,7 @@ export const asyncContexts: Concern = {
       for (const [place, stores] of contexts) assert.deepEqual([...stores], ['worker'], place)
     }),
 
-    scenario('Y25', 'keeps the async contexts of two workers separate', async (bench) => {
+    scenario('keeps the async contexts of two workers separate', async (bench) => {
       const context = new AsyncLocalStorage<string>()
       const queue = bench.queue<number>()
       const done = gate()

@@ -7,7 +7,7 @@ import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 export const atMostOnce: Concern = {
   name: 'at most once',
   scenarios: [
-    scenario('X24', 'a take returns the payload, and the message is done', async (bench) => {
+    scenario('a take returns the payload, and the message is done', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       assert.equal(await queue.take(), 'a')
@@ -16,13 +16,13 @@ export const atMostOnce: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('X24', 'a take on an empty queue returns undefined in time', async (bench) => {
+    scenario('a take on an empty queue returns undefined in time', async (bench) => {
       const queue = bench.queue()
       assert.equal(await queue.tryTake(), undefined)
       assert.equal(await within(1_000, 'the wait ends', queue.take({ timeoutMs: 60 })), undefined)
     }),
 
-    scenario('X24', 'each message reaches one of many concurrent takes', async (bench) => {
+    scenario('each message reaches one of many concurrent takes', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueueAll(range(30).map((n) => ({ payload: String(n) })))
@@ -33,7 +33,7 @@ export const atMostOnce: Concern = {
       await until('all are done', async () => (await queue.stats()).ackedTotal === 30)
     }),
 
-    scenario('X24', 'a message is dropped and counted when the process that took it dies', async (bench) => {
+    scenario('a message is dropped and counted when the process that took it dies', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 250) })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })
@@ -48,7 +48,7 @@ export const atMostOnce: Concern = {
       await assertDepth(peer, { ready: 0, claimed: 0, dead: 0, ackedTotal: 0, droppedTotal: 1 })
     }),
 
-    scenario('X24', 'a take that is cancelled while its claim is on its way releases the message', async (bench) => {
+    scenario('a take that is cancelled while its claim is on its way releases the message', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -64,7 +64,7 @@ export const atMostOnce: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('X24', 'a take also makes a dead letter of a payload that does not decode', async (bench) => {
+    scenario('a take also makes a dead letter of a payload that does not decode', async (bench) => {
       const broken = { name: 'json', encode: () => Uint8Array.of(0x7b), decode: () => '' }
       const queue = bench.queue({ codec: broken })
       await queue.enqueue('poison')
@@ -73,7 +73,7 @@ export const atMostOnce: Concern = {
       await until('it is dead', async () => (await reader.stats()).dead === 1)
     }),
 
-    scenario('X25', 'with autoAck, a source acks what it delivers, and claims nothing else', async (bench) => {
+    scenario('with autoAck, a source acks what it delivers, and claims nothing else', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
       for await (const delivery of queue.source({ autoAck: true })) {
@@ -85,7 +85,7 @@ export const atMostOnce: Concern = {
       assert.equal((await nextNow(queue)).deliveryCount, 1)
     }),
 
-    scenario('X25', 'with autoAck, a loop that throws brings no message back', async (bench) => {
+    scenario('with autoAck, a loop that throws brings no message back', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const failing = async () => {
@@ -95,21 +95,17 @@ export const atMostOnce: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario(
-      'X25',
-      'with autoAck, an RxJS subscriber with one credit gets one message after the other',
-      async (bench) => {
-        const queue = bench.queue()
-        await queue.enqueueAll(range(20).map((n) => ({ payload: String(n) })))
-        const seen: string[] = []
-        const subscription = queue.source({ autoAck: true }).subscribe(({ payload }) => seen.push(payload))
-        await until('all come', () => seen.length === 20)
-        assert.deepEqual(seen, range(20).map(String))
-        subscription.unsubscribe()
-        await until('all are acked', async () => (await queue.stats()).ackedTotal === 20)
-        await pass(5)
-        await assertDepth(queue, { ready: 0, claimed: 0 })
-      },
-    ),
+    scenario('with autoAck, an RxJS subscriber with one credit gets one message after the other', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueueAll(range(20).map((n) => ({ payload: String(n) })))
+      const seen: string[] = []
+      const subscription = queue.source({ autoAck: true }).subscribe(({ payload }) => seen.push(payload))
+      await until('all come', () => seen.length === 20)
+      assert.deepEqual(seen, range(20).map(String))
+      subscription.unsubscribe()
+      await until('all are acked', async () => (await queue.stats()).ackedTotal === 20)
+      await pass(5)
+      await assertDepth(queue, { ready: 0, claimed: 0 })
+    }),
   ],
 }

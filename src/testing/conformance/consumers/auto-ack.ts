@@ -90,7 +90,7 @@ export const autoAck: Concern = {
   name: 'acked on delivery',
   scenarios: [
     ...Object.entries(WAYS).map(([name, way]) =>
-      scenario('Y2', `with autoAck, every payload arrives through ${name}`, async (bench) => {
+      scenario(`with autoAck, every payload arrives through ${name}`, async (bench) => {
         const queue = await filled(bench, 5)
         const seen = await soon('it ends', way(queue.source({ autoAck: true, until: 'empty' }), bench.queue()))
         assert.deepEqual([...seen].sort(), range(5))
@@ -100,13 +100,13 @@ export const autoAck: Concern = {
       }),
     ),
 
-    scenario('Y2', 'with autoAck, the summary counts the acks', async (bench) => {
+    scenario('with autoAck, the summary counts the acks', async (bench) => {
       const queue = await filled(bench, 5)
       const running = run(pipe(queue.source({ autoAck: true, until: 'empty' }), mergeMap(payloadOf, 2)))
       assert.equal((await soon('it ends', running)).acked, 5)
     }),
 
-    scenario('Y2', 'with autoAck, a handler that throws does not run again', async (bench) => {
+    scenario('with autoAck, a handler that throws does not run again', async (bench) => {
       const queue = await filled(bench, 5)
       const failures: Failure[] = []
       const seen: number[] = []

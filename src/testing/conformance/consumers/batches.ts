@@ -45,7 +45,7 @@ export const batches: Concern = {
   name: 'batches',
   scenarios: [
     ...WORKERS.map(([name, atOnce, worker]) =>
-      scenario('Y3', `${name} claims at most ${10 * atOnce} messages for batches of ten`, async (bench) => {
+      scenario(`${name} claims at most ${10 * atOnce} messages for batches of ten`, async (bench) => {
         const queue = bench.queue<number>()
         const peer = await bench.peer(queue)
         const stop = new AbortController()
@@ -76,7 +76,7 @@ export const batches: Concern = {
     ),
 
     ...STOPS.map(([name, stopBy]) =>
-      scenario('Y7', `after ${name}, an incomplete batch goes back at once and counts as unseen`, async (bench) => {
+      scenario(`after ${name}, an incomplete batch goes back at once and counts as unseen`, async (bench) => {
         const queue = await filled(bench, 2)
         const peer = await bench.peer(queue)
         // The batch would be due long before the handlers have to end.
@@ -105,7 +105,7 @@ export const batches: Concern = {
       }),
     ),
 
-    scenario('Y18', 'one message that always fails does not fail the others of its batch', async (bench) => {
+    scenario('one message that always fails does not fail the others of its batch', async (bench) => {
       const queue = await filled(bench, 10)
       const handled = new Set<number>()
       const handler = async (deliveries: Batch) => {
@@ -123,7 +123,7 @@ export const batches: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 0, dead: 1, ackedTotal: 9 })
     }),
 
-    scenario('Y19', 'a batch that is retried in place comes without its settled members', async (bench) => {
+    scenario('a batch that is retried in place comes without its settled members', async (bench) => {
       const queue = await filled(bench, 3)
       const runs: number[][] = []
       const handler = async (deliveries: Batch) => {
@@ -146,7 +146,7 @@ export const batches: Concern = {
       await assertDepth(queue, { ackedTotal: 3, ready: 0, delayed: 0 })
     }),
 
-    scenario('Y19', 'a handler that settles its message and then throws does not run again', async (bench) => {
+    scenario('a handler that settles its message and then throws does not run again', async (bench) => {
       const queue = await filled(bench, 1)
       let runs = 0
       const handler = async (delivery: Delivery<number>) => {

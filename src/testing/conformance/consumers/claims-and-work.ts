@@ -61,7 +61,7 @@ export const claimsAndWork: Concern = {
   name: 'claims and work',
   scenarios: [
     ...WAYS.map(([name, way]) =>
-      scenario('Y4', `${name} waits for a handler that acks first and works on, and gets its value`, async (bench) => {
+      scenario(`${name} waits for a handler that acks first and works on, and gets its value`, async (bench) => {
         const queue = await filled(bench, 1)
         const peer = await bench.peer(queue)
         const [acked, go] = [gate(), gate()]
@@ -88,7 +88,7 @@ export const claimsAndWork: Concern = {
       }),
     ),
 
-    scenario('Y4', 'a handler occupies its lane until it ends, although it has settled its message', async (bench) => {
+    scenario('a handler occupies its lane until it ends, although it has settled its message', async (bench) => {
       const queue = await filled(bench, SETTLEMENTS.length)
       const target = bench.queue()
       let [running, mostRunning] = [0, 0]
@@ -107,7 +107,7 @@ export const claimsAndWork: Concern = {
       assert.equal(mostRunning, 1)
     }),
 
-    scenario('Y6', 'a forward keeps its claim while the schema of the other queue is slow', async (bench) => {
+    scenario('a forward keeps its claim while the schema of the other queue is slow', async (bench) => {
       const { queue, delivery, claimedAgain } = await claimed(bench)
       const go = gate()
       const target = bench.queue({ schema: slowSchema(go.opened) })
@@ -120,7 +120,7 @@ export const claimsAndWork: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, forwardedTotal: 1 })
     }),
 
-    scenario('Y6', 'a forward keeps its claim while the backend of the other queue is slow', async (bench) => {
+    scenario('a forward keeps its claim while the backend of the other queue is slow', async (bench) => {
       const { queue, delivery, claimedAgain } = await claimed(bench)
       const elsewhere = await bench.client()
       const fault = elsewhere.inject({ verb: 'enqueue', kind: 'hold-request' })
@@ -135,7 +135,7 @@ export const claimsAndWork: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, dead: 0 })
     }),
 
-    scenario('Y10', 'a stop without a grace counts an ack that is confirmed after it', async (bench) => {
+    scenario('a stop without a grace counts an ack that is confirmed after it', async (bench) => {
       const queue = await filled(bench, 1)
       const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-reply' })
       const stop = new AbortController()
@@ -152,30 +152,26 @@ export const claimsAndWork: Concern = {
       assert.deepEqual({ acked, released, abandoned, lost }, { acked: 1, released: 0, abandoned: 0, lost: 0 })
     }),
 
-    scenario(
-      'Y10',
-      'a stop counts all settlements that are confirmed while it waits for other handlers',
-      async (bench) => {
-        const queue = await filled(bench, 4)
-        const gates = range(4).map(() => gate())
-        let begun = 0
-        const handler = async (delivery: Delivery<number>) => {
-          begun += 1
-          await gates[delivery.payload]?.opened
-          if (delivery.payload === 1) throw new Error('a failure')
-          if (delivery.payload === 2) await delivery.deadLetter('no use')
-        }
-        const source = queue.source()
-        pipe(source, mergeMap(handler, 4)).subscribe()
-        await until('all begin', () => begun === 4)
-        const stopped = source.stop({ drainMs: 30_000 })
-        for (const [index, { open }] of gates.entries()) {
-          open()
-          await until('it is settled', async () => (await queue.stats()).claimed === 3 - index)
-        }
-        assert.deepEqual(await soon('stop()', stopped), { released: 0, settledDuringGrace: 4, abandoned: 0 })
-      },
-    ),
+    scenario('a stop counts all settlements that are confirmed while it waits for other handlers', async (bench) => {
+      const queue = await filled(bench, 4)
+      const gates = range(4).map(() => gate())
+      let begun = 0
+      const handler = async (delivery: Delivery<number>) => {
+        begun += 1
+        await gates[delivery.payload]?.opened
+        if (delivery.payload === 1) throw new Error('a failure')
+        if (delivery.payload === 2) await delivery.deadLetter('no use')
+      }
+      const source = queue.source()
+      pipe(source, mergeMap(handler, 4)).subscribe()
+      await until('all begin', () => begun === 4)
+      const stopped = source.stop({ drainMs: 30_000 })
+      for (const [index, { open }] of gates.entries()) {
+        open()
+        await until('it is settled', async () => (await queue.stats()).claimed === 3 - index)
+      }
+      assert.deepEqual(await soon('stop()', stopped), { released: 0, settledDuringGrace: 4, abandoned: 0 })
+    }),
   ],
 }
 

@@ -60,7 +60,6 @@ export const composedFlows: Concern = {
   scenarios: [
     ...OVERFULL.map(([name, flowOf]) =>
       scenario(
-        'Y5',
         `${name}: after a stop no handler begins, and all messages are back when the last handler has ended`,
         async (bench) => {
           const queue = await filled(bench, 50)
@@ -83,7 +82,7 @@ export const composedFlows: Concern = {
       ),
     ),
 
-    scenario('Y5', 'a message that zip() holds goes back at the end of the grace', async (bench) => {
+    scenario('a message that zip() holds goes back at the end of the grace', async (bench) => {
       const queue = await filled(bench, 1)
       const stop = new AbortController()
       const running = run(zip(queue.source(), bench.queue().source()), { signal: stop.signal, graceMs: 50 })
@@ -94,7 +93,7 @@ export const composedFlows: Concern = {
       assert.equal((await nextNow(queue)).attempt, 1)
     }),
 
-    scenario('Y26', 'a subscription made in a complete callback is not part of the completed flow', async (bench) => {
+    scenario('a subscription made in a complete callback is not part of the completed flow', async (bench) => {
       await outlivesFlow(bench, (source, begin) =>
         pipe(
           source,
@@ -104,7 +103,7 @@ export const composedFlows: Concern = {
       )
     }),
 
-    scenario('Y26', 'a subscription made in a next callback is not part of the flow', async (bench) => {
+    scenario('a subscription made in a next callback is not part of the flow', async (bench) => {
       await outlivesFlow(bench, (source, begin) =>
         pipe(
           source,
@@ -114,12 +113,11 @@ export const composedFlows: Concern = {
       )
     }),
 
-    scenario('Y26', 'a subscription that a handler makes is not part of its flow', async (bench) => {
+    scenario('a subscription that a handler makes is not part of its flow', async (bench) => {
       await outlivesFlow(bench, (source, begin) => pipe(source, concatMap(begin)))
     }),
 
     scenario(
-      'Y27',
       'a slow branch of a shared source ends after its last handler, although the other branch acks',
       async (bench) => {
         const queue = await filled(bench, 2)
@@ -145,7 +143,7 @@ export const composedFlows: Concern = {
       },
     ),
 
-    scenario('Y27', 'the failure policies of one branch do not apply to another', async (bench) => {
+    scenario('the failure policies of one branch do not apply to another', async (bench) => {
       const queue = await filled(bench, 4)
       const shared = pipe(queue.source({ credit: 4, until: 'empty' }), share())
       const fail = () => Promise.reject(new Error('no'))
@@ -159,7 +157,7 @@ export const composedFlows: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 2, claimed: 0, dead: 2 })
     }),
 
-    scenario('Y28', 'a drain of two queues that feed each other ends when both are empty', async (bench) => {
+    scenario('a drain of two queues that feed each other ends when both are empty', async (bench) => {
       const [queue, other] = [await filled(bench, 3), bench.queue<number>()]
       const passOn =
         (to: Queue<number>) =>
@@ -176,37 +174,33 @@ export const composedFlows: Concern = {
       await assertDepth(other, { ready: 0, claimed: 0, ackedTotal: 6 })
     }),
 
-    scenario(
-      'E11',
-      'a merge with a queue of another backend claims as many messages as it has lanes',
-      async (bench) => {
-        const [queue, other] = [await filled(bench, 20), await filled(bench, 20, { backend: memoryBackend() })]
-        const go = gate()
-        let begun = 0
-        const handler = async () => {
-          begun += 1
-          await go.opened
-        }
-        const flow = pipe(mergeQueues([[queue.source()], [other.source()]]), mergeMap(handler, 4))
-        const stop = new AbortController()
-        const running = run(flow, { signal: stop.signal, graceMs: 20 })
-        await until('all lanes are busy', () => begun === 4)
-        await pass(20)
-        assert.equal((await queue.stats()).claimed + (await other.stats()).claimed, 4)
-        stop.abort()
-        assert.equal((await soon('it ends', running)).released, 4)
-        for (const each of [queue, other]) await assertDepth(each, { ready: 20, delayed: 0, claimed: 0, dead: 0 })
-        go.open()
-        assert.equal((await soon('both are drained', drain(flow))).acked, 40)
-      },
-    ),
+    scenario('a merge with a queue of another backend claims as many messages as it has lanes', async (bench) => {
+      const [queue, other] = [await filled(bench, 20), await filled(bench, 20, { backend: memoryBackend() })]
+      const go = gate()
+      let begun = 0
+      const handler = async () => {
+        begun += 1
+        await go.opened
+      }
+      const flow = pipe(mergeQueues([[queue.source()], [other.source()]]), mergeMap(handler, 4))
+      const stop = new AbortController()
+      const running = run(flow, { signal: stop.signal, graceMs: 20 })
+      await until('all lanes are busy', () => begun === 4)
+      await pass(20)
+      assert.equal((await queue.stats()).claimed + (await other.stats()).claimed, 4)
+      stop.abort()
+      assert.equal((await soon('it ends', running)).released, 4)
+      for (const each of [queue, other]) await assertDepth(each, { ready: 20, delayed: 0, claimed: 0, dead: 0 })
+      go.open()
+      assert.equal((await soon('both are drained', drain(flow))).acked, 40)
+    }),
 
-    scenario('Y29', 'retry() of RxJS ends behind a source whose signal has aborted', async (bench) => {
+    scenario('retry() of RxJS ends behind a source whose signal has aborted', async (bench) => {
       const stop = new AbortController()
       await endsDespiteRetry(bench.queue<number>().source({ signal: stop.signal }), async () => stop.abort())
     }),
 
-    scenario('Y29', 'retry() of RxJS ends behind a source whose queue is closed', async (bench) => {
+    scenario('retry() of RxJS ends behind a source whose queue is closed', async (bench) => {
       const queue = bench.queue<number>()
       await endsDespiteRetry(queue.source(), () => queue.close())
     }),

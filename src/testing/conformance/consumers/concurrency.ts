@@ -16,7 +16,7 @@ import { callsOf, pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wa
 export const concurrency: Concern = {
   name: 'concurrency',
   scenarios: [
-    scenario('N61', 'with a limit of 4, exactly four handlers run, and four messages are claimed', async (bench) => {
+    scenario('with a limit of 4, exactly four handlers run, and four messages are claimed', async (bench) => {
       const queue = await filled(bench, 100)
       const watch = await watchClaimed(bench, queue)
       const running = counter()
@@ -31,7 +31,7 @@ export const concurrency: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 100 })
     }),
 
-    scenario('N61', 'two processes with a limit of 2 each claim four messages together', async (bench) => {
+    scenario('two processes with a limit of 2 each claim four messages together', async (bench) => {
       const queue = await filled(bench, 60)
       const watch = await watchClaimed(bench, queue)
       const consumers = [queue, await bench.peer(queue)]
@@ -48,7 +48,7 @@ export const concurrency: Concern = {
       await assertDepth(queue, { ackedTotal: 60 })
     }),
 
-    scenario('N61', 'an RxJS subscriber never holds more than its credit', async (bench) => {
+    scenario('an RxJS subscriber never holds more than its credit', async (bench) => {
       const queue = await filled(bench, 20)
       const watch = await watchClaimed(bench, queue)
       const held: Delivery<string>[] = []
@@ -64,14 +64,14 @@ export const concurrency: Concern = {
       assert.ok((await watch.stop()) <= 3, `${await watch.stop()} were claimed at once`)
     }),
 
-    scenario('N63', 'while a slow handler runs, another process can claim the next message', (bench) =>
+    scenario('while a slow handler runs, another process can claim the next message', (bench) =>
       secondStaysFree(bench, (queue, hold) => {
         const finished = run(pipe(queue.source(), mergeMap(hold, 1)), { graceMs: 5_000, signal: hold.stop })
         return () => finished
       }),
     ),
 
-    scenario('N63', 'while the body of a loop runs, another process can claim the next message', (bench) =>
+    scenario('while the body of a loop runs, another process can claim the next message', (bench) =>
       secondStaysFree(bench, (queue, hold) => {
         const finished = (async () => {
           for await (const delivery of queue.source()) {
@@ -84,38 +84,31 @@ export const concurrency: Concern = {
       }),
     ),
 
-    scenario(
-      'N63',
-      'while an RxJS subscriber has used its one credit, another process can claim the next message',
-      (bench) =>
-        secondStaysFree(bench, (queue, hold) => {
-          const source = queue.source()
-          source.subscribe((delivery) => void hold().then(() => delivery.ack()))
-          return () => source.stop()
-        }),
+    scenario('while an RxJS subscriber has used its one credit, another process can claim the next message', (bench) =>
+      secondStaysFree(bench, (queue, hold) => {
+        const source = queue.source()
+        source.subscribe((delivery) => void hold().then(() => delivery.ack()))
+        return () => source.stop()
+      }),
     ),
 
-    scenario(
-      'N64',
-      'a consumer that requests nothing more claims nothing more, and keeps what it holds',
-      async (bench) => {
-        const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench.features, 300) })
-        const iterator = queue.source()[Symbol.asyncIterator]()
-        const first = await soon('the first one', iterator.next())
-        const claims = callsOf(bench.backend, 'claim')
-        await throughout(
-          3 * shortLeaseMs(bench.features, 300),
-          async () => (await queue.stats()).claimed === 1,
-          'one is held',
-        )
-        assert.equal(callsOf(bench.backend, 'claim'), claims)
-        assert.equal(await first.value?.ack(), 'settled')
-        await soon('the iterator ends', Promise.resolve(iterator.return?.()))
-        await assertDepth(queue, { ready: 9, claimed: 0, ackedTotal: 1 })
-      },
-    ),
+    scenario('a consumer that requests nothing more claims nothing more, and keeps what it holds', async (bench) => {
+      const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench.features, 300) })
+      const iterator = queue.source()[Symbol.asyncIterator]()
+      const first = await soon('the first one', iterator.next())
+      const claims = callsOf(bench.backend, 'claim')
+      await throughout(
+        3 * shortLeaseMs(bench.features, 300),
+        async () => (await queue.stats()).claimed === 1,
+        'one is held',
+      )
+      assert.equal(callsOf(bench.backend, 'claim'), claims)
+      assert.equal(await first.value?.ack(), 'settled')
+      await soon('the iterator ends', Promise.resolve(iterator.return?.()))
+      await assertDepth(queue, { ready: 9, claimed: 0, ackedTotal: 1 })
+    }),
 
-    scenario('N64', 'a lease is renewed while the message is held, and not afterwards', async (bench) => {
+    scenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 200)
       const queue = await filled(bench, 3, { leaseMs })
       const held = await nextNow(queue)
@@ -127,7 +120,7 @@ export const concurrency: Concern = {
       assert.equal(callsOf(bench.backend, 'renew'), renewals)
     }),
 
-    scenario('N64', 'a slow consumer of a full queue claims one message at a time', async (bench) => {
+    scenario('a slow consumer of a full queue claims one message at a time', async (bench) => {
       const queue = await filled(bench, 500)
       const watch = await watchClaimed(bench, queue)
       let taken = 0
@@ -141,29 +134,25 @@ export const concurrency: Concern = {
       await assertDepth(queue, { ready: 480, claimed: 0 })
     }),
 
-    scenario(
-      'N85',
-      'many waits on one signal share one listener and one subscription, and leave none',
-      async (bench) => {
-        const shared = observed(bench.backend)
-        const queue = bench.queue({ backend: shared.backend })
-        const { signal, abort } = controlled()
-        const warnings = await warningsDuring(async () => {
-          const waits = range(20).map(() => assert.rejects(queue.receive({ signal }), { name: 'AbortError' }))
-          await pass(30)
-          assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
-          assert.equal(shared.subscriptions(), 1)
-          abort()
-          await soon('all waits end', Promise.all(waits))
-        })
-        assert.deepEqual(warnings, [])
-        assert.equal(getEventListeners(signal, 'abort').length, 0)
-        assert.equal(shared.subscriptions(), 0)
-        assert.equal(shared.mostSubscriptions(), 1)
-      },
-    ),
+    scenario('many waits on one signal share one listener and one subscription, and leave none', async (bench) => {
+      const shared = observed(bench.backend)
+      const queue = bench.queue({ backend: shared.backend })
+      const { signal, abort } = controlled()
+      const warnings = await warningsDuring(async () => {
+        const waits = range(20).map(() => assert.rejects(queue.receive({ signal }), { name: 'AbortError' }))
+        await pass(30)
+        assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
+        assert.equal(shared.subscriptions(), 1)
+        abort()
+        await soon('all waits end', Promise.all(waits))
+      })
+      assert.deepEqual(warnings, [])
+      assert.equal(getEventListeners(signal, 'abort').length, 0)
+      assert.equal(shared.subscriptions(), 0)
+      assert.equal(shared.mostSubscriptions(), 1)
+    }),
 
-    scenario('N85', 'waits that receive a message leave no listener on their signal', async (bench) => {
+    scenario('waits that receive a message leave no listener on their signal', async (bench) => {
       const shared = observed(bench.backend)
       const queue = bench.queue({ backend: shared.backend })
       const { signal } = controlled()
@@ -177,7 +166,7 @@ export const concurrency: Concern = {
       await until('the subscription is given up', () => shared.subscriptions() === 0)
     }),
 
-    scenario('N85', 'a thousand consecutive waits leave no listener and no subscription', async (bench) => {
+    scenario('a thousand consecutive waits leave no listener and no subscription', async (bench) => {
       const shared = observed(bench.backend)
       const queue = bench.queue({ backend: shared.backend })
       const { signal } = controlled()
@@ -190,7 +179,7 @@ export const concurrency: Concern = {
       assert.equal(shared.subscriptions(), 0)
     }),
 
-    scenario('N85', 'sources, outcomes and receives share one listener on a signal', async (bench) => {
+    scenario('sources, outcomes and receives share one listener on a signal', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: 60_000 })
       const { signal, abort } = controlled()
@@ -209,7 +198,7 @@ export const concurrency: Concern = {
       assert.equal(getEventListeners(signal, 'abort').length, 0)
     }),
 
-    scenario('M12', 'a batch that does not fill up is delivered when its time is over', async (bench) => {
+    scenario('a batch that does not fill up is delivered when its time is over', async (bench) => {
       const queue = await filled(bench, 2)
       const clock = stopwatch()
       const iterator = pipe(queue.source(), batch({ size: 5, withinMs: 150 }))[Symbol.asyncIterator]()
@@ -225,7 +214,7 @@ export const concurrency: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 2 })
     }),
 
-    scenario('X5', 'when as many messages arrive as consumers wait, each consumer gets one', async (bench) => {
+    scenario('when as many messages arrive as consumers wait, each consumer gets one', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const waits = range(10).map((n) => receive(n % 2 ? queue : peer))

@@ -11,7 +11,7 @@ export const handOvers: Concern = {
   name: 'hand-overs and tokens',
   scenarios: [
     ...Object.entries(waysBack()).map(([name, back]) =>
-      scenario('Y12', `a message that goes back ${name} again and again keeps its only attempt`, async (bench) => {
+      scenario(`a message that goes back ${name} again and again keeps its only attempt`, async (bench) => {
         const queue = bench.queue({ maxDeliveries: 1 })
         await queue.enqueue('a')
         for (const n of range(15, 1)) {
@@ -25,7 +25,7 @@ export const handOvers: Concern = {
     ),
 
     ...Object.entries(waysBack()).map(([name, back]) =>
-      scenario('Y12', `a consumer that returns a message ${name} without end does not spin`, async (bench) => {
+      scenario(`a consumer that returns a message ${name} without end does not spin`, async (bench) => {
         const queue = bench.queue()
         await queue.enqueue('a')
         const clock = stopwatch()
@@ -40,7 +40,7 @@ export const handOvers: Concern = {
       }),
     ),
 
-    scenario('X32', 'a claim that user code never saw does not count as a delivery', async (bench) => {
+    scenario('a claim that user code never saw does not count as a delivery', async (bench) => {
       const queue = bench.queue({ maxDeliveries: 1 })
       await queue.enqueue('a')
       for (const _ of range(8)) {
@@ -56,7 +56,7 @@ export const handOvers: Concern = {
       assert.deepEqual([delivery.attempt, delivery.deliveryCount], [1, 1])
     }),
 
-    scenario('X32', 'the fence rises with every claim of the queue', async (bench) => {
+    scenario('the fence rises with every claim of the queue', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueueAll(range(4).map((n) => ({ payload: String(n) })))
@@ -74,7 +74,7 @@ export const handOvers: Concern = {
     }),
 
     ...settlements().map(([name, settle]) =>
-      scenario('M14', `${name} answers settled, and then already-settled`, async (bench) => {
+      scenario(`${name} answers settled, and then already-settled`, async (bench) => {
         const { queue, delivery } = await claimed(bench)
         const target = bench.queue()
         assert.equal(await settle(delivery, target), 'settled')
@@ -85,7 +85,7 @@ export const handOvers: Concern = {
     ),
 
     ...settlements().map(([name, settle]) =>
-      scenario('M14', `${name} under a lost claim answers stale, and leaves the new claim alone`, async (bench) => {
+      scenario(`${name} under a lost claim answers stale, and leaves the new claim alone`, async (bench) => {
         const { queue, delivery } = await claimed(bench)
         const target = bench.queue()
         await queue.purge({ state: 'claimed' })
@@ -98,7 +98,7 @@ export const handOvers: Concern = {
       }),
     ),
 
-    scenario('M14', 'a token that is unknown, or belongs to another message, settles nothing', async (bench) => {
+    scenario('a token that is unknown, or belongs to another message, settles nothing', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(['a', 'b'].map((id) => ({ id, payload: id })))
       const [a, b] = [await nextNow(queue), await nextNow(queue)]

@@ -17,7 +17,7 @@ import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
 import { pass, range, SLACK_MS, soon } from '../wait.js'
 
 function limited(title: string, body: (bench: Bench) => Promise<void>): Scenario {
-  return scenario('Z2', title, body, canLimitClaims)
+  return scenario(title, body, canLimitClaims)
 }
 
 /** Handles all messages of a queue with three clients at once. */
@@ -60,18 +60,21 @@ const TOGETHER: readonly Scenario[] = [
     )
   }),
 
-  limited('they start no more messages in any window than the `rate` allows', async (bench) => {
-    const starts: number[] = []
-    const rate = { limit: 3, perMs: 100 }
-    await handleAll(bench, { rate }, range(14).map(String), async ({ id }, queue) => {
-      const message = await queue.explain(id)
-      assert.ok(message.state === 'claimed')
-      starts.push(message.claimedAt)
-    })
-    starts.sort((a, b) => a - b)
-    for (const [index, at] of starts.slice(rate.limit).entries())
-      assert.ok(at - (starts[index] as number) >= rate.perMs, `${starts}`)
-  }),
+  limited(
+    'the consumers of all processes start no more messages in any window than the `rate` allows',
+    async (bench) => {
+      const starts: number[] = []
+      const rate = { limit: 3, perMs: 100 }
+      await handleAll(bench, { rate }, range(14).map(String), async ({ id }, queue) => {
+        const message = await queue.explain(id)
+        assert.ok(message.state === 'claimed')
+        starts.push(message.claimedAt)
+      })
+      starts.sort((a, b) => a - b)
+      for (const [index, at] of starts.slice(rate.limit).entries())
+        assert.ok(at - (starts[index] as number) >= rate.perMs, `${starts}`)
+    },
+  ),
 
   limited(
     'with a `concurrency` of 1, the messages of a key are handled in order, also the failed ones',

@@ -190,7 +190,7 @@ async function firstSettlementCounts(bench: Bench, first: Verb, second: Verb, to
 function pairs(): Scenario[] {
   const verbs = Object.keys(VERBS) as Verb[]
   return verbs.map((first) =>
-    scenario('N21', `after ${first}, every other settlement answers already-settled`, async (bench) => {
+    scenario(`after ${first}, every other settlement answers already-settled`, async (bench) => {
       for (const second of verbs) {
         await firstSettlementCounts(bench, first, second, false)
         await firstSettlementCounts(bench, first, second, true)
@@ -251,25 +251,22 @@ export const settling: Concern = {
   name: 'settling',
   scenarios: [
     ...Object.entries(FAILURES).map(([name, fail]) =>
-      scenario('N18', `a handler ${name} is retried with attempt 2, and does not disturb the others`, (bench) =>
+      scenario(`a handler ${name} is retried with attempt 2, and does not disturb the others`, (bench) =>
         failsOnce(bench, fail),
       ),
     ),
-    scenario('N18', 'a message whose failure is final becomes a dead letter', deadLettersByPolicy),
-    scenario('N18', 'without a policy a failed message waits, and the next one is delivered', requeuesByDefault),
-    scenario('N19', 'a handler that fails after its lease has ended settles nothing', failsAfterLoss),
-    scenario('N20', 'a second ack answers already-settled, and changes nothing', ackTwice),
+    scenario('a message whose failure is final becomes a dead letter', deadLettersByPolicy),
+    scenario('without a policy a failed message waits, and the next one is delivered', requeuesByDefault),
+    scenario('a handler that fails after its lease has ended settles nothing', failsAfterLoss),
+    scenario('a second ack answers already-settled, and changes nothing', ackTwice),
     ...pairs(),
-    scenario(
-      'N22',
-      'a settlement is stale after another consumer has received the message, and does not affect it',
-      (bench) => settlesTooLate(bench, 'another'),
+    scenario('a settlement is stale after another consumer has received the message, and does not affect it', (bench) =>
+      settlesTooLate(bench, 'another'),
     ),
     scenario(
-      'N23',
       'a settlement is stale after the same consumer has received the message again, and does not affect it',
       (bench) => settlesTooLate(bench, 'the same'),
     ),
-    scenario('N23', 'the store compares the token of a claim, not the id or the consumer', storeCompares),
+    scenario('the store compares the token of a claim, not the id or the consumer', storeCompares),
   ],
 }

@@ -100,23 +100,17 @@ async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
 export const waiting: Concern = {
   name: 'waiting',
   scenarios: [
-    scenario('N5', 'a wait on an empty queue ends in time with undefined', boundedWait),
-    scenario('N5', 'a wait that has ended claims no later message', deregisters),
-    scenario('N6', 'a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
-    scenario('N6', 'a waiting consumer gets a message of another client promptly', (bench) =>
-      lateArrival(bench, 'a peer'),
-    ),
-    scenario('N7', 'a message that arrives between an empty answer and the wait is delivered at once', (bench) =>
+    scenario('a wait on an empty queue ends in time with undefined', boundedWait),
+    scenario('a wait that has ended claims no later message', deregisters),
+    scenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
+    scenario('a waiting consumer gets a message of another client promptly', (bench) => lateArrival(bench, 'a peer')),
+    scenario('a message that arrives between an empty answer and the wait is delivered at once', (bench) =>
       arrivalInTheGap(bench, 'hold-reply'),
     ),
-    scenario('N7', 'a message that arrives before the claim runs is delivered at once', (bench) =>
+    scenario('a message that arrives before the claim runs is delivered at once', (bench) =>
       arrivalInTheGap(bench, 'hold-request'),
     ),
-    scenario('N7', 'a message that arrives while the queue opens is delivered at once', arrivalBeforeSettings),
-    scenario(
-      'N7',
-      'three messages that arrive right before three consumers wait reach all three',
-      arrivalsForAllInTheGap,
-    ),
+    scenario('a message that arrives while the queue opens is delivered at once', arrivalBeforeSettings),
+    scenario('three messages that arrive right before three consumers wait reach all three', arrivalsForAllInTheGap),
   ],
 }

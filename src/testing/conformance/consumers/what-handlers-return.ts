@@ -73,30 +73,26 @@ const PLAIN_VALUES = [[1, 2], new Map([[1, 2]]), new Set([1]), Uint8Array.of(1, 
 export const whatHandlersReturn: Concern = {
   name: 'what handlers return',
   scenarios: [
-    scenario(
-      'Y20',
-      'a generator is a handler: its values are emitted, and then its message is acked',
-      async (bench) => {
-        const queue = await filled(bench, 1)
-        const log: unknown[] = []
-        const source = queue.source({ until: 'empty' })
-        source.events.subscribe((event) => event.type === 'settled' && log.push(event.as))
-        const handler = function* ({ payload }: Delivery<number>) {
-          yield payload + 1
-          yield payload + 2
-          log.push('the end of the body')
-        }
-        const flow = pipe(
-          source,
-          mergeMap(handler, 1),
-          tap((value) => log.push(value)),
-        )
-        await soon('it ends', run(flow))
-        assert.deepEqual(log, [1, 2, 'the end of the body', 'acked'])
-      },
-    ),
+    scenario('a generator is a handler: its values are emitted, and then its message is acked', async (bench) => {
+      const queue = await filled(bench, 1)
+      const log: unknown[] = []
+      const source = queue.source({ until: 'empty' })
+      source.events.subscribe((event) => event.type === 'settled' && log.push(event.as))
+      const handler = function* ({ payload }: Delivery<number>) {
+        yield payload + 1
+        yield payload + 2
+        log.push('the end of the body')
+      }
+      const flow = pipe(
+        source,
+        mergeMap(handler, 1),
+        tap((value) => log.push(value)),
+      )
+      await soon('it ends', run(flow))
+      assert.deepEqual(log, [1, 2, 'the end of the body', 'acked'])
+    }),
 
-    scenario('Y20', 'the last value of a generator is the result of its message', async (bench) => {
+    scenario('the last value of a generator is the result of its message', async (bench) => {
       const queue = await filled(bench, 1)
       const handler = function* () {
         yield 'first'
@@ -106,7 +102,7 @@ export const whatHandlersReturn: Concern = {
       assert.equal((await soon('it ends', collect(flow)))[0]?.value, 'last')
     }),
 
-    scenario('Y20', 'arrays, maps, sets, bytes and strings are plain values', async (bench) => {
+    scenario('arrays, maps, sets, bytes and strings are plain values', async (bench) => {
       const queue = await filled(bench, PLAIN_VALUES.length)
       const flow = pipe(
         queue.source({ until: 'empty' }),
@@ -116,7 +112,7 @@ export const whatHandlersReturn: Concern = {
     }),
 
     ...RESULTS.map(([name, result]) =>
-      scenario('Y31', `a handler that returns ${name} fails, and frees its lane`, async (bench) => {
+      scenario(`a handler that returns ${name} fails, and frees its lane`, async (bench) => {
         const queue = await filled(bench, 2)
         const handler = ({ payload }: Delivery<number>) => (payload === 0 ? result() : 'fine')
         const flow = pipe(queue.source({ until: 'empty' }), deadLetter({ when: () => true }), mergeMap(handler, 1))
@@ -127,7 +123,7 @@ export const whatHandlersReturn: Concern = {
       }),
     ),
 
-    scenario('Y31', 'a thenable that fulfils twice and then rejects has one value', async (bench) => {
+    scenario('a thenable that fulfils twice and then rejects has one value', async (bench) => {
       const queue = await filled(bench, 1)
       const twice = (resolve: (value: number) => void, reject: (error: unknown) => void) => {
         resolve(1)
@@ -143,7 +139,7 @@ export const whatHandlersReturn: Concern = {
     }),
 
     ...ERRORS.map(([name, error, reason]) =>
-      scenario('Y31', `a handler that throws ${name} fails with a readable reason`, async (bench) => {
+      scenario(`a handler that throws ${name} fails with a readable reason`, async (bench) => {
         const queue = await filled(bench, 2)
         const handler = async ({ payload }: Delivery<number>) => {
           if (payload === 0) throw error()

@@ -21,12 +21,7 @@ function limited(
   settings: Partial<SharedSettings>,
   play: (stage: Stage, features: DriverFeatures) => Promise<void>,
 ): Scenario {
-  return scenario(
-    'Z1',
-    title,
-    (bench) => onStage(bench, settings, (stage) => play(stage, bench.features)),
-    canLimitClaims,
-  )
+  return scenario(title, (bench) => onStage(bench, settings, (stage) => play(stage, bench.features)), canLimitClaims)
 }
 
 /** Stores messages in this order. The first letter of an id is the key of the message, and `-` stands for none. */
@@ -150,7 +145,7 @@ const CONCURRENCY: readonly Scenario[] = [
   }),
 
   limited(
-    "with whenFailed 'pass' it lets the others of its key go on",
+    "with whenFailed 'pass' a message that waits for its retry lets the others of its key go on",
     { perKey: { concurrency: 1, whenFailed: 'pass' } },
     async (stage) => {
       await put(stage, ['a1', 'a2', 'a3'])
@@ -163,7 +158,7 @@ const CONCURRENCY: readonly Scenario[] = [
     },
   ),
 
-  limited('a message that was put off before its first try does not count', IN_ORDER, async (stage) => {
+  limited('a message that was put off before its first try does not hold up its key', IN_ORDER, async (stage) => {
     await put(stage, ['a1'], { delayMs: HOUR_MS })
     await put(stage, ['a2'])
     assert.deepEqual(await claimIds(stage), ['a2'])
@@ -199,7 +194,7 @@ const RATES: readonly Scenario[] = [
   }),
 
   limited(
-    'a start that nobody has seen does not count, but a retry does',
+    'a start that nobody has seen does not count towards the rate, but a retry does',
     { rate: { ...RATE, perMs: HOUR_MS } },
     async (stage) => {
       await put(stage, ['a1'])
@@ -274,7 +269,7 @@ const PAUSES: readonly Scenario[] = [
 ]
 
 const CHANGES: readonly Scenario[] = [
-  limited('changed settings hold at once', {}, async (stage) => {
+  limited('changed limits on claims hold at once', {}, async (stage) => {
     const configure = (changes: Partial<SharedSettings>) => stage.driver.configure(changes)
     await put(stage, ['a1', 'a2', 'a3', 'a4', 'a5', 'b1', 'b2', 'b3'])
     assert.deepEqual(await claimIds(stage, 1), ['a1'])

@@ -43,25 +43,21 @@ export const featureFlags: Concern = {
   name: 'feature flags',
   scenarios: [
     scenario(
-      'X35',
       'a backend without own transactions refuses them with an error that names the feature',
       noOwnTransactions,
       without('ownTransactions'),
     ),
     scenario(
-      'Z1',
       'a backend without limits on claims refuses them with an error that names the feature',
       noClaimLimits,
       without('claimLimits'),
     ),
     scenario(
-      'T1',
       'a backend without topics refuses them with an error that names the feature',
       async (bench) => assert.throws(() => bench.topic(), unsupported('topics')),
       without('topics'),
     ),
     scenario(
-      'M10',
       'a backend without ephemeral queues refuses them with an error that names the feature',
       async (bench) => assert.throws(() => bench.queue({ ephemeral: true }), unsupported('ephemeral')),
       without('ephemeral'),

@@ -45,7 +45,7 @@ type Expected = readonly [answer: SettleState, where: Where, attempt?: number, d
 const CANCELLED: Expected = ['cancelled', 'cancelled']
 
 function settlement(title: string, end: End, expected: (variant: Variant) => Expected): Scenario {
-  return scenario('L3', title, (bench) =>
+  return scenario(title, (bench) =>
     claimed(bench, async (stage, claim, variant) => {
       const [answer, where, attempt, deliveryCount] =
         variant.cancelRequested && end.kind !== 'ack' ? CANCELLED : expected(variant)
@@ -64,13 +64,13 @@ const REASON = 'the reason'
 const LATER_MS = 60_000
 
 const SETTLEMENTS: readonly Scenario[] = [
-  settlement('an ack: done', { kind: 'ack' }, () => ['acked', 'acked']),
+  settlement('an ack makes a message done', { kind: 'ack' }, () => ['acked', 'acked']),
   settlement(
-    'a release that nobody saw: ready, as if it had not been claimed',
+    'a release makes an unseen message ready, as if it had not been claimed',
     { kind: 'release', delivered: false },
     () => ['ready', 'ready', 1, 0],
   ),
-  settlement('a release: ready, and no attempt is counted', { kind: 'release', delivered: true }, () => [
+  settlement('a release makes a message ready, and counts no attempt', { kind: 'release', delivered: true }, () => [
     'ready',
     'ready',
     1,
@@ -80,20 +80,19 @@ const SETTLEMENTS: readonly Scenario[] = [
     const state = delayMs ? 'delayed' : 'ready'
     const requeue = { kind: 'requeue', delayMs } as const
     return [
-      settlement(`a requeue that counts no attempt: ${state}`, { ...requeue, countAttempt: false }, () => [
-        state,
-        state,
-        1,
-        1,
-      ]),
       settlement(
-        `a requeue that counts the attempt: ${state}, or dead after the last one`,
+        `a requeue that counts no attempt makes a message ${state}`,
+        { ...requeue, countAttempt: false },
+        () => [state, state, 1, 1],
+      ),
+      settlement(
+        `a requeue that counts the attempt makes a message ${state}, or dead after the last one`,
         { ...requeue, countAttempt: true },
         ({ maxDeliveries }) => (maxDeliveries === 1 ? ['dead', 'dead'] : [state, state, 2, 1]),
       ),
     ]
   }),
-  settlement('a dead-letter: dead', { kind: 'dead-letter', reason: REASON }, () => ['dead', 'dead']),
+  settlement('a dead-letter makes a message dead', { kind: 'dead-letter', reason: REASON }, () => ['dead', 'dead']),
 ]
 
 /** A message for another queue. */
@@ -107,7 +106,7 @@ const CARRIES = [
 ] as const
 
 const FORWARDS: readonly Scenario[] = CARRIES.flatMap(({ title, end, answer, outcome }) => [
-  scenario('L3', `${title} that carries a message: ${outcome} here, and enqueued in the other queue`, (bench) =>
+  scenario(`${title} that carries a message makes its own ${outcome}, and enqueues the other`, (bench) =>
     claimed(bench, (stage, claim, { cancelRequested }) =>
       onStage(bench, {}, async (target) => {
         const isCancelled = cancelRequested && end.kind !== 'ack'
@@ -119,7 +118,7 @@ const FORWARDS: readonly Scenario[] = CARRIES.flatMap(({ title, end, answer, out
     ),
   ),
 
-  scenario('L3', `${title} that carries a message for which there is no room: still claimed`, (bench) =>
+  scenario(`${title} that carries a message for which there is no room leaves its own claimed`, (bench) =>
     claimed(bench, (stage, claim, { cancelRequested }) =>
       onStage(bench, {}, async (target) => {
         await target.put({})
@@ -136,8 +135,7 @@ const FORWARDS: readonly Scenario[] = CARRIES.flatMap(({ title, end, answer, out
 ])
 
 const END_OF_LEASE: Scenario = scenario(
-  'L4',
-  'the end of a lease: ready or dead, dropped if it was claimed at most once, cancelled if that was requested',
+  'the end of a lease makes a message ready or dead, dropped after a take, and cancelled after a cancel',
   async (bench) => {
     const leaseMs = shortLeaseMs(bench.features, 100)
     const play = async (stage: Stage, claim: Claim, { cancelRequested, take, maxDeliveries }: Variant) => {
@@ -162,18 +160,20 @@ const END_OF_LEASE: Scenario = scenario(
   },
 )
 
-const RENEWAL: Scenario = scenario('L3', 'a renewal: still claimed, with a lease from now and its progress', (bench) =>
-  claimed(bench, async (stage, claim, { cancelRequested }) => {
-    const renewal = { id: 'a', token: claim.token, leaseMs: 120_000 }
-    await stage.driver.renew([{ ...renewal, progress: Buffer.from('half') }])
-    const [renewed] = await stage.driver.renew([renewal])
-    assert.equal(renewed?.state, cancelRequested ? 'cancelled' : 'renewed')
-    assert.ok(renewed.leaseExpiresAt > claim.leaseExpiresAt, 'the lease is longer')
-    const [shown] = await stage.listed('claimed')
-    assert.equal(shown?.leaseExpiresAt, renewed.leaseExpiresAt)
-    assert.equal(Buffer.from(shown.progress ?? []).toString(), 'half')
-    await stage.endsIn('claimed')
-  }),
+const RENEWAL: Scenario = scenario(
+  'a renewal keeps a message claimed, with a lease from now and its progress',
+  (bench) =>
+    claimed(bench, async (stage, claim, { cancelRequested }) => {
+      const renewal = { id: 'a', token: claim.token, leaseMs: 120_000 }
+      await stage.driver.renew([{ ...renewal, progress: Buffer.from('half') }])
+      const [renewed] = await stage.driver.renew([renewal])
+      assert.equal(renewed?.state, cancelRequested ? 'cancelled' : 'renewed')
+      assert.ok(renewed.leaseExpiresAt > claim.leaseExpiresAt, 'the lease is longer')
+      const [shown] = await stage.listed('claimed')
+      assert.equal(shown?.leaseExpiresAt, renewed.leaseExpiresAt)
+      assert.equal(Buffer.from(shown.progress ?? []).toString(), 'half')
+      await stage.endsIn('claimed')
+    }),
 )
 
 /** Brings the only message of a queue into a state. */
@@ -202,7 +202,7 @@ function inEach<T>(
   expected: Readonly<Partial<Record<State, T>>>,
   play: (stage: Stage, expected: T, state: State) => Promise<void>,
 ): Scenario {
-  return scenario('L1', title, async (bench) => {
+  return scenario(title, async (bench) => {
     const states = Object.keys(expected) as State[]
     const cases = states.map((state) =>
       onStage(bench, {}, async (stage) => {
@@ -225,7 +225,7 @@ const ENQUEUES: readonly Scenario[] = (['keep', 'replace'] as const).flatMap((if
   [0, LATER_MS].map((delayMs) => {
     const waits = ifExists === 'replace' ? 'replaced' : 'duplicate'
     return inEach(
-      `an enqueue with ifExists '${ifExists}' and ${delayMs ? 'a' : 'no'} delay`,
+      `an enqueue with ifExists '${ifExists}' and ${delayMs ? 'a' : 'no'} delay answers by the state of the message with its id`,
       { ready: waits, delayed: waits, ...TAKEN, ...FREE },
       async (stage, answer, state) => {
         assert.deepEqual(await stage.put({ ...NEW, ifExists, delayMs }), [answer])
@@ -242,7 +242,7 @@ const ENQUEUES: readonly Scenario[] = (['keep', 'replace'] as const).flatMap((if
 )
 
 const CANCELS = inEach(
-  'a cancel',
+  'a cancel ends a waiting message, marks a claimed one, and leaves an ended one alone',
   {
     ready: ['cancelled', 'cancelled'],
     delayed: ['cancelled', 'cancelled'],
@@ -282,7 +282,7 @@ const STALE = inEach(
 const HELD = ['ready', 'delayed', 'claimed', 'dead'] as const
 
 const PURGES = inEach(
-  'a purge of all states',
+  'a purge of all states deletes every stored message, and leaves the outcomes',
   { ready: 1, delayed: 1, claimed: 1, dead: 1, acked: 0, forwarded: 0, cancelled: 0, expired: 0 },
   async (stage, count, state) => {
     assert.equal(await stage.driver.purge(HELD, 10, stage.token()), count)
@@ -292,7 +292,7 @@ const PURGES = inEach(
 
 const DEAD_LETTERS = (['purgeDead', 'requeueDead'] as const).map((verb) =>
   inEach(
-    `${verb} of a message that is dead, and of others`,
+    `${verb} changes a dead message, and none in another state`,
     Object.fromEntries(Object.keys(STATES).map((state) => [state, state === 'dead'])),
     async (stage, isDead, state) => {
       assert.deepEqual(await stage.driver[verb](['a', 'nobody', 'a'], stage.token()), [isDead, false, false])
@@ -306,7 +306,7 @@ const DEAD_LETTERS = (['purgeDead', 'requeueDead'] as const).map((verb) =>
 )
 
 const CLAIMS = inEach(
-  'a claim',
+  'a claim gets a ready message, and none in another state or during a pause',
   Object.fromEntries(Object.keys(STATES).map((state) => [state, state === 'ready'])),
   async (stage, isReady, state) => {
     await stage.driver.pause()

@@ -113,18 +113,14 @@ async function sweepsInSteps(stage: Stage): Promise<void> {
 export const requests: Concern = {
   name: 'requests of a driver',
   scenarios: [
-    scenario('L8', 'a repeated request gets its first answer again, and changes nothing', repeats),
-    scenario('L8', 'a repeated settlement does not settle the next claim', (bench) =>
-      onStage(bench, {}, repeatedSettlement),
-    ),
-    scenario('L8', 'a repeated request that was refused is refused again', (bench) =>
-      onStage(bench, {}, refusedForGood),
-    ),
-    scenario('L8', 'a request below the floor is refused with a TokenExpiredError', (bench) =>
+    scenario('a repeated request gets its first answer again, and changes nothing', repeats),
+    scenario('a repeated settlement does not settle the next claim', (bench) => onStage(bench, {}, repeatedSettlement)),
+    scenario('a repeated request that was refused is refused again', (bench) => onStage(bench, {}, refusedForGood)),
+    scenario('a request below the floor is refused with a TokenExpiredError', (bench) =>
       onStage(bench, {}, belowTheFloor),
     ),
-    scenario('L8', 'a refused command does not affect the other commands of its call', independentCommands),
-    scenario('L8', 'a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
+    scenario('a refused command does not affect the other commands of its call', independentCommands),
+    scenario('a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
       onStage(bench, {}, sweepsInSteps),
     ),
   ],

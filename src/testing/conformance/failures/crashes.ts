@@ -215,21 +215,17 @@ async function silenceEverywhere(bench: Bench): Promise<void> {
 export const crashes: Concern = {
   name: 'crashes',
   scenarios: [
-    scenario('N25', 'the messages of a dead consumer come back soon after their lease, with attempt 2', killed),
-    scenario('N25', 'a consumer that was cut off for longer than its lease finds its claims stale', comesBack),
-    scenario('N25', 'a live consumer keeps its messages while a dead one loses its own', livesOn),
+    scenario('the messages of a dead consumer come back soon after their lease, with attempt 2', killed),
+    scenario('a consumer that was cut off for longer than its lease finds its claims stale', comesBack),
+    scenario('a live consumer keeps its messages while a dead one loses its own', livesOn),
     ...Object.entries(PLAYS).map(([name, play]) =>
-      scenario(
-        'N26',
-        `a crash before or after each call of a ${name} loses and doubles no message`,
-        crashEverywhere(play),
-      ),
+      scenario(`a crash before or after each call of a ${name} loses and doubles no message`, crashEverywhere(play)),
     ),
     ...Object.entries(PLAYS).map(([name, play]) =>
-      scenario('N26', `a ${name} whose calls fail, before or after the store has run them, ends as usual`, (bench) =>
+      scenario(`a ${name} whose calls fail, before or after the store has run them, ends as usual`, (bench) =>
         troubleEverywhere(bench, play, ['fail-request', 'fail-reply']),
       ),
     ),
-    scenario('N26', 'calls that are never answered are repeated, and everything ends as usual', silenceEverywhere),
+    scenario('calls that are never answered are repeated, and everything ends as usual', silenceEverywhere),
   ],
 }

@@ -148,18 +148,16 @@ async function lateRenewal(bench: Bench): Promise<void> {
 }
 
 export const endedLeases: Concern = {
-  name: 'endedLeases',
+  name: 'ended leases',
   scenarios: [
     scenario(
-      'N41',
       'at the end of a lease, either the ack counts or the message is delivered again, never both',
       acksAtTheEnd,
     ),
     scenario(
-      'N42',
       'a renewal that is accepted at the last moment keeps the message from waiting consumers',
       renewalsAtTheEnd,
     ),
-    scenario('N42', 'a renewal that comes too late changes nothing', lateRenewal),
+    scenario('a renewal that comes too late changes nothing', lateRenewal),
   ],
 }

@@ -90,7 +90,7 @@ export const failurePolicies: Concern = {
   name: 'failure policies',
   scenarios: [
     ...orders(Object.keys(POLICIES)).map((order) =>
-      scenario('Y21', `${order.join(', ')}: the order of policies changes nothing`, async (bench) => {
+      scenario(`${order.join(', ')}: the order of policies changes nothing`, async (bench) => {
         const queue = await filled(bench, 3)
         const runs = [0, 0, 0]
         const handler = (delivery: Delivery<number>) => {
@@ -105,7 +105,7 @@ export const failurePolicies: Concern = {
     ),
 
     ...Object.entries(RUNS_AGAIN).map(([how, consumed]) =>
-      scenario('N18', `a lane goes on after a handler has run again: ${how}`, async (bench) => {
+      scenario(`a lane goes on after a handler has run again: ${how}`, async (bench) => {
         const queue = await filled(bench, 12)
         const seen = new Set<number>()
         const failsFirst = (payload: number) => {
@@ -119,32 +119,28 @@ export const failurePolicies: Concern = {
       }),
     ),
 
-    scenario(
-      'Y21',
-      'a dead-letter queue without a condition gets the messages without an attempt left',
-      async (bench) => {
-        const queue = await filled(bench, 2, { maxDeliveries: 2 })
-        const graveyard = bench.queue<number>()
-        const attempts: number[] = []
-        const handler = ({ payload, attempt }: Delivery<number>) => {
-          if (payload === 1) return
-          attempts.push(attempt)
-          throw new Error('no')
-        }
-        const flow = pipe(
-          queue.source({ until: 'idle' }),
-          deadLetter({ to: graveyard }),
-          retryLater({ baseMs: 1 }),
-          mergeMap(handler, 1),
-        )
-        await soon('it ends', run(flow))
-        assert.deepEqual(attempts, [1, 2])
-        assert.deepEqual(await drainPayloads(graveyard), [0])
-        await assertDepth(queue, { ready: 0, delayed: 0, dead: 0 })
-      },
-    ),
+    scenario('a dead-letter queue without a condition gets the messages without an attempt left', async (bench) => {
+      const queue = await filled(bench, 2, { maxDeliveries: 2 })
+      const graveyard = bench.queue<number>()
+      const attempts: number[] = []
+      const handler = ({ payload, attempt }: Delivery<number>) => {
+        if (payload === 1) return
+        attempts.push(attempt)
+        throw new Error('no')
+      }
+      const flow = pipe(
+        queue.source({ until: 'idle' }),
+        deadLetter({ to: graveyard }),
+        retryLater({ baseMs: 1 }),
+        mergeMap(handler, 1),
+      )
+      await soon('it ends', run(flow))
+      assert.deepEqual(attempts, [1, 2])
+      assert.deepEqual(await drainPayloads(graveyard), [0])
+      await assertDepth(queue, { ready: 0, delayed: 0, dead: 0 })
+    }),
 
-    scenario('Y23', 'mapPayload awaits its function, whose error fails only its own message', async (bench) => {
+    scenario('mapPayload awaits its function, whose error fails only its own message', async (bench) => {
       const queue = await filled(bench, 3)
       const doubled = mapPayload(async (payload: number) => {
         await pass(5)
@@ -161,7 +157,7 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 1, dead: 1, ackedTotal: 1 })
     }),
 
-    scenario('Y23', 'mapPayload keeps the order when its function is slow at first', async (bench) => {
+    scenario('mapPayload keeps the order when its function is slow at first', async (bench) => {
       const queue = await filled(bench, 3)
       const slowAtFirst = mapPayload(async (payload: number) => {
         await pass(20 * (3 - payload))
@@ -176,7 +172,7 @@ export const failurePolicies: Concern = {
       assert.deepEqual(await soon('it ends', collect(flow)), [[0, 1, 2]])
     }),
 
-    scenario('Y23', 'a stop releases a message that the function of mapPayload still works on', async (bench) => {
+    scenario('a stop releases a message that the function of mapPayload still works on', async (bench) => {
       const queue = await filled(bench, 1)
       const [asked, go] = [gate(), gate()]
       const slow = mapPayload(async (payload: number) => {
@@ -201,7 +197,7 @@ export const failurePolicies: Concern = {
       assert.equal((await nextNow(queue)).attempt, 1)
     }),
 
-    scenario('Y23', 'filter awaits its predicate, whose error fails only its own message', async (bench) => {
+    scenario('filter awaits its predicate, whose error fails only its own message', async (bench) => {
       const queue = await filled(bench, 4)
       const isLast = async (delivery: Delivery<number>) => {
         await pass(5)
@@ -218,17 +214,17 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 1, dead: 1, ackedTotal: 2 })
     }),
 
-    scenario('Y23', 'deadLetter awaits its condition', async (bench) => {
+    scenario('deadLetter awaits its condition', async (bench) => {
       const queue = await failed(bench, deadLetter({ when: async (error) => isFatal(error) }))
       await assertDepth(queue, { ready: 0, delayed: 1, dead: 1, ackedTotal: 1 })
     }),
 
-    scenario('Y23', 'when the condition of deadLetter rejects, the next policy decides', async (bench) => {
+    scenario('when the condition of deadLetter rejects, the next policy decides', async (bench) => {
       const queue = await failed(bench, deadLetter({ when: () => Promise.reject(new Error('no condition')) }))
       await assertDepth(queue, { ready: 0, delayed: 2, dead: 0, ackedTotal: 1 })
     }),
 
-    scenario('Y23', 'retryLater awaits its delay', async (bench) => {
+    scenario('retryLater awaits its delay', async (bench) => {
       const queue = await failed(
         bench,
         retryLater(async () => 600_000),
@@ -240,7 +236,7 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { delayed: 2 })
     }),
 
-    scenario('Y23', 'when the delay of retryLater rejects, the default delay applies', async (bench) => {
+    scenario('when the delay of retryLater rejects, the default delay applies', async (bench) => {
       const queue = await failed(
         bench,
         retryLater(() => Promise.reject(new Error('no delay'))),
@@ -248,7 +244,7 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 2, dead: 0, ackedTotal: 1 })
     }),
 
-    scenario('Y24', 'each failure is reported with its message, its error and what happens next', async (bench) => {
+    scenario('each failure is reported with its message, its error and what happens next', async (bench) => {
       const queue = await filled(bench, 3)
       const [failures, events]: [Failure[], SourceEvent[]] = [[], []]
       const source = queue.source({ until: 'empty' })
@@ -273,7 +269,7 @@ export const failurePolicies: Concern = {
       )
     }),
 
-    scenario('Y24', 'the last failure of a message is reported as a dead letter', async (bench) => {
+    scenario('the last failure of a message is reported as a dead letter', async (bench) => {
       const queue = await filled(bench, 1, { maxDeliveries: 2 })
       const failures: Failure[] = []
       const flow = pipe(
@@ -292,7 +288,7 @@ export const failurePolicies: Concern = {
     }),
 
     ...Object.entries(BROKEN).map(([how, broken]) =>
-      scenario('Y31', `an onFailure that ${how} stops nothing`, async (bench) => {
+      scenario(`an onFailure that ${how} stops nothing`, async (bench) => {
         const queue = await filled(bench, 3)
         const flow = pipe(queue.source({ until: 'empty' }), mergeMap(failing, 1))
         await soon('it ends', run(flow, { onFailure: broken }))
@@ -300,7 +296,7 @@ export const failurePolicies: Concern = {
       }),
     ),
 
-    scenario('Y31', 'a function that toQueue() calls and that throws fails only its own message', async (bench) => {
+    scenario('a function that toQueue() calls and that throws fails only its own message', async (bench) => {
       const [queue, target] = [await filled(bench, 3), bench.queue<number>()]
       const map = (delivery: Delivery<number>) => {
         failing(delivery)

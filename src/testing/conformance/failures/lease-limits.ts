@@ -14,21 +14,17 @@ import { all, EARLY_MS, pass, SLACK_MS, shortLeaseMs, soon, until } from '../wai
 export const leaseLimits: Concern = {
   name: 'limits of a lease',
   scenarios: [
-    scenario(
-      'N83',
-      'after the event loop was blocked for longer than the lease, the claim is lost at once',
-      async (bench) => {
-        const { queue, delivery, leaseMs } = await claimed(bench, 100)
-        block(2 * leaseMs)
-        assert.equal(delivery.signal.aborted, true)
-        assert.ok(delivery.signal.reason instanceof LeaseLostError)
-        assert.equal(delivery.settled, true)
-        assert.equal(await delivery.ack(), 'stale')
-        assert.equal((await receive(queue)).attempt, 2)
-      },
-    ),
+    scenario('after the event loop was blocked for longer than the lease, the claim is lost at once', async (bench) => {
+      const { queue, delivery, leaseMs } = await claimed(bench, 100)
+      block(2 * leaseMs)
+      assert.equal(delivery.signal.aborted, true)
+      assert.ok(delivery.signal.reason instanceof LeaseLostError)
+      assert.equal(delivery.settled, true)
+      assert.equal(await delivery.ack(), 'stale')
+      assert.equal((await receive(queue)).attempt, 2)
+    }),
 
-    scenario('N83', 'a store that compares the fence refuses the late effect of a blocked handler', async (bench) => {
+    scenario('a store that compares the fence refuses the late effect of a blocked handler', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 100)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)
@@ -52,7 +48,6 @@ export const leaseLimits: Concern = {
     }),
 
     scenario(
-      'N83',
       'after a handler has blocked the event loop for too long, its signal aborts before its next await continues',
       async (bench) => {
         const leaseMs = shortLeaseMs(bench.features, 200)
@@ -79,28 +74,24 @@ export const leaseLimits: Concern = {
       },
     ),
 
-    scenario(
-      'N83',
-      'a claimed message whose lease ends while the event loop is blocked is not delivered',
-      async (bench) => {
-        const leaseMs = shortLeaseMs(bench.features, 200)
-        const queue = bench.queue({ leaseMs })
-        await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-        const starts: string[] = []
-        let first = true
-        const handler = ({ payload, attempt }: Delivery<string>) => {
-          starts.push(`${payload}${attempt}`)
-          if (!first) return
-          first = false
-          block(2 * leaseMs)
-        }
-        await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 2))))
-        assert.ok(!starts.includes('b1'), `b was started under a lease that had ended: ${starts}`)
-        await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
-      },
-    ),
+    scenario('a claimed message whose lease ends while the event loop is blocked is not delivered', async (bench) => {
+      const leaseMs = shortLeaseMs(bench.features, 200)
+      const queue = bench.queue({ leaseMs })
+      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+      const starts: string[] = []
+      let first = true
+      const handler = ({ payload, attempt }: Delivery<string>) => {
+        starts.push(`${payload}${attempt}`)
+        if (!first) return
+        first = false
+        block(2 * leaseMs)
+      }
+      await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 2))))
+      assert.ok(!starts.includes('b1'), `b was started under a lease that had ended: ${starts}`)
+      await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
+    }),
 
-    scenario('N84', 'a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
+    scenario('a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const maxLeaseMs = 2 * leaseMs
       const queue = bench.queue({ leaseMs })
@@ -122,7 +113,7 @@ export const leaseLimits: Concern = {
       assert.equal(await second.ack(), 'settled')
     }),
 
-    scenario('N84', 'progress() starts maxLeaseMs anew', async (bench) => {
+    scenario('progress() starts maxLeaseMs anew', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -139,7 +130,7 @@ export const leaseLimits: Concern = {
       await assertDepth(queue, { ackedTotal: 1, ready: 0 })
     }),
 
-    scenario('N84', 'a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
+    scenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 250)
       const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
       await queue.enqueueAll([{ payload: 'stuck' }, { payload: 'b' }, { payload: 'c' }])
@@ -158,7 +149,7 @@ export const leaseLimits: Concern = {
       subscription.unsubscribe()
     }),
 
-    scenario('X17', 'extend() extends the lease from now, and the delivery shows its end', async (bench) => {
+    scenario('extend() extends the lease from now, and the delivery shows its end', async (bench) => {
       const { delivery } = await claimed(bench, 500)
       const before = delivery.leaseExpiresAt
       assert.equal(await delivery.extend(60_000), 'extended')
@@ -166,7 +157,7 @@ export const leaseLimits: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('X17', 'later renewals do not shorten an extended lease', async (bench) => {
+    scenario('later renewals do not shorten an extended lease', async (bench) => {
       const { delivery, leaseMs } = await claimed(bench, 200)
       assert.equal(await delivery.extend(10 * leaseMs), 'extended')
       const expiresAt = delivery.leaseExpiresAt
@@ -177,7 +168,7 @@ export const leaseLimits: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('X17', 'an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
+    scenario('an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 400)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -189,7 +180,7 @@ export const leaseLimits: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('X17', 'the lease of a settled, lost or purged message cannot be extended', async (bench) => {
+    scenario('the lease of a settled, lost or purged message cannot be extended', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'settled' }, { payload: 'purged' }])
       const settled = await nextNow(queue)
@@ -204,41 +195,37 @@ export const leaseLimits: Concern = {
     }),
 
     ...[0, -1, Number.NaN, Number.POSITIVE_INFINITY].map((ms) =>
-      scenario('X17', `an extension by ${ms} ms is refused`, async (bench) => {
+      scenario(`an extension by ${ms} ms is refused`, async (bench) => {
         const { delivery } = await claimed(bench, 5_000)
         await assert.rejects(delivery.extend(ms), InvalidOptionError)
         assert.equal(await delivery.ack(), 'settled')
       }),
     ),
 
-    scenario(
-      'X18',
-      'a listing in another process shows progress within a second, and events at once',
-      async (bench) => {
-        const queue = bench.queue()
-        const peer = await bench.peer(queue)
-        await queue.enqueue('a')
-        const source = queue.source()
-        const events = recorded(source)
-        const delivery = await firstOf(source)
-        delivery.progress({ done: 1, of: 3 })
-        delivery.progress({ done: 2, of: 3 })
-        await until(
-          'it is shown',
-          async () => {
-            const [shown] = await all(peer.peek({ state: 'claimed' }))
-            return JSON.stringify(shown?.progress) === '{"done":2,"of":3}'
-          },
-          SLACK_MS,
-        )
-        const reported = events.flatMap((event) => (event.type === 'progress' ? [event.value] : []))
-        assert.deepEqual(reported, [
-          { done: 1, of: 3 },
-          { done: 2, of: 3 },
-        ])
-        await delivery.ack()
-      },
-    ),
+    scenario('a listing in another process shows progress within a second, and events at once', async (bench) => {
+      const queue = bench.queue()
+      const peer = await bench.peer(queue)
+      await queue.enqueue('a')
+      const source = queue.source()
+      const events = recorded(source)
+      const delivery = await firstOf(source)
+      delivery.progress({ done: 1, of: 3 })
+      delivery.progress({ done: 2, of: 3 })
+      await until(
+        'it is shown',
+        async () => {
+          const [shown] = await all(peer.peek({ state: 'claimed' }))
+          return JSON.stringify(shown?.progress) === '{"done":2,"of":3}'
+        },
+        SLACK_MS,
+      )
+      const reported = events.flatMap((event) => (event.type === 'progress' ? [event.value] : []))
+      assert.deepEqual(reported, [
+        { done: 1, of: 3 },
+        { done: 2, of: 3 },
+      ])
+      await delivery.ack()
+    }),
   ],
 }
 

@@ -22,7 +22,7 @@ import { pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wai
 export const leasesSideBySide: Concern = {
   name: 'leases side by side',
   scenarios: [
-    scenario('Y1', 'a lease that was extended by a minute delays no renewal of later claims', async (bench) => {
+    scenario('a lease that was extended by a minute delays no renewal of later claims', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 3)
       const next = taker(queue.source())
       const extended = await next()
@@ -32,7 +32,7 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, [extended, await next(), await next()])
     }),
 
-    scenario('Y1', 'an extension by a minute delays no renewal of earlier claims', async (bench) => {
+    scenario('an extension by a minute delays no renewal of earlier claims', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 3)
       const next = taker(queue.source())
       const held = [await next(), await next(), await next()]
@@ -40,14 +40,14 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, held)
     }),
 
-    scenario('Y1', 'an extension that is shorter than the lease loses no message', async (bench) => {
+    scenario('an extension that is shorter than the lease loses no message', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1, 30_000)
       const delivery = await nextNow(queue)
       assert.equal(await delivery.extend(leaseMs), 'extended')
       await staysClaimed(queue, leaseMs, [delivery])
     }),
 
-    scenario('Y1', 'a source with short leases renews them in time beside a source with long ones', async (bench) => {
+    scenario('a source with short leases renews them in time beside a source with long ones', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 2, 60_000)
       const sources = [queue.source(), queue.source({ leaseMs })]
       const held: Delivery<number>[] = []
@@ -55,7 +55,7 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, held)
     }),
 
-    scenario('Y8', 'progress() after maxLeaseMs renews a claim that is still live', async (bench) => {
+    scenario('progress() after maxLeaseMs renews a claim that is still live', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1)
       const { delivery, stuck } = await heldUpTo(queue, { maxLeaseMs: leaseMs / 2 })
       await until('the cap is reached', () => stuck() === 1)
@@ -66,7 +66,7 @@ export const leasesSideBySide: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('Y8', 'progress() after maxLeaseMs starts it anew, once', async (bench) => {
+    scenario('progress() after maxLeaseMs starts it anew, once', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1)
       const { delivery, stuck } = await heldUpTo(queue, { maxLeaseMs: leaseMs / 2 })
       await until('the cap is reached', () => stuck() === 1)
@@ -77,7 +77,7 @@ export const leasesSideBySide: Concern = {
       assert.equal(await delivery.ack(), 'stale')
     }),
 
-    scenario('Y9', 'every signal has aborted when a loop that held three deliveries is left', async (bench) => {
+    scenario('every signal has aborted when a loop that held three deliveries is left', async (bench) => {
       const { queue } = await leased(bench, 3, 60_000)
       const iterator = queue.source()[Symbol.asyncIterator]()
       const results = await soon('three deliveries', Promise.all(range(3).map(() => iterator.next())))
@@ -85,7 +85,7 @@ export const leasesSideBySide: Concern = {
       assertAborted(results.flatMap(({ value }) => value ?? []))
     }),
 
-    scenario('Y9', 'every signal has aborted when a loop is left in the middle of a batch', async (bench) => {
+    scenario('every signal has aborted when a loop is left in the middle of a batch', async (bench) => {
       const { queue } = await leased(bench, 3, 60_000)
       let held: readonly Delivery<number>[] = []
       for await (const deliveries of pipe(queue.source(), batch({ size: 3, withinMs: 10_000 }))) {
@@ -97,7 +97,7 @@ export const leasesSideBySide: Concern = {
       await assertDepth(queue, { ackedTotal: 1, claimed: 0 })
     }),
 
-    scenario('Y9', 'every signal has aborted when a function throws at a batch', async (bench) => {
+    scenario('every signal has aborted when a function throws at a batch', async (bench) => {
       const { queue } = await leased(bench, 3, 60_000)
       let held: readonly Delivery<number>[] = []
       const failing = forEach(pipe(queue.source(), batch({ size: 3, withinMs: 10_000 })), (deliveries) => {
@@ -110,18 +110,14 @@ export const leasesSideBySide: Concern = {
     }),
 
     ...(['drop-request', 'drop-reply', 'fail-request'] as const).map((kind: FaultKind) =>
-      scenario(
-        'Y11',
-        `an extension by ten minutes ends with its lease where the store fails it (${kind})`,
-        async (bench) => {
-          const { queue, leaseMs } = await leased(bench, 1)
-          const delivery = await nextNow(queue)
-          bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
-          const answer = delivery.extend(600_000).catch((error: unknown) => error)
-          const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
-          assert.ok(error instanceof MillraceError, `it answered ${error}`)
-        },
-      ),
+      scenario(`an extension by ten minutes ends with its lease where the store fails it (${kind})`, async (bench) => {
+        const { queue, leaseMs } = await leased(bench, 1)
+        const delivery = await nextNow(queue)
+        bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
+        const answer = delivery.extend(600_000).catch((error: unknown) => error)
+        const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
+        assert.ok(error instanceof MillraceError, `it answered ${error}`)
+      }),
     ),
   ],
 }

@@ -12,23 +12,19 @@ export const lostReplies: Concern = {
   scenarios: [
     ...changes().flatMap((change) =>
       (['fail-request', 'fail-reply'] as const).map((kind) =>
-        scenario(
-          'X33',
-          `${change.name} happens once and gets its first answer again (${kind}, twice)`,
-          async (bench) => {
-            const check = await change.prepare(bench)
-            bench.backend.inject({ verb: change.verb, kind, times: 2 })
-            const calls = callsOf(bench.backend, change.verb)
-            await soon('it is answered', check())
-            assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
-          },
-        ),
+        scenario(`${change.name} happens once and gets its first answer again (${kind}, twice)`, async (bench) => {
+          const check = await change.prepare(bench)
+          bench.backend.inject({ verb: change.verb, kind, times: 2 })
+          const calls = callsOf(bench.backend, change.verb)
+          await soon('it is answered', check())
+          assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
+        }),
       ),
     ),
 
-    scenario('X34', 'every change happens once and is answered although all first answers are lost', silent),
+    scenario('every change happens once and is answered although all first answers are lost', silent),
 
-    scenario('X34', 'a late answer to the first try changes nothing after the repeat was answered', async (bench) => {
+    scenario('a late answer to the first try changes nothing after the repeat was answered', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const delivery = await nextNow(queue)

@@ -7,14 +7,11 @@ import { type Concern, scenario } from '../kit.js'
 import { assertDepth, nextNow, receive, recorded, throughout } from '../steps.js'
 import { pass, SLACK_MS, soon, until, within } from '../wait.js'
 
-/** A little more than the default time limit of a call. */
-
 /** An unreachable backend is not reported as an empty queue, and consumers go on after the outage. */
 export const outages: Concern = {
   name: 'outages',
   scenarios: [
     scenario(
-      'N78',
       'a wait that times out rejects if the backend is down, and fulfils if the queue is empty',
       async (bench) => {
         const queue = bench.queue()
@@ -27,7 +24,7 @@ export const outages: Concern = {
       },
     ),
 
-    scenario('N78', 'a wait that began before the backend went down rejects too', async (bench) => {
+    scenario('a wait that began before the backend went down rejects too', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = queue.receive({ timeoutMs: SLACK_MS })
@@ -39,7 +36,7 @@ export const outages: Concern = {
       assert.equal((await receive(queue)).payload, 'a')
     }),
 
-    scenario('N78', 'a claim that is still on its way at the timeout is no outage', async (bench) => {
+    scenario('a claim that is still on its way at the timeout is no outage', async (bench) => {
       const queue = bench.queue()
       await queue.stats()
       const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-request' })
@@ -50,7 +47,7 @@ export const outages: Concern = {
       assert.equal(await soon('the wait ends', wait), undefined)
     }),
 
-    scenario('N78', 'a source reports that the backend is down and up again, and goes on', async (bench) => {
+    scenario('a source reports that the backend is down and up again, and goes on', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const source = queue.source()
@@ -69,7 +66,7 @@ export const outages: Concern = {
       subscription.unsubscribe()
     }),
 
-    scenario('N78', "a source until 'empty' does not take an outage for an empty queue", async (bench) => {
+    scenario("a source until 'empty' does not take an outage for an empty queue", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const recover = down(bench.backend)
@@ -84,7 +81,7 @@ export const outages: Concern = {
       await assertDepth(queue, { ready: 0, ackedTotal: 1 })
     }),
 
-    scenario('N78', 'an error of the backend reaches the caller, and the request is not repeated', async (bench) => {
+    scenario('an error of the backend reaches the caller, and the request is not repeated', async (bench) => {
       const queue = bench.queue()
       await queue.stats()
       for (const verb of ['enqueue', 'claim', 'cancel', 'pause'] as const) {
@@ -102,7 +99,7 @@ export const outages: Concern = {
       }
     }),
 
-    scenario('N79', 'after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
+    scenario('after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = receive(queue)
@@ -115,7 +112,7 @@ export const outages: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('N79', 'a consumer that starts during an outage gets its message afterwards', async (bench) => {
+    scenario('a consumer that starts during an outage gets its message afterwards', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await peer.enqueue('a')
@@ -126,7 +123,7 @@ export const outages: Concern = {
       assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
     }),
 
-    scenario('N79', 'a wait can be cancelled at once during an outage', async (bench) => {
+    scenario('a wait can be cancelled at once during an outage', async (bench) => {
       const queue = bench.queue()
       const recover = down(bench.backend)
       const controller = new AbortController()
@@ -140,7 +137,7 @@ export const outages: Concern = {
       assert.deepEqual([delivery.attempt, delivery.deliveryCount], [1, 1])
     }),
 
-    scenario('N79', 'a consumer gets its message although the hint was lost with the connection', async (bench) => {
+    scenario('a consumer gets its message although the hint was lost with the connection', async (bench) => {
       const hints = hinted(bench.backend)
       const queue = bench.queue({ backend: hints.backend })
       const peer = await bench.peer(queue)
@@ -155,55 +152,47 @@ export const outages: Concern = {
       assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
     }),
 
-    scenario(
-      'N82',
-      'when the stream of hints ends for good, each waiting call goes on or gets the error',
-      async (bench) => {
-        const hints = hinted(bench.backend)
-        const queue = bench.queue({ backend: hints.backend })
-        const peer = await bench.peer(queue)
-        await queue.enqueue('held', { id: 'held' })
-        const held = await nextNow(peer)
-        const waits = {
-          receive: queue.receive().then((delivery) => delivery?.payload),
-          source: firstOf(queue),
-          outcome: queue.outcome('held').then(({ state }) => state),
-        }
-        const results = Object.entries(waits).map(async ([name, wait]) => [name, await wait.catch((error) => error)])
-        await pass(20)
-        const given = new BackendError('the watch was given up')
-        hints.end(given)
-        await pass(20)
-        await peer.enqueueAll([{ payload: 'new' }, { payload: 'new' }])
-        await held.ack()
-        const expected: unknown[] = ['new', 'done', given]
-        for (const [name, result] of await soon('all waiting calls', Promise.all(results)))
-          assert.ok(expected.includes(result), `${name}: ${result}`)
-      },
-    ),
+    scenario('when the stream of hints ends for good, each waiting call goes on or gets the error', async (bench) => {
+      const hints = hinted(bench.backend)
+      const queue = bench.queue({ backend: hints.backend })
+      const peer = await bench.peer(queue)
+      await queue.enqueue('held', { id: 'held' })
+      const held = await nextNow(peer)
+      const waits = {
+        receive: queue.receive().then((delivery) => delivery?.payload),
+        source: firstOf(queue),
+        outcome: queue.outcome('held').then(({ state }) => state),
+      }
+      const results = Object.entries(waits).map(async ([name, wait]) => [name, await wait.catch((error) => error)])
+      await pass(20)
+      const given = new BackendError('the watch was given up')
+      hints.end(given)
+      await pass(20)
+      await peer.enqueueAll([{ payload: 'new' }, { payload: 'new' }])
+      await held.ack()
+      const expected: unknown[] = ['new', 'done', given]
+      for (const [name, result] of await soon('all waiting calls', Promise.all(results)))
+        assert.ok(expected.includes(result), `${name}: ${result}`)
+    }),
 
-    scenario(
-      'X16',
-      'a queue that is made during an outage and never used leaves no unhandled rejection',
-      async (bench) => {
-        const rejections: unknown[] = []
-        const note = (error: unknown) => rejections.push(error)
-        process.on('unhandledRejection', note)
-        try {
-          const recover = down(bench.backend)
-          const queue = bench.queue()
-          const subscription = queue.source().subscribe({ error: () => {} })
-          await pass(60)
-          subscription.unsubscribe()
-          await within(6_000, 'the queue closes', queue.close({ graceMs: 0 }))
-          await pass(20)
-          recover()
-        } finally {
-          process.off('unhandledRejection', note)
-        }
-        assert.deepEqual(rejections, [])
-      },
-    ),
+    scenario('a queue that is made during an outage and never used leaves no unhandled rejection', async (bench) => {
+      const rejections: unknown[] = []
+      const note = (error: unknown) => rejections.push(error)
+      process.on('unhandledRejection', note)
+      try {
+        const recover = down(bench.backend)
+        const queue = bench.queue()
+        const subscription = queue.source().subscribe({ error: () => {} })
+        await pass(60)
+        subscription.unsubscribe()
+        await within(6_000, 'the queue closes', queue.close({ graceMs: 0 }))
+        await pass(20)
+        recover()
+      } finally {
+        process.off('unhandledRejection', note)
+      }
+      assert.deepEqual(rejections, [])
+    }),
   ],
 }
 

@@ -13,12 +13,11 @@ import { pass, shortLeaseMs, soon, until, within } from '../wait.js'
 export const networkPartitions: Concern = {
   name: 'partitions of the network',
   scenarios: [
-    scenario('N80', 'a partition shorter than the lease loses no claim and no settlement', async (bench) => {
+    scenario('a partition shorter than the lease loses no claim and no settlement', async (bench) => {
       await Promise.all([keepsClaim(bench, 'drop-request'), keepsClaim(bench, 'drop-reply'), keepsSettlement(bench)])
     }),
 
     scenario(
-      'N80',
       'a waiting consumer gets its message after a short partition, whether claims or their answers were lost',
       async (bench) => {
         const [waiting, starting] = [bench.queue({ leaseMs: 30_000 }), bench.queue({ leaseMs: 30_000 })]
@@ -40,7 +39,6 @@ export const networkPartitions: Concern = {
 
     ...(['drop-request', 'drop-reply'] as const).map((kind) =>
       scenario(
-        'N81',
         `after a partition that is longer than the lease, the holder knows first that its claim is lost (${kind})`,
         async (bench) => {
           const leaseMs = shortLeaseMs(bench.features, 200)
@@ -75,7 +73,7 @@ export const networkPartitions: Concern = {
       ),
     ),
 
-    scenario('N81', 'a settlement under a lost lease answers stale without a call of the backend', async (bench) => {
+    scenario('a settlement under a lost lease answers stale without a call of the backend', async (bench) => {
       const { delivery, peer, leaseMs } = await claimed(bench, 150)
       cut(bench.backend, 'drop-request')
       await pass(leaseMs * 1.2)
@@ -86,7 +84,7 @@ export const networkPartitions: Concern = {
       assert.equal((await receive(peer)).attempt, 2)
     }),
 
-    scenario('N81', 'a pipeline reports the messages that it lost, and goes on after the partition', async (bench) => {
+    scenario('a pipeline reports the messages that it lost, and goes on after the partition', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 250)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)

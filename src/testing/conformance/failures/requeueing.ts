@@ -211,35 +211,31 @@ const BOUNDARIES = [
 export const requeueing: Concern = {
   name: 'requeueing',
   scenarios: [
-    scenario('N35', 'a requeued message returns to its old place, with attempt 2', (bench) =>
+    scenario('a requeued message returns to its old place, with attempt 2', (bench) =>
       returnsToItsPlace(bench, (delivery) => delivery.requeue(), 2),
     ),
-    scenario(
-      'N35',
-      'a message that is requeued with countAttempt false returns to its old place, with attempt 1',
-      (bench) => returnsToItsPlace(bench, (delivery) => delivery.requeue({ countAttempt: false }), 1),
+    scenario('a message that is requeued with countAttempt false returns to its old place, with attempt 1', (bench) =>
+      returnsToItsPlace(bench, (delivery) => delivery.requeue({ countAttempt: false }), 1),
     ),
-    scenario('N35', 'a released message returns to its old place, with attempt 1', (bench) =>
+    scenario('a released message returns to its old place, with attempt 1', (bench) =>
       returnsToItsPlace(bench, (delivery) => delivery.release(), 1),
     ),
-    scenario('N35', 'a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPlace),
-    scenario('N35', 'a requeued message keeps its priority', staysWithinItsPriority),
-    scenario('N36', 'a message that is requeued with a delay comes after it, and its attempt counts', (bench) =>
+    scenario('a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPlace),
+    scenario('a requeued message keeps its priority', staysWithinItsPriority),
+    scenario('a message that is requeued with a delay comes after it, and its attempt counts', (bench) =>
       delayedReturn(bench, true),
     ),
-    scenario('N36', 'a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
+    scenario('a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
       delayedReturn(bench, false),
     ),
-    scenario('N36', 'after its delay a message takes the place of a new arrival', placeAfterDelay),
-    scenario('N36', 'a requeue with a delay of zero or less makes the message ready at once', zeroAndLess),
-    scenario('N37', 'a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
-    scenario('N37', 'a loop of requeues ends after maxDeliveries attempts', countedLoop),
-    scenario('N38', 'with maxDeliveries 1, a message is dead after one crash', onlyOneAttempt),
-    scenario('N38', 'a waiting consumer does not get a message that has died', waiterOutlivesTheDead),
+    scenario('after its delay a message takes the place of a new arrival', placeAfterDelay),
+    scenario('a requeue with a delay of zero or less makes the message ready at once', zeroAndLess),
+    scenario('a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
+    scenario('a loop of requeues ends after maxDeliveries attempts', countedLoop),
+    scenario('with maxDeliveries 1, a message is dead after one crash', onlyOneAttempt),
+    scenario('a waiting consumer does not get a message that has died', waiterOutlivesTheDead),
     ...BOUNDARIES.map((failures) =>
-      scenario('N39', `after three attempts (${failures.join(', ')}) a message is dead`, (bench) =>
-        boundary(bench, failures),
-      ),
+      scenario(`after three attempts (${failures.join(', ')}) a message is dead`, (bench) => boundary(bench, failures)),
     ),
   ],
 }

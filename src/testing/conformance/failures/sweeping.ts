@@ -215,23 +215,18 @@ async function liveOwner(bench: Bench): Promise<void> {
 export const sweeping: Concern = {
   name: 'sweeping',
   scenarios: [
-    scenario('N40', 'two concurrent sweeps make one dead letter with one reason', oneDeadLetterEach),
-    scenario('N40', 'two concurrent sweeps return a message once, and count one attempt', movedOnce),
+    scenario('two concurrent sweeps make one dead letter with one reason', oneDeadLetterEach),
+    scenario('two concurrent sweeps return a message once, and count one attempt', movedOnce),
+    scenario('an ack at the end of a lease is either final, or stale and the message comes back', async (bench) => {
+      await Promise.all(EDGES_MS.map((edgeMs) => lateAck(bench, edgeMs)))
+    }),
+    scenario('an ack is stale after the message was delivered again', ackAfterRedelivery),
     scenario(
-      'N41',
-      'an ack at the end of a lease is either final, or stale and the message comes back',
-      async (bench) => {
-        await Promise.all(EDGES_MS.map((edgeMs) => lateAck(bench, edgeMs)))
-      },
-    ),
-    scenario('N41', 'an ack is stale after the message was delivered again', ackAfterRedelivery),
-    scenario(
-      'N42',
       'a renewal at the end of a lease either keeps the message, or is refused and the message comes back',
       async (bench) => {
         await Promise.all(EDGES_MS.map((edgeMs) => renewalAtTheEdge(bench, edgeMs)))
       },
     ),
-    scenario('N42', 'a live consumer keeps its claim, however often the queue is swept', liveOwner),
+    scenario('a live consumer keeps its claim, however often the queue is swept', liveOwner),
   ],
 }

@@ -67,21 +67,13 @@ export const unknownOutcomes: Concern = {
   name: 'unknown outcomes',
   scenarios: [
     ...Object.keys(SETTLINGS).map((name) =>
-      scenario('N27', `a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
+      scenario(`a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
         settlesOnce(bench, name, 'fail-reply', 2),
       ),
     ),
-    scenario(
-      'N27',
-      'a settlement that is never answered is repeated, answers settled and happens once',
-      async (bench) => {
-        await Promise.all(Object.keys(SETTLINGS).map((name) => settlesOnce(bench, name, 'drop-reply', 1)))
-      },
-    ),
-    scenario(
-      'N27',
-      'an ack that was stored answers settled, although the lease has ended meanwhile',
-      confirmedAfterTheLease,
-    ),
+    scenario('a settlement that is never answered is repeated, answers settled and happens once', async (bench) => {
+      await Promise.all(Object.keys(SETTLINGS).map((name) => settlesOnce(bench, name, 'drop-reply', 1)))
+    }),
+    scenario('an ack that was stored answers settled, although the lease has ended meanwhile', confirmedAfterTheLease),
   ],
 }

@@ -53,7 +53,7 @@ const UNSTORABLE: readonly (readonly [name: string, result: () => unknown])[] = 
 export const whatCountsAsAFailure: Concern = {
   name: 'what counts as a failure',
   scenarios: [
-    scenario('Y15', 'a loop that throws and restarts for a second loses no message', async (bench) => {
+    scenario('a loop that throws and restarts for a second loses no message', async (bench) => {
       const queue = await filled(bench, 50)
       const failure = new Error('the database is away')
       const clock = stopwatch()
@@ -74,18 +74,14 @@ export const whatCountsAsAFailure: Concern = {
     }),
 
     ...EXITS.flatMap(([name, leave]) => [
-      scenario(
-        'Y15',
-        `a delivery that ${name} leaves unsettled comes back later, as another attempt`,
-        async (bench) => {
-          const queue = await filled(bench, 1)
-          await leave(queue.source())
-          await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
-          assert.equal((await receive(queue)).attempt, 2)
-        },
-      ),
+      scenario(`a delivery that ${name} leaves unsettled comes back later, as another attempt`, async (bench) => {
+        const queue = await filled(bench, 1)
+        await leave(queue.source())
+        await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
+        assert.equal((await receive(queue)).attempt, 2)
+      }),
 
-      scenario('Y15', `a delivery that ${name} leaves unsettled follows the failure policies`, async (bench) => {
+      scenario(`a delivery that ${name} leaves unsettled follows the failure policies`, async (bench) => {
         const [queue, other] = [await filled(bench, 1), await filled(bench, 1)]
         await leave(pipe(queue.source(), deadLetter({ when: () => true })))
         await assertDepth(queue, { ready: 0, delayed: 0, dead: 1 })
@@ -98,7 +94,7 @@ export const whatCountsAsAFailure: Concern = {
         assert.equal((await nextNow(other)).attempt, 2)
       }),
 
-      scenario('Y15', `a delivery that ${name} leaves unsettled after a cancel has not failed`, async (bench) => {
+      scenario(`a delivery that ${name} leaves unsettled after a cancel has not failed`, async (bench) => {
         const queue = await filled(bench, 1)
         const stop = new AbortController()
         const source = queue.source({ signal: stop.signal })
@@ -114,18 +110,14 @@ export const whatCountsAsAFailure: Concern = {
       }),
     ]),
 
-    scenario(
-      'Y15',
-      'a delivery that is unsettled at the end of its scope has failed, and comes back later',
-      async (bench) => {
-        const queue = await filled(bench, 1)
-        await (await nextNow(queue))[Symbol.asyncDispose]()
-        await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
-        assert.equal((await receive(queue)).attempt, 2)
-      },
-    ),
+    scenario('a delivery that is unsettled at the end of its scope has failed, and comes back later', async (bench) => {
+      const queue = await filled(bench, 1)
+      await (await nextNow(queue))[Symbol.asyncDispose]()
+      await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
+      assert.equal((await receive(queue)).attempt, 2)
+    }),
 
-    scenario('Y16', 'a message that a filter requeues for another consumer keeps its attempt', async (bench) => {
+    scenario('a message that a filter requeues for another consumer keeps its attempt', async (bench) => {
       const queue = await filled(bench, 20, { maxDeliveries: 1 })
       const attempts: number[] = []
       const consumers = [0, 1].map((kind) =>
@@ -146,7 +138,7 @@ export const whatCountsAsAFailure: Concern = {
     }),
 
     ...UNSTORABLE.map(([name, result]) =>
-      scenario('Y17', `a handler does not run again because its result cannot be stored (${name})`, async (bench) => {
+      scenario(`a handler does not run again because its result cannot be stored (${name})`, async (bench) => {
         const queue = bench.queue()
         await queue.enqueue('a', { id: 'a' })
         const failures: Failure[] = []

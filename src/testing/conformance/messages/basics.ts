@@ -1,5 +1,5 @@
 /**
- * One message, many messages, many consumers: N1 to N4.
+ * One message, many messages, many consumers.
  */
 import assert from 'node:assert/strict'
 import type { Queue } from '../../../queue.js'
@@ -138,16 +138,16 @@ function pingPong(handOn: 'forward' | 'take') {
 export const basics: Concern = {
   name: 'basics',
   scenarios: [
-    scenario('N1', 'an acked message leaves nothing in the queue', leavesNoTrace),
-    scenario('N1', 'a delivery has everything that was enqueued with it', carriesEverything),
-    scenario('N2', 'one consumer gets 200 messages in their order', async (bench) => {
+    scenario('an acked message leaves nothing in the queue', leavesNoTrace),
+    scenario('a delivery has everything that was enqueued with it', carriesEverything),
+    scenario('one consumer gets 200 messages in their order', async (bench) => {
       const queue = bench.queue<number>()
       for (const payload of range(100)) await queue.enqueue(payload)
       await queue.enqueueAll(range(100, 100).map((payload) => ({ payload })))
       assert.deepEqual(await drainPayloads(queue), range(200))
       await assertDepths(queue, { ackedTotal: 200 })
     }),
-    scenario('N2', 'repeated calls of receive() get messages in their order', async (bench) => {
+    scenario('repeated calls of receive() get messages in their order', async (bench) => {
       const queue = bench.queue<number>()
       await Promise.all(range(200).map((payload) => queue.enqueue(payload)))
       const stored = (await all(queue.peek({ state: 'ready' }))).map(({ payload }) => payload)
@@ -159,14 +159,9 @@ export const basics: Concern = {
       assert.deepEqual(received, stored)
       assert.equal(new Set(received).size, 200)
     }),
+    scenario('ten consumers share 100 messages: each comes once, and each consumer gets its part in order', sharesOut),
+    scenario('one message is still one after ten consumers have forwarded it 1000 times', pingPong('forward')),
     scenario(
-      'N3',
-      'ten consumers share 100 messages: each comes once, and each consumer gets its part in order',
-      sharesOut,
-    ),
-    scenario('N4', 'one message is still one after ten consumers have forwarded it 1000 times', pingPong('forward')),
-    scenario(
-      'N4',
       'one message is still one after ten consumers have taken it and enqueued it again 1000 times',
       pingPong('take'),
     ),

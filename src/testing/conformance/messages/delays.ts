@@ -22,7 +22,7 @@ const DAY_MS = 86_400_000
 export const delays: Concern = {
   name: 'delays',
   scenarios: [
-    scenario('N47', 'a delayed message comes soon after its delay, with attempt 1', async (bench) => {
+    scenario('a delayed message comes soon after its delay, with attempt 1', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('a', { delayMs: 250 })
@@ -34,7 +34,7 @@ export const delays: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 1 })
     }),
 
-    scenario('N47', 'a delayed message counts as delayed, and as ready when its delay is over', async (bench) => {
+    scenario('a delayed message counts as delayed, and as ready when its delay is over', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('later', { delayMs: DAY_MS })
       await queue.enqueue('soon', { delayMs: SLACK_MS })
@@ -43,7 +43,7 @@ export const delays: Concern = {
       await assertDepth(queue, { ready: 1, delayed: 1, claimed: 0 })
     }),
 
-    scenario('N48', 'the shorter of two delays comes first', async (bench) => {
+    scenario('the shorter of two delays comes first', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('long', { delayMs: SLACK_MS })
@@ -55,7 +55,7 @@ export const delays: Concern = {
       assert.ok(firstMs >= 100 - EARLY_MS && clock() >= SLACK_MS - EARLY_MS, `too early: ${firstMs}, ${clock()} ms`)
     }),
 
-    scenario('N48', 'a shorter delay wakes a waiting consumer earlier', async (bench) => {
+    scenario('a shorter delay wakes a waiting consumer earlier', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('far', { delayMs: 20_000 })
       const wait = receive(queue)
@@ -66,20 +66,15 @@ export const delays: Concern = {
       assertAbout(clock(), 100)
     }),
 
-    scenario(
-      'N48',
-      'messages whose delays end together come in the order in which they were enqueued',
-      async (bench) => {
-        const queue = bench.queue()
-        const names = range(20).map(String)
-        await queue.enqueueAll(names.map((payload) => ({ payload, delayMs: 100 })))
-        await pass(150)
-        assert.deepEqual(await drainPayloads(queue), names)
-      },
-    ),
+    scenario('messages whose delays end together come in the order in which they were enqueued', async (bench) => {
+      const queue = bench.queue()
+      const names = range(20).map(String)
+      await queue.enqueueAll(names.map((payload) => ({ payload, delayMs: 100 })))
+      await pass(150)
+      assert.deepEqual(await drainPayloads(queue), names)
+    }),
 
     scenario(
-      'N48',
       'a delayed message takes its place by the end of its delay, however late the store notices that',
       async (bench) => {
         const queue = bench.queue()
@@ -92,7 +87,7 @@ export const delays: Concern = {
       ({ serverTime }) => serverTime,
     ),
 
-    scenario('N49', 'a delayed message of higher priority does not hold up a ready one', async (bench) => {
+    scenario('a delayed message of higher priority does not hold up a ready one', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(50).map((n) => ({ payload: `later ${n}`, delayMs: DAY_MS, priority: 0 })))
       await queue.enqueue('now', { priority: 9 })
@@ -100,7 +95,7 @@ export const delays: Concern = {
       assert.equal(await queue.tryReceive(), undefined)
     }),
 
-    scenario('N50', 'a wait that is shorter than the delay ends in time with undefined', async (bench) => {
+    scenario('a wait that is shorter than the delay ends in time with undefined', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { delayMs: 20_000 })
       const clock = stopwatch()
@@ -109,7 +104,7 @@ export const delays: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
     }),
 
-    scenario('N50', 'a delay of zero or less means at once, for an enqueue and for a requeue', async (bench) => {
+    scenario('a delay of zero or less means at once, for an enqueue and for a requeue', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([
         { payload: 'zero', delayMs: 0 },
@@ -121,7 +116,7 @@ export const delays: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['zero', 'negative', 'none'])
     }),
 
-    scenario('N51', 'a consumer that waits on an empty queue gets a delayed message in time', async (bench) => {
+    scenario('a consumer that waits on an empty queue gets a delayed message in time', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = receive(queue)
@@ -133,7 +128,7 @@ export const delays: Concern = {
       assert.equal(delivery.attempt, 1)
     }),
 
-    scenario('N51', 'a waiting consumer gets a message that another process requeues with a delay', async (bench) => {
+    scenario('a waiting consumer gets a message that another process requeues with a delay', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -146,9 +141,9 @@ export const delays: Concern = {
       assertAbout(clock(), 150)
     }),
 
-    scenario('N53', 'thousands of messages whose delays end together reach five consumers once each', mature),
+    scenario('thousands of messages whose delays end together reach five consumers once each', mature),
 
-    scenario('N53', 'the first claim gets a message without waiting for all delays to be ended', async (bench) => {
+    scenario('the first claim gets a message without waiting for all delays to be ended', async (bench) => {
       const queue = bench.queue<number>()
       const count = Math.min(10_000, bench.features.maxBatch)
       await queue.enqueueAll(range(count).map((payload) => ({ payload, delayMs: 1 })))
@@ -161,10 +156,9 @@ export const delays: Concern = {
       if (count === 10_000) assert.ok((await driver.stats()).delayed > 0, 'one claim has ended all delays')
     }),
 
-    scenario('N55', 'a producer with a fast clock shifts no delay', (bench) => skewed(bench, 60_000), serverTime),
-    scenario('N55', 'a producer with a slow clock shifts no delay', (bench) => skewed(bench, -60_000), serverTime),
+    scenario('a producer with a fast clock shifts no delay', (bench) => skewed(bench, 60_000), serverTime),
+    scenario('a producer with a slow clock shifts no delay', (bench) => skewed(bench, -60_000), serverTime),
     scenario(
-      'N55',
       'where the clocks of clients decide, a slow one shortens delays and loses nothing',
       async (bench) => {
         const queue = bench.queue()
@@ -174,22 +168,18 @@ export const delays: Concern = {
       ({ serverTime: can }) => !can,
     ),
 
-    scenario(
-      'X1',
-      'a delay may be longer than the longest native timer, and costs nothing meanwhile',
-      async (bench) => {
-        const queue = bench.queue()
-        await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
-        const wait = queue.receive({ timeoutMs: 200 })
-        await pass(50)
-        const calls = bench.backend.calls.length
-        assert.equal(await wait, undefined)
-        assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
-        await assertDepth(queue, { delayed: 1 })
-      },
-    ),
+    scenario('a delay may be longer than the longest native timer, and costs nothing meanwhile', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
+      const wait = queue.receive({ timeoutMs: 200 })
+      await pass(50)
+      const calls = bench.backend.calls.length
+      assert.equal(await wait, undefined)
+      assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
+      await assertDepth(queue, { delayed: 1 })
+    }),
 
-    scenario('X2', 'a wait that ends before the delay leaves the message to the next wait', async (bench) => {
+    scenario('a wait that ends before the delay leaves the message to the next wait', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('a', { delayMs: SLACK_MS })
@@ -203,7 +193,7 @@ export const delays: Concern = {
       assertAbout(clock(), SLACK_MS)
     }),
 
-    scenario('X3', 'many delays close together do not make a waiting consumer spin', async (bench) => {
+    scenario('many delays close together do not make a waiting consumer spin', async (bench) => {
       const queue = bench.queue()
       await enqueueMany(
         queue,

@@ -26,27 +26,30 @@ export const ephemeralQueues: Concern = {
   name: 'ephemeral queues',
   when: (features) => features.ephemeral,
   scenarios: [
-    scenario('M1', 'it refuses message 10 001, and keeps the oldest', async (bench) => {
+    scenario('an ephemeral queue refuses message 10 001, and keeps the oldest', async (bench) => {
       const queue = await filled(bench, 10_000, { ephemeral })
       await assert.rejects(queue.enqueue(-1), { limit: 'maxLength', maximum: 10_000 })
       await assertDepths(queue, { ready: 10_000 })
       assert.equal(await queue.tryTake(), 0)
     }),
 
-    scenario('M1', 'it refuses more than 16 MiB, also when another limit is given', async (bench) => {
+    scenario('an ephemeral queue refuses more than 16 MiB, also when another limit is given', async (bench) => {
       const queue = bench.queue({ ephemeral, limits: { maxLength: 20, maxBytes: undefined as never } })
       for (const _ of range(16)) await queue.enqueue('x'.repeat(1024 * 1024 - 2))
       await assert.rejects(queue.enqueue(''), { limit: 'maxBytes' })
     }),
 
-    scenario('M2', 'with dropOldest it keeps the newest, counts the others, and emits a gap', async (bench) => {
-      const queue = bench.queue<number>({ ephemeral, limits: { maxLength: 2, whenFull: 'dropOldest' } })
-      for (const payload of range(5)) await queue.enqueue(payload)
-      await assertDepths(queue, { ready: 2, droppedTotal: 3 })
-      assert.deepEqual(await drainWithGaps(queue), [{ type: 'gap', missed: 3 }, 3, 4])
-    }),
+    scenario(
+      'with dropOldest an ephemeral queue keeps the newest, counts the others, and emits a gap',
+      async (bench) => {
+        const queue = bench.queue<number>({ ephemeral, limits: { maxLength: 2, whenFull: 'dropOldest' } })
+        for (const payload of range(5)) await queue.enqueue(payload)
+        await assertDepths(queue, { ready: 2, droppedTotal: 3 })
+        assert.deepEqual(await drainWithGaps(queue), [{ type: 'gap', missed: 3 }, 3, 4])
+      },
+    ),
 
-    scenario('M5', 'expired messages make room, and are a gap', async (bench) => {
+    scenario('expired messages make room in an ephemeral queue, and are a gap', async (bench) => {
       const queue = bench.queue({ ephemeral, limits: { maxLength: 1 } })
       await queue.enqueue('old', { ttlMs: 1 })
       await pass(10)
@@ -54,7 +57,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainWithGaps(queue), [{ type: 'gap', missed: 1 }, 'new'])
     }),
 
-    scenario('M11', 'a purge voids a claim and frees its bytes', async (bench) => {
+    scenario('a purge of an ephemeral queue voids a claim and frees its bytes', async (bench) => {
       const queue = bench.queue({ ephemeral, limits: { maxBytes: 5 } })
       await queue.enqueue('old', { id: 'a' })
       const old = await nextNow(queue)
@@ -64,7 +67,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['new'])
     }),
 
-    scenario('M14', 'it keeps nothing of a message that is done or dead', async (bench) => {
+    scenario('an ephemeral queue keeps nothing of a message that is done or dead', async (bench) => {
       const queue = bench.queue({ ephemeral, maxDeliveries: 1 })
       await queue.enqueueAll(['done', 'dead'].map((id) => ({ id, payload: id })))
       const done = await nextNow(queue)
@@ -75,7 +78,7 @@ export const ephemeralQueues: Concern = {
       for (const id of ['done', 'dead']) assert.deepEqual(await queue.outcome(id), { state: 'unknown' })
     }),
 
-    scenario('M14', 'the messages of one key keep their order', async (bench) => {
+    scenario('the messages of one key keep their order in an ephemeral queue', async (bench) => {
       const queue = bench.queue({ ephemeral, perKey: { concurrency: 1 } })
       await queue.enqueueAll(['a1', 'a2', 'b1'].map((payload) => ({ payload, key: payload.charAt(0) })))
       const first = await nextNow(queue)
@@ -84,7 +87,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['a1', 'a2'])
     }),
 
-    scenario('M10', 'an unused queue is gone with its messages, although it is watched', async (bench) => {
+    scenario('an unused ephemeral queue is gone with its messages, although it is watched', async (bench) => {
       const queue = await filled(bench, 3, BRIEF)
       const monitor = bench.backend.open(queue.name, { close: async () => {} })
       await until('the messages are gone', async () => (await monitor.settings({})) && (await queue.size()) === 0)
@@ -92,17 +95,20 @@ export const ephemeralQueues: Concern = {
       assert.equal(await exists(bench, queue), false)
     }),
 
-    scenario('M10', 'the next use makes it again with its settings, and its consumer emits a gap', async (bench) => {
-      const queue = bench.queue({ ...BRIEF, limits: { maxLength: 1 } })
-      await queue.size()
-      await gone(bench, queue)
-      await queue.enqueue('a', { ttlMs: 60_000 })
-      await assert.rejects(queue.enqueue('b'), QueueFullError)
-      assert.deepEqual((await drainWithGaps(queue)).slice(0, 2), [{ type: 'gap', missed: undefined }, 'a'])
-      await gone(bench, queue)
-    }),
+    scenario(
+      'the next use makes a deleted ephemeral queue again with its settings, and its consumer emits a gap',
+      async (bench) => {
+        const queue = bench.queue({ ...BRIEF, limits: { maxLength: 1 } })
+        await queue.size()
+        await gone(bench, queue)
+        await queue.enqueue('a', { ttlMs: 60_000 })
+        await assert.rejects(queue.enqueue('b'), QueueFullError)
+        assert.deepEqual((await drainWithGaps(queue)).slice(0, 2), [{ type: 'gap', missed: undefined }, 'a'])
+        await gone(bench, queue)
+      },
+    ),
 
-    scenario('M10', 'a forward makes it again as an ephemeral queue, and is a use of it', async (bench) => {
+    scenario('a forward makes a deleted queue again as an ephemeral one, and is a use of it', async (bench) => {
       const inbox = bench.queue<number>({ ephemeral: { idleMs: IDLE_MS } })
       await inbox.size()
       await gone(bench, inbox)
@@ -111,7 +117,7 @@ export const ephemeralQueues: Concern = {
       await assert.rejects((await bench.peer(inbox, { ephemeral: false })).size(), SettingsConflictError)
     }),
 
-    scenario('M10', 'a waiting consumer, a claim, a delay and a time to live each keep it', async (bench) => {
+    scenario('a waiting consumer, a claim, a delay and a time to live each keep an ephemeral queue', async (bench) => {
       const waited = bench.queue({ ephemeral: { idleMs: IDLE_MS } })
       const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(waited) }))
       const [claimed, delayed, timed] = [bench.queue(BRIEF), bench.queue(BRIEF), bench.queue(BRIEF)]
@@ -124,7 +130,7 @@ export const ephemeralQueues: Concern = {
       await wait
     }),
 
-    scenario('M10', 'publishes keep no group alive, but a group keeps its topic', async (bench) => {
+    scenario('publishes keep no ephemeral group alive, but a group keeps its topic', async (bench) => {
       const topic = bench.topic(BRIEF)
       const kept = await topic.group('kept')
       await kept.enqueue('keeps the group', { delayMs: 60_000 })
@@ -140,7 +146,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await bench.backend.queues(), [kept.name])
     }),
 
-    scenario('M10', 'enqueues that overlap keep their order while it is made again', async (bench) => {
+    scenario('enqueues that overlap keep their order while an ephemeral queue is made again', async (bench) => {
       const queue = bench.queue<number>(BRIEF)
       await queue.size()
       await gone(bench, queue)
@@ -153,7 +159,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainPayloads(queue), range(100))
     }),
 
-    scenario('M3', 'a full ephemeral group that rejects drops the new message', async (bench) => {
+    scenario('a full ephemeral group that rejects drops the new message', async (bench) => {
       const topic = bench.topic<number>({ ephemeral, limits: { maxLength: 2 } })
       const group = await topic.group('a')
       for (const payload of range(6)) await topic.publish(payload)
@@ -161,7 +167,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainWithGaps(group), [{ type: 'gap', missed: 4 }, 0, 1])
     }),
 
-    scenario('M10', 'a lasting queue cannot become ephemeral, nor the other way round', async (bench) => {
+    scenario('a lasting queue cannot become ephemeral, nor the other way round', async (bench) => {
       const lasting = await filled(bench, 1)
       await assert.rejects((await bench.peer(lasting, { ephemeral })).size(), SettingsConflictError)
       const delivery = await nextNow(lasting)

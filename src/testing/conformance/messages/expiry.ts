@@ -10,7 +10,7 @@ const TTL_MS = SLACK_MS
 export const expiry: Concern = {
   name: 'time to live',
   scenarios: [
-    scenario('X23', 'a message that nobody claims within its time to live is dropped and counted', async (bench) => {
+    scenario('a message that nobody claims within its time to live is dropped and counted', async (bench) => {
       const queue = bench.queue({ ttlMs: 60 })
       await queue.enqueueAll([{ payload: 'a', id: 'a' }, { payload: 'b' }])
       await pass(100)
@@ -19,7 +19,7 @@ export const expiry: Concern = {
       assert.deepEqual(await queue.outcome('a'), { state: 'expired' })
     }),
 
-    scenario('X23', "with whenExpired 'dead-letter', an expired message becomes a dead letter", async (bench) => {
+    scenario("with whenExpired 'dead-letter', an expired message becomes a dead letter", async (bench) => {
       const queue = bench.queue({ ttlMs: 60, whenExpired: 'dead-letter' })
       await queue.enqueue('a', { id: 'a', key: 'k' })
       await pass(100)
@@ -32,7 +32,7 @@ export const expiry: Concern = {
       assert.equal((await queue.outcome('a')).state, 'dead')
     }),
 
-    scenario('X23', 'an expired message is never delivered, although no sweep has run', async (bench) => {
+    scenario('an expired message is never delivered, although no sweep has run', async (bench) => {
       const queue = bench.queue()
       assert.equal(await queue.tryReceive(), undefined)
       await queue.enqueue('a', { ttlMs: 50 })
@@ -41,7 +41,7 @@ export const expiry: Concern = {
       await assertDepth(queue, { ready: 0, expiredTotal: 1 })
     }),
 
-    scenario('Y34', 'an expired message frees its id, although a thousand have expired before it', async (bench) => {
+    scenario('an expired message frees its id, although a thousand have expired before it', async (bench) => {
       const queue = bench.queue()
       // The delay keeps the second enqueue from sweeping the first. Its end and the expiry are two moves for each message.
       const entries = range(1_000).map((n) => ({ payload: 'old', id: `m${n}`, delayMs: 500, ttlMs: 1 }))
@@ -51,20 +51,20 @@ export const expiry: Concern = {
       assert.equal((await receive(queue)).payload, 'new')
     }),
 
-    scenario('X23', 'the longest time to live never ends', async (bench) => {
+    scenario('the longest time to live never ends', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { ttlMs: Number.MAX_VALUE })
       assert.equal((await nextNow(queue)).payload, 'a')
     }),
 
-    scenario('X23', 'a message does not expire before its time', async (bench) => {
+    scenario('a message does not expire before its time', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { ttlMs: 30_000 })
       await pass(60)
       assert.equal((await nextNow(queue)).payload, 'a')
     }),
 
-    scenario('X23', 'the time to live of a message overrides that of its queue', async (bench) => {
+    scenario('the time to live of a message overrides that of its queue', async (bench) => {
       const queue = bench.queue({ ttlMs: 50 })
       await queue.enqueueAll([{ payload: 'long', ttlMs: 30_000 }, { payload: 'short' }])
       await pass(100)
@@ -73,7 +73,6 @@ export const expiry: Concern = {
     }),
 
     scenario(
-      'X23',
       'when more messages expire than one step handles, all are counted, and none hides a live one',
       async (bench) => {
         const queue = bench.queue()
@@ -88,7 +87,7 @@ export const expiry: Concern = {
       },
     ),
 
-    scenario('X23', 'an expired message in front does not hold up the one behind it', async (bench) => {
+    scenario('an expired message in front does not hold up the one behind it', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('short', { ttlMs: 30, priority: 0 })
       await queue.enqueue('long', { priority: 9 })
@@ -96,7 +95,7 @@ export const expiry: Concern = {
       assert.equal((await nextNow(queue)).payload, 'long')
     }),
 
-    scenario('Y35', 'a message that was claimed once does not expire any more', async (bench) => {
+    scenario('a message that was claimed once does not expire any more', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       const ids = ['acked', 'released', 'failed', 'put off']
       await queue.enqueueAll(ids.map((payload) => ({ payload })))
@@ -116,7 +115,7 @@ export const expiry: Concern = {
       await assertDepth(queue, { expiredTotal: 0, ackedTotal: 4 })
     }),
 
-    scenario('Y35', 'the time to live begins when the delay is over', async (bench) => {
+    scenario('the time to live begins when the delay is over', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       const peer = await bench.peer(queue)
       await queue.enqueueAll([
@@ -128,14 +127,14 @@ export const expiry: Concern = {
       await assertDepth(queue, { delayed: 0, expiredTotal: 1 })
     }),
 
-    scenario('Y35', 'a waiting consumer gets a message whose delay is longer than its time to live', async (bench) => {
+    scenario('a waiting consumer gets a message whose delay is longer than its time to live', async (bench) => {
       const queue = bench.queue()
       const wait = receive(queue)
       await queue.enqueue('a', { delayMs: TTL_MS + 100, ttlMs: TTL_MS })
       assert.equal((await soon('the wait ends', wait)).payload, 'a')
     }),
 
-    scenario('Y35', 'a dead letter does not expire, also after a requeue', async (bench) => {
+    scenario('a dead letter does not expire, also after a requeue', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).deadLetter('no')
@@ -147,7 +146,7 @@ export const expiry: Concern = {
     }),
 
     ...[{}, { retention: { outcomesMs: 0 } }].map((options) =>
-      scenario('Y38', `an expired message frees its id (${JSON.stringify(options)})`, async (bench) => {
+      scenario(`an expired message frees its id (${JSON.stringify(options)})`, async (bench) => {
         const queue = bench.queue(options)
         await queue.enqueue('old', { id: 'a', ttlMs: 50 })
         await queue.enqueue('lasting', { id: 'b', ttlMs: 60_000 })

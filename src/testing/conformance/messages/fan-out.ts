@@ -10,7 +10,7 @@ import { soon } from '../wait.js'
 export const fanOut: Concern = {
   name: 'moving messages to several queues',
   scenarios: [
-    scenario('T8', 'the ack and all copies are one step, also when its answer is lost', async (bench) => {
+    scenario('the ack and all copies are one step, also when its answer is lost', async (bench) => {
       const from = await filled(bench, 1)
       const targets = [bench.queue<number>(), bench.queue<number>()]
       const held = bench.backend.inject({ verb: 'settle', kind: 'hold-request' })
@@ -27,7 +27,7 @@ export const fanOut: Concern = {
     }),
 
     ...[false, true].map((autoAck) =>
-      scenario('T8', `a full queue holds up no other (autoAck: ${autoAck})`, async (bench) => {
+      scenario(`a full queue holds up no other (autoAck: ${autoAck})`, async (bench) => {
         const rejecting = bench.queue<number>({ limits: { maxLength: 1 } })
         const dropping = bench.queue<number>({ limits: { maxLength: 1, whenFull: 'dropOldest' } })
         const elsewhere = bench.queue<number>({ backend: await bench.client() })

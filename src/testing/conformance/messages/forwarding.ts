@@ -16,22 +16,18 @@ import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 export const forwarding: Concern = {
   name: 'forwarding',
   scenarios: [
-    scenario(
-      'X26',
-      'a forwarded message is done here, and stored in the other queue with its options',
-      async (bench) => {
-        const { queue, target, delivery } = await claimed(bench)
-        const options = { id: 'moved', priority: 7, key: 'k', headers: { trace: '1' } }
-        assert.equal(await delivery.forward(target, { from: delivery.payload }, options), 'settled')
-        await assertDepth(queue, { ready: 0, claimed: 0, dead: 0, forwardedTotal: 1, ackedTotal: 0 })
-        const moved = await nextNow(target)
-        assert.deepEqual([moved.id, moved.payload, moved.priority, moved.key], ['moved', { from: 'a' }, 7, 'k'])
-        assert.deepEqual({ ...moved.headers }, { trace: '1' })
-        assert.deepEqual([moved.attempt, moved.deliveryCount], [1, 1])
-      },
-    ),
+    scenario('a forwarded message is done here, and stored in the other queue with its options', async (bench) => {
+      const { queue, target, delivery } = await claimed(bench)
+      const options = { id: 'moved', priority: 7, key: 'k', headers: { trace: '1' } }
+      assert.equal(await delivery.forward(target, { from: delivery.payload }, options), 'settled')
+      await assertDepth(queue, { ready: 0, claimed: 0, dead: 0, forwardedTotal: 1, ackedTotal: 0 })
+      const moved = await nextNow(target)
+      assert.deepEqual([moved.id, moved.payload, moved.priority, moved.key], ['moved', { from: 'a' }, 7, 'k'])
+      assert.deepEqual({ ...moved.headers }, { trace: '1' })
+      assert.deepEqual([moved.attempt, moved.deliveryCount], [1, 1])
+    }),
 
-    scenario('X26', 'a forward wakes the consumer of the other queue, and keeps its delay', async (bench) => {
+    scenario('a forward wakes the consumer of the other queue, and keeps its delay', async (bench) => {
       const { target, delivery, queue } = await claimed(bench)
       const wait = receive(target)
       await pass(10)
@@ -44,7 +40,6 @@ export const forwarding: Concern = {
 
     ...(['fail-request', 'fail-reply'] as const).map((kind) =>
       scenario(
-        'X26',
         `a forward whose ${kind === 'fail-request' ? 'request' : 'reply'} is lost moves the message once`,
         async (bench) => {
           const { queue, target, delivery } = await claimed(bench)
@@ -56,7 +51,7 @@ export const forwarding: Concern = {
       ),
     ),
 
-    scenario('X26', 'a forward that the backend refuses changes neither queue', async (bench) => {
+    scenario('a forward that the backend refuses changes neither queue', async (bench) => {
       const { queue, target, delivery } = await claimed(bench)
       const error = new BackendError('read-only')
       bench.backend.inject({ verb: 'settle', kind: 'fail-request', error })
@@ -65,7 +60,7 @@ export const forwarding: Concern = {
       await assertDepth(target, { enqueuedTotal: 0 })
     }),
 
-    scenario('X26', 'a forward under a lost claim stores nothing', async (bench) => {
+    scenario('a forward under a lost claim stores nothing', async (bench) => {
       const { queue, target, delivery } = await claimed(bench)
       await queue.purge({ state: 'claimed' })
       assert.equal(await delivery.forward(target, { from: 'a' }), 'stale')
@@ -73,26 +68,22 @@ export const forwarding: Concern = {
       await assertDepth(queue, { forwardedTotal: 0, purgedTotal: 1 })
     }),
 
-    scenario('X26', 'a message is forwarded once, however often forward() is called', async (bench) => {
+    scenario('a message is forwarded once, however often forward() is called', async (bench) => {
       const { target, delivery } = await claimed(bench)
       const answers = await Promise.all(range(4).map(() => delivery.forward(target, { from: 'a' })))
       assert.deepEqual(answers.sort(), ['already-settled', 'already-settled', 'already-settled', 'settled'])
       await assertDepth(target, { ready: 1 })
     }),
 
-    scenario(
-      'X26',
-      'a forward with an id that the other queue knows acks the message and stores nothing',
-      async (bench) => {
-        const { queue, target, delivery } = await claimed(bench)
-        await target.enqueue({ from: 'before' }, { id: 'same' })
-        assert.equal(await delivery.forward(target, { from: 'a' }, { id: 'same' }), 'settled')
-        await assertDepth(target, { ready: 1, enqueuedTotal: 1 })
-        await assertDepth(queue, { claimed: 0, forwardedTotal: 1 })
-      },
-    ),
+    scenario('a forward with an id that the other queue knows acks the message and stores nothing', async (bench) => {
+      const { queue, target, delivery } = await claimed(bench)
+      await target.enqueue({ from: 'before' }, { id: 'same' })
+      assert.equal(await delivery.forward(target, { from: 'a' }, { id: 'same' }), 'settled')
+      await assertDepth(target, { ready: 1, enqueuedTotal: 1 })
+      await assertDepth(queue, { claimed: 0, forwardedTotal: 1 })
+    }),
 
-    scenario('X26', 'a message can be forwarded to its own queue although that is full', async (bench) => {
+    scenario('a message can be forwarded to its own queue although that is full', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1 } })
       await queue.enqueue('a')
       assert.equal(await (await nextNow(queue)).forward(queue, 'b'), 'settled')
@@ -100,7 +91,7 @@ export const forwarding: Concern = {
       await assertDepth(queue, { enqueuedTotal: 2, forwardedTotal: 1, ackedTotal: 1 })
     }),
 
-    scenario('X26', 'a forward creates a queue that nobody has opened yet', async (bench) => {
+    scenario('a forward creates a queue that nobody has opened yet', async (bench) => {
       const { target, delivery } = await claimed(bench)
       await delivery.forward(target, { from: 'a' })
       // Nobody has named its settings, so those of the first process that opens it are no change.
@@ -124,7 +115,7 @@ export const forwarding: Concern = {
       await assertDepth(target, { ackedTotal: 1 })
     }),
 
-    scenario('H2', 'a forward to a full queue is refused, and the message stays claimed', async (bench) => {
+    scenario('a forward to a full queue is refused, and the message stays claimed', async (bench) => {
       const { queue, delivery } = await claimed(bench)
       const target = await fullQueue(bench)
       await assert.rejects(delivery.forward(target, 'a'), (error) => {
@@ -138,19 +129,15 @@ export const forwarding: Concern = {
       assert.equal(await delivery.forward(target, 'a'), 'settled')
     }),
 
-    scenario(
-      'H2',
-      'a forward of a payload that is too large is refused, and the message stays claimed',
-      async (bench) => {
-        const { queue, delivery } = await claimed(bench)
-        const target = bench.queue({ limits: { maxPayloadBytes: 10 } })
-        await assert.rejects(delivery.forward(target, 'x'.repeat(50)), LimitError)
-        assert.equal(await delivery.ack(), 'settled')
-        await assertDepth(queue, { ackedTotal: 1, forwardedTotal: 0 })
-      },
-    ),
+    scenario('a forward of a payload that is too large is refused, and the message stays claimed', async (bench) => {
+      const { queue, delivery } = await claimed(bench)
+      const target = bench.queue({ limits: { maxPayloadBytes: 10 } })
+      await assert.rejects(delivery.forward(target, 'x'.repeat(50)), LimitError)
+      assert.equal(await delivery.ack(), 'settled')
+      await assertDepth(queue, { ackedTotal: 1, forwardedTotal: 0 })
+    }),
 
-    scenario('H2', 'a handler that does not await a refused forward has failed, and frees its lane', async (bench) => {
+    scenario('a handler that does not await a refused forward has failed, and frees its lane', async (bench) => {
       const [queue, full] = [bench.queue(), await fullQueue(bench)]
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const refusals: unknown[] = []
@@ -166,7 +153,7 @@ export const forwarding: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 2, claimed: 0, dead: 0 })
     }),
 
-    scenario('H2', 'a full dead-letter queue refuses a message, which stays in its own queue', async (bench) => {
+    scenario('a full dead-letter queue refuses a message, which stays in its own queue', async (bench) => {
       const queue = bench.queue()
       const refused = await fullQueue(bench)
       await queue.enqueue('a')
@@ -184,7 +171,7 @@ export const forwarding: Concern = {
       await assertDepth(refused, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario('X27', 'deadLetter moves a failed message to its queue in one atomic step', async (bench) => {
+    scenario('deadLetter moves a failed message to its queue in one atomic step', async (bench) => {
       const queue = bench.queue()
       const refused = bench.queue()
       await queue.enqueueAll([{ payload: 'good' }, { payload: 'bad', id: 'bad' }])
@@ -199,7 +186,7 @@ export const forwarding: Concern = {
       assert.deepEqual(await queue.outcome('bad'), { state: 'dead', reason: 'RangeError: refused' })
     }),
 
-    scenario('X27', 'a pipeline of two queues loses and doubles nothing when answers are lost', async (bench) => {
+    scenario('a pipeline of two queues loses and doubles nothing when answers are lost', async (bench) => {
       const queue = bench.queue<number>()
       const target = bench.queue<number>()
       await queue.enqueueAll(range(60).map((payload) => ({ payload })))
@@ -216,7 +203,7 @@ export const forwarding: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, forwardedTotal: 60 })
     }),
 
-    scenario('X28', 'a repeated forward to another backend stores one message', async (bench) => {
+    scenario('a repeated forward to another backend stores one message', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 200) })
       const target = bench.queue()
       const elsewhere = await bench.peer(target)
@@ -234,7 +221,7 @@ export const forwarding: Concern = {
       await assertDepth(elsewhere, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario('Y36', 'messages of two queues with similar names and ids stay two on another backend', async (bench) => {
+    scenario('messages of two queues with similar names and ids stay two on another backend', async (bench) => {
       const target = await elsewhere(bench)
       const base = bench.queue().name
       for (const [name, id] of [
@@ -248,7 +235,7 @@ export const forwarding: Concern = {
       assert.deepEqual(await drainPayloads(target), [`${base}/b`, base])
     }),
 
-    scenario('Y36', 'a forward to another backend keeps the id that it is given', async (bench) => {
+    scenario('a forward to another backend keeps the id that it is given', async (bench) => {
       const { delivery } = await claimed(bench)
       const target = await elsewhere(bench)
       assert.equal(await delivery.forward(target, 'moved', { id: 'mine' }), 'settled')
@@ -257,7 +244,6 @@ export const forwarding: Concern = {
 
     ...['one backend', 'another backend'].map((where) =>
       scenario(
-        'Y37',
         `a dead-letter queue on ${where} keeps the messages of two queues apart that have equal ids`,
         async (bench) => {
           const target = where === 'one backend' ? bench.queue() : await elsewhere(bench)

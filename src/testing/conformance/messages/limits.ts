@@ -10,14 +10,14 @@ import { all, callsOf, pass, range } from '../wait.js'
 export const limits: Concern = {
   name: 'limits',
   scenarios: [
-    scenario('M1', "a full queue with whenFull 'reject' refuses new messages and keeps the others", async (bench) => {
+    scenario("a full queue with whenFull 'reject' refuses new messages and keeps the others", async (bench) => {
       const queue = await full(bench, { maxLength: 3 }, ['a', 'b', 'c'])
       await assert.rejects(queue.enqueue('d'), (error) => isFull(error, 'maxLength', 3))
       await assertDepth(queue, { ready: 3, enqueuedTotal: 3, droppedTotal: 0 })
       assert.deepEqual(await drainPayloads(queue), ['a', 'b', 'c'])
     }),
 
-    scenario('M1', 'a batch that does not fit as a whole is refused as a whole', async (bench) => {
+    scenario('a batch that does not fit as a whole is refused as a whole', async (bench) => {
       const queue = await full(bench, { maxLength: 3 }, ['a', 'b'])
       const batch = [{ payload: 'c', id: 'c' }, { payload: 'd' }]
       await assert.rejects(queue.enqueueAll(batch), (error) => isFull(error, 'maxLength', 3))
@@ -25,7 +25,7 @@ export const limits: Concern = {
       assert.deepEqual(await queue.enqueue('c', { id: 'c' }), { id: 'c', status: 'enqueued' })
     }),
 
-    scenario('M1', 'ready, delayed and claimed messages take room, and dead letters do not', async (bench) => {
+    scenario('ready, delayed and claimed messages take room, and dead letters do not', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 3 } })
       await makeDeadLetters(queue, ['x'])
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c', delayMs: 60_000 }])
@@ -35,7 +35,7 @@ export const limits: Concern = {
     }),
 
     ...(['ack', 'deadLetter', 'forward', 'cancel', 'purge', 'take'] as const).map((way) =>
-      scenario('M1', `a message that ends by ${way} makes room for exactly one more`, async (bench) => {
+      scenario(`a message that ends by ${way} makes room for exactly one more`, async (bench) => {
         const queue = await full(bench, { maxLength: 2, maxBytes: 100 }, ['x'.repeat(40), 'y'.repeat(40)])
         await goes(bench, queue, way)
         await queue.enqueue('z'.repeat(40))
@@ -44,7 +44,7 @@ export const limits: Concern = {
       }),
     ),
 
-    scenario('M1', 'a full queue still answers duplicate', async (bench) => {
+    scenario('a full queue still answers duplicate', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 2 } })
       await queue.enqueueAll(['a', 'b'].map((id) => ({ id, payload: id })))
       assert.deepEqual(await queue.enqueue('a', { id: 'a' }), { id: 'a', status: 'duplicate' })
@@ -54,7 +54,7 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 2, enqueuedTotal: 2 })
     }),
 
-    scenario('M1', 'a requeue, a release and the end of a lease need no room', async (bench) => {
+    scenario('a requeue, a release and the end of a lease need no room', async (bench) => {
       const queue = await full(bench, { maxLength: 2 }, ['a', 'b'])
       assert.equal(await (await nextNow(queue)).requeue({ delayMs: 1 }), 'settled')
       assert.equal(await (await nextNow(queue)).release(), 'settled')
@@ -62,7 +62,6 @@ export const limits: Concern = {
     }),
 
     scenario(
-      'M2',
       "a full queue with whenFull 'dropOldest' keeps the newest messages, and counts the dropped ones",
       async (bench) => {
         const queue = await full(bench, { maxLength: 3, whenFull: 'dropOldest' }, ['a', 'b', 'c'])
@@ -74,7 +73,6 @@ export const limits: Concern = {
     ),
 
     scenario(
-      'M2',
       'concurrent enqueues into a full queue drop one message each, and none is counted twice',
       async (bench) => {
         const queue = await full(bench, { maxLength: 3, whenFull: 'dropOldest' }, ['a', 'b', 'c'])
@@ -84,7 +82,7 @@ export const limits: Concern = {
       },
     ),
 
-    scenario('M2', 'the oldest message is dropped, whatever its priority', async (bench) => {
+    scenario('the oldest message is dropped, whatever its priority', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 2, whenFull: 'dropOldest' } })
       await queue.enqueue('slow and old', { priority: 9 })
       await queue.enqueue('urgent', { priority: 0 })
@@ -92,7 +90,7 @@ export const limits: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['urgent', 'newest'])
     }),
 
-    scenario('M2', 'claimed and delayed messages are not dropped, even if there are no others', async (bench) => {
+    scenario('claimed and delayed messages are not dropped, even if there are no others', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 2, whenFull: 'dropOldest' } })
       await queue.enqueueAll([{ payload: 'claimed' }, { payload: 'delayed', delayMs: 60_000 }])
       const held = await nextNow(queue)
@@ -102,14 +100,14 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 1, delayed: 1, droppedTotal: 0 })
     }),
 
-    scenario('M2', 'a batch that is larger than the queue is refused, and drops nothing', async (bench) => {
+    scenario('a batch that is larger than the queue is refused, and drops nothing', async (bench) => {
       const queue = await full(bench, { maxLength: 2, whenFull: 'dropOldest' }, ['a', 'b'])
       await assert.rejects(queue.enqueueAll(range(3).map((n) => ({ payload: String(n) }))), QueueFullError)
       await assertDepth(queue, { ready: 2, droppedTotal: 0 })
       assert.deepEqual(await drainPayloads(queue), ['a', 'b'])
     }),
 
-    scenario('M2', 'a large message drops as many others as it needs', async (bench) => {
+    scenario('a large message drops as many others as it needs', async (bench) => {
       const queue = await full(
         bench,
         { maxBytes: 100, whenFull: 'dropOldest' },
@@ -119,7 +117,7 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 3, droppedTotal: 2 })
     }),
 
-    scenario('M2', 'the id of a dropped message is free again', async (bench) => {
+    scenario('the id of a dropped message is free again', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1, whenFull: 'dropOldest' } })
       await queue.enqueue('first', { id: 'a' })
       await queue.enqueue('other')
@@ -127,7 +125,7 @@ export const limits: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['second'])
     }),
 
-    scenario('M5', 'a full queue of expired messages takes a new one', async (bench) => {
+    scenario('a full queue of expired messages takes a new one', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 3 }, ttlMs: 1_000 })
       await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
       await assert.rejects(queue.enqueue('too early'), QueueFullError)
@@ -138,7 +136,7 @@ export const limits: Concern = {
       await assertDepth(queue, { expiredTotal: 3, enqueuedTotal: 4 })
     }),
 
-    scenario('M1', 'a forward needs room if its own ack makes the queue forget the new id', async (bench) => {
+    scenario('a forward needs room if its own ack makes the queue forget the new id', async (bench) => {
       const queue = bench.queue({ limits: { maxBytes: 10 }, retention: { maxOutcomes: 1 } })
       await queue.enqueueAll(['a', 'b'].map((id) => ({ id, payload: id })))
       await (await nextNow(queue)).ack()
@@ -148,7 +146,7 @@ export const limits: Concern = {
       assert.equal(await queue.tryTake(), 'fits')
     }),
 
-    scenario('M9', 'a purged claim frees its room once, although its late ack follows', async (bench) => {
+    scenario('a purged claim frees its room once, although its late ack follows', async (bench) => {
       const queue = await full(bench, { maxLength: 1, maxBytes: 50 }, ['x'.repeat(40)])
       const held = await nextNow(queue)
       await queue.purge({ state: 'claimed' })
@@ -157,7 +155,7 @@ export const limits: Concern = {
       await assert.rejects(queue.enqueue('z'), QueueFullError)
     }),
 
-    scenario('X21', 'payloads and headers take bytes, and a message that ends frees all of its own', async (bench) => {
+    scenario('payloads and headers take bytes, and a message that ends frees all of its own', async (bench) => {
       const queue = bench.queue({ limits: { maxBytes: 200 } })
       const message = () => ({ payload: 'x'.repeat(90), headers: { h: 'y'.repeat(10) } })
       for (const n of range(40)) {
@@ -172,13 +170,13 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 1, ackedTotal: 40 })
     }),
 
-    scenario('X21', 'headers count towards maxBytes', async (bench) => {
+    scenario('headers count towards maxBytes', async (bench) => {
       const queue = bench.queue({ limits: { maxBytes: 100 } })
       await assert.rejects(queue.enqueue('a', { headers: { big: 'x'.repeat(100) } }), QueueFullError)
       await queue.enqueue('a', { headers: { small: 'x' } })
     }),
 
-    scenario('X21', 'a payload above the limit is refused with its whole batch', async (bench) => {
+    scenario('a payload above the limit is refused with its whole batch', async (bench) => {
       const queue = bench.queue({ limits: { maxPayloadBytes: 20 } })
       await assert.rejects(queue.enqueue('x'.repeat(19)), (error) => isTooLarge(error, 20, 21))
       await assert.rejects(queue.enqueueAll([{ payload: 'a' }, { payload: 'x'.repeat(30) }]), LimitError)
@@ -187,19 +185,19 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario('X21', 'the limit counts bytes, not characters', async (bench) => {
+    scenario('the limit counts bytes, not characters', async (bench) => {
       const queue = bench.queue({ limits: { maxPayloadBytes: 20 } })
       await assert.rejects(queue.enqueue('🐟'.repeat(5)), LimitError)
     }),
 
-    scenario('X21', 'without options a queue takes payloads up to 1 MiB', async (bench) => {
+    scenario('without options a queue takes payloads up to 1 MiB', async (bench) => {
       const queue = bench.queue()
       await assert.rejects(queue.enqueue('x'.repeat(1_048_575)), (error) => isTooLarge(error, 1_048_576, 1_048_577))
       await queue.enqueue('x'.repeat(1_048_574))
       assert.equal((await nextNow(queue)).payload.length, 1_048_574)
     }),
 
-    scenario('X22', 'a dead letter can be requeued only if there is room, and stays otherwise', async (bench) => {
+    scenario('a dead letter can be requeued only if there is room, and stays otherwise', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 2 } })
       await makeDeadLetters(queue, ['x', 'y'])
       await queue.enqueue('a')
@@ -212,7 +210,7 @@ export const limits: Concern = {
       )
     }),
 
-    scenario('X22', 'if there is not room for all dead letters, none is requeued', async (bench) => {
+    scenario('if there is not room for all dead letters, none is requeued', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 80 } })
       await makeDeadLetters(
         queue,
@@ -223,7 +221,7 @@ export const limits: Concern = {
       await assertDepth(queue, { ready: 20, dead: 70 })
     }),
 
-    scenario('X22', "with whenFull 'dropOldest', a requeued dead letter drops the oldest message", async (bench) => {
+    scenario("with whenFull 'dropOldest', a requeued dead letter drops the oldest message", async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 2, whenFull: 'dropOldest' } })
       await makeDeadLetters(queue, ['x'])
       await queue.enqueue('a')
@@ -234,7 +232,6 @@ export const limits: Concern = {
     }),
 
     scenario(
-      'X22',
       "with whenFull 'dropOldest', none is requeued of more dead letters than the queue can hold",
       async (bench) => {
         const queue = bench.queue({ limits: { maxLength: 40, whenFull: 'dropOldest' } })
@@ -246,7 +243,7 @@ export const limits: Concern = {
       },
     ),
 
-    scenario('M2', 'a message is a duplicate although it would be the one to drop', async (bench) => {
+    scenario('a message is a duplicate although it would be the one to drop', async (bench) => {
       const queue = await full(bench, { maxLength: 2, whenFull: 'dropOldest' }, ['a', 'b'])
       assert.equal((await queue.enqueue('again', { id: '0' })).status, 'duplicate')
       const statuses = (await queue.enqueueAll(['1', 'new'].map((id) => ({ payload: id, id })))).map(
@@ -258,7 +255,6 @@ export const limits: Concern = {
     }),
 
     scenario(
-      'M2',
       'an id that one message frees by dropping another can be used by the next, also in one turn',
       async (bench) => {
         const queue = await full(bench, { maxLength: 3, whenFull: 'dropOldest' }, ['a', 'b', 'c'])
@@ -277,7 +273,7 @@ export const limits: Concern = {
       },
     ),
 
-    scenario('X22', 'many producers fill a queue exactly to its limit', async (bench) => {
+    scenario('many producers fill a queue exactly to its limit', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 10 } })
       await queue.stats()
       const peer = await bench.peer(queue)

@@ -12,7 +12,6 @@ export const payloads: Concern = {
   name: 'payloads',
   scenarios: [
     scenario(
-      'N73',
       'a payload that does not decode becomes a dead letter with its bytes, and the stream goes on',
       async (bench) => {
         const { queue, poison } = await poisoned(bench)
@@ -33,43 +32,39 @@ export const payloads: Concern = {
       },
     ),
 
-    scenario(
-      'N73',
-      'receive() finds a queue of undecodable messages empty, and neither spins nor hangs',
-      async (bench) => {
-        const { queue } = await poisoned(bench, 5)
-        const abort = new AbortController()
-        const waiting = assert.rejects(queue.receive({ signal: abort.signal }), { name: 'AbortError' })
-        await until('all are dead letters', async () => (await queue.stats()).dead === 5)
-        abort.abort()
-        await waiting
-        assert.equal(await within(5_000, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
-        const claims = callsOf(bench.backend, 'claim')
-        assert.ok(claims <= 12, `${claims} claims for 5 messages`)
-        assert.equal(await queue.tryReceive(), undefined)
-        await assertDepth(queue, { ready: 0, claimed: 0, dead: 5 })
-      },
-    ),
+    scenario('receive() finds a queue of undecodable messages empty, and neither spins nor hangs', async (bench) => {
+      const { queue } = await poisoned(bench, 5)
+      const abort = new AbortController()
+      const waiting = assert.rejects(queue.receive({ signal: abort.signal }), { name: 'AbortError' })
+      await until('all are dead letters', async () => (await queue.stats()).dead === 5)
+      abort.abort()
+      await waiting
+      assert.equal(await within(5_000, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
+      const claims = callsOf(bench.backend, 'claim')
+      assert.ok(claims <= 12, `${claims} claims for 5 messages`)
+      assert.equal(await queue.tryReceive(), undefined)
+      await assertDepth(queue, { ready: 0, claimed: 0, dead: 5 })
+    }),
 
-    scenario('N73', 'tryReceive() skips messages that do not decode', async (bench) => {
+    scenario('receive() skips messages that do not decode', async (bench) => {
       const { queue } = await poisoned(bench, 3)
       await queue.enqueue('good')
       const delivery = await soon('the wait ends', queue.receive({ timeoutMs: 5_000 }))
       assert.equal(delivery?.payload, 'good')
     }),
 
-    scenario('N73', 'a stored payload that does not fit the schema becomes a dead letter with the reason', (bench) =>
+    scenario('a stored payload that does not fit the schema becomes a dead letter with the reason', (bench) =>
       refusedBySchema(bench, (value) => verdict(value)),
     ),
 
-    scenario('N73', 'an async schema makes the same dead letter', (bench) =>
+    scenario('an async schema makes the same dead letter', (bench) =>
       refusedBySchema(bench, async (value) => {
         await pass(2)
         return verdict(value)
       }),
     ),
 
-    scenario('N73', 'enqueue() rejects a payload that does not fit the schema, and stores nothing', async (bench) => {
+    scenario('enqueue() rejects a payload that does not fit the schema, and stores nothing', async (bench) => {
       const queue = bench.queue({ schema: schema(verdict) })
       await assert.rejects(queue.enqueue('bad'), SchemaError)
       await assert.rejects(queue.enqueueAll([{ payload: 'good' }, { payload: 'bad' }]), SchemaError)
@@ -77,7 +72,7 @@ export const payloads: Concern = {
       await assertDepth(queue, { enqueuedTotal: 0 })
     }),
 
-    scenario('N73', 'a message that does not decode is dead once, also after a requeue', async (bench) => {
+    scenario('a message that does not decode is dead once, also after a requeue', async (bench) => {
       const { queue } = await poisoned(bench)
       assert.equal(await queue.tryReceive(), undefined)
       await until('it is dead', async () => (await queue.stats()).dead === 1)
@@ -87,7 +82,7 @@ export const payloads: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, dead: 1 })
     }),
 
-    scenario('N74', 'every JSON value comes back equal', async (bench) => {
+    scenario('every JSON value comes back equal', async (bench) => {
       const queue = bench.queue<unknown>()
       const values = [
         '',
@@ -112,13 +107,13 @@ export const payloads: Concern = {
       assert.deepEqual(await drainPayloads(queue), values)
     }),
 
-    scenario('Y41', 'a negative zero in an array keeps its sign', async (bench) => {
+    scenario('a negative zero in an array keeps its sign', async (bench) => {
       const queue = bench.queue<number[]>()
       await queue.enqueue([-0])
       assert.deepEqual(await drainPayloads(queue), [[-0]])
     }),
 
-    scenario('N74', 'every byte string comes back byte for byte', async (bench) => {
+    scenario('every byte string comes back byte for byte', async (bench) => {
       const queue = bench.queue<Uint8Array>({ codec: bytes() })
       const values = byteStrings()
       for (const value of values) await queue.enqueue(value)
@@ -129,7 +124,7 @@ export const payloads: Concern = {
       )
     }),
 
-    scenario('N74', 'listings and dead letters show the same bytes', async (bench) => {
+    scenario('listings and dead letters show the same bytes', async (bench) => {
       const queue = bench.queue<Uint8Array>({ codec: bytes() })
       const values = byteStrings()
       await queue.enqueueAll(values.map((payload) => ({ payload })))
@@ -144,7 +139,7 @@ export const payloads: Concern = {
       }
     }),
 
-    scenario('N74', 'a caller that reuses its buffer does not change what is stored', async (bench) => {
+    scenario('a caller that reuses its buffer does not change what is stored', async (bench) => {
       const queue = bench.queue<Uint8Array>({ codec: bytes() })
       const buffer = Uint8Array.from([1, 2, 3])
       const stored = queue.enqueue(buffer)
@@ -155,7 +150,7 @@ export const payloads: Concern = {
       assert.deepEqual([...delivery.payload], [1, 2, 3])
     }),
 
-    scenario('N74', 'a handler that writes into its payload does not change what is stored', async (bench) => {
+    scenario('a handler that writes into its payload does not change what is stored', async (bench) => {
       const queue = bench.queue<Uint8Array>({ codec: bytes() })
       await queue.enqueue(Uint8Array.from([1, 2, 3]))
       const first = await nextNow(queue)
@@ -164,7 +159,7 @@ export const payloads: Concern = {
       assert.deepEqual([...(await nextNow(queue)).payload], [1, 2, 3])
     }),
 
-    scenario('N74', 'unusual ids come back unchanged', async (bench) => {
+    scenario('unusual ids come back unchanged', async (bench) => {
       const queue = bench.queue()
       const ids = ['0', ' ', 'a:b', '{a}', '*', 'ünï/🐟', '__proto__', 'a\u0000b', 'x'.repeat(500), '"', '\n', '%']
       await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
@@ -177,7 +172,7 @@ export const payloads: Concern = {
     }),
 
     ...refusals().map(([what, value, field]) =>
-      scenario('X12', `${what} is refused before any I/O, because JSON would change it`, async (bench) => {
+      scenario(`${what} is refused before any I/O, because JSON would change it`, async (bench) => {
         const queue = bench.queue<unknown>({ codec: json() })
         const refusal = (error: unknown) => error instanceof PayloadError && error.field === field
         await assert.rejects(queue.enqueue(value), refusal)
@@ -186,7 +181,7 @@ export const payloads: Concern = {
       }),
     ),
 
-    scenario('X13', 'keys and headers come back unchanged, wherever they are shown', async (bench) => {
+    scenario('keys and headers come back unchanged, wherever they are shown', async (bench) => {
       const queue = bench.queue()
       const key = 'customer/ü🐟 7'
       const headers = oddHeaders()
@@ -205,7 +200,7 @@ export const payloads: Concern = {
       }
     }),
 
-    scenario('X13', 'a message without key and headers has none', async (bench) => {
+    scenario('a message without key and headers has none', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
@@ -213,7 +208,7 @@ export const payloads: Concern = {
       assert.deepEqual({ ...delivery.headers }, {})
     }),
 
-    scenario('X13', 'a caller that changes its headers afterwards does not change what is stored', async (bench) => {
+    scenario('a caller that changes its headers afterwards does not change what is stored', async (bench) => {
       const queue = bench.queue()
       const headers = { trace: '1' }
       const stored = queue.enqueue('a', { headers })

@@ -9,14 +9,14 @@ import { pass, range, seeded, shortLeaseMs } from '../wait.js'
 export const priorities: Concern = {
   name: 'priorities',
   scenarios: [
-    scenario('N56', 'lower numbers come first, and of equal ones the older message', async (bench) => {
+    scenario('lower numbers come first, and of equal ones the older message', async (bench) => {
       const queue = bench.queue()
       const entries = range(60).map((n) => ({ payload: `${(n * 7) % 5}-${String(n).padStart(2, '0')}`, n }))
       for (const { payload, n } of entries) await queue.enqueue(payload, { priority: (n * 7) % 5 })
       assert.deepEqual(await drainPayloads(queue), entries.map(({ payload }) => payload).sort())
     }),
 
-    scenario('N56', 'the messages of a batch are ordered by priority like single ones', async (bench) => {
+    scenario('the messages of a batch are ordered by priority like single ones', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('0 old')
       await queue.enqueueAll([2, 0, 1, 0, 2].map((priority, n) => ({ payload: `${priority} ${n}`, priority })))
@@ -24,7 +24,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['0 old', '0 1', '0 3', '1 2', '1 new', '2 0', '2 4'])
     }),
 
-    scenario('N56', 'identical payloads stay separate messages', async (bench) => {
+    scenario('identical payloads stay separate messages', async (bench) => {
       const queue = bench.queue()
       const stored = [
         await queue.enqueue('same'),
@@ -38,7 +38,7 @@ export const priorities: Concern = {
       assert.equal(new Set(ids).size, 3)
     }),
 
-    scenario('N56', 'priorities are ordered as numbers, not as text', async (bench) => {
+    scenario('priorities are ordered as numbers, not as text', async (bench) => {
       const queue = bench.queue<number>()
       for (const priority of [65_535, 10, 9, 256, 255, 0, 1_000, 65_534]) await queue.enqueue(priority, { priority })
       const deliveries = await drainDeliveries(queue)
@@ -49,25 +49,20 @@ export const priorities: Concern = {
       assert.ok(deliveries.every(({ payload, priority }) => payload === priority))
     }),
 
-    scenario(
-      'N56',
-      'a later message with a lower number overtakes waiting messages, but not a claimed one',
-      async (bench) => {
-        const queue = bench.queue()
-        await queue.enqueueAll([
-          { payload: 'a', priority: 5 },
-          { payload: 'b', priority: 5 },
-        ])
-        const held = await nextNow(queue)
-        await queue.enqueue('urgent')
-        assert.deepEqual(await drainPayloads(queue), ['urgent', 'b'])
-        assert.equal(await held.ack(), 'settled')
-      },
-    ),
+    scenario('a later message with a lower number overtakes waiting messages, but not a claimed one', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueueAll([
+        { payload: 'a', priority: 5 },
+        { payload: 'b', priority: 5 },
+      ])
+      const held = await nextNow(queue)
+      await queue.enqueue('urgent')
+      assert.deepEqual(await drainPayloads(queue), ['urgent', 'b'])
+      assert.equal(await held.ack(), 'settled')
+    }),
 
     ...[65_536, -1, Number.NaN, 1.5, Number.POSITIVE_INFINITY, '1' as unknown as number].map((priority) =>
       scenario(
-        'N57',
         `priority ${JSON.stringify(priority) ?? priority} (${typeof priority} ${priority}) is refused before any I/O`,
         async (bench) => {
           const queue = bench.queue()
@@ -84,7 +79,7 @@ export const priorities: Concern = {
       ),
     ),
 
-    scenario('N58', 'a requeued message keeps its priority', async (bench) => {
+    scenario('a message that is requeued with a delay keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)
       const first = await nextNow(queue)
       assert.equal(await first.requeue({ delayMs: 20 }), 'settled')
@@ -92,13 +87,13 @@ export const priorities: Concern = {
       await assertMiddleLast(queue)
     }),
 
-    scenario('N58', 'a message whose lease has ended keeps its priority', async (bench) => {
+    scenario('a message whose lease has ended keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)
       await crashed(bench, queue)
       await assertMiddleLast(queue)
     }),
 
-    scenario('N58', 'a dead letter that is requeued keeps its priority', async (bench) => {
+    scenario('a dead letter that is requeued keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)
       const first = await nextNow(queue)
       await first.deadLetter('no')
@@ -106,32 +101,26 @@ export const priorities: Concern = {
       await assertMiddleLast(queue)
     }),
 
-    scenario('N58', 'priorities outlast the queue object', async (bench) => {
+    scenario('priorities outlast the queue object', async (bench) => {
       const queue = await withOneOfEach(bench)
       const peer = await bench.peer(queue)
       await queue.close()
       await assertMiddleLast(peer)
     }),
 
-    scenario(
-      'N59',
-      'with ageing, a message is overtaken only by those that arrive soon enough after it',
-      async (bench) => {
-        const queue = bench.queue({ ageing: { stepMs: 100 } })
-        await queue.enqueueAll([{ payload: 'low', priority: 3 }, { payload: 'high at once' }])
-        await pass(350)
-        await queue.enqueue('high, too late')
-        assert.deepEqual(await drainPayloads(queue), ['high at once', 'low', 'high, too late'])
-      },
+    scenario('with ageing, a message is overtaken only by those that arrive soon enough after it', async (bench) => {
+      const queue = bench.queue({ ageing: { stepMs: 100 } })
+      await queue.enqueueAll([{ payload: 'low', priority: 3 }, { payload: 'high at once' }])
+      await pass(350)
+      await queue.enqueue('high, too late')
+      assert.deepEqual(await drainPayloads(queue), ['high at once', 'low', 'high, too late'])
+    }),
+
+    scenario('with ageing, a message of low priority comes in time although urgent ones keep arriving', (bench) =>
+      steadyLoad(bench, 3, 40),
     ),
 
-    scenario(
-      'N59',
-      'with ageing, a message of low priority comes in time although urgent ones keep arriving',
-      (bench) => steadyLoad(bench, 3, 40),
-    ),
-
-    scenario('N59', 'with ageing, the order is by arrival time plus priority steps', async (bench) => {
+    scenario('with ageing, the order is by arrival time plus priority steps', async (bench) => {
       const stepMs = 10
       const queue = bench.queue<number>({ ageing: { stepMs } })
       const random = seeded(59)
@@ -147,7 +136,6 @@ export const priorities: Concern = {
     }),
 
     scenario(
-      'N59',
       'a delayed message ages from the end of its delay, however late the store notices that',
       async (bench) => {
         const queue = bench.queue({ ageing: { stepMs: 50 } })
@@ -160,7 +148,7 @@ export const priorities: Concern = {
       ({ serverTime }) => serverTime,
     ),
 
-    scenario('N59', 'a released message keeps its age', async (bench) => {
+    scenario('a released message keeps its age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 50 } })
       await queue.enqueue('low', { priority: 2 })
       await pass(150)
@@ -170,7 +158,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['low', 'high'])
     }),
 
-    scenario('N59', 'ageing that is turned on later also reorders the waiting messages', async (bench) => {
+    scenario('ageing that is turned on later also reorders the waiting messages', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'old' }, { payload: 'old5', priority: 5 }])
       const peer = await bench.peer(queue, { ageing: { stepMs: 60_000 } })
@@ -178,7 +166,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(peer), ['old', 'old5', 'new9'])
     }),
 
-    scenario('N60', 'ageing changes nothing within one priority', async (bench) => {
+    scenario('ageing changes nothing within one priority', async (bench) => {
       const queue = bench.queue<number>({ ageing: { stepMs: 1 } })
       for (const n of range(30)) await queue.enqueue(n, { priority: 4 })
       const held = await nextNow(queue)
@@ -186,7 +174,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), range(30))
     }),
 
-    scenario('N60', 'messages above the cap never age, and keep their strict order', async (bench) => {
+    scenario('messages above the cap never age, and keep their strict order', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 10, cap: 3 } })
       await queue.enqueueAll([
         { payload: '5 old', priority: 5 },
@@ -197,7 +185,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['3 new', '4 old', '4 new', '5 old', '5 new'])
     }),
 
-    scenario('N60', 'messages up to the cap age', async (bench) => {
+    scenario('messages up to the cap age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 20, cap: 3 } })
       await queue.enqueue('3 old', { priority: 3 })
       await pass(150)
@@ -205,7 +193,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['3 old', '0 new'])
     }),
 
-    scenario('X4', 'without ageing, no message ever overtakes one with a lower number', async (bench) => {
+    scenario('without ageing, no message ever overtakes one with a lower number', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('low', { priority: 1 })
       await pass(150)

@@ -27,7 +27,7 @@ export const replacing: Concern = {
   name: 'replacing a message that waits',
   scenarios: [
     ...[0, 60_000].map((delayMs) =>
-      scenario('Y34', `the new message replaces the old one completely (delayMs: ${delayMs})`, async (bench) => {
+      scenario(`a replacing message keeps nothing of the old one (delayMs: ${delayMs})`, async (bench) => {
         const queue = await waiting(bench, delayMs)
         const answer = await queue.enqueue('new', { ...REPLACE, priority: 3, headers: { new: 'header' } })
         assert.deepEqual(answer, { id: 'a', status: 'replaced' })
@@ -39,7 +39,7 @@ export const replacing: Concern = {
     ),
 
     ...[0, 60_000].map((delayMs) =>
-      scenario('Y34', `the new message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
+      scenario(`a replacing message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
         const queue = await waiting(bench, delayMs)
         const clock = stopwatch()
         await queue.enqueue('new', { ...REPLACE, delayMs: SLACK_MS })
@@ -49,7 +49,7 @@ export const replacing: Concern = {
       }),
     ),
 
-    scenario('Y34', 'the new message comes behind the messages that wait already', async (bench) => {
+    scenario('a replacing message comes behind the messages that wait already', async (bench) => {
       const queue = await waiting(bench)
       await queue.enqueue('other')
       await queue.enqueue('new', REPLACE)
@@ -57,7 +57,7 @@ export const replacing: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['other', 'new', 'last'])
     }),
 
-    scenario('Y34', 'the new message has all its attempts, and no failures', async (bench) => {
+    scenario('a replacing message has all its attempts, and no failures', async (bench) => {
       const queue = await waiting(bench)
       await (await nextNow(queue)).requeue({ reason: 'no' })
       assert.equal((await queue.enqueue('new', REPLACE)).status, 'replaced')
@@ -66,7 +66,7 @@ export const replacing: Concern = {
     }),
 
     ...Object.entries(TAKEN).map(([state, take]) =>
-      scenario('Y34', `a message that is ${state} is not replaced`, async (bench) => {
+      scenario(`a message that is ${state} is not replaced`, async (bench) => {
         const queue = await waiting(bench)
         await take(queue)
         assert.equal((await queue.enqueue('new', REPLACE)).status, 'duplicate')
@@ -74,25 +74,21 @@ export const replacing: Concern = {
       }),
     ),
 
-    scenario('Y34', "with a free id, ifExists 'replace' enqueues", async (bench) => {
+    scenario("with a free id, ifExists 'replace' enqueues", async (bench) => {
       const queue = bench.queue()
       assert.equal((await queue.enqueue('new', REPLACE)).status, 'enqueued')
       await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario(
-      'Y34',
-      'in a full queue, the new message may be as large as the old one, but not larger',
-      async (bench) => {
-        const queue = bench.queue({ limits: { maxLength: 1, maxBytes: 20 } })
-        await queue.enqueue('x'.repeat(18), { id: 'a' })
-        assert.equal((await queue.enqueue('y'.repeat(18), REPLACE)).status, 'replaced')
-        await assert.rejects(
-          queue.enqueue('z'.repeat(19), REPLACE),
-          (error) => error instanceof QueueFullError && error.limit === 'maxBytes',
-        )
-        assert.deepEqual(await drainPayloads(queue), ['y'.repeat(18)])
-      },
-    ),
+    scenario('in a full queue, a replacing message may be as large as the old one, but not larger', async (bench) => {
+      const queue = bench.queue({ limits: { maxLength: 1, maxBytes: 20 } })
+      await queue.enqueue('x'.repeat(18), { id: 'a' })
+      assert.equal((await queue.enqueue('y'.repeat(18), REPLACE)).status, 'replaced')
+      await assert.rejects(
+        queue.enqueue('z'.repeat(19), REPLACE),
+        (error) => error instanceof QueueFullError && error.limit === 'maxBytes',
+      )
+      assert.deepEqual(await drainPayloads(queue), ['y'.repeat(18)])
+    }),
   ],
 }

@@ -53,7 +53,7 @@ export const replies: Concern = {
   name: 'request and reply',
   scenarios: [
     ...[{}, { retention: { outcomesMs: 0, maxOutcomes: 0 } }].map((options) =>
-      scenario('Q1', `each request gets its own result, with the options ${JSON.stringify(options)}`, async (bench) => {
+      scenario(`each request gets its own result, with the options ${JSON.stringify(options)}`, async (bench) => {
         const queue = bench.queue<number>(options)
         const results = [undefined, null, 'a:b é', 'x'.repeat(5_000), ...range(100)]
         let last = ''
@@ -70,7 +70,6 @@ export const replies: Concern = {
     ),
 
     scenario(
-      'Q1',
       '10 000 requests at once get their results from an ephemeral queue',
       async (bench) => {
         const queue = bench.queue<number>({ ephemeral: true })
@@ -82,25 +81,21 @@ export const replies: Concern = {
       (features) => features.ephemeral,
     ),
 
-    scenario(
-      'Q2',
-      'a request rejects with the first error of its handler, and leaves no dead letter',
-      async (bench) => {
-        const queue = bench.queue()
-        await serve(bench, queue, ({ attempt }) => Promise.reject(new RangeError(`no price ${attempt}`)))
-        const expected = { name: 'RequestFailedError', message: 'no price 1', reason: 'RangeError: no price 1' }
-        await assert.rejects(queue.request('a'), expected)
-        await assertNothingLeft(bench, queue)
-      },
-    ),
+    scenario('a request rejects with the first error of its handler, and leaves no dead letter', async (bench) => {
+      const queue = bench.queue()
+      await serve(bench, queue, ({ attempt }) => Promise.reject(new RangeError(`no price ${attempt}`)))
+      const expected = { name: 'RequestFailedError', message: 'no price 1', reason: 'RangeError: no price 1' }
+      await assert.rejects(queue.request('a'), expected)
+      await assertNothingLeft(bench, queue)
+    }),
 
-    scenario('Q2', 'a request rejects if its result cannot be stored', async (bench) => {
+    scenario('a request rejects if its result cannot be stored', async (bench) => {
       const queue = bench.queue()
       await serve(bench, queue, () => new Date())
       await assert.rejects(queue.request('a'), /result is an instance of Date/)
     }),
 
-    scenario('Q2', 'a request rejects if it finds no room, or is purged', async (bench) => {
+    scenario('a request rejects if it finds no room, or is purged', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1 } })
       const purged = assert.rejects(queue.request('a'), RequestFailedError)
       await assert.rejects(queue.request('b'), QueueFullError)
@@ -108,14 +103,14 @@ export const replies: Concern = {
       await purged
     }),
 
-    scenario('Q3', 'a request without a consumer times out, and never starts', async (bench) => {
+    scenario('a request without a consumer times out, and never starts', async (bench) => {
       const queue = bench.queue({ ttlMs: 1, whenExpired: 'dead-letter' })
       await assert.rejects(queue.request('a', { timeoutMs: 50 }), RequestTimeoutError)
       await assertNothingLeft(bench, queue)
     }),
 
     ...(['hold-request', 'hold-reply', 'fail-reply'] as const).map((kind) =>
-      scenario('Q3', `a request that is aborted during its enqueue is cancelled (${kind})`, async (bench) => {
+      scenario(`a request that is aborted during its enqueue is cancelled (${kind})`, async (bench) => {
         const queue = bench.queue()
         const leaving = new AbortController()
         const fault = bench.backend.inject({ verb: 'enqueue', kind })
@@ -129,7 +124,7 @@ export const replies: Concern = {
       }),
     ),
 
-    scenario('Q3', 'a request that has rejected during an outage is not stored after it', async (bench) => {
+    scenario('a request that has rejected during an outage is not stored after it', async (bench) => {
       const queue = bench.queue()
       await queue.size()
       const outage = bench.backend.inject({ verb: 'enqueue', kind: 'fail-request', times: 1_000 })
@@ -139,7 +134,7 @@ export const replies: Concern = {
       await assertDepths(queue, { enqueuedTotal: 0 })
     }),
 
-    scenario('Q1', 'no requester gets the result of a whole batch', async (bench) => {
+    scenario('no requester gets the result of a whole batch', async (bench) => {
       const queue = bench.queue()
       const results = Promise.all([queue.request('a'), queue.request('b')])
       await until('both are stored', async () => (await queue.size()) === 2)
@@ -149,7 +144,7 @@ export const replies: Concern = {
     }),
 
     ...(['ack', 'release'] as const).map((settle) =>
-      scenario('Q3', `a close of the requester aborts the handler, whose ${settle} leaves nothing`, async (bench) => {
+      scenario(`a close of the requester aborts the handler, whose ${settle} leaves nothing`, async (bench) => {
         const queue = bench.queue()
         const worker = await bench.peer(queue)
         const closed = assert.rejects(queue.request('a', { timeoutMs: 60_000 }), ClosedError)
@@ -160,14 +155,14 @@ export const replies: Concern = {
       }),
     ),
 
-    scenario('Q4', 'the waiting request of a killed requester ends at its timeout', async (bench) => {
+    scenario('the waiting request of a killed requester ends at its timeout', async (bench) => {
       const queue = await killedRequester(bench)
       await assert.rejects(queue.request('a', { timeoutMs: 50 }), RequestTimeoutError)
       await until('the expiry', async () => (await queue.stats()).expiredTotal === 1)
       await assertNothingLeft(bench, queue)
     }),
 
-    scenario('Q4', 'the handler of a killed requester aborts at the timeout, and starts no more', async (bench) => {
+    scenario('the handler of a killed requester aborts at the timeout, and starts no more', async (bench) => {
       const queue = await killedRequester(bench)
       const timedOut = assert.rejects(queue.request('a', { timeoutMs: timeToClaim(bench) }), RequestTimeoutError)
       const delivery = await receive(queue)
@@ -178,7 +173,7 @@ export const replies: Concern = {
       await assertNothingLeft(bench, queue, delivery.id)
     }),
 
-    scenario('Q4', 'a reply that a killed requester has left is deleted after the timeout', async (bench) => {
+    scenario('a reply that a killed requester has left is deleted after the timeout', async (bench) => {
       const queue = await killedRequester(bench)
       const reply = queue.request('a', { timeoutMs: timeToClaim(bench) })
       const delivery = await receive(queue)
@@ -187,7 +182,7 @@ export const replies: Concern = {
       await assertNothingLeft(bench, queue)
     }),
 
-    scenario('Q5', 'a request that one consumer releases gets its result from the next', async (bench) => {
+    scenario('a request that one consumer releases gets its result from the next', async (bench) => {
       const queue = bench.queue()
       const reply = queue.request('a')
       await (await receive(queue)).release()
@@ -195,7 +190,7 @@ export const replies: Concern = {
       assert.equal(await reply, 'second')
     }),
 
-    scenario('Q5', 'a reply arrives although its hint is lost, and no outcomes are kept', async (bench) => {
+    scenario('a reply arrives although its hint is lost, and no outcomes are kept', async (bench) => {
       const deaf = hinted(bench.backend)
       deaf.mute(true)
       const queue = bench.queue({ backend: deaf.backend, retention: { outcomesMs: 0, maxOutcomes: 0 } })

@@ -19,7 +19,7 @@ export const topics: Concern = {
   name: 'topics',
   when: (features) => features.topics,
   scenarios: [
-    scenario('T1', 'each group gets every message, and its consumers share them', async (bench) => {
+    scenario('each group gets every message, and its consumers share them', async (bench) => {
       const [one, two] = [bench.topic<number>(), bench.topic<number>({ backend: await bench.client() })]
       await one.group('a')
       await two.group('b')
@@ -34,7 +34,7 @@ export const topics: Concern = {
       assert.deepEqual(other, range(40))
     }),
 
-    scenario('M6', 'one publish wakes the waiting consumers of all groups', async (bench) => {
+    scenario('one publish wakes the waiting consumers of all groups', async (bench) => {
       const { a, b } = await twoGroups(bench)
       const waits = [
         ...(await startWaiting(bench.backend, () => [receive(a)])),
@@ -44,7 +44,7 @@ export const topics: Concern = {
       for (const wait of waits) assert.equal((await wait).payload, 'news')
     }),
 
-    scenario('M7', 'a new group begins with the next publish, although the store is slow to make it', async (bench) => {
+    scenario('a new group begins with the next publish, although the store is slow to make it', async (bench) => {
       const topic = bench.topic()
       await topic.publish('before')
       const joining = bench.backend.inject({ verb: 'settings', kind: 'hold-request' })
@@ -56,7 +56,7 @@ export const topics: Concern = {
       assert.deepEqual(await drainPayloads(await topic.group('late')), ['first', 'second'])
     }),
 
-    scenario('T2', 'a group retries and dead-letters by itself', async (bench) => {
+    scenario('a group retries and dead-letters by itself', async (bench) => {
       const topic = bench.topic()
       const [strict, other] = [await topic.group('strict', { maxDeliveries: 1 }), await topic.group('other')]
       await topic.publish('news')
@@ -65,7 +65,7 @@ export const topics: Concern = {
       assert.equal((await nextNow(other)).attempt, 2)
     }),
 
-    scenario('T2', 'each copy has the options of the publish', async (bench) => {
+    scenario('each copy has the options of the publish', async (bench) => {
       const { topic, a, b } = await twoGroups(bench)
       await topic.publish('later', { delayMs: 60_000 })
       await topic.publish('now', { id: 'n', priority: 3, key: 'k', headers: { trace: 't' } })
@@ -76,7 +76,7 @@ export const topics: Concern = {
       }
     }),
 
-    scenario('T2', 'a new group takes the settings that its process leaves out from the topic', async (bench) => {
+    scenario('a new group takes the settings that its process leaves out from the topic', async (bench) => {
       const topic = bench.topic({ codec: bytes(), maxDeliveries: 1 })
       await topic.publish(Uint8Array.of(0))
       const group = await bench.topic({ backend: await bench.client() }).group('a')
@@ -87,7 +87,7 @@ export const topics: Concern = {
       await assertDepths(group, { dead: 1 })
     }),
 
-    scenario('T3', 'an id is stored once in each group', async (bench) => {
+    scenario('an id is stored once in each group', async (bench) => {
       const { topic, a } = await twoGroups(bench)
       const publish = async () => (await topic.publish('news', { id: 'n' })).status
       assert.deepEqual([await publish(), await publish()], ['enqueued', 'duplicate'])
@@ -96,20 +96,20 @@ export const topics: Concern = {
       for (const group of [a, c]) await assertDepths(group, { ready: 1 })
     }),
 
-    scenario('T3', 'a publish whose answer is lost stores once', async (bench) => {
+    scenario('a publish whose answer is lost stores once', async (bench) => {
       const { topic, a, b } = await twoGroups(bench)
       bench.backend.inject({ verb: 'enqueue', kind: 'fail-reply' })
       assert.equal((await topic.publish('news')).status, 'enqueued')
       for (const group of [a, b]) await assertDepths(group, { ready: 1 })
     }),
 
-    scenario('T3', 'no group gets a payload that is too large for the topic', async (bench) => {
+    scenario('no group gets a payload that is too large for the topic', async (bench) => {
       const { a } = await twoGroups(bench)
       await assert.rejects(bench.topic().publish('x'.repeat(1_048_576)), LimitError)
       await assertDepths(a, { enqueuedTotal: 0 })
     }),
 
-    scenario('M3', 'a full group that drops says how many it has missed, once', async (bench) => {
+    scenario('a full group that drops says how many it has missed, once', async (bench) => {
       const topic = bench.topic<number>()
       const slow = await topic.group('slow', { limits: { maxLength: 2, whenFull: 'dropOldest' } })
       const other = await topic.group('other')
@@ -122,7 +122,7 @@ export const topics: Concern = {
     }),
 
     ...Object.entries({ maxLength: 1, maxBytes: 5, maxPayloadBytes: 5 }).map(([limit, most]) =>
-      scenario('T4', `a group that rejects makes a dead letter of a message beyond ${limit}`, async (bench) => {
+      scenario(`a group that rejects makes a dead letter of a message beyond ${limit}`, async (bench) => {
         const topic = bench.topic()
         const [full, other] = [await topic.group('full', { limits: { [limit]: most } }), await topic.group('other')]
         await topic.publish('a')
@@ -138,7 +138,7 @@ export const topics: Concern = {
       }),
     ),
 
-    scenario('T4', 'a group that is full of claims drops the new message', async (bench) => {
+    scenario('a group that is full of claims drops the new message', async (bench) => {
       const topic = bench.topic({ limits: { maxLength: 1, whenFull: 'dropOldest' } })
       const group = await topic.group('a')
       await topic.publish('held')
@@ -148,7 +148,7 @@ export const topics: Concern = {
       assert.equal(await held.ack(), 'settled')
     }),
 
-    scenario('T5', 'a removed group leaves nothing, and a look at it does not bring it back', async (bench) => {
+    scenario('a removed group leaves nothing, and a look at it does not bring it back', async (bench) => {
       const { topic, a, b } = await twoGroups(bench)
       const peer = await bench.peer(a, { perKey: {} })
       for (const key of ['x', 'y']) await topic.publish(key, { key })
@@ -163,7 +163,7 @@ export const topics: Concern = {
       await assertDepths(b, { ready: 3 })
     }),
 
-    scenario('T5', 'a consumer whose group another process removes makes it again, and emits a gap', async (bench) => {
+    scenario('a consumer whose group another process removes makes it again, and emits a gap', async (bench) => {
       const source = bench.topic().source({ group: 'a' })
       const events = recorded(source)
       const { next } = await startWaiting(bench.backend, () => ({ next: source[Symbol.asyncIterator]().next() }))
@@ -174,7 +174,7 @@ export const topics: Concern = {
       assert.equal((await soon('the message', next)).value?.payload, 'news')
     }),
 
-    scenario('M10', 'a group that is made again takes no old ack', async (bench) => {
+    scenario('a group that is made again takes no old ack', async (bench) => {
       const { topic, a } = await twoGroups(bench)
       await topic.publish('old', { id: 'n' })
       const old = await nextNow(a)
@@ -185,7 +185,7 @@ export const topics: Concern = {
       assert.deepEqual([await old.ack(), await fresh.ack()], ['stale', 'settled'])
     }),
 
-    scenario('T6', 'names with slashes and braces keep topics and groups apart', async ({ backend }) => {
+    scenario('names with slashes and braces keep topics and groups apart', async ({ backend }) => {
       const names = [
         ['a', 'b/c'],
         ['a/b', 'c'],
@@ -201,7 +201,7 @@ export const topics: Concern = {
       }
     }),
 
-    scenario('T7', 'a close releases what the consumers hold, and the groups stay', async (bench) => {
+    scenario('a close releases what the consumers hold, and the groups stay', async (bench) => {
       const { topic, a } = await twoGroups(bench)
       await topic.publish('first')
       await nextNow(a)

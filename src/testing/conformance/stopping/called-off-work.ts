@@ -80,7 +80,7 @@ export const calledOffWork: Concern = {
   name: 'called-off work',
   scenarios: [
     ...CANCELS.map(([name, cancel]) =>
-      scenario('Y14', `a handler that rejects after ${name} has not failed`, async (bench) => {
+      scenario(`a handler that rejects after ${name} has not failed`, async (bench) => {
         const queue = await filled(bench, 1, { maxDeliveries: 1 })
         const peer = await bench.peer(queue)
         const begun = gate()
@@ -96,7 +96,7 @@ export const calledOffWork: Concern = {
       }),
     ),
 
-    scenario('Y13', 'a message whose worker is stopped six times has still used no attempt', async (bench) => {
+    scenario('a message whose worker is stopped six times has still used no attempt', async (bench) => {
       const queue = await filled(bench, 1, { maxDeliveries: 1 })
       const attempts: number[] = []
       for (const _ of range(6)) {
@@ -113,7 +113,7 @@ export const calledOffWork: Concern = {
       await assertDepth(queue, { ready: 1, dead: 0, ackedTotal: 0 })
     }),
 
-    scenario('Y14', 'a handler that rejects after a cancel has not failed, whatever its error', async (bench) => {
+    scenario('a handler that rejects after a cancel has not failed, whatever its error', async (bench) => {
       const queue = await filled(bench, ERRORS.length, { maxDeliveries: 1 })
       const failures: Failure[] = []
       const stop = new AbortController()
@@ -131,7 +131,7 @@ export const calledOffWork: Concern = {
       for (const _ of ERRORS) assert.equal((await nextNow(queue)).attempt, 1)
     }),
 
-    scenario('Y14', 'when a batch handler rejects after a cancel, no failure policy is called', async (bench) => {
+    scenario('when a batch handler rejects after a cancel, no failure policy is called', async (bench) => {
       const queue = await filled(bench, 2)
       const begun = gate()
       let runs = 0
@@ -154,7 +154,7 @@ export const calledOffWork: Concern = {
       assert.equal((await nextNow(queue)).attempt, 1)
     }),
 
-    scenario('Y14', 'a handler that rejects while it is draining has failed', async (bench) => {
+    scenario('a handler that rejects while it is draining has failed', async (bench) => {
       const queue = await filled(bench, 1, { maxDeliveries: 1 })
       const [begun, go] = [gate(), gate()]
       const handler = async () => {
@@ -171,7 +171,7 @@ export const calledOffWork: Concern = {
       await assertDepth(queue, { ready: 0, dead: 1 })
     }),
 
-    scenario('Y14', 'a handler that rejects after its timeout has failed', async (bench) => {
+    scenario('a handler that rejects after its timeout has failed', async (bench) => {
       const queue = await filled(bench, 1, { maxDeliveries: 1 })
       const reasons: unknown[] = []
       const handler = async ({ signal }: Delivery<number>) => {
@@ -184,7 +184,7 @@ export const calledOffWork: Concern = {
       await assertDepth(queue, { ready: 0, dead: 1 })
     }),
 
-    scenario('Y14', 'a handler that ignores its timeout has failed after the grace', async (bench) => {
+    scenario('a handler that ignores its timeout has failed after the grace', async (bench) => {
       const queue = await filled(bench, 2, { maxDeliveries: 1 })
       const never = gate()
       const handler = ({ payload }: Delivery<number>) => (payload === 0 ? never.opened : undefined)

@@ -22,12 +22,8 @@ import {
 import { WAYS, type Way } from '../ways.js'
 
 /** One scenario for each way to consume. */
-function everyWay(
-  id: string,
-  title: (way: string) => string,
-  body: (bench: Bench, way: Way) => Promise<void>,
-): Scenario[] {
-  return WAYS.map((way) => scenario(id, title(way.name), (bench) => body(bench, way)))
+function everyWay(title: (way: string) => string, body: (bench: Bench, way: Way) => Promise<void>): Scenario[] {
+  return WAYS.map((way) => scenario(title(way.name), (bench) => body(bench, way)))
 }
 
 /** Checks that the two messages are ready, in their order, and count as never claimed. */
@@ -222,50 +218,41 @@ const TAKE = 'take() with a signal'
 export const cancelling: Concern = {
   name: 'cancelling',
   scenarios: [
-    ...everyWay('N10', (way) => `a waiting consumer claims no later message after ${way}`, whileParked),
+    ...everyWay((way) => `a waiting consumer claims no later message after ${way}`, whileParked),
     ...everyWay(
-      'N11',
       (way) => `a claim that is answered after ${way} goes back to its place uncounted`,
       (bench, way) => inFlight(bench, way, 'hold-reply'),
     ),
     ...everyWay(
-      'N11',
       (way) => `a claim that the store runs after ${way} goes back to its place uncounted`,
       (bench, way) => inFlight(bench, way, 'hold-request'),
     ),
     scenario(
-      'N11',
       'a message that is granted after receive() has timed out goes back to its place, and no attempt is counted',
       timedOutInFlight,
     ),
-    scenario('N11', 'three messages that are granted too late go back in their order', manyInFlight),
+    scenario('three messages that are granted too late go back in their order', manyInFlight),
     ...everyWay(
-      'N12',
       (way) => `a claim whose answer is lost is repeated after ${way}, and its message is released`,
       answeredLate,
     ),
     ...WAYS.map((way) =>
       way.name === TAKE
-        ? scenario('N12', `counts a claim of ${way.name} as abandoned when the backend never answers`, (bench) =>
+        ? scenario(`when a claim is never answered after ${way.name}, its message is dropped and counted`, (bench) =>
             takenAndNeverAnswered(bench, way),
           )
         : scenario(
-            'N12',
             `when a claim is never answered after ${way.name}, its message comes back after the lease`,
             (bench) => neverAnswered(bench, way),
           ),
     ),
-    scenario('N12', 'stop() counts the messages that it could not release', abandonedIsTold),
-    scenario('N12', 'a release that does not reach the store is repeated', (bench) =>
+    scenario('stop() counts the messages that it could not release', abandonedIsTold),
+    scenario('a release that does not reach the store is repeated', (bench) =>
       releaseInTrouble(bench, 'fail-request', 3),
     ),
-    scenario('N12', 'a release whose answer is lost is applied once', (bench) =>
-      releaseInTrouble(bench, 'fail-reply', 3),
-    ),
-    scenario('N12', 'a release that is never answered is repeated', (bench) =>
-      releaseInTrouble(bench, 'drop-reply', 1),
-    ),
-    scenario('N13', 'a signal that has already aborted causes an error without any I/O', abortedBefore),
-    scenario('N13', 'a wait that has ended leaves no listener on its signal', leavesNoListener),
+    scenario('a release whose answer is lost is applied once', (bench) => releaseInTrouble(bench, 'fail-reply', 3)),
+    scenario('a release that is never answered is repeated', (bench) => releaseInTrouble(bench, 'drop-reply', 1)),
+    scenario('a signal that has already aborted causes an error without any I/O', abortedBefore),
+    scenario('a wait that has ended leaves no listener on its signal', leavesNoListener),
   ],
 }

@@ -19,7 +19,6 @@ export const closingTogether: Concern = {
   scenarios: [
     ...(['the first', 'the second'] as const).map((earlier) =>
       scenario(
-        'Y33',
         `with ${earlier} queue closed first, a message whose handler enqueues is either done or back in its queue`,
         async (bench) => {
           const { queue, other, working } = await handledUntilAbort(bench)
@@ -35,7 +34,7 @@ export const closingTogether: Concern = {
       ),
     ),
 
-    scenario('Y33', 'a handler may enqueue into its own queue while the queue closes', async (bench) => {
+    scenario('a handler may enqueue into its own queue while the queue closes', async (bench) => {
       const { queue, working, answers } = await handledUntilAbort(bench, (own) => own)
       const peer = await bench.peer(queue)
       await soon('it closes', queue.close())
@@ -44,14 +43,14 @@ export const closingTogether: Concern = {
       await assertDepth(peer, { ready: 1, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('Y33', 'a handler may enqueue into any queue of its backend while the backend closes', async (bench) => {
+    scenario('a handler may enqueue into any queue of its backend while the backend closes', async (bench) => {
       const { working, answers } = await handledUntilAbort(bench)
       await soon('the backend closes', Promise.resolve(bench.backend.close()))
       await soon('the handler ends', working)
       assert.deepEqual(answers, ['enqueued', 'settled'])
     }),
 
-    scenario('Y33', 'two queues whose handlers enqueue into each other close without delay', async (bench) => {
+    scenario('two queues whose handlers enqueue into each other close without delay', async (bench) => {
       const queues = [await filled(bench, 1), await filled(bench, 1)] as const
       const peers = [await bench.peer(queues[0]), await bench.peer(queues[1])] as const
       const handlers = [await enqueuesAtAbort(...queues), await enqueuesAtAbort(queues[1], queues[0])]
@@ -62,7 +61,7 @@ export const closingTogether: Concern = {
       await assertDepth(peers[1], { ready: 1 - ackedOther + acked, delayed: 0, claimed: 0, dead: 0 })
     }),
 
-    scenario('Y33', 'a backend that closes waits for handlers that enqueue into each other', async (bench) => {
+    scenario('a backend that closes waits for handlers that enqueue into each other', async (bench) => {
       const queues = [await filled(bench, 1), await filled(bench, 1)] as const
       const handlers = [await enqueuesAtAbort(...queues), await enqueuesAtAbort(queues[1], queues[0])]
       await soon('the backend closes', Promise.resolve(bench.backend.close()))
@@ -71,7 +70,7 @@ export const closingTogether: Concern = {
     }),
 
     ...Object.entries(CLOSINGS).map(([when, close]) =>
-      scenario('Y33', `a queue that closes ${when} counts what it released`, async (bench) => {
+      scenario(`a queue that closes ${when} counts what it released`, async (bench) => {
         const queue = await filled(bench, 1)
         const held = gate()
         queue.source({ graceMs: 0 }).subscribe({ next: () => held.open(), error: () => {} })

@@ -15,7 +15,7 @@ const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 export const closing: Concern = {
   name: 'closing',
   scenarios: [
-    scenario('N65', 'a close ends every kind of wait with a ClosedError, and claims nothing', async (bench) => {
+    scenario('a close ends every kind of wait with a ClosedError, and claims nothing', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('later', { id: 'later', delayMs: 60_000 })
@@ -41,7 +41,7 @@ export const closing: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('N65', 'a message that arrives while a queue object closes is not lost', async (bench) => {
+    scenario('a message that arrives while a queue object closes is not lost', async (bench) => {
       for (const _ of range(20)) {
         const queue = bench.queue()
         const peer = await bench.peer(queue)
@@ -56,7 +56,7 @@ export const closing: Concern = {
       }
     }),
 
-    scenario('N66', 'a queue waits for its handlers before it closes', async (bench) => {
+    scenario('a queue waits for its handlers before it closes', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c' }])
       const peer = await bench.peer(queue)
@@ -77,7 +77,7 @@ export const closing: Concern = {
       await assertDepth(peer, { ready: 2, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('N66', 'a settlement during the grace of a close counts, and a later one is stale', async (bench) => {
+    scenario('a settlement during the grace of a close counts, and a later one is stale', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const peer = await bench.peer(queue)
@@ -90,7 +90,7 @@ export const closing: Concern = {
       await assertDepth(peer, { ready: 1, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('N66', 'a queue that closes without a grace releases all messages at once', async (bench) => {
+    scenario('a queue that closes without a grace releases all messages at once', async (bench) => {
       const queue = bench.queue({ leaseMs: 60_000 })
       await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
       const peer = await bench.peer(queue)
@@ -111,28 +111,24 @@ export const closing: Concern = {
       for (const delivery of order) assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario(
-      'N67',
-      'a message that is granted while the queue closes goes back, and counts as unseen',
-      async (bench) => {
-        const queue = bench.queue({ leaseMs: 60_000 })
-        await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-        const peer = await bench.peer(queue)
-        const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
-        const wait = assert.rejects(queue.receive(), isClosed)
-        await soon('the claim is granted', fault.reached)
-        await assertDepth(peer, { claimed: 1 })
-        const closed = queue.close()
-        await pass(20)
-        fault.release()
-        assert.deepEqual(await within(SLACK_MS, 'the queue closes', closed), { ...NOTHING, released: 1 })
-        await soon('the wait ends', wait)
-        const delivery = await nextNow(peer)
-        assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
-      },
-    ),
+    scenario('a message that is granted while the queue closes goes back, and counts as unseen', async (bench) => {
+      const queue = bench.queue({ leaseMs: 60_000 })
+      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+      const peer = await bench.peer(queue)
+      const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+      const wait = assert.rejects(queue.receive(), isClosed)
+      await soon('the claim is granted', fault.reached)
+      await assertDepth(peer, { claimed: 1 })
+      const closed = queue.close()
+      await pass(20)
+      fault.release()
+      assert.deepEqual(await within(SLACK_MS, 'the queue closes', closed), { ...NOTHING, released: 1 })
+      await soon('the wait ends', wait)
+      const delivery = await nextNow(peer)
+      assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
+    }),
 
-    scenario('N67', 'a claim whose answer never comes does not keep the queue from closing', async (bench) => {
+    scenario('a claim whose answer never comes does not keep the queue from closing', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 150)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -146,7 +142,7 @@ export const closing: Concern = {
       assert.equal((await receive(peer)).payload, 'a')
     }),
 
-    scenario('N68', 'after a close every method rejects with a ClosedError, and calls no backend', async (bench) => {
+    scenario('after a close every method rejects with a ClosedError, and calls no backend', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       await queue.close()
@@ -178,7 +174,7 @@ export const closing: Concern = {
       assert.equal(bench.backend.calls.length, calls)
     }),
 
-    scenario('N68', 'a second close gets the answer of the first, also while the first is under way', async (bench) => {
+    scenario('a second close gets the answer of the first, also while the first is under way', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       await nextNow(queue)
@@ -189,7 +185,7 @@ export const closing: Concern = {
       assert.deepEqual(await queue.close(), first)
     }),
 
-    scenario('N68', 'a source that was made before the close refuses to be read', async (bench) => {
+    scenario('a source that was made before the close refuses to be read', async (bench) => {
       const queue = bench.queue()
       const source = queue.source()
       const iterator = source[Symbol.asyncIterator]()
@@ -199,7 +195,7 @@ export const closing: Concern = {
       assert.deepEqual(await soon('stop ends', source.stop()), NOTHING)
     }),
 
-    scenario('N68', 'after the close every settlement answers stale', async (bench) => {
+    scenario('after the close every settlement answers stale', async (bench) => {
       const queue = bench.queue()
       const target = bench.queue()
       await queue.enqueueAll(range(6).map((n) => ({ payload: String(n) })))
@@ -219,7 +215,6 @@ export const closing: Concern = {
 
     ...[false, true].map((isSlow) =>
       scenario(
-        'Y50',
         `an enqueue during a close fulfils only if the message is stored (slow answers: ${isSlow})`,
         async (bench) => {
           const queue = bench.queue()
@@ -239,7 +234,7 @@ export const closing: Concern = {
       ),
     ),
 
-    scenario('X6', 'closing the backend closes its queues and releases their messages', async (bench) => {
+    scenario('closing the backend closes its queues and releases their messages', async (bench) => {
       const queue = bench.queue()
       const other = bench.queue()
       await queue.enqueue('a')
@@ -254,7 +249,7 @@ export const closing: Concern = {
       await assert.rejects(queue.stats(), isClosed)
     }),
 
-    scenario('X7', 'closing one queue object leaves another one of the same queue open', async (bench) => {
+    scenario('closing one queue object leaves another one of the same queue open', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })

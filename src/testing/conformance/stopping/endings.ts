@@ -13,13 +13,13 @@ export const endings: Concern = {
   name: 'sources with an end',
   scenarios: [
     ...(['empty', 'idle'] as const).map((end) =>
-      scenario('X31', `a source until '${end}' ends at once on an empty queue`, async (bench) => {
+      scenario(`a source until '${end}' ends at once on an empty queue`, async (bench) => {
         assert.deepEqual(await within(1_000, 'it ends', ran(bench.queue().source({ until: end })).done), [])
       }),
     ),
 
     ...(['empty', 'idle'] as const).map((end) =>
-      scenario('X31', `a source until '${end}' delivers all messages and then ends`, async (bench) => {
+      scenario(`a source until '${end}' delivers all messages and then ends`, async (bench) => {
         const queue = bench.queue()
         await queue.enqueueAll(range(25).map((n) => ({ payload: String(n) })))
         assert.deepEqual(await soon('it ends', ran(queue.source({ until: end })).done), range(25).map(String))
@@ -27,7 +27,7 @@ export const endings: Concern = {
       }),
     ),
 
-    scenario('X31', "until 'empty' waits for its own work, which may add to the queue", async (bench) => {
+    scenario("until 'empty' waits for its own work, which may add to the queue", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('3')
       const seen: string[] = []
@@ -40,21 +40,17 @@ export const endings: Concern = {
       assert.deepEqual(seen, ['3', '2', '1', '0'])
     }),
 
-    scenario(
-      'X31',
-      "until 'empty' does not wait for delayed messages or for those of other consumers",
-      async (bench) => {
-        const queue = bench.queue()
-        const peer = await bench.peer(queue)
-        await queue.enqueueAll([{ payload: 'held' }, { payload: 'mine' }, { payload: 'later', delayMs: 60_000 }])
-        const held = await nextNow(peer)
-        assert.deepEqual(await within(2_000, 'it ends', ran(queue.source({ until: 'empty' })).done), ['mine'])
-        assert.equal(await held.ack(), 'settled')
-        await assertDepth(queue, { delayed: 1, claimed: 0 })
-      },
-    ),
+    scenario("until 'empty' does not wait for delayed messages or for those of other consumers", async (bench) => {
+      const queue = bench.queue()
+      const peer = await bench.peer(queue)
+      await queue.enqueueAll([{ payload: 'held' }, { payload: 'mine' }, { payload: 'later', delayMs: 60_000 }])
+      const held = await nextNow(peer)
+      assert.deepEqual(await within(2_000, 'it ends', ran(queue.source({ until: 'empty' })).done), ['mine'])
+      assert.equal(await held.ack(), 'settled')
+      await assertDepth(queue, { delayed: 1, claimed: 0 })
+    }),
 
-    scenario('X31', "until 'idle' waits for delayed messages", async (bench) => {
+    scenario("until 'idle' waits for delayed messages", async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueueAll([{ payload: 'now' }, { payload: 'later', delayMs: 150 }])
@@ -63,7 +59,6 @@ export const endings: Concern = {
     }),
 
     scenario(
-      'X31',
       "until 'idle' waits for the messages of other consumers, and delivers those that they release",
       async (bench) => {
         const queue = bench.queue()
@@ -81,7 +76,7 @@ export const endings: Concern = {
       },
     ),
 
-    scenario('X31', "until 'idle' waits for the retry of a failed message", async (bench) => {
+    scenario("until 'idle' waits for the retry of a failed message", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const attempts: number[] = []
@@ -94,7 +89,7 @@ export const endings: Concern = {
       assert.deepEqual(attempts, [1, 2, 3])
     }),
 
-    scenario('X31', 'an RxJS subscriber completes when its last delivery is settled', async (bench) => {
+    scenario('an RxJS subscriber completes when its last delivery is settled', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       let completed = false
@@ -111,7 +106,7 @@ export const endings: Concern = {
       await until('it ends', () => completed)
     }),
 
-    scenario('X31', 'a drain ends a flow that would not end by itself', async (bench) => {
+    scenario('a drain ends a flow that would not end by itself', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(12).map((n) => ({ payload: String(n) })))
       const summary = await soon(

@@ -285,54 +285,42 @@ async function takeOne(bench: Bench): Promise<void> {
 export const leaving: Concern = {
   name: 'leaving',
   scenarios: [
+    scenario('6 000 interleavings of receive, enqueue and abort lose nothing', interleavings(receiver, 6_000, true)),
     scenario(
-      'N14',
-      '6 000 interleavings of receive, enqueue and abort lose nothing',
-      interleavings(receiver, 6_000, true),
-    ),
-    scenario(
-      'N14',
       '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
       interleavings(subscriber, 2_000, true),
     ),
+    scenario('2 000 interleavings of next(), enqueue and return() lose nothing', interleavings(iterator, 2_000, false)),
     scenario(
-      'N14',
-      '2 000 interleavings of next(), enqueue and return() lose nothing',
-      interleavings(iterator, 2_000, false),
-    ),
-    scenario(
-      'N14',
       '2 000 interleavings of receive and abort over a slow network lose nothing',
       interleavings(receiver, 2_000, true, true),
     ),
     scenario(
-      'N14',
       '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
       interleavings(subscriber, 1_000, true, true),
     ),
     scenario(
-      'N14',
       '1 000 interleavings of next() and return() over a slow network lose nothing',
       interleavings(iterator, 1_000, false, true),
     ),
-    scenario('N15', 'a loop that is left after three messages has claimed no fourth', breakAfterThree),
-    scenario('N15', 'a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
-    scenario('N15', 'when the body of a loop throws, its message has failed', throwInBody),
-    scenario('N15', 'return() waits until the message of a claim on its way is released', returnInFlight),
-    scenario('N15', 'return() before the first next() calls no backend', returnBeforeNext),
-    scenario('N16', 'after unsubscribe() nothing claims later messages', (bench) =>
+    scenario('a loop that is left after three messages has claimed no fourth', breakAfterThree),
+    scenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
+    scenario('when the body of a loop throws, its message has failed', throwInBody),
+    scenario('return() waits until the message of a claim on its way is released', returnInFlight),
+    scenario('return() before the first next() calls no backend', returnBeforeNext),
+    scenario('after unsubscribe() nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         const subscription = await startWaiting(bench.backend, () => queue.source().subscribe())
         subscription.unsubscribe()
       }),
     ),
-    scenario('N16', 'after unsubscribe() from from(source) nothing claims later messages', (bench) =>
+    scenario('after unsubscribe() from from(source) nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         const subscription = await startWaiting(bench.backend, () => from(queue.source()).subscribe())
         subscription.unsubscribe()
       }),
     ),
-    scenario('N16', 'after takeUntil() nothing claims later messages', (bench) =>
+    scenario('after takeUntil() nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         await new Promise<void>((complete) => {
           queue
@@ -342,6 +330,6 @@ export const leaving: Concern = {
         })
       }),
     ),
-    scenario('N16', 'take(1) of RxJS claims one message, which can still be acked', takeOne),
+    scenario('take(1) of RxJS claims one message, which can still be acked', takeOne),
   ],
 }

@@ -1,5 +1,5 @@
 import { memoryBackend } from 'millrace/memory'
 import { conformance } from 'millrace/testing'
-import { describe, it } from 'vitest'
+import { ALL, sharing } from '../support/share.js'
 
-conformance({ name: 'memory', backend: () => memoryBackend(), describe, it })
+conformance({ name: 'memory', backend: () => memoryBackend(), ...sharing(ALL) })

@@ -1,3 +1,4 @@
+import type { ConformanceOptions } from 'millrace/testing'
 import { describe, it } from 'vitest'
 import { IS_WHOLE } from './whole.js'
 
@@ -9,23 +10,29 @@ export interface Share {
 
 export const ALL: Share = { first: 0, every: 1 }
 
-/** Registers a share of a suite's tests. Nested groups are left out, because a share may have no test in one of them. */
-export function sharing({ first, every }: Share): {
-  describe(title: string, body: () => void): void
-  it(title: string, body: () => Promise<void>): void
-} {
-  let scenarios = 0
+/**
+ * Registers a share of a suite's scenarios with vitest. The waiting ones come first, and nested groups are left out, because
+ * vitest runs only neighbours in one group at the same time.
+ */
+export function sharing({
+  first,
+  every,
+}: Share): Required<Pick<ConformanceOptions, 'describe' | 'it' | 'itConcurrent'>> {
+  const scenarios: { title: string; body: () => Promise<void>; concurrent: boolean }[] = []
   let isInside = false
   return {
-    describe: (title, body) => {
-      if (isInside) return body()
+    describe: (name, collect) => {
+      if (isInside) return collect()
       isInside = true
-      describe(title, body)
+      collect()
+      const ordered = scenarios.toSorted((one, other) => Number(other.concurrent) - Number(one.concurrent))
+      describe(name, () => {
+        for (const [index, { title, body, concurrent }] of ordered.entries())
+          if (index % every === first) it(title, { concurrent }, body)
+      })
     },
-    it: (title, body) => {
-      if (scenarios % every === first) it(title, body)
-      scenarios += 1
-    },
+    it: (title, body) => void scenarios.push({ title, body, concurrent: false }),
+    itConcurrent: (title, body) => void scenarios.push({ title, body, concurrent: true }),
   }
 }
 

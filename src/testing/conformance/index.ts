@@ -62,7 +62,8 @@ import { leaving } from './stopping/leaving.js'
 /**
  * Registers the conformance suite for a backend: every scenario that a backend must get right, by concern.
  *
- * Works with any test runner that has `describe` and `it`; assertions are those of Node.
+ * Works with any test runner that has `describe` and `it`; assertions are those of Node. Vitest, node:test and mocha report a
+ * scenario as skipped if the features of the backend rule it out. Other runners need the option `features` for that.
  *
  * @example
  * ```ts

@@ -25,6 +25,16 @@ export interface ConformanceOptions extends TestRunner {
    * the queue itself (settings, totals) left out. Absent where nobody can look into the store.
    */
   readonly leftovers?: (backend: Backend, queue: string) => Promise<readonly string[]>
+  /**
+   * The `features` of the backend, for a runner that cannot skip a running test, such as jest. Scenarios that they rule out go
+   * to `it.skip`, or are left out if there is none.
+   */
+  readonly features?: DriverFeatures
+  /**
+   * Registers the scenarios that spend their time waiting, such as for the end of a lease. They may run at the same time as
+   * each other, but not beside the others. Default: `it`.
+   */
+  readonly itConcurrent?: TestRunner['it']
 }
 
 /** What each test gets. The suite closes the queues and backends of a test when it ends, also after a failure. */
@@ -47,42 +57,85 @@ export interface Bench {
   leftovers<T>(queue: Queue<T>): Promise<readonly string[] | undefined>
 }
 
+/** A condition on the features of a backend. */
+export interface Need {
+  /** Goes on from "only for a backend", as the reason of a skip. */
+  readonly text: string
+  isMet(features: DriverFeatures): boolean
+}
+
+export function having(flag: keyof DriverFeatures): Need {
+  return { text: `with ${flag}`, isMet: (features) => Boolean(features[flag]) }
+}
+
+export function lacking(flag: keyof DriverFeatures): Need {
+  return { text: `without ${flag}`, isMet: (features) => !features[flag] }
+}
+
 /** A test of the suite. */
 export interface Scenario {
   readonly title: string
-  /** The test runs only if the features of the backend fulfil this condition. Default: always. */
-  readonly when?: (features: DriverFeatures) => boolean
+  /** The runner skips the scenario on a backend that does not meet this. */
+  readonly needs?: Need
+  readonly isConcurrent?: boolean
   readonly body: (bench: Bench) => Promise<void>
 }
 
 /** The scenarios of one concern. */
 export interface Concern {
   readonly name: string
-  /** As `Scenario.when`, for all scenarios. */
-  readonly when?: Scenario['when']
+  /** As `Scenario.needs`, for all scenarios. */
+  readonly needs?: Need
   readonly scenarios: readonly Scenario[]
 }
 
-export function scenario(title: string, body: Scenario['body'], when?: Scenario['when']): Scenario {
-  return { title, body, ...(when && { when }) }
+export function scenario(title: string, body: Scenario['body'], needs?: Need): Scenario {
+  return { title, body, ...(needs && { needs }) }
+}
+
+/**
+ * A scenario that spends its time waiting, and may run beside others of its kind. It must not compute for long, block the event
+ * loop or change the clock, because the short leases of its neighbours would end.
+ */
+export function waitingScenario(title: string, body: Scenario['body'], needs?: Need): Scenario {
+  return { ...scenario(title, body, needs), isConcurrent: true }
 }
 
 /** Registers every scenario of a concern with the test runner. */
 export function registerConcern(options: ConformanceOptions, concern: Concern): void {
   options.describe(concern.name, () => {
-    for (const entry of concern.scenarios) {
-      options.it(entry.title, () => runScenario(options, concern, entry))
-    }
+    for (const entry of concern.scenarios) register(options, entry, [concern.needs, entry.needs])
   })
 }
 
-async function runScenario(options: ConformanceOptions, concern: Concern, entry: Scenario): Promise<void> {
-  const bench = new OpenBench(await options.backend(), options)
-  try {
-    if ([concern, entry].some(({ when }) => when && !when(bench.features))) return
-    await entry.body(bench)
-  } finally {
-    await bench.close()
+function register(options: ConformanceOptions, entry: Scenario, needs: readonly (Need | undefined)[]): void {
+  const { title } = entry
+  const unmetBy = (features: DriverFeatures) => needs.find((need) => need && !need.isMet(features))
+
+  // The test declares no parameter. Otherwise jest and mocha would wait for it to call `done`.
+  async function test(this: unknown): Promise<void> {
+    const bench = new OpenBench(await options.backend(), options)
+    const unmet = unmetBy(bench.features)
+    try {
+      if (!unmet) return await entry.body(bench)
+    } finally {
+      await bench.close()
+    }
+    // biome-ignore lint/complexity/noArguments: vitest refuses a rest parameter in a test with fixtures
+    skip([arguments[0], this], title, `only for a backend ${unmet.text}`)
+  }
+
+  if (options.features && unmetBy(options.features)) (options.it as { skip?: TestRunner['it'] }).skip?.(title, test)
+  else if (entry.isConcurrent && options.itConcurrent) options.itConcurrent(title, test)
+  else options.it(title, test)
+}
+
+/** Skips the running test. Vitest and node:test pass its context as an argument, and mocha as `this`. */
+function skip(contexts: readonly unknown[], _title: string, reason: string): void {
+  for (const context of contexts as readonly ({ skip?(reason: string): void } | undefined)[]) {
+    if (typeof context?.skip !== 'function') continue
+    context.skip(reason)
+    return
   }
 }
 

@@ -11,14 +11,9 @@ import { retryInPlace } from '../../../operators/retry-in-place.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
-import { canLimitClaims } from '../driver/claim-limits.js'
-import { type Bench, type Concern, type Scenario, scenario } from '../kit.js'
+import { type Bench, type Concern, having, type Scenario, scenario } from '../kit.js'
 import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
 import { pass, range, SLACK_MS, soon } from '../wait.js'
-
-function limited(title: string, body: (bench: Bench) => Promise<void>): Scenario {
-  return scenario(title, body, canLimitClaims)
-}
 
 /** Handles all messages of a queue with three clients at once. */
 async function handleAll(
@@ -30,20 +25,24 @@ async function handleAll(
   const queue = bench.queue(options)
   await queue.enqueueAll(keys.map((key, n) => ({ payload: String(n), key })))
   const clients = [queue, await bench.peer(queue), await bench.peer(queue)]
+  // A failed check in `work` only fails an attempt, and the next attempt could pass.
+  const errors: unknown[] = []
   const flows = clients.map((client) =>
     run(
       pipe(
         client.source({ until: 'idle' }),
         mergeMap((delivery) => work(delivery, client), 4),
       ),
+      { onFailure: ({ error }) => errors.push(error) },
     ),
   )
   await soon('all messages are done', Promise.all(flows))
+  assert.deepEqual(errors, [])
   await assertDepths(queue, { ackedTotal: keys.length, limited: 0 })
 }
 
 const TOGETHER: readonly Scenario[] = [
-  limited('the consumers of all processes keep `maxClaimed` and `concurrency` together', async (bench) => {
+  scenario('the consumers of all processes keep `maxClaimed` and `concurrency` together', async (bench) => {
     const working: string[] = []
     const limits = { perKey: { concurrency: 2 }, limits: { maxClaimed: 5 } }
     await handleAll(
@@ -60,7 +59,7 @@ const TOGETHER: readonly Scenario[] = [
     )
   }),
 
-  limited(
+  scenario(
     'the consumers of all processes start no more messages in any window than the `rate` allows',
     async (bench) => {
       const starts: number[] = []
@@ -76,7 +75,7 @@ const TOGETHER: readonly Scenario[] = [
     },
   ),
 
-  limited(
+  scenario(
     'with a `concurrency` of 1, the messages of a key are handled in order, also the failed ones',
     async (bench) => {
       const done: Record<string, number[]> = { a: [], b: [], c: [] }
@@ -96,7 +95,7 @@ const TOGETHER: readonly Scenario[] = [
 ]
 
 const WAKING: readonly Scenario[] = [
-  limited('a waiting consumer gets its message when another process settles one', async (bench) => {
+  scenario('a waiting consumer gets its message when another process settles one', async (bench) => {
     for (const options of [{ limits: { maxClaimed: 1 } }, { perKey: { concurrency: 1 } }]) {
       const queue = bench.queue(options)
       const peer = await bench.peer(queue)
@@ -112,7 +111,7 @@ const WAKING: readonly Scenario[] = [
     }
   }),
 
-  limited('a waiting consumer gets its message when its key is resumed', async (bench) => {
+  scenario('a waiting consumer gets its message when its key is resumed', async (bench) => {
     const queue = bench.queue({ perKey: {} })
     const peer = await bench.peer(queue)
     await queue.pause({ key: 'k' })
@@ -126,7 +125,7 @@ const WAKING: readonly Scenario[] = [
 ]
 
 const RETRY_AFTER: readonly Scenario[] = [
-  limited('a RetryAfter lets all processes wait, counts no attempt, and is no failure', async (bench) => {
+  scenario('a RetryAfter lets all processes wait, counts no attempt, and is no failure', async (bench) => {
     const queue = bench.queue({ maxDeliveries: 1 })
     const peer = await bench.peer(queue)
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
@@ -163,5 +162,6 @@ async function untilLimited(queue: Queue<string>): Promise<void> {
 
 export const limitedFlows: Concern = {
   name: 'flows from a queue with limits on claims',
+  needs: having('claimLimits'),
   scenarios: [...TOGETHER, ...WAKING, ...RETRY_AFTER],
 }

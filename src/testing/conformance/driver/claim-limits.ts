@@ -2,26 +2,20 @@
  * Limits on claims, which the store keeps for all processes: keys that take turns, `concurrency`, `maxClaimed` and `rate`.
  */
 import assert from 'node:assert/strict'
-import type { Claim, DriverFeatures, NewMessage, Rate, SharedSettings } from '../../../contract/driver.js'
+import type { Claim, NewMessage, Rate, SharedSettings } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
-import { type Concern, type Scenario, scenario } from '../kit.js'
+import { type Concern, having, type Scenario, scenario } from '../kit.js'
 import { pass, range, SLACK_MS } from '../wait.js'
 import { onStage, type Stage } from './lifecycle-stage.js'
-
-export const canLimitClaims = (features: DriverFeatures) => features.claimLimits
 
 const TURNS = { perKey: { concurrency: null, whenFailed: 'wait' } } as const
 const IN_ORDER = { perKey: { concurrency: 1, whenFailed: 'wait' } } as const
 const DROPPING = { ...TURNS, limits: { ...DEFAULT_SETTINGS.limits, maxLength: 3, whenFull: 'dropOldest' } } as const
 const HOUR_MS = 3_600_000
 
-function limited(
-  title: string,
-  settings: Partial<SharedSettings>,
-  play: (stage: Stage, features: DriverFeatures) => Promise<void>,
-): Scenario {
-  return scenario(title, (bench) => onStage(bench, settings, (stage) => play(stage, bench.features)), canLimitClaims)
+function limited(title: string, settings: Partial<SharedSettings>, play: (stage: Stage) => Promise<void>): Scenario {
+  return scenario(title, (bench) => onStage(bench, settings, play))
 }
 
 /** Stores messages in this order. The first letter of an id is the key of the message, and `-` stands for none. */
@@ -295,5 +289,6 @@ const CHANGES: readonly Scenario[] = [
 
 export const claimLimits: Concern = {
   name: 'limits on claims',
+  needs: having('claimLimits'),
   scenarios: [...TURNS_OF_KEYS, ...CONCURRENCY, ...MAX_CLAIMED, ...RATES, ...RESTS, ...PAUSES, ...CHANGES],
 }

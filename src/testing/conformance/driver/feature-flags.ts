@@ -4,12 +4,10 @@
 import assert from 'node:assert/strict'
 import type { DriverFeatures } from '../../../contract/driver.js'
 import { RetryAfter, UnsupportedError } from '../../../contract/errors.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, lacking, scenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
 
 type Flag = keyof DriverFeatures
-
-const without = (flag: Flag) => (features: DriverFeatures) => !features[flag]
 
 function unsupported(flag: Flag): (error: unknown) => boolean {
   return (error) => error instanceof UnsupportedError && error.feature === flag
@@ -45,22 +43,22 @@ export const featureFlags: Concern = {
     scenario(
       'a backend without own transactions refuses them with an error that names the feature',
       noOwnTransactions,
-      without('ownTransactions'),
+      lacking('ownTransactions'),
     ),
     scenario(
       'a backend without limits on claims refuses them with an error that names the feature',
       noClaimLimits,
-      without('claimLimits'),
+      lacking('claimLimits'),
     ),
     scenario(
       'a backend without topics refuses them with an error that names the feature',
       async (bench) => assert.throws(() => bench.topic(), unsupported('topics')),
-      without('topics'),
+      lacking('topics'),
     ),
     scenario(
       'a backend without ephemeral queues refuses them with an error that names the feature',
       async (bench) => assert.throws(() => bench.queue({ ephemeral: true }), unsupported('ephemeral')),
-      without('ephemeral'),
+      lacking('ephemeral'),
     ),
   ],
 }

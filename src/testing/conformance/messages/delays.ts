@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, having, lacking, scenario } from '../kit.js'
 import {
   assertDepth,
   drainDeliveries,
@@ -84,7 +84,7 @@ export const delays: Concern = {
         await queue.enqueue('after')
         assert.deepEqual(await drainPayloads(queue), ['before', 'delayed', 'after'])
       },
-      ({ serverTime }) => serverTime,
+      having('serverTime'),
     ),
 
     scenario('a delayed message of higher priority does not hold up a ready one', async (bench) => {
@@ -156,8 +156,8 @@ export const delays: Concern = {
       if (count === 10_000) assert.ok((await driver.stats()).delayed > 0, 'one claim has ended all delays')
     }),
 
-    scenario('a producer with a fast clock shifts no delay', (bench) => skewed(bench, 60_000), serverTime),
-    scenario('a producer with a slow clock shifts no delay', (bench) => skewed(bench, -60_000), serverTime),
+    scenario('a producer with a fast clock shifts no delay', (bench) => skewed(bench, 60_000), having('serverTime')),
+    scenario('a producer with a slow clock shifts no delay', (bench) => skewed(bench, -60_000), having('serverTime')),
     scenario(
       'where the clocks of clients decide, a slow one shortens delays and loses nothing',
       async (bench) => {
@@ -165,7 +165,7 @@ export const delays: Concern = {
         await withWrongClock(-60_000, () => queue.enqueue('a', { delayMs: 1_000 }))
         assert.equal((await receive(queue)).payload, 'a')
       },
-      ({ serverTime: can }) => !can,
+      lacking('serverTime'),
     ),
 
     scenario('a delay may be longer than the longest native timer, and costs nothing meanwhile', async (bench) => {
@@ -210,10 +210,6 @@ export const delays: Concern = {
       assert.equal(await wait, undefined)
     }),
   ],
-}
-
-function serverTime(features: Bench['features']): boolean {
-  return features.serverTime
 }
 
 function assertAbout(actualMs: number, expectedMs: number): void {

@@ -197,14 +197,17 @@ async function keepsBatchOrder(bench: Bench): Promise<void> {
 
 async function overTheCount(bench: Bench): Promise<void> {
   const { maxBatch } = bench.features
-  if (!Number.isFinite(maxBatch)) return
   const queue = bench.queue<number>()
   await assert.rejects(
     queue.enqueueAll(range(maxBatch + 1).map((payload) => ({ payload }))),
     (error) => error instanceof LimitError && error.limit === 'maxBatch' && error.maximum === maxBatch,
   )
   await assertDepths(queue, { enqueuedTotal: 0 })
-  if (maxBatch > 10_000) return
+}
+
+async function atTheCount(bench: Bench): Promise<void> {
+  const { maxBatch } = bench.features
+  const queue = bench.queue<number>()
   const answers = await queue.enqueueAll(range(maxBatch).map((payload) => ({ payload })))
   assert.equal(answers.length, maxBatch)
   await assertDepths(queue, { ready: maxBatch, enqueuedTotal: maxBatch })
@@ -279,10 +282,14 @@ export const enqueueing: Concern = {
     scenario('nobody ever sees a part of a batch', neverSeenInPart),
     scenario('an empty batch does no I/O', nothingIsNoIo),
     scenario('a batch keeps its order, behind older messages and before newer ones', keepsBatchOrder),
-    scenario(
-      'a batch over the limit is refused with the name of the limit, and a batch at the limit is stored',
-      overTheCount,
-    ),
+    scenario('a batch over the limit is refused with the name of the limit', overTheCount, {
+      text: 'with a finite maxBatch',
+      isMet: ({ maxBatch }) => Number.isFinite(maxBatch),
+    }),
+    scenario('a batch at the limit is stored', atTheCount, {
+      text: 'with a maxBatch of at most 10 000',
+      isMet: ({ maxBatch }) => maxBatch <= 10_000,
+    }),
     scenario('batches of 127 to 1000 are stored whole and in order, or refused whole', wholeOrRefused),
     scenario('a payload of 2 MiB is refused with its whole batch, and the error names the limit', overTheBytes),
     scenario('messages of producers with wrong clocks come in the order of their arrival', clockJumpsBack),

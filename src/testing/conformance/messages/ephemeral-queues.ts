@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { QueueFullError, SettingsConflictError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive, throughout } from '../steps.js'
 import { pass, range, startWaiting, turn, until } from '../wait.js'
 
@@ -24,7 +24,7 @@ function gone(bench: Bench, queue: Pick<Queue, 'name'>): Promise<void> {
 
 export const ephemeralQueues: Concern = {
   name: 'ephemeral queues',
-  when: (features) => features.ephemeral,
+  needs: having('ephemeral'),
   scenarios: [
     scenario('an ephemeral queue refuses message 10 001, and keeps the oldest', async (bench) => {
       const queue = await filled(bench, 10_000, { ephemeral })

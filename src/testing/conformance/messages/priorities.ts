@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
 import { pass, range, seeded, shortLeaseMs } from '../wait.js'
 
@@ -145,7 +145,7 @@ export const priorities: Concern = {
         await queue.enqueue('high')
         assert.deepEqual(await drainPayloads(queue), ['low', 'high'])
       },
-      ({ serverTime }) => serverTime,
+      having('serverTime'),
     ),
 
     scenario('a released message keeps its age', async (bench) => {

@@ -17,7 +17,7 @@ import type { Queue } from '../../../queue.js'
 import { consume } from '../../../sinks/consume.js'
 import { drain } from '../../../sinks/drain.js'
 import { hinted } from '../hinted.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { aborted, assertDepths, receive } from '../steps.js'
 import { range, rejectsAsCancelled, soon, until } from '../wait.js'
 
@@ -78,7 +78,7 @@ export const replies: Concern = {
         assert.deepEqual(results, range(10_000, 1))
         await assertNothingLeft(bench, queue)
       },
-      (features) => features.ephemeral,
+      having('ephemeral'),
     ),
 
     scenario('a request rejects with the first error of its handler, and leaves no dead letter', async (bench) => {

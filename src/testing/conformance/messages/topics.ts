@@ -6,7 +6,7 @@ import { bytes } from '../../../contract/codec.js'
 import { ClosedError, LimitError } from '../../../contract/errors.js'
 import { consume } from '../../../sinks/consume.js'
 import { Topic } from '../../../topic.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { assertDepths, drainPayloads, drainWithGaps, nextNow, receive, recorded } from '../steps.js'
 import { all, range, soon, startWaiting, until } from '../wait.js'
 
@@ -17,7 +17,7 @@ async function twoGroups(bench: Bench) {
 
 export const topics: Concern = {
   name: 'topics',
-  when: (features) => features.topics,
+  needs: having('topics'),
   scenarios: [
     scenario('each group gets every message, and its consumers share them', async (bench) => {
       const [one, two] = [bench.topic<number>(), bench.topic<number>({ backend: await bench.client() })]

@@ -4,7 +4,7 @@
  * - checks: lint, types and unused code, each by its npm script.
  * - package: `test/package`: installs the package in each way, and uses it.
  * - types: `*.test-d.ts`: the compiler checks them, and nothing runs.
- * - conformance: `test/sources/*.test.ts`: real backends, real time.
+ * - conformance: `test/sources/*.test.ts` and the scenarios of the engine: real backends, real time.
  * - slow: `*.slow.test.ts`: crashes, soaks, whole processes.
  * - fast: all the rest, which is most of it: in virtual time, or quick on servers and files of their own.
  *
@@ -18,7 +18,7 @@ import { IS_WHOLE } from './test/support/whole.js'
 
 const checks = ['test/house/checks.test.ts']
 const packaged = ['test/package/*.test.ts']
-const conformance = ['test/sources/*.test.ts']
+const conformance = ['test/sources/*.test.ts', 'test/engine/scenarios.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
 const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
@@ -75,6 +75,8 @@ export default defineConfig({
           name: 'conformance',
           include: conformance,
           exclude: slow,
+          // Scenarios that wait for a lease or a delay run side by side.
+          maxConcurrency: 10,
           testTimeout: 60_000,
           hookTimeout: 60_000,
           ...inRealTime,

@@ -11,7 +11,7 @@ export interface Share {
 export const ALL: Share = { first: 0, every: 1 }
 
 /**
- * Registers a share of a suite's scenarios with vitest. The waiting ones come first, and nested groups are left out, because
+ * Registers a share of a suite's scenarios with vitest. The waiting ones come last, and nested groups are left out, because
  * vitest runs only neighbours in one group at the same time.
  */
 export function sharing({
@@ -25,7 +25,7 @@ export function sharing({
       if (isInside) return collect()
       isInside = true
       collect()
-      const ordered = scenarios.toSorted((one, other) => Number(other.concurrent) - Number(one.concurrent))
+      const ordered = scenarios.toSorted((one, other) => Number(one.concurrent) - Number(other.concurrent))
       describe(name, () => {
         for (const [index, { title, body, concurrent }] of ordered.entries())
           if (index % every === first) it(title, { concurrent }, body)

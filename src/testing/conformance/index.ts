@@ -9,18 +9,14 @@ import { outcomes } from './administration/outcomes.js'
 import { pausing } from './administration/pausing.js'
 import { purging } from './administration/purging.js'
 import { settings } from './administration/settings.js'
-import { asyncContexts } from './consumers/async-contexts.js'
 import { atMostOnce } from './consumers/at-most-once.js'
-import { autoAck } from './consumers/auto-ack.js'
 import { batches } from './consumers/batches.js'
-import { claimsAndWork } from './consumers/claims-and-work.js'
 import { composedFlows } from './consumers/composed-flows.js'
 import { concurrency } from './consumers/concurrency.js'
 import { handOvers } from './consumers/hand-overs.js'
 import { limitedFlows } from './consumers/limited-flows.js'
 import { settling } from './consumers/settling.js'
 import { waiting } from './consumers/waiting.js'
-import { whatHandlersReturn } from './consumers/what-handlers-return.js'
 import { claimLimits } from './driver/claim-limits.js'
 import { featureFlags } from './driver/feature-flags.js'
 import { lifecycle } from './driver/lifecycle.js'
@@ -28,7 +24,6 @@ import { lifecycleRules } from './driver/lifecycle-rules.js'
 import { requests } from './driver/requests.js'
 import { crashes } from './failures/crashes.js'
 import { endedLeases } from './failures/ended-leases.js'
-import { failurePolicies } from './failures/failure-policies.js'
 import { leaseLimits } from './failures/lease-limits.js'
 import { leasesSideBySide } from './failures/leases-side-by-side.js'
 import { lostReplies } from './failures/lost-replies.js'
@@ -52,7 +47,6 @@ import { priorities } from './messages/priorities.js'
 import { replacing } from './messages/replacing.js'
 import { replies } from './messages/replies.js'
 import { topics } from './messages/topics.js'
-import { calledOffWork } from './stopping/called-off-work.js'
 import { cancelling } from './stopping/cancelling.js'
 import { closing } from './stopping/closing.js'
 import { closingTogether } from './stopping/closing-together.js'
@@ -85,8 +79,6 @@ const CONCERNS: readonly Concern[] = [
   cancelling,
   leaving,
   settling,
-  whatHandlersReturn,
-  failurePolicies,
   enqueueing,
   replacing,
   requeueing,
@@ -101,8 +93,6 @@ const CONCERNS: readonly Concern[] = [
   priorities,
   concurrency,
   batches,
-  claimsAndWork,
-  calledOffWork,
   closing,
   closingTogether,
   pausing,
@@ -122,7 +112,6 @@ const CONCERNS: readonly Concern[] = [
   limitedFlows,
   expiry,
   atMostOnce,
-  autoAck,
   forwarding,
   fanOut,
   topics,
@@ -132,7 +121,6 @@ const CONCERNS: readonly Concern[] = [
   explaining,
   endings,
   composedFlows,
-  asyncContexts,
   handOvers,
   lostReplies,
   featureFlags,

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
-import { BackendError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
@@ -76,26 +75,6 @@ export const depths: Concern = {
       assert.ok((await queue.stats()).oldestReadyAgeMs >= oldestReadyAgeMs, 'the old one is still there')
       await (await nextNow(queue)).ack()
       assert.equal((await queue.stats()).oldestReadyAgeMs, 0)
-    }),
-
-    scenario('stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a')
-      for (const ask of [() => queue.stats(), () => queue.size()]) {
-        const error = new BackendError('cannot read')
-        bench.backend.inject({ verb: 'stats', kind: 'fail-request', error })
-        await assert.rejects(ask(), (rejected) => rejected === error)
-        bench.backend.inject({ verb: 'stats', kind: 'fail-reply', error })
-        await assert.rejects(ask(), (rejected) => rejected === error)
-      }
-      assert.equal(await queue.size(), 1)
-    }),
-
-    scenario('stats() tries again when the store cannot be read for a moment', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a')
-      bench.backend.inject({ verb: 'stats', kind: 'fail-request', times: 3 })
-      assert.equal(await within(5_000, 'the size', queue.size()), 1)
     }),
 
     ...[1, 2, 3].map((seed) =>

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { PayloadError } from '../../../contract/errors.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
@@ -209,15 +208,6 @@ export const outcomes: Concern = {
       }
     }),
 
-    scenario('a result that JSON would change is refused, and the message stays claimed', async (bench) => {
-      const { queue, delivery } = await claimed(bench)
-      await assert.rejects(delivery.ack(new Map()), PayloadError)
-      await assert.rejects(delivery.ack({ at: 1n }), PayloadError)
-      assert.equal(delivery.settled, false)
-      assert.equal(await delivery.ack('fine'), 'settled')
-      assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'fine' })
-    }),
-
     scenario('only a handler with storeResult stores its result', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
@@ -258,7 +248,7 @@ export const outcomes: Concern = {
 }
 
 /** Claims message 'a' in one process. Another process can ask for its outcome. */
-async function claimed(bench: Bench) {
+export async function claimed(bench: Bench) {
   const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 2_000) })
   const peer = await bench.peer(queue)
   await queue.enqueue('a', { id: 'a' })

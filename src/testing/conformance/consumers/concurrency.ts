@@ -1,18 +1,14 @@
 import assert from 'node:assert/strict'
-import { getEventListeners } from 'node:events'
-import { Observable } from 'rxjs'
 import type { Delivery } from '../../../contract/delivery.js'
-import type { Backend, BackendOwner } from '../../../contract/driver.js'
-import { batch } from '../../../operators/batch.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, gate, nextNow, receive, stopwatch, throughout } from '../steps.js'
-import { callsOf, pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
+import { assertDepth, filled, gate, nextNow, receive, throughout } from '../steps.js'
+import { callsOf, pass, range, shortLeaseMs, soon, until } from '../wait.js'
 
-/** A consumer claims only as many messages as it can work on, and waits share their listeners. */
+/** A consumer claims only as many messages as it can work on. */
 export const concurrency: Concern = {
   name: 'concurrency',
   scenarios: [
@@ -51,7 +47,7 @@ export const concurrency: Concern = {
     scenario('an RxJS subscriber never holds more than its credit', async (bench) => {
       const queue = await filled(bench, 20)
       const watch = await watchClaimed(bench, queue)
-      const held: Delivery<string>[] = []
+      const held: Delivery<number>[] = []
       const subscription = queue.source({ credit: 3 }).subscribe((delivery) => held.push(delivery))
       let acked = 0
       while (acked < 20) {
@@ -108,18 +104,6 @@ export const concurrency: Concern = {
       await assertDepth(queue, { ready: 9, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 200)
-      const queue = await filled(bench, 3, { leaseMs })
-      const held = await nextNow(queue)
-      await until('renewals go on', () => callsOf(bench.backend, 'renew') >= 2)
-      await held.ack()
-      await pass(leaseMs / 2)
-      const renewals = callsOf(bench.backend, 'renew')
-      await pass(2 * leaseMs)
-      assert.equal(callsOf(bench.backend, 'renew'), renewals)
-    }),
-
     scenario('a slow consumer of a full queue claims one message at a time', async (bench) => {
       const queue = await filled(bench, 500)
       const watch = await watchClaimed(bench, queue)
@@ -132,86 +116,6 @@ export const concurrency: Concern = {
       }
       assert.ok((await watch.stop()) <= 1, `${await watch.stop()} were claimed at once`)
       await assertDepth(queue, { ready: 480, claimed: 0 })
-    }),
-
-    scenario('many waits on one signal share one listener and one subscription, and leave none', async (bench) => {
-      const shared = observed(bench.backend)
-      const queue = bench.queue({ backend: shared.backend })
-      const { signal, abort } = controlled()
-      const warnings = await warningsDuring(async () => {
-        const waits = range(20).map(() => assert.rejects(queue.receive({ signal }), { name: 'AbortError' }))
-        await pass(30)
-        assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
-        assert.equal(shared.subscriptions(), 1)
-        abort()
-        await soon('all waits end', Promise.all(waits))
-      })
-      assert.deepEqual(warnings, [])
-      assert.equal(getEventListeners(signal, 'abort').length, 0)
-      assert.equal(shared.subscriptions(), 0)
-      assert.equal(shared.mostSubscriptions(), 1)
-    }),
-
-    scenario('waits that receive a message leave no listener on their signal', async (bench) => {
-      const shared = observed(bench.backend)
-      const queue = bench.queue({ backend: shared.backend })
-      const { signal } = controlled()
-      const waits = range(12).map(() => queue.receive({ signal, timeoutMs: 5_000 }))
-      await pass(20)
-      await queue.enqueueAll(range(12).map((n) => ({ payload: String(n) })))
-      const deliveries = await soon('each waiter gets one', Promise.all(waits))
-      assert.equal(new Set(deliveries.map((delivery) => delivery?.payload)).size, 12)
-      for (const delivery of deliveries) assert.equal(await delivery?.ack(), 'settled')
-      assert.equal(getEventListeners(signal, 'abort').length, 0)
-      await until('the subscription is given up', () => shared.subscriptions() === 0)
-    }),
-
-    scenario('a thousand consecutive waits leave no listener and no subscription', async (bench) => {
-      const shared = observed(bench.backend)
-      const queue = bench.queue({ backend: shared.backend })
-      const { signal } = controlled()
-      const warnings = await warningsDuring(async () => {
-        for (const _ of range(bench.features.exactHints ? 1_000 : 100)) await queue.receive({ signal, timeoutMs: 0 })
-        await queue.receive({ signal, timeoutMs: 10 })
-      })
-      assert.deepEqual(warnings, [])
-      assert.equal(getEventListeners(signal, 'abort').length, 0)
-      assert.equal(shared.subscriptions(), 0)
-    }),
-
-    scenario('sources, outcomes and receives share one listener on a signal', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a', { id: 'a', delayMs: 60_000 })
-      const { signal, abort } = controlled()
-      const warnings = await warningsDuring(async () => {
-        const waits = range(10).flatMap(() => [
-          assert.rejects(queue.receive({ signal }), { name: 'AbortError' }),
-          assert.rejects(queue.outcome('a', { signal }), { name: 'AbortError' }),
-          assert.rejects(iterated(queue, signal), { name: 'AbortError' }),
-        ])
-        await pass(30)
-        assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
-        abort()
-        await soon('all waits end', Promise.all(waits))
-      })
-      assert.deepEqual(warnings, [])
-      assert.equal(getEventListeners(signal, 'abort').length, 0)
-    }),
-
-    scenario('a batch that does not fill up is delivered when its time is over', async (bench) => {
-      const queue = await filled(bench, 2)
-      const clock = stopwatch()
-      const iterator = pipe(queue.source(), batch({ size: 5, withinMs: 150 }))[Symbol.asyncIterator]()
-      const { value } = await soon('a batch', iterator.next())
-      const tookMs = clock()
-      assert.deepEqual(
-        value?.map(({ payload }) => payload),
-        ['0', '1'],
-      )
-      assert.ok(tookMs >= 100 && tookMs <= 150 + SLACK_MS, `after ${tookMs} ms`)
-      for (const delivery of value ?? []) assert.equal(await delivery.ack(), 'settled')
-      await soon('the iterator ends', Promise.resolve(iterator.return?.()))
-      await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 2 })
     }),
 
     scenario('when as many messages arrive as consumers wait, each consumer gets one', async (bench) => {
@@ -237,7 +141,7 @@ interface Hold {
 /** Checks that the second of two messages stays ready while a consumer works on the first. */
 async function secondStaysFree(
   bench: Bench,
-  consume: (queue: Queue<string>, hold: Hold) => () => Promise<unknown>,
+  consume: (queue: Queue<number>, hold: Hold) => () => Promise<unknown>,
 ): Promise<void> {
   const queue = await filled(bench, 2)
   const peer = await bench.peer(queue)
@@ -255,7 +159,7 @@ async function secondStaysFree(
   await soon('the handler starts', started.opened)
   await throughout(50, async () => (await peer.stats()).claimed === 1, 'one alone is claimed')
   const second = await nextNow(peer)
-  assert.deepEqual([second.payload, second.attempt, second.deliveryCount], ['1', 1, 1])
+  assert.deepEqual([second.payload, second.attempt, second.deliveryCount], [1, 1, 1])
   await second.ack()
   go.open()
   await until('the first is acked', async () => (await peer.stats()).ackedTotal === 2)
@@ -263,21 +167,7 @@ async function secondStaysFree(
   await soon('the consumer ends', finish())
 }
 
-async function filled(
-  bench: Bench,
-  count: number,
-  options: Parameters<Bench['queue']>[0] = {},
-): Promise<Queue<string>> {
-  const queue = bench.queue<string>(options as object)
-  await queue.enqueueAll(range(count).map((n) => ({ payload: String(n) })))
-  return queue
-}
-
-async function iterated(queue: Queue<string>, signal: AbortSignal): Promise<void> {
-  for await (const _ of queue.source({ signal })) assert.fail('nothing is there')
-}
-
-function controlled(): { readonly signal: AbortSignal; abort(): void } {
+export function controlled(): { readonly signal: AbortSignal; abort(): void } {
   const controller = new AbortController()
   return { signal: controller.signal, abort: () => controller.abort() }
 }
@@ -316,45 +206,5 @@ async function watchClaimed<T>(bench: Bench, queue: Queue<T>): Promise<{ stop():
       stopped = true
       return watching
     },
-  }
-}
-
-/** Wraps a backend and counts the subscriptions to its hints. */
-function observed(backend: Backend) {
-  let now = 0
-  let most = 0
-  const open = (queue: string, owner: BackendOwner) => {
-    const driver = backend.open(queue, owner)
-    const arrivals = () =>
-      new Observable<never>((observer) => {
-        now += 1
-        most = Math.max(most, now)
-        const subscription = (driver.arrivals() as Observable<never>).subscribe(observer)
-        return () => {
-          now -= 1
-          subscription.unsubscribe()
-        }
-      })
-    return { ...driver, arrivals }
-  }
-  return {
-    backend: { ...backend, open },
-    subscriptions: () => now,
-    mostSubscriptions: () => most,
-  }
-}
-
-/** Returns the names of the warnings that the process emits while `work` runs. */
-async function warningsDuring(work: () => Promise<void>): Promise<string[]> {
-  const names: string[] = []
-  const note = ({ name }: Error) => names.push(name)
-  process.on('warning', note)
-  try {
-    await work()
-    // Node emits warnings a turn later.
-    await pass(5)
-    return names
-  } finally {
-    process.off('warning', note)
   }
 }

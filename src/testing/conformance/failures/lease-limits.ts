@@ -1,14 +1,10 @@
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
-import { InvalidOptionError, LeaseLostError } from '../../../contract/errors.js'
+import { LeaseLostError } from '../../../contract/errors.js'
 import type { QueueSource } from '../../../contract/source.js'
-import { mergeMap } from '../../../operators/merge-map.js'
-import { mergeMapSettled as settling } from '../../../operators/merge-map-settled.js'
-import { pipe } from '../../../pipe.js'
-import { collect } from '../../../sinks/collect.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, gate, nextNow, receive, recorded, stopwatch, throughout } from '../steps.js'
-import { all, EARLY_MS, pass, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
+import { assertDepth, nextNow, receive, recorded, stopwatch, throughout } from '../steps.js'
+import { all, EARLY_MS, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
 
 /** A lease ends when its consumer cannot renew it, and after `maxLeaseMs`. */
 export const leaseLimits: Concern = {
@@ -47,50 +43,6 @@ export const leaseLimits: Concern = {
       await assertDepth(peer, { ackedTotal: 1, ready: 0, claimed: 0 })
     }),
 
-    scenario(
-      'after a handler has blocked the event loop for too long, its signal aborts before its next await continues',
-      async (bench) => {
-        const leaseMs = shortLeaseMs(bench.features, 200)
-        const queue = bench.queue({ leaseMs })
-        await queue.enqueue('a')
-        const seen: unknown[] = []
-        const handler = async (delivery: Delivery<string>) => {
-          if (delivery.attempt > 1) return
-          const { signal } = delivery
-          block(2 * leaseMs)
-          await Promise.resolve()
-          // `delivery.settled` notices the lost lease at once. A signal that user code holds already aborts with the next timers.
-          seen.push(delivery.signal.aborted)
-          await pass(1)
-          seen.push(signal.aborted)
-        }
-        const ends = await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), settling(handler, 1))))
-        assert.deepEqual(seen, [true, true])
-        assert.deepEqual(
-          ends.map(({ outcome, delivery }) => `${delivery.attempt} ${outcome}`),
-          ['1 lost', '2 acked'],
-        )
-        await assertDepth(queue, { ackedTotal: 1, claimed: 0, ready: 0 })
-      },
-    ),
-
-    scenario('a claimed message whose lease ends while the event loop is blocked is not delivered', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 200)
-      const queue = bench.queue({ leaseMs })
-      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-      const starts: string[] = []
-      let first = true
-      const handler = ({ payload, attempt }: Delivery<string>) => {
-        starts.push(`${payload}${attempt}`)
-        if (!first) return
-        first = false
-        block(2 * leaseMs)
-      }
-      await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 2))))
-      assert.ok(!starts.includes('b1'), `b was started under a lease that had ended: ${starts}`)
-      await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
-    }),
-
     scenario('a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const maxLeaseMs = 2 * leaseMs
@@ -113,42 +65,6 @@ export const leaseLimits: Concern = {
       assert.equal(await second.ack(), 'settled')
     }),
 
-    scenario('progress() starts maxLeaseMs anew', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 300)
-      const queue = bench.queue({ leaseMs })
-      await queue.enqueue('a')
-      const source = queue.source({ maxLeaseMs: 1.5 * leaseMs })
-      const delivery = await firstOf(source)
-      const clock = stopwatch()
-      while (clock() < 3 * leaseMs) {
-        delivery.progress()
-        await pass(leaseMs / 6)
-      }
-      assert.equal(delivery.signal.aborted, false)
-      assert.equal(await delivery.ack(), 'settled')
-      await soon('the source stops', source.stop())
-      await assertDepth(queue, { ackedTotal: 1, ready: 0 })
-    }),
-
-    scenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 250)
-      const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
-      await queue.enqueueAll([{ payload: 'stuck' }, { payload: 'b' }, { payload: 'c' }])
-      const never = gate()
-      const seen: string[] = []
-      const handler = async ({ payload }: Delivery<string>) => {
-        seen.push(payload)
-        if (payload === 'stuck') await never.opened
-      }
-      const source = queue.source({ maxLeaseMs: 2 * leaseMs })
-      const subscription = pipe(source, mergeMap(handler, 2)).subscribe()
-      await until('the others are handled', async () => (await queue.stats()).ackedTotal === 2)
-      await until('the stuck one is dead', async () => (await queue.stats()).dead === 1)
-      assert.deepEqual(seen, ['stuck', 'b', 'c'])
-      never.open()
-      subscription.unsubscribe()
-    }),
-
     scenario('extend() extends the lease from now, and the delivery shows its end', async (bench) => {
       const { delivery } = await claimed(bench, 500)
       const before = delivery.leaseExpiresAt
@@ -168,18 +84,6 @@ export const leaseLimits: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 400)
-      const queue = bench.queue({ leaseMs })
-      await queue.enqueue('a')
-      const source = queue.source({ maxLeaseMs: 10 * leaseMs })
-      const delivery = await firstOf(source)
-      assert.equal(await delivery.extend(11 * leaseMs), 'capped')
-      assert.equal(delivery.settled, false)
-      assert.equal(await delivery.extend(5 * leaseMs), 'extended')
-      assert.equal(await delivery.ack(), 'settled')
-    }),
-
     scenario('the lease of a settled, lost or purged message cannot be extended', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'settled' }, { payload: 'purged' }])
@@ -193,14 +97,6 @@ export const leaseLimits: Concern = {
       block(1.5 * leaseMs)
       assert.equal(await delivery.extend(1_000), 'stale')
     }),
-
-    ...[0, -1, Number.NaN, Number.POSITIVE_INFINITY].map((ms) =>
-      scenario(`an extension by ${ms} ms is refused`, async (bench) => {
-        const { delivery } = await claimed(bench, 5_000)
-        await assert.rejects(delivery.extend(ms), InvalidOptionError)
-        assert.equal(await delivery.ack(), 'settled')
-      }),
-    ),
 
     scenario('a listing in another process shows progress within a second, and events at once', async (bench) => {
       const queue = bench.queue()
@@ -230,11 +126,11 @@ export const leaseLimits: Concern = {
 }
 
 /** Blocks the event loop. */
-function block(ms: number): void {
+export function block(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
-async function claimed(bench: Bench, lease: number) {
+export async function claimed(bench: Bench, lease: number) {
   const leaseMs = shortLeaseMs(bench.features, lease)
   const queue = bench.queue({ leaseMs })
   await queue.enqueue('a')
@@ -242,7 +138,7 @@ async function claimed(bench: Bench, lease: number) {
 }
 
 /** Returns the first delivery of a source, and requests no other. */
-async function firstOf<T>(source: QueueSource<T>): Promise<Delivery<T>> {
+export async function firstOf<T>(source: QueueSource<T>): Promise<Delivery<T>> {
   const { value } = await soon('a delivery', source[Symbol.asyncIterator]().next())
   assert.ok(value)
   return value

@@ -2,21 +2,10 @@
  * Leases of different lengths in one process.
  */
 import assert from 'node:assert/strict'
-import {
-  batch,
-  type Delivery,
-  forEach,
-  LeaseLostError,
-  MillraceError,
-  pipe,
-  type Queue,
-  type QueueSource,
-  type SourceOptions,
-} from '../../../index.js'
-import type { FaultKind } from '../../faulty-backend.js'
+import { type Delivery, LeaseLostError, type Queue, type QueueSource, type SourceOptions } from '../../../index.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, filled, nextNow } from '../steps.js'
-import { pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
+import { pass, shortLeaseMs, soon, until } from '../wait.js'
 
 /** Each lease is renewed in time, and each ends in time, whatever the other leases are. */
 export const leasesSideBySide: Concern = {
@@ -76,54 +65,11 @@ export const leasesSideBySide: Concern = {
       assert.ok(delivery.signal.reason instanceof LeaseLostError)
       assert.equal(await delivery.ack(), 'stale')
     }),
-
-    scenario('every signal has aborted when a loop that held three deliveries is left', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
-      const iterator = queue.source()[Symbol.asyncIterator]()
-      const results = await soon('three deliveries', Promise.all(range(3).map(() => iterator.next())))
-      await soon('the loop is left', Promise.resolve(iterator.return?.()))
-      assertAborted(results.flatMap(({ value }) => value ?? []))
-    }),
-
-    scenario('every signal has aborted when a loop is left in the middle of a batch', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
-      let held: readonly Delivery<number>[] = []
-      for await (const deliveries of pipe(queue.source(), batch({ size: 3, withinMs: 10_000 }))) {
-        held = deliveries
-        await deliveries[0]?.ack()
-        break
-      }
-      assertAborted(held.slice(1))
-      await assertDepth(queue, { ackedTotal: 1, claimed: 0 })
-    }),
-
-    scenario('every signal has aborted when a function throws at a batch', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
-      let held: readonly Delivery<number>[] = []
-      const failing = forEach(pipe(queue.source(), batch({ size: 3, withinMs: 10_000 })), (deliveries) => {
-        held = deliveries
-        throw new Error('at the batch')
-      })
-      await assert.rejects(soon('it ends', failing), /at the batch/)
-      assertAborted(held)
-      await assertDepth(queue, { claimed: 0 })
-    }),
-
-    ...(['drop-request', 'drop-reply', 'fail-request'] as const).map((kind: FaultKind) =>
-      scenario(`an extension by ten minutes ends with its lease where the store fails it (${kind})`, async (bench) => {
-        const { queue, leaseMs } = await leased(bench, 1)
-        const delivery = await nextNow(queue)
-        bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
-        const answer = delivery.extend(600_000).catch((error: unknown) => error)
-        const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
-        assert.ok(error instanceof MillraceError, `it answered ${error}`)
-      }),
-    ),
   ],
 }
 
 /** Makes a queue with `count` messages. Its leases are short unless the test gives others. */
-async function leased(bench: Bench, count: number, ownLeaseMs?: number) {
+export async function leased(bench: Bench, count: number, ownLeaseMs?: number) {
   const leaseMs = shortLeaseMs(bench.features, 500)
   return { queue: await filled(bench, count, { leaseMs: ownLeaseMs ?? leaseMs }), leaseMs }
 }
@@ -156,9 +102,4 @@ function taker(source: QueueSource<number>): () => Promise<Delivery<number>> {
     assert.ok(value)
     return value
   }
-}
-
-function assertAborted(deliveries: readonly Delivery<number>[]): void {
-  assert.ok(deliveries.length > 0)
-  for (const { payload, signal } of deliveries) assert.equal(signal.aborted, true, `the signal of message ${payload}`)
 }

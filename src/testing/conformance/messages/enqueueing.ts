@@ -173,12 +173,6 @@ async function neverSeenInPart(bench: Bench): Promise<void> {
   await assertDepths(queue, { ready: 90, enqueuedTotal: 90 })
 }
 
-async function nothingIsNoIo(bench: Bench): Promise<void> {
-  const queue = bench.queue()
-  assert.deepEqual(await queue.enqueueAll([]), [])
-  assert.deepEqual(bench.backend.calls, [])
-}
-
 async function keepsBatchOrder(bench: Bench): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
@@ -280,7 +274,6 @@ export const enqueueing: Concern = {
       scenario(`nothing of a batch is stored when its third entry ${why}`, (bench) => allOrNothing(bench, why)),
     ),
     scenario('nobody ever sees a part of a batch', neverSeenInPart),
-    scenario('an empty batch does no I/O', nothingIsNoIo),
     scenario('a batch keeps its order, behind older messages and before newer ones', keepsBatchOrder),
     scenario('a batch over the limit is refused with the name of the limit', overTheCount, {
       text: 'with a finite maxBatch',

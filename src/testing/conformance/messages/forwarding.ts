@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
-import { BackendError, LimitError, QueueFullError } from '../../../contract/errors.js'
+import { LimitError, QueueFullError } from '../../../contract/errors.js'
 import { deadLetter } from '../../../operators/dead-letter.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { retryLater } from '../../../operators/retry-later.js'
@@ -51,28 +51,12 @@ export const forwarding: Concern = {
       ),
     ),
 
-    scenario('a forward that the backend refuses changes neither queue', async (bench) => {
-      const { queue, target, delivery } = await claimed(bench)
-      const error = new BackendError('read-only')
-      bench.backend.inject({ verb: 'settle', kind: 'fail-request', error })
-      await assert.rejects(delivery.forward(target, { from: 'a' }), (rejected) => rejected === error)
-      await assertDepth(queue, { claimed: 1, forwardedTotal: 0 })
-      await assertDepth(target, { enqueuedTotal: 0 })
-    }),
-
     scenario('a forward under a lost claim stores nothing', async (bench) => {
       const { queue, target, delivery } = await claimed(bench)
       await queue.purge({ state: 'claimed' })
       assert.equal(await delivery.forward(target, { from: 'a' }), 'stale')
       await assertDepth(target, { enqueuedTotal: 0 })
       await assertDepth(queue, { forwardedTotal: 0, purgedTotal: 1 })
-    }),
-
-    scenario('a message is forwarded once, however often forward() is called', async (bench) => {
-      const { target, delivery } = await claimed(bench)
-      const answers = await Promise.all(range(4).map(() => delivery.forward(target, { from: 'a' })))
-      assert.deepEqual(answers.sort(), ['already-settled', 'already-settled', 'already-settled', 'settled'])
-      await assertDepth(target, { ready: 1 })
     }),
 
     scenario('a forward with an id that the other queue knows acks the message and stores nothing', async (bench) => {
@@ -135,22 +119,6 @@ export const forwarding: Concern = {
       await assert.rejects(delivery.forward(target, 'x'.repeat(50)), LimitError)
       assert.equal(await delivery.ack(), 'settled')
       await assertDepth(queue, { ackedTotal: 1, forwardedTotal: 0 })
-    }),
-
-    scenario('a handler that does not await a refused forward has failed, and frees its lane', async (bench) => {
-      const [queue, full] = [bench.queue(), await fullQueue(bench)]
-      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-      const refusals: unknown[] = []
-      const handler = (delivery: Delivery<string>) => {
-        void delivery.forward(full, 'moved').catch((error) => refusals.push(error))
-      }
-      const flow = pipe(queue.source({ until: 'empty' }), retryLater({ baseMs: 60_000 }), mergeMap(handler, 1))
-      await soon('the lane is free again', run(flow))
-      assert.deepEqual(
-        refusals.map((error) => error instanceof QueueFullError),
-        [true, true],
-      )
-      await assertDepth(queue, { ready: 0, delayed: 2, claimed: 0, dead: 0 })
     }),
 
     scenario('a full dead-letter queue refuses a message, which stays in its own queue', async (bench) => {
@@ -281,7 +249,7 @@ export const forwarding: Concern = {
   ],
 }
 
-async function claimed(bench: Bench) {
+export async function claimed(bench: Bench) {
   const queue = bench.queue()
   const target = bench.queue<unknown>()
   await queue.enqueue('a', { id: 'a' })
@@ -293,7 +261,7 @@ async function elsewhere(bench: Bench): Promise<Queue<string>> {
   return bench.queue({ backend: await bench.client() })
 }
 
-async function fullQueue(bench: Bench) {
+export async function fullQueue(bench: Bench) {
   const queue = bench.queue({ limits: { maxLength: 1 } })
   await queue.enqueue('there already')
   return queue

@@ -4,7 +4,7 @@ import type { QueueOptions } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.js'
-import { all, callsOf, pass, range } from '../wait.js'
+import { all, pass, range } from '../wait.js'
 
 /** A queue counts messages and bytes exactly, and keeps its limits. */
 export const limits: Concern = {
@@ -176,20 +176,6 @@ export const limits: Concern = {
       await queue.enqueue('a', { headers: { small: 'x' } })
     }),
 
-    scenario('a payload above the limit is refused with its whole batch', async (bench) => {
-      const queue = bench.queue({ limits: { maxPayloadBytes: 20 } })
-      await assert.rejects(queue.enqueue('x'.repeat(19)), (error) => isTooLarge(error, 20, 21))
-      await assert.rejects(queue.enqueueAll([{ payload: 'a' }, { payload: 'x'.repeat(30) }]), LimitError)
-      assert.equal(callsOf(bench.backend, 'enqueue'), 0)
-      await queue.enqueue('x'.repeat(18))
-      await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
-    }),
-
-    scenario('the limit counts bytes, not characters', async (bench) => {
-      const queue = bench.queue({ limits: { maxPayloadBytes: 20 } })
-      await assert.rejects(queue.enqueue('🐟'.repeat(5)), LimitError)
-    }),
-
     scenario('without options a queue takes payloads up to 1 MiB', async (bench) => {
       const queue = bench.queue()
       await assert.rejects(queue.enqueue('x'.repeat(1_048_575)), (error) => isTooLarge(error, 1_048_576, 1_048_577))
@@ -310,7 +296,7 @@ function isFull(error: unknown, limit: string, maximum: number): boolean {
   return true
 }
 
-function isTooLarge(error: unknown, maximum: number, value: number): boolean {
+export function isTooLarge(error: unknown, maximum: number, value: number): boolean {
   assert.ok(error instanceof LimitError, `${error}`)
   assert.deepEqual([error.limit, error.maximum, error.value], ['maxPayloadBytes', maximum, value])
   return true

@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict'
 import { bytes, type Codec, json } from '../../../contract/codec.js'
-import { PayloadError, SchemaError, type SchemaIssue } from '../../../contract/errors.js'
-import type { QueueOptions } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, nextNow, recorded } from '../steps.js'
-import { all, callsOf, pass, range, soon, until, within } from '../wait.js'
+import { all, callsOf, range, soon, until, within } from '../wait.js'
 
 /** Payloads come back unchanged, and one that does not decode stops nothing. */
 export const payloads: Concern = {
@@ -51,25 +49,6 @@ export const payloads: Concern = {
       await queue.enqueue('good')
       const delivery = await soon('the wait ends', queue.receive({ timeoutMs: 5_000 }))
       assert.equal(delivery?.payload, 'good')
-    }),
-
-    scenario('a stored payload that does not fit the schema becomes a dead letter with the reason', (bench) =>
-      refusedBySchema(bench, (value) => verdict(value)),
-    ),
-
-    scenario('an async schema makes the same dead letter', (bench) =>
-      refusedBySchema(bench, async (value) => {
-        await pass(2)
-        return verdict(value)
-      }),
-    ),
-
-    scenario('enqueue() rejects a payload that does not fit the schema, and stores nothing', async (bench) => {
-      const queue = bench.queue({ schema: schema(verdict) })
-      await assert.rejects(queue.enqueue('bad'), SchemaError)
-      await assert.rejects(queue.enqueueAll([{ payload: 'good' }, { payload: 'bad' }]), SchemaError)
-      assert.equal(callsOf(bench.backend, 'enqueue'), 0)
-      await assertDepth(queue, { enqueuedTotal: 0 })
     }),
 
     scenario('a message that does not decode is dead once, also after a requeue', async (bench) => {
@@ -171,16 +150,6 @@ export const payloads: Concern = {
       for (const id of ids) assert.equal((await queue.outcome(id)).state, 'done', JSON.stringify(id))
     }),
 
-    ...refusals().map(([what, value, field]) =>
-      scenario(`${what} is refused before any I/O, because JSON would change it`, async (bench) => {
-        const queue = bench.queue<unknown>({ codec: json() })
-        const refusal = (error: unknown) => error instanceof PayloadError && error.field === field
-        await assert.rejects(queue.enqueue(value), refusal)
-        await assert.rejects(queue.enqueueAll([{ payload: 1 }, { payload: value }]), refusal)
-        assert.deepEqual(bench.backend.calls, [])
-      }),
-    ),
-
     scenario('keys and headers come back unchanged, wherever they are shown', async (bench) => {
       const queue = bench.queue()
       const key = 'customer/ü🐟 7'
@@ -229,35 +198,9 @@ async function poisoned(bench: Bench, count = 1) {
 }
 
 /** Opens the same queue with the right codec. */
-async function twin(bench: Bench, queue: Queue<string>, options: object = {}) {
+export async function twin(bench: Bench, queue: Queue<string>, options: object = {}) {
   const reader = await bench.peer<string>(queue, { codec: json<string>(), backend: bench.backend, ...options })
   return reader
-}
-
-async function refusedBySchema(bench: Bench, check: (value: unknown) => Verdict | Promise<Verdict>): Promise<void> {
-  const writer = bench.queue()
-  await writer.enqueueAll([{ payload: 'bad', id: 'bad' }, { payload: 'good' }])
-  const queue = await twin(bench, writer, { schema: schema(check) })
-  const delivery = await soon('the wait ends', queue.receive({ timeoutMs: 5_000 }))
-  assert.equal(delivery?.payload, 'good')
-  await delivery.ack()
-  await until('the other is dead', async () => (await queue.stats()).dead === 1)
-  const [letter] = await all(queue.deadLetters)
-  assert.equal(letter?.id, 'bad')
-  assert.match(letter.reason, /must be good/)
-  assert.equal(Buffer.from(letter.bytes).toString(), '"bad"')
-}
-
-type Schema = NonNullable<QueueOptions<string>['schema']>
-
-type Verdict = { readonly value: string; readonly issues?: undefined } | { readonly issues: readonly SchemaIssue[] }
-
-function verdict(value: unknown): Verdict {
-  return value === 'bad' ? { issues: [{ message: 'must be good' }] } : { value: String(value) }
-}
-
-function schema(validate: (value: unknown) => Verdict | Promise<Verdict>): Schema {
-  return { '~standard': { version: 1, vendor: 'conformance', validate } }
 }
 
 function byteStrings(): Uint8Array[] {
@@ -270,26 +213,6 @@ function byteStrings(): Uint8Array[] {
     Uint8Array.from(range(256)),
     Buffer.from('in the middle of a pool').subarray(3, 9),
     new Uint8Array(70_000).map((_, index) => index % 251),
-  ]
-}
-
-function refusals(): [what: string, value: unknown, field: string][] {
-  const cycle: Record<string, unknown> = {}
-  cycle['self'] = [cycle]
-  class Money {
-    readonly cents = 1
-  }
-  return [
-    ['a bigint', 1n, 'payload'],
-    ['a Date', { at: new Date(0) }, 'payload.at'],
-    ['NaN', [1, Number.NaN], 'payload[1]'],
-    ['undefined', undefined, 'payload'],
-    ['a hole in an array', [undefined], 'payload[0]'],
-    ['a Map', new Map(), 'payload'],
-    ['a class instance', { price: new Money() }, 'payload.price'],
-    ['a function', { f: pass }, 'payload.f'],
-    ['a symbol', Symbol.iterator, 'payload'],
-    ['a cycle', cycle, 'payload.self[0]'],
   ]
 }
 

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
-import { InvalidOptionError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, having, scenario } from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
+import { drainDeliveries, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
 import { pass, range, seeded, shortLeaseMs } from '../wait.js'
 
 /** Lower numbers come first, and of equal ones the older message. With ageing, waiting counts too. */
@@ -60,24 +59,6 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['urgent', 'b'])
       assert.equal(await held.ack(), 'settled')
     }),
-
-    ...[65_536, -1, Number.NaN, 1.5, Number.POSITIVE_INFINITY, '1' as unknown as number].map((priority) =>
-      scenario(
-        `priority ${JSON.stringify(priority) ?? priority} (${typeof priority} ${priority}) is refused before any I/O`,
-        async (bench) => {
-          const queue = bench.queue()
-          const refusal = (error: unknown) => {
-            assert.ok(error instanceof InvalidOptionError)
-            assert.match(error.field, /priority/)
-            return Object.is(error.value, priority)
-          }
-          await assert.rejects(queue.enqueue('a', { priority }), refusal)
-          await assert.rejects(queue.enqueueAll([{ payload: 'a' }, { payload: 'b', priority }]), refusal)
-          assert.deepEqual(bench.backend.calls, [])
-          await assertDepth(queue, { enqueuedTotal: 0 })
-        },
-      ),
-    ),
 
     scenario('a message that is requeued with a delay keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)

@@ -10,12 +10,8 @@ import {
   RequestFailedError,
   RequestTimeoutError,
 } from '../../../contract/errors.js'
-import { batch } from '../../../operators/batch.js'
-import { mergeMap } from '../../../operators/merge-map.js'
-import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { consume } from '../../../sinks/consume.js'
-import { drain } from '../../../sinks/drain.js'
 import { hinted } from '../hinted.js'
 import { type Bench, type Concern, having, scenario } from '../kit.js'
 import { aborted, assertDepths, receive } from '../steps.js'
@@ -132,15 +128,6 @@ export const replies: Concern = {
       outage.remove()
       await until('the cancel', () => bench.backend.calls.includes('cancel'))
       await assertDepths(queue, { enqueuedTotal: 0 })
-    }),
-
-    scenario('no requester gets the result of a whole batch', async (bench) => {
-      const queue = bench.queue()
-      const results = Promise.all([queue.request('a'), queue.request('b')])
-      await until('both are stored', async () => (await queue.size()) === 2)
-      const answerFirst = async ([first]: readonly Delivery<string>[]) => [await first?.ack('own'), 'of the batch']
-      await drain(pipe(queue.source(), batch({ size: 2, withinMs: 60_000 }), mergeMap(answerFirst, 1)))
-      assert.deepEqual(await results, ['own', undefined])
     }),
 
     ...(['ack', 'release'] as const).map((settle) =>

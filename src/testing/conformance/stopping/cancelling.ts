@@ -113,18 +113,6 @@ async function takenAndNeverAnswered(bench: Bench, way: Way): Promise<void> {
   await assertDepths(peer, { droppedTotal: 1, enqueuedTotal: 1 })
 }
 
-async function abandonedIsTold(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
-  const queue = bench.queue({ leaseMs })
-  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
-  const source = queue.source({ credit: 2 })
-  source.subscribe()
-  await soon('the claim', fault.reached)
-  const { abandoned, released } = await within(leaseMs + SLACK_MS, 'stop()', source.stop())
-  assert.ok(abandoned > 0, 'the stop counts abandoned messages')
-  assert.equal(released, 0)
-}
-
 /** The claim is answered, but its release meets a fault. */
 async function releaseInTrouble(bench: Bench, kind: FaultKind, times: number): Promise<void> {
   const queue = bench.queue()
@@ -139,23 +127,6 @@ async function releaseInTrouble(bench: Bench, kind: FaultKind, times: number): P
   claim.release()
   assert.deepEqual(await soon('stop()', stopped), { released: 2, settledDuringGrace: 0, abandoned: 0 })
   await untouched(peer)
-}
-
-async function abortedBefore(bench: Bench): Promise<void> {
-  const queue = bench.queue()
-  const reason = new Error('before it began')
-  const signal = AbortSignal.abort(reason)
-  await rejectsAsCancelled(queue.receive({ signal }), reason)
-  await rejectsAsCancelled(queue.tryReceive({ signal }), reason)
-  await rejectsAsCancelled(queue.take({ signal }), reason)
-  await rejectsAsCancelled(queue.outcome('id', { signal }), reason)
-  await rejectsAsCancelled(queue.enqueue('x', { signal }), reason)
-  await rejectsAsCancelled(queue.enqueueAll([{ payload: 'x' }], { signal }), reason)
-  await rejectsAsCancelled(queue.source({ signal })[Symbol.asyncIterator]().next(), reason)
-  await rejectsAsCancelled(new Promise((_, reject) => queue.source({ signal }).subscribe({ error: reject })), reason)
-  await turn()
-  assert.deepEqual(bench.backend.calls, [], 'the backend was called')
-  assert.equal(getEventListeners(signal, 'abort').length, 0)
 }
 
 /** Many waits share one signal. No listener may stay on it. */
@@ -246,13 +217,11 @@ export const cancelling: Concern = {
             (bench) => neverAnswered(bench, way),
           ),
     ),
-    scenario('stop() counts the messages that it could not release', abandonedIsTold),
     scenario('a release that does not reach the store is repeated', (bench) =>
       releaseInTrouble(bench, 'fail-request', 3),
     ),
     scenario('a release whose answer is lost is applied once', (bench) => releaseInTrouble(bench, 'fail-reply', 3)),
     scenario('a release that is never answered is repeated', (bench) => releaseInTrouble(bench, 'drop-reply', 1)),
-    scenario('a signal that has already aborted causes an error without any I/O', abortedBefore),
     scenario('a wait that has ended leaves no listener on its signal', leavesNoListener),
   ],
 }

@@ -9,7 +9,7 @@ import { type Concern, scenario } from '../kit.js'
 import { assertDepth, gate, nextNow, receive, stopwatch } from '../steps.js'
 import { all, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
 
-const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
+export const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 
 /** A queue that closes ends every wait, releases all messages and claims no others. */
 export const closing: Concern = {
@@ -142,77 +142,6 @@ export const closing: Concern = {
       assert.equal((await receive(peer)).payload, 'a')
     }),
 
-    scenario('after a close every method rejects with a ClosedError, and calls no backend', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a')
-      await queue.close()
-      const calls = bench.backend.calls.length
-      const attempts: Record<string, () => Promise<unknown>> = {
-        enqueue: () => queue.enqueue('b'),
-        enqueueAll: () => queue.enqueueAll([{ payload: 'b' }]),
-        receive: () => queue.receive(),
-        tryReceive: () => queue.tryReceive(),
-        take: () => queue.take({ timeoutMs: 10 }),
-        tryTake: () => queue.tryTake(),
-        stats: () => queue.stats(),
-        size: () => queue.size(),
-        pause: () => queue.pause(),
-        resume: () => queue.resume(),
-        cancel: () => queue.cancel('a'),
-        outcome: () => queue.outcome('a'),
-        purge: () => queue.purge(),
-        configure: () => queue.configure({ maxDeliveries: 3 }),
-        source: async () => all(queue.source()),
-        peek: async () => all(queue.peek()),
-        deadLetters: () => all(queue.deadLetters),
-        'deadLetters.requeue': () => queue.deadLetters.requeue('a'),
-        'deadLetters.purge': () => queue.deadLetters.purge('a'),
-        'deadLetters.requeueAll': () => queue.deadLetters.requeueAll(),
-        'deadLetters.purgeAll': () => queue.deadLetters.purgeAll(),
-      }
-      for (const [name, attempt] of Object.entries(attempts)) await assert.rejects(attempt(), isClosed, name)
-      assert.equal(bench.backend.calls.length, calls)
-    }),
-
-    scenario('a second close gets the answer of the first, also while the first is under way', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a')
-      await nextNow(queue)
-      const both = [queue.close({ graceMs: 20 }), queue.close({ graceMs: 0 })]
-      const [first, second] = await soon('both closes end', Promise.all(both))
-      assert.deepEqual(first, { ...NOTHING, released: 1 })
-      assert.deepEqual(second, first)
-      assert.deepEqual(await queue.close(), first)
-    }),
-
-    scenario('a source that was made before the close refuses to be read', async (bench) => {
-      const queue = bench.queue()
-      const source = queue.source()
-      const iterator = source[Symbol.asyncIterator]()
-      await queue.close()
-      await assert.rejects(soon('next ends', iterator.next()), isClosed)
-      await assert.rejects(soon('the loop ends', all(source)), isClosed)
-      assert.deepEqual(await soon('stop ends', source.stop()), NOTHING)
-    }),
-
-    scenario('after the close every settlement answers stale', async (bench) => {
-      const queue = bench.queue()
-      const target = bench.queue()
-      await queue.enqueueAll(range(6).map((n) => ({ payload: String(n) })))
-      const held: Delivery<string>[] = []
-      for (const _ of range(6)) held.push(await nextNow(queue))
-      await queue.close({ graceMs: 0 })
-      const [ack, requeue, deadLetter, release, fail, forward] = held
-      assert.equal(await ack?.ack(), 'stale')
-      assert.equal(await requeue?.requeue(), 'stale')
-      assert.equal(await deadLetter?.deadLetter('no'), 'stale')
-      assert.equal(await release?.release(), 'stale')
-      assert.equal(await fail?.fail(new Error('no')), 'stale')
-      assert.equal(await forward?.forward(target, 'no'), 'stale')
-      assert.equal(await ack?.extend(1_000), 'stale')
-      await assertDepth(target, { enqueuedTotal: 0 })
-    }),
-
     ...[false, true].map((isSlow) =>
       scenario(
         `an enqueue during a close fulfils only if the message is stored (slow answers: ${isSlow})`,
@@ -271,7 +200,7 @@ async function tellTheTruth(answers: readonly PromiseSettledResult<unknown>[], q
   }
 }
 
-function isClosed(error: unknown): boolean {
+export function isClosed(error: unknown): boolean {
   assert.ok(error instanceof ClosedError, `${error} is no ClosedError`)
   assert.equal(error.code, 'ERR_MILLRACE_CLOSED')
   return true

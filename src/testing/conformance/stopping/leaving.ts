@@ -2,34 +2,22 @@
  * Consumers that stop while messages are on their way.
  */
 import assert from 'node:assert/strict'
-import { firstValueFrom, from, type Subscription, take, takeUntil, timer } from 'rxjs'
+import type { Subscription } from 'rxjs'
 import type { Delivery } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import { gap, jitteryBackend } from '../jitter.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import {
-  all,
-  assertConserved,
-  callsOf,
-  pass,
-  range,
-  seeded,
-  soon,
-  startWaiting,
-  stays,
-  until,
-  within,
-} from '../wait.js'
+import { all, assertConserved, pass, range, seeded, soon, stays, until, within } from '../wait.js'
 
 /** A consumer of a few messages. The test decides when to cancel it. */
-interface Taker {
+export interface Taker {
   /** Fulfils when all messages of the consumer are settled or released. */
   readonly done: Promise<void>
   cancel(): void
 }
 
-type Show = (delivery: Delivery<number>) => Promise<void>
+export type Show = (delivery: Delivery<number>) => Promise<void>
 
 function receiver(queue: Queue<number>, show: Show): Taker {
   const controller = new AbortController()
@@ -40,7 +28,7 @@ function receiver(queue: Queue<number>, show: Show): Taker {
   return { done, cancel: () => controller.abort() }
 }
 
-function subscriber(queue: Queue<number>, show: Show): Taker {
+export function subscriber(queue: Queue<number>, show: Show): Taker {
   const source = queue.source({ credit: 2 })
   const shown: Promise<void>[] = []
   const subscription: Subscription = source.subscribe((delivery) => void shown.push(show(delivery)))
@@ -59,16 +47,6 @@ function subscriber(queue: Queue<number>, show: Show): Taker {
       .then(() => {}),
     cancel,
   }
-}
-
-function iterator(queue: Queue<number>, show: Show): Taker {
-  const iteration = queue.source()[Symbol.asyncIterator]()
-  const next = iteration.next().then((result) => (result.done ? undefined : show(result.value)))
-  let cancelled = () => {}
-  const done = new Promise<void>((resolve) => {
-    cancelled = () => resolve(iteration.return?.().then(() => next))
-  })
-  return { done, cancel: cancelled }
 }
 
 /** How the messages of many interleavings ended. */
@@ -122,7 +100,7 @@ async function interleave(
 }
 
 /** After every interleaving each message is acked, or ready and counts as unseen. */
-function interleavings(
+export function interleavings(
   taker: (queue: Queue<number>, show: Show) => Taker,
   rounds: number,
   settlesAlways: boolean,
@@ -186,45 +164,6 @@ async function breakAfterThree(bench: Bench): Promise<void> {
   }
 }
 
-async function breakUnsettled(bench: Bench): Promise<void> {
-  const queue = bench.queue<number>()
-  await queue.enqueueAll(range(5).map((payload) => ({ payload })))
-  let last: Delivery<number> | undefined
-  for await (const delivery of queue.source()) {
-    if (delivery.payload === 2) {
-      last = delivery
-      break
-    }
-    await delivery.ack()
-  }
-  await assertDepths(queue, { ready: 2, delayed: 1, ackedTotal: 2 })
-  assert.equal(await last?.ack(), 'stale')
-  const expected = [
-    [3, 1, 1],
-    [4, 1, 1],
-    [2, 2, 2],
-  ]
-  for (const row of expected) {
-    const delivery = await receive(queue)
-    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], row)
-  }
-}
-
-async function throwInBody(bench: Bench): Promise<void> {
-  const queue = bench.queue<number>()
-  await queue.enqueueAll(range(2).map((payload) => ({ payload })))
-  const failure = new Error('in the body')
-  await assert.rejects(
-    async () => {
-      for await (const _delivery of queue.source()) throw failure
-    },
-    (error) => error === failure,
-  )
-  await assertDepths(queue, { ready: 1, delayed: 1 })
-  assert.equal((await receive(queue)).attempt, 1)
-  assert.equal((await receive(queue)).attempt, 2)
-}
-
 /** Calls `return()` while the next claim is on its way. */
 async function returnInFlight(bench: Bench): Promise<void> {
   const queue = bench.queue<number>()
@@ -245,43 +184,6 @@ async function returnInFlight(bench: Bench): Promise<void> {
   assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [1, 1, 1])
 }
 
-async function returnBeforeNext(bench: Bench): Promise<void> {
-  const queue = bench.queue<number>()
-  const iterator = queue.source()[Symbol.asyncIterator]()
-  assert.deepEqual(await iterator.return?.(), { done: true, value: undefined })
-  assert.deepEqual(await iterator.next(), { done: true, value: undefined })
-  assert.deepEqual(bench.backend.calls, [])
-}
-
-/** Checks that no consumer is left that would claim later messages. */
-async function staysAvailable(bench: Bench, leave: (queue: Queue<string>) => Promise<void>): Promise<void> {
-  const queue = bench.queue()
-  const peer = await bench.peer(queue)
-  await leave(queue)
-  const claims = callsOf(bench.backend, 'claim')
-  await peer.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
-  await pass(50)
-  assert.equal(callsOf(bench.backend, 'claim'), claims, 'something claims after unsubscribe()')
-  await assertDepths(peer, { ready: 2 })
-  for (const payload of ['first', 'second']) {
-    const delivery = await receive(peer)
-    assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 1, 1])
-  }
-}
-
-async function takeOne(bench: Bench): Promise<void> {
-  const queue = bench.queue()
-  const firstOfTwo = startWaiting(bench.backend, () => ({ value: firstValueFrom(from(queue.source()).pipe(take(1))) }))
-  const { value } = await firstOfTwo
-  await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
-  const delivery = await soon('the first', value)
-  assert.equal(delivery.payload, 'first')
-  assert.equal(await delivery.ack(), 'settled')
-  await assertDepths(queue, { ready: 1, ackedTotal: 1 })
-  const second = await receive(queue)
-  assert.deepEqual([second.payload, second.attempt, second.deliveryCount], ['second', 1, 1])
-}
-
 export const leaving: Concern = {
   name: 'leaving',
   scenarios: [
@@ -290,46 +192,7 @@ export const leaving: Concern = {
       '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
       interleavings(subscriber, 2_000, true),
     ),
-    scenario('2 000 interleavings of next(), enqueue and return() lose nothing', interleavings(iterator, 2_000, false)),
-    scenario(
-      '2 000 interleavings of receive and abort over a slow network lose nothing',
-      interleavings(receiver, 2_000, true, true),
-    ),
-    scenario(
-      '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
-      interleavings(subscriber, 1_000, true, true),
-    ),
-    scenario(
-      '1 000 interleavings of next() and return() over a slow network lose nothing',
-      interleavings(iterator, 1_000, false, true),
-    ),
     scenario('a loop that is left after three messages has claimed no fourth', breakAfterThree),
-    scenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
-    scenario('when the body of a loop throws, its message has failed', throwInBody),
     scenario('return() waits until the message of a claim on its way is released', returnInFlight),
-    scenario('return() before the first next() calls no backend', returnBeforeNext),
-    scenario('after unsubscribe() nothing claims later messages', (bench) =>
-      staysAvailable(bench, async (queue) => {
-        const subscription = await startWaiting(bench.backend, () => queue.source().subscribe())
-        subscription.unsubscribe()
-      }),
-    ),
-    scenario('after unsubscribe() from from(source) nothing claims later messages', (bench) =>
-      staysAvailable(bench, async (queue) => {
-        const subscription = await startWaiting(bench.backend, () => from(queue.source()).subscribe())
-        subscription.unsubscribe()
-      }),
-    ),
-    scenario('after takeUntil() nothing claims later messages', (bench) =>
-      staysAvailable(bench, async (queue) => {
-        await new Promise<void>((complete) => {
-          queue
-            .source()
-            .pipe(takeUntil(timer(30)))
-            .subscribe({ complete })
-        })
-      }),
-    ),
-    scenario('take(1) of RxJS claims one message, which can still be acked', takeOne),
   ],
 }

@@ -23,10 +23,10 @@ import {
   type SourceEvent,
   type Summary,
   toQueue,
-} from '../../../index.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, drainPayloads, filled, gate, nextNow } from '../steps.js'
-import { all, pass, soon } from '../wait.js'
+} from '../../../src/index.js'
+import { type Bench, type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, drainPayloads, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
+import { all, pass, soon } from '../../../src/testing/conformance/wait.js'
 
 type Policy = Operator<Delivery<number>, Delivery<number>>
 

@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict'
 import { runInNewContext } from 'node:vm'
 import { Observable, tap } from 'rxjs'
-import { collect, type Delivery, deadLetter, mergeMap, mergeMapSettled, pipe, run } from '../../../index.js'
-import { type Concern, scenario } from '../kit.js'
-import { assertDepth, filled } from '../steps.js'
-import { all, soon } from '../wait.js'
+import { collect, type Delivery, deadLetter, mergeMap, mergeMapSettled, pipe, run } from '../../../src/index.js'
+import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, filled } from '../../../src/testing/conformance/steps.js'
+import { all, soon } from '../../../src/testing/conformance/wait.js'
 
 type Fail = () => unknown
 

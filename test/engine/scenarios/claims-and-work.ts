@@ -14,10 +14,17 @@ import {
   type QueueSource,
   run,
   type StandardSchemaV1,
-} from '../../../index.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { abortedAfter, assertDepth, drainPayloads, filled, gate, nextNow } from '../steps.js'
-import { all, pass, range, shortLeaseMs, soon, stays, until } from '../wait.js'
+} from '../../../src/index.js'
+import { type Bench, type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import {
+  abortedAfter,
+  assertDepth,
+  drainPayloads,
+  filled,
+  gate,
+  nextNow,
+} from '../../../src/testing/conformance/steps.js'
+import { all, pass, range, shortLeaseMs, soon, stays, until } from '../../../src/testing/conformance/wait.js'
 
 interface Handled {
   readonly flow: Flow<string>

@@ -14,10 +14,10 @@ import {
   type Queue,
   retryLater,
   run,
-} from '../../../index.js'
-import { type Concern, scenario } from '../kit.js'
-import { abortedAfter, assertDepth, gate } from '../steps.js'
-import { range, soon, startWaiting, until } from '../wait.js'
+} from '../../../src/index.js'
+import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { abortedAfter, assertDepth, gate } from '../../../src/testing/conformance/steps.js'
+import { range, soon, startWaiting, until } from '../../../src/testing/conformance/wait.js'
 
 /** A trace or a tenant in an async context belongs to the worker, not to the process that enqueues. */
 export const asyncContexts: Concern = {

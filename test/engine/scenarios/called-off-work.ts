@@ -15,10 +15,10 @@ import {
   type QueueSource,
   retryInPlace,
   run,
-} from '../../../index.js'
-import { type Concern, scenario } from '../kit.js'
-import { aborted, abortedAfter, assertDepth, filled, gate, nextNow } from '../steps.js'
-import { range, soon } from '../wait.js'
+} from '../../../src/index.js'
+import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { aborted, abortedAfter, assertDepth, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
+import { range, soon } from '../../../src/testing/conformance/wait.js'
 
 interface Running {
   readonly flow: Flow<unknown>

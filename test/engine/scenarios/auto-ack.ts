@@ -20,10 +20,10 @@ import {
   type QueueSource,
   run,
   toQueue,
-} from '../../../index.js'
-import { type Concern, scenario } from '../kit.js'
-import { assertDepth, drainPayloads, filled } from '../steps.js'
-import { range, soon } from '../wait.js'
+} from '../../../src/index.js'
+import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, drainPayloads, filled } from '../../../src/testing/conformance/steps.js'
+import { range, soon } from '../../../src/testing/conformance/wait.js'
 
 type Source = QueueSource<number>
 

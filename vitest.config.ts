@@ -76,7 +76,7 @@ export default defineConfig({
           include: conformance,
           exclude: slow,
           // Scenarios that wait for a lease or a delay run side by side.
-          maxConcurrency: 10,
+          maxConcurrency: 8,
           testTimeout: 60_000,
           hookTimeout: 60_000,
           ...inRealTime,

@@ -94,8 +94,8 @@ export function scenario(title: string, body: Scenario['body'], needs?: Need): S
 }
 
 /**
- * A scenario that spends its time waiting, and may run beside others of its kind. It must not compute for long, block the event
- * loop or change the clock, because the short leases of its neighbours would end.
+ * A scenario that spends its time waiting, and may run beside others of its kind. It must not keep the store or the
+ * event loop busy, nor change the clock, because the short leases of its neighbours would end.
  */
 export function waitingScenario(title: string, body: Scenario['body'], needs?: Need): Scenario {
   return { ...scenario(title, body, needs), isConcurrent: true }
@@ -131,12 +131,13 @@ function register(options: ConformanceOptions, entry: Scenario, needs: readonly 
 }
 
 /** Skips the running test. Vitest and node:test pass its context as an argument, and mocha as `this`. */
-function skip(contexts: readonly unknown[], _title: string, reason: string): void {
+function skip(contexts: readonly unknown[], title: string, reason: string): void {
   for (const context of contexts as readonly ({ skip?(reason: string): void } | undefined)[]) {
     if (typeof context?.skip !== 'function') continue
     context.skip(reason)
     return
   }
+  process.emitWarning(`Not run, ${reason}: ${title}. Pass \`features\` to conformance(), or it counts as passed.`)
 }
 
 let names = 0

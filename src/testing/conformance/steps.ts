@@ -141,7 +141,11 @@ export async function makeDeadLetters(
   reason: unknown = 'for good',
 ): Promise<void> {
   await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
-  for (const _ of ids) await (await nextNow(queue)).deadLetter(reason)
+  const iterator = queue.source({ until: 'empty' })[Symbol.asyncIterator]()
+  // The claims go out together. The settlements do not, because their order is that of the dead letters.
+  for (const { value } of await Promise.all(ids.map(() => iterator.next())))
+    assert.equal(await value?.deadLetter(reason), 'settled')
+  await iterator.return?.()
 }
 
 /** Runs `work` while the system clock of this process is wrong by `offsetMs`. */

@@ -62,7 +62,7 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
 
 /** How long to wait before the next check. The pauses grow, to leave a slow store in peace. */
 function breath(waitedMs: number): number {
-  return Math.min(25, Math.max(2, waitedMs / 8))
+  return Math.min(100, Math.max(2, waitedMs / 8))
 }
 
 /** Fails if the promise settles within `ms`. */

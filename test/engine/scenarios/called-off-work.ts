@@ -16,7 +16,7 @@ import {
   retryInPlace,
   run,
 } from '../../../src/index.js'
-import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { aborted, abortedAfter, assertDepth, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
 import { range, soon } from '../../../src/testing/conformance/wait.js'
 
@@ -184,7 +184,7 @@ export const calledOffWork: Concern = {
       await assertDepth(queue, { ready: 0, dead: 1 })
     }),
 
-    scenario('a handler that ignores its timeout has failed after the grace', async (bench) => {
+    waitingScenario('a handler that ignores its timeout has failed after the grace', async (bench) => {
       const queue = await filled(bench, 2, { maxDeliveries: 1 })
       const never = gate()
       const handler = ({ payload }: Delivery<number>) => (payload === 0 ? never.opened : undefined)

@@ -15,7 +15,7 @@ import {
   run,
   type StandardSchemaV1,
 } from '../../../src/index.js'
-import { type Bench, type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import {
   abortedAfter,
   assertDepth,
@@ -68,7 +68,7 @@ export const claimsAndWork: Concern = {
   name: 'claims and work',
   scenarios: [
     ...WAYS.map(([name, way]) =>
-      scenario(`${name} waits for a handler that acks first and works on, and gets its value`, async (bench) => {
+      waitingScenario(`${name} waits for a handler that acks first and works on, and gets its value`, async (bench) => {
         const queue = await filled(bench, 1)
         const peer = await bench.peer(queue)
         const [acked, go] = [gate(), gate()]
@@ -114,7 +114,7 @@ export const claimsAndWork: Concern = {
       assert.equal(mostRunning, 1)
     }),
 
-    scenario('a forward keeps its claim while the schema of the other queue is slow', async (bench) => {
+    waitingScenario('a forward keeps its claim while the schema of the other queue is slow', async (bench) => {
       const { queue, delivery, claimedAgain } = await claimed(bench)
       const go = gate()
       const target = bench.queue({ schema: slowSchema(go.opened) })
@@ -127,7 +127,7 @@ export const claimsAndWork: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, forwardedTotal: 1 })
     }),
 
-    scenario('a forward keeps its claim while the backend of the other queue is slow', async (bench) => {
+    waitingScenario('a forward keeps its claim while the backend of the other queue is slow', async (bench) => {
       const { queue, delivery, claimedAgain } = await claimed(bench)
       const elsewhere = await bench.client()
       const fault = elsewhere.inject({ verb: 'enqueue', kind: 'hold-request' })

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../src/contract/delivery.js'
 import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, nextNow } from '../../../src/testing/conformance/steps.js'
 import { isClosed, NOTHING } from '../../../src/testing/conformance/stopping/closing.js'
 import { all, range, SLACK_MS, shortLeaseMs, soon, within } from '../../../src/testing/conformance/wait.js'
@@ -95,6 +95,6 @@ export const closing: Concern = {
       await assertDepth(target, { enqueuedTotal: 0 })
     }),
 
-    scenario('stop() counts the messages that it could not release', abandonedIsTold),
+    waitingScenario('stop() counts the messages that it could not release', abandonedIsTold),
   ],
 }

@@ -13,7 +13,7 @@ import { collect } from '../../../src/sinks/collect.js'
 import { block, claimed, firstOf } from '../../../src/testing/conformance/failures/lease-limits.js'
 import { leased } from '../../../src/testing/conformance/failures/leases-side-by-side.js'
 import type { Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, filled, gate, nextNow, stopwatch } from '../../../src/testing/conformance/steps.js'
 import {
   callsOf,
@@ -74,7 +74,7 @@ export const leases: Concern = {
       await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
     }),
 
-    scenario('progress() starts maxLeaseMs anew', async (bench) => {
+    waitingScenario('progress() starts maxLeaseMs anew', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -91,7 +91,7 @@ export const leases: Concern = {
       await assertDepth(queue, { ackedTotal: 1, ready: 0 })
     }),
 
-    scenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
+    waitingScenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 250)
       const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
       await queue.enqueueAll([{ payload: 'stuck' }, { payload: 'b' }, { payload: 'c' }])
@@ -163,17 +163,20 @@ export const leases: Concern = {
     }),
 
     ...(['drop-request', 'drop-reply', 'fail-request'] as const).map((kind: FaultKind) =>
-      scenario(`an extension by ten minutes ends with its lease where the store fails it (${kind})`, async (bench) => {
-        const { queue, leaseMs } = await leased(bench, 1)
-        const delivery = await nextNow(queue)
-        bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
-        const answer = delivery.extend(600_000).catch((error: unknown) => error)
-        const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
-        assert.ok(error instanceof MillraceError, `it answered ${error}`)
-      }),
+      waitingScenario(
+        `an extension by ten minutes ends with its lease where the store fails it (${kind})`,
+        async (bench) => {
+          const { queue, leaseMs } = await leased(bench, 1)
+          const delivery = await nextNow(queue)
+          bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
+          const answer = delivery.extend(600_000).catch((error: unknown) => error)
+          const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
+          assert.ok(error instanceof MillraceError, `it answered ${error}`)
+        },
+      ),
     ),
 
-    scenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
+    waitingScenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 200)
       const queue = await filled(bench, 3, { leaseMs })
       const held = await nextNow(queue)

@@ -7,7 +7,7 @@ import type { Delivery } from '../../../src/contract/delivery.js'
 import { deadLetter, pipe, retryLater } from '../../../src/index.js'
 import type { Queue } from '../../../src/queue.js'
 import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import {
   assertDepth,
   assertDepths,
@@ -130,10 +130,6 @@ export const leaving: Concern = {
   scenarios: [
     scenario('2 000 interleavings of next(), enqueue and return() lose nothing', interleavings(iterator, 2_000, false)),
     scenario(
-      '2 000 interleavings of receive and abort over a slow network lose nothing',
-      interleavings(receiver, 2_000, true, true),
-    ),
-    scenario(
       '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
       interleavings(subscriber, 1_000, true, true),
     ),
@@ -141,9 +137,9 @@ export const leaving: Concern = {
       '1 000 interleavings of next() and return() over a slow network lose nothing',
       interleavings(iterator, 1_000, false, true),
     ),
-    scenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
+    waitingScenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
 
-    scenario('when the body of a loop throws, its message has failed', throwInBody),
+    waitingScenario('when the body of a loop throws, its message has failed', throwInBody),
 
     scenario('return() before the first next() calls no backend', returnBeforeNext),
 
@@ -195,12 +191,15 @@ export const leaving: Concern = {
     }),
 
     ...EXITS.flatMap(([name, leave]) => [
-      scenario(`a delivery that ${name} leaves unsettled comes back later, as another attempt`, async (bench) => {
-        const queue = await filled(bench, 1)
-        await leave(queue.source())
-        await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
-        assert.equal((await receive(queue)).attempt, 2)
-      }),
+      waitingScenario(
+        `a delivery that ${name} leaves unsettled comes back later, as another attempt`,
+        async (bench) => {
+          const queue = await filled(bench, 1)
+          await leave(queue.source())
+          await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
+          assert.equal((await receive(queue)).attempt, 2)
+        },
+      ),
 
       scenario(`a delivery that ${name} leaves unsettled follows the failure policies`, async (bench) => {
         const [queue, other] = [await filled(bench, 1), await filled(bench, 1)]
@@ -231,11 +230,14 @@ export const leaving: Concern = {
       }),
     ]),
 
-    scenario('a delivery that is unsettled at the end of its scope has failed, and comes back later', async (bench) => {
-      const queue = await filled(bench, 1)
-      await (await nextNow(queue))[Symbol.asyncDispose]()
-      await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
-      assert.equal((await receive(queue)).attempt, 2)
-    }),
+    waitingScenario(
+      'a delivery that is unsettled at the end of its scope has failed, and comes back later',
+      async (bench) => {
+        const queue = await filled(bench, 1)
+        await (await nextNow(queue))[Symbol.asyncDispose]()
+        await assertDepth(queue, { ready: 0, delayed: 1, claimed: 0 })
+        assert.equal((await receive(queue)).attempt, 2)
+      },
+    ),
   ],
 }

@@ -132,6 +132,8 @@ function observed(backend: Backend) {
 async function warningsDuring(work: () => Promise<void>): Promise<string[]> {
   const names: string[] = []
   const note = ({ name }: Error) => names.push(name)
+  // The warnings of the scenario before this one may still be on their way.
+  await turn()
   process.on('warning', note)
   try {
     await work()

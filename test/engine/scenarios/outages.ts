@@ -5,14 +5,14 @@ import assert from 'node:assert/strict'
 import { BackendError, BackendUnavailableError } from '../../../src/contract/errors.js'
 import { down } from '../../../src/testing/conformance/failures/outages.js'
 import type { Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, nextNow, receive, throughout } from '../../../src/testing/conformance/steps.js'
 import { pass, SLACK_MS, soon, within } from '../../../src/testing/conformance/wait.js'
 
 export const outages: Concern = {
   name: 'outages',
   scenarios: [
-    scenario(
+    waitingScenario(
       'a wait that times out rejects if the backend is down, and fulfils if the queue is empty',
       async (bench) => {
         const queue = bench.queue()
@@ -25,7 +25,7 @@ export const outages: Concern = {
       },
     ),
 
-    scenario('a claim that is still on its way at the timeout is no outage', async (bench) => {
+    waitingScenario('a claim that is still on its way at the timeout is no outage', async (bench) => {
       const queue = bench.queue()
       await queue.stats()
       const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-request' })
@@ -36,7 +36,7 @@ export const outages: Concern = {
       assert.equal(await soon('the wait ends', wait), undefined)
     }),
 
-    scenario("a source until 'empty' does not take an outage for an empty queue", async (bench) => {
+    waitingScenario("a source until 'empty' does not take an outage for an empty queue", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const recover = down(bench.backend)
@@ -51,7 +51,7 @@ export const outages: Concern = {
       await assertDepth(queue, { ready: 0, ackedTotal: 1 })
     }),
 
-    scenario('an error of the backend reaches the caller, and the request is not repeated', async (bench) => {
+    waitingScenario('an error of the backend reaches the caller, and the request is not repeated', async (bench) => {
       const queue = bench.queue()
       await queue.stats()
       for (const verb of ['enqueue', 'claim', 'cancel', 'pause'] as const) {
@@ -69,7 +69,7 @@ export const outages: Concern = {
       }
     }),
 
-    scenario('a consumer that starts during an outage gets its message afterwards', async (bench) => {
+    waitingScenario('a consumer that starts during an outage gets its message afterwards', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await peer.enqueue('a')
@@ -80,7 +80,7 @@ export const outages: Concern = {
       assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
     }),
 
-    scenario('a wait can be cancelled at once during an outage', async (bench) => {
+    waitingScenario('a wait can be cancelled at once during an outage', async (bench) => {
       const queue = bench.queue()
       const recover = down(bench.backend)
       const controller = new AbortController()
@@ -113,7 +113,7 @@ export const outages: Concern = {
       assert.deepEqual(rejections, [])
     }),
 
-    scenario('stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
+    waitingScenario('stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       for (const ask of [() => queue.stats(), () => queue.size()]) {
@@ -126,7 +126,7 @@ export const outages: Concern = {
       assert.equal(await queue.size(), 1)
     }),
 
-    scenario('stats() tries again when the store cannot be read for a moment', async (bench) => {
+    waitingScenario('stats() tries again when the store cannot be read for a moment', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       bench.backend.inject({ verb: 'stats', kind: 'fail-request', times: 3 })

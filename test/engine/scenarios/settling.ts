@@ -15,7 +15,7 @@ import type { Verb } from '../../../src/testing/conformance/consumers/settling.j
 import { VERBS } from '../../../src/testing/conformance/consumers/settling.js'
 import { doomed, stopRenewing } from '../../../src/testing/conformance/doomed.js'
 import type { Bench, Concern, Scenario } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { claimed, fullQueue } from '../../../src/testing/conformance/messages/forwarding.js'
 import { assertDepth, assertDepths, receive } from '../../../src/testing/conformance/steps.js'
 import {
@@ -197,7 +197,7 @@ export const settling: Concern = {
 
     scenario('without a policy a failed message waits, and the next one is delivered', requeuesByDefault),
 
-    scenario('a handler that fails after its lease has ended settles nothing', failsAfterLoss),
+    waitingScenario('a handler that fails after its lease has ended settles nothing', failsAfterLoss),
 
     ...pairs(),
 

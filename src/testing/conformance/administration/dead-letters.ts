@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { DeadLetter, Entry } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import { doomed } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive } from '../steps.js'
 import { all, assertConserved, callsOf, range, SLACK_MS, shortLeaseMs, soon, startWaiting, within } from '../wait.js'
 
@@ -255,7 +255,7 @@ export const deadLetters: Concern = {
     scenario('a purge deletes a dead letter and frees its id, and returns false for an unknown id', purgesForGood),
     scenario('a message that is not dead cannot be requeued or purged as a dead letter', onlyTheDead),
     ...Object.keys(DEATHS).map((how) =>
-      scenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
+      waitingScenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
         keepsEverything(bench, how),
       ),
     ),

@@ -6,7 +6,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { Queue } from '../../../queue.js'
 import { drain } from '../../../sinks/drain.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { enqueueMany, makeDeadLetters, nextNow } from '../steps.js'
 import { pass, range, SLACK_MS, soon, until } from '../wait.js'
 
@@ -40,7 +40,7 @@ export const explaining: Concern = {
       assert.deepEqual(aheads, [1, 3, 0, 2])
     }),
 
-    scenario('explain() names the consumer of a claimed message, its start and its progress', async (bench) => {
+    waitingScenario('explain() names the consumer of a claimed message, its start and its progress', async (bench) => {
       const queue = bench.queue({ consumer: 'worker 7' })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })

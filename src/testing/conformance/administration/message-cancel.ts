@@ -4,7 +4,7 @@ import { MessageCancelledError } from '../../../contract/errors.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { aborted, assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
 import { pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
 
@@ -21,7 +21,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { ready: 0, dead: 0, cancelledTotal: 1, ackedTotal: 2 })
     }),
 
-    scenario('a delayed message that is cancelled never becomes ready', async (bench) => {
+    waitingScenario('a delayed message that is cancelled never becomes ready', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: 60 })
       assert.equal(await queue.cancel('a'), 'cancelled')
@@ -70,7 +70,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { claimed: 0, ackedTotal: 1, cancelledTotal: 0 })
     }),
 
-    scenario('a cancelled message whose consumer dies is not delivered again', async (bench) => {
+    waitingScenario('a cancelled message whose consumer dies is not delivered again', async (bench) => {
       const queue = await named(bench, ['a'])
       const peer = await bench.peer(queue)
       bench.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
@@ -147,7 +147,7 @@ export const messageCancel: Concern = {
       },
     ),
 
-    scenario('a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
+    waitingScenario('a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: SLACK_MS })
       const wait = receive(queue)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, enqueueMany, nextNow, stopwatch, throughout } from '../steps.js'
 import { EARLY_MS, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -58,7 +58,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await within(SLACK_MS, 'the outcome', queue.outcome('nobody')), { state: 'unknown' })
     }),
 
-    scenario('after its retention an outcome is unknown, and the id is free again', async (bench) => {
+    waitingScenario('after its retention an outcome is unknown, and the id is free again', async (bench) => {
       const queue = bench.queue({ retention: { outcomesMs: SLACK_MS } })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).ack('kept')

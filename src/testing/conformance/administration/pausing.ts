@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive, throughout } from '../steps.js'
 import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -54,7 +54,7 @@ export const pausing: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['1', '3', 'new'])
     }),
 
-    scenario('a lease is renewed while its queue is paused', async (bench) => {
+    waitingScenario('a lease is renewed while its queue is paused', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
@@ -65,7 +65,7 @@ export const pausing: Concern = {
       assert.equal(await held.ack(), 'settled')
     }),
 
-    scenario('a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
+    waitingScenario('a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       let received = false
@@ -94,7 +94,7 @@ export const pausing: Concern = {
       assert.equal(new Set(deliveries.map(({ id }) => id)).size, 6)
     }),
 
-    scenario('a message whose delay ends during a pause comes after the pause', async (bench) => {
+    waitingScenario('a message whose delay ends during a pause comes after the pause', async (bench) => {
       const queue = bench.queue()
       await queue.pause()
       await queue.enqueue('a', { delayMs: 60 })
@@ -168,7 +168,7 @@ export const pausing: Concern = {
       assert.deepEqual(seen, ['a'])
     }),
 
-    scenario('a message whose lease ends during a pause comes back after the pause', async (bench) => {
+    waitingScenario('a message whose lease ends during a pause comes back after the pause', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 60)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)

@@ -3,7 +3,7 @@ import { LeaseLostError } from '../../../contract/errors.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.js'
 import { all, pass, range, SLACK_MS, shortLeaseMs, until } from '../wait.js'
 
@@ -27,7 +27,7 @@ export const purging: Concern = {
       await assertDepth(queue, { ready: 2, delayed: 2, claimed: 0, dead: 1, purgedTotal: 1, ackedTotal: 0 })
     }),
 
-    scenario('the signal of a purged message aborts', async (bench) => {
+    waitingScenario('the signal of a purged message aborts', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 100) })
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
@@ -127,7 +127,7 @@ export const purging: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: handled, purgedTotal: purged })
     }),
 
-    scenario('a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
+    waitingScenario('a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('later', { delayMs: SLACK_MS })
       const wait = receive(queue)

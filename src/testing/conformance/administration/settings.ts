@@ -3,7 +3,7 @@ import { bytes, type Codec, json } from '../../../contract/codec.js'
 import { LimitError, MillraceError, QueueFullError, SettingsConflictError } from '../../../contract/errors.js'
 import type { QueueOptions, SettingChanges } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, nextNow } from '../steps.js'
 import { all, pass, range, within } from '../wait.js'
 
@@ -145,7 +145,7 @@ export const settings: Concern = {
     }),
 
     ...AGEING_CHANGES.map(({ name, from, to, order }) =>
-      scenario(`${name} applies to waiting messages, or is refused`, async (bench) => {
+      waitingScenario(`${name} applies to waiting messages, or is refused`, async (bench) => {
         const queue = bench.queue({ ...(from && { ageing: from }) })
         await queue.enqueue('low', { priority: 2 })
         await pass(150)

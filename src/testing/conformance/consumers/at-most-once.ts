@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
 import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -33,7 +33,7 @@ export const atMostOnce: Concern = {
       await until('all are done', async () => (await queue.stats()).ackedTotal === 30)
     }),
 
-    scenario('a message is dropped and counted when the process that took it dies', async (bench) => {
+    waitingScenario('a message is dropped and counted when the process that took it dies', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 250) })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })

@@ -4,7 +4,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, filled, gate, nextNow, receive, throughout } from '../steps.js'
 import { callsOf, pass, range, shortLeaseMs, soon, until } from '../wait.js'
 
@@ -88,21 +88,24 @@ export const concurrency: Concern = {
       }),
     ),
 
-    scenario('a consumer that requests nothing more claims nothing more, and keeps what it holds', async (bench) => {
-      const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench.features, 300) })
-      const iterator = queue.source()[Symbol.asyncIterator]()
-      const first = await soon('the first one', iterator.next())
-      const claims = callsOf(bench.backend, 'claim')
-      await throughout(
-        3 * shortLeaseMs(bench.features, 300),
-        async () => (await queue.stats()).claimed === 1,
-        'one is held',
-      )
-      assert.equal(callsOf(bench.backend, 'claim'), claims)
-      assert.equal(await first.value?.ack(), 'settled')
-      await soon('the iterator ends', Promise.resolve(iterator.return?.()))
-      await assertDepth(queue, { ready: 9, claimed: 0, ackedTotal: 1 })
-    }),
+    waitingScenario(
+      'a consumer that requests nothing more claims nothing more, and keeps what it holds',
+      async (bench) => {
+        const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench.features, 300) })
+        const iterator = queue.source()[Symbol.asyncIterator]()
+        const first = await soon('the first one', iterator.next())
+        const claims = callsOf(bench.backend, 'claim')
+        await throughout(
+          3 * shortLeaseMs(bench.features, 300),
+          async () => (await queue.stats()).claimed === 1,
+          'one is held',
+        )
+        assert.equal(callsOf(bench.backend, 'claim'), claims)
+        assert.equal(await first.value?.ack(), 'settled')
+        await soon('the iterator ends', Promise.resolve(iterator.return?.()))
+        await assertDepth(queue, { ready: 9, claimed: 0, ackedTotal: 1 })
+      },
+    ),
 
     scenario('a slow consumer of a full queue claims one message at a time', async (bench) => {
       const queue = await filled(bench, 500)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import type { SettleCommand } from '../../../contract/driver.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow, receive, stopwatch } from '../steps.js'
 import { pass, range } from '../wait.js'
 
@@ -11,7 +11,7 @@ export const handOvers: Concern = {
   name: 'hand-overs and tokens',
   scenarios: [
     ...Object.entries(waysBack()).map(([name, back]) =>
-      scenario(`a message that goes back ${name} again and again keeps its only attempt`, async (bench) => {
+      waitingScenario(`a message that goes back ${name} again and again keeps its only attempt`, async (bench) => {
         const queue = bench.queue({ maxDeliveries: 1 })
         await queue.enqueue('a')
         for (const n of range(15, 1)) {

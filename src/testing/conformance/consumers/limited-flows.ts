@@ -11,7 +11,7 @@ import { retryInPlace } from '../../../operators/retry-in-place.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, having, type Scenario, scenario } from '../kit.js'
+import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
 import { pass, range, SLACK_MS, soon } from '../wait.js'
 
@@ -125,7 +125,7 @@ const WAKING: readonly Scenario[] = [
 ]
 
 const RETRY_AFTER: readonly Scenario[] = [
-  scenario('a RetryAfter lets all processes wait, counts no attempt, and is no failure', async (bench) => {
+  waitingScenario('a RetryAfter lets all processes wait, counts no attempt, and is no failure', async (bench) => {
     const queue = bench.queue({ maxDeliveries: 1 })
     const peer = await bench.peer(queue)
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])

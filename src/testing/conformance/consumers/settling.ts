@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import { doomed, stopRenewing } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { all, callsOf, SLACK_MS, shortLeaseMs, turn } from '../wait.js'
 
@@ -88,10 +88,11 @@ export const settling: Concern = {
   name: 'settling',
   scenarios: [
     scenario('a second ack answers already-settled, and changes nothing', ackTwice),
-    scenario('a settlement is stale after another consumer has received the message, and does not affect it', (bench) =>
-      settlesTooLate(bench, 'another'),
+    waitingScenario(
+      'a settlement is stale after another consumer has received the message, and does not affect it',
+      (bench) => settlesTooLate(bench, 'another'),
     ),
-    scenario(
+    waitingScenario(
       'a settlement is stale after the same consumer has received the message again, and does not affect it',
       (bench) => settlesTooLate(bench, 'the same'),
     ),

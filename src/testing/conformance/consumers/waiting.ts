@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import type { Delivery } from '../../../contract/delivery.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { callsOf, EARLY_MS, now, pass, SLACK_MS, soon, startWaiting, turn, within } from '../wait.js'
 
@@ -100,10 +100,12 @@ async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
 export const waiting: Concern = {
   name: 'waiting',
   scenarios: [
-    scenario('a wait on an empty queue ends in time with undefined', boundedWait),
-    scenario('a wait that has ended claims no later message', deregisters),
-    scenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
-    scenario('a waiting consumer gets a message of another client promptly', (bench) => lateArrival(bench, 'a peer')),
+    waitingScenario('a wait on an empty queue ends in time with undefined', boundedWait),
+    waitingScenario('a wait that has ended claims no later message', deregisters),
+    waitingScenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
+    waitingScenario('a waiting consumer gets a message of another client promptly', (bench) =>
+      lateArrival(bench, 'a peer'),
+    ),
     scenario('a message that arrives between an empty answer and the wait is delivered at once', (bench) =>
       arrivalInTheGap(bench, 'hold-reply'),
     ),

@@ -18,6 +18,10 @@ function limited(title: string, settings: Partial<SharedSettings>, play: (stage:
   return scenario(title, (bench) => onStage(bench, settings, play))
 }
 
+function waiting(...row: Parameters<typeof limited>): Scenario {
+  return { ...limited(...row), isConcurrent: true }
+}
+
 /** Stores messages in this order. The first letter of an id is the key of the message, and `-` stands for none. */
 function put(stage: Stage, ids: readonly string[], more: Partial<NewMessage> = {}): Promise<unknown> {
   return stage.put(...ids.map((id) => ({ ...more, id, ...(id[0] !== '-' && { key: id.charAt(0) }) })))
@@ -129,7 +133,7 @@ const CONCURRENCY: readonly Scenario[] = [
     }),
   ),
 
-  limited('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage) => {
+  waiting('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage) => {
     await put(stage, ['a1', 'a2', 'b1'])
     await retry(stage, await stage.one(), SLACK_MS)
     assert.deepEqual(await claimIds(stage), ['b1'])
@@ -175,7 +179,7 @@ const MAX_CLAIMED: readonly Scenario[] = [
 const RATE: Rate = { limit: 2, perMs: SLACK_MS, perKey: false }
 
 const RATES: readonly Scenario[] = [
-  limited('as many messages start in a time as `rate` allows', { rate: RATE }, async (stage) => {
+  waiting('as many messages start in a time as `rate` allows', { rate: RATE }, async (stage) => {
     await put(stage, ['a1', 'a2', 'a3', 'a4'])
     const first = await stage.claim(100)
     for (const claim of first) await stage.settle(claim, { kind: 'ack' })
@@ -236,7 +240,7 @@ const RESTS: readonly Scenario[] = [
     assert.deepEqual(await claimIds(stage), ['a1', 'a2'])
   }),
 
-  limited('a rest ends by itself', {}, async (stage) => {
+  waiting('a rest ends by itself', {}, async (stage) => {
     await put(stage, ['a1'])
     await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: SLACK_MS })
     const { nextDueMs = 0 } = await stage.reply(1)

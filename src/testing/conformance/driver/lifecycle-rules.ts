@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from '../../../contract/driver.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { now, pass, range, SLACK_MS, shortLeaseMs, until } from '../wait.js'
 import { type End, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
 
@@ -318,14 +318,17 @@ export const lifecycleRules: Concern = {
       played(keepsTenReasons, { maxDeliveries: 20 }),
     ),
     scenario('the present maxDeliveries decides, not that of the enqueue', played(obeysMaxDeliveriesOfNow)),
-    scenario(
+    waitingScenario(
       'a message that returns without a counted attempt waits longer each time, from the eleventh on',
       waitsEverLonger,
     ),
     scenario('a message that has to wait after its return keeps its position', played(returnsInARow)),
-    scenario('a message that came back from a take is not lost with its next claim', played(isTakenOnce)),
+    waitingScenario('a message that came back from a take is not lost with its next claim', played(isTakenOnce)),
     scenario('a new message inherits nothing from an old one with its id', inheritsNothing),
-    scenario('a message returns to its position, or to the end after a delay or a death', played(keepsPositions)),
+    waitingScenario(
+      'a message returns to its position, or to the end after a delay or a death',
+      played(keepsPositions),
+    ),
     scenario('the fence rises with each claim', played(fencesRise)),
     scenario('only new ids need room', played(chargesOnlyNewIds)),
     scenario('a forwarded message whose id is taken needs no room', played(forwardsATakenIdWithoutRoom)),

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../../contract/driver.js'
 import type { Queue } from '../../../queue.js'
 import { sweptUntil } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { now, pass, range, shortLeaseMs, until } from '../wait.js'
 
@@ -158,6 +158,6 @@ export const endedLeases: Concern = {
       'a renewal that is accepted at the last moment keeps the message from waiting consumers',
       renewalsAtTheEnd,
     ),
-    scenario('a renewal that comes too late changes nothing', lateRenewal),
+    waitingScenario('a renewal that comes too late changes nothing', lateRenewal),
   ],
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import { LeaseLostError } from '../../../contract/errors.js'
 import type { QueueSource } from '../../../contract/source.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow, receive, recorded, stopwatch, throughout } from '../steps.js'
 import { all, EARLY_MS, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
 
@@ -43,7 +43,7 @@ export const leaseLimits: Concern = {
       await assertDepth(peer, { ackedTotal: 1, ready: 0, claimed: 0 })
     }),
 
-    scenario('a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
+    waitingScenario('a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 300)
       const maxLeaseMs = 2 * leaseMs
       const queue = bench.queue({ leaseMs })

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict'
 import { type Delivery, LeaseLostError, type Queue, type QueueSource, type SourceOptions } from '../../../index.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, waitingScenario } from '../kit.js'
 import { assertDepth, filled, nextNow } from '../steps.js'
 import { pass, shortLeaseMs, soon, until } from '../wait.js'
 
@@ -11,7 +11,7 @@ import { pass, shortLeaseMs, soon, until } from '../wait.js'
 export const leasesSideBySide: Concern = {
   name: 'leases side by side',
   scenarios: [
-    scenario('a lease that was extended by a minute delays no renewal of later claims', async (bench) => {
+    waitingScenario('a lease that was extended by a minute delays no renewal of later claims', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 3)
       const next = taker(queue.source())
       const extended = await next()
@@ -21,7 +21,7 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, [extended, await next(), await next()])
     }),
 
-    scenario('an extension by a minute delays no renewal of earlier claims', async (bench) => {
+    waitingScenario('an extension by a minute delays no renewal of earlier claims', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 3)
       const next = taker(queue.source())
       const held = [await next(), await next(), await next()]
@@ -29,14 +29,14 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, held)
     }),
 
-    scenario('an extension that is shorter than the lease loses no message', async (bench) => {
+    waitingScenario('an extension that is shorter than the lease loses no message', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1, 30_000)
       const delivery = await nextNow(queue)
       assert.equal(await delivery.extend(leaseMs), 'extended')
       await staysClaimed(queue, leaseMs, [delivery])
     }),
 
-    scenario('a source with short leases renews them in time beside a source with long ones', async (bench) => {
+    waitingScenario('a source with short leases renews them in time beside a source with long ones', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 2, 60_000)
       const sources = [queue.source(), queue.source({ leaseMs })]
       const held: Delivery<number>[] = []
@@ -44,7 +44,7 @@ export const leasesSideBySide: Concern = {
       await staysClaimed(queue, leaseMs, held)
     }),
 
-    scenario('progress() after maxLeaseMs renews a claim that is still live', async (bench) => {
+    waitingScenario('progress() after maxLeaseMs renews a claim that is still live', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1)
       const { delivery, stuck } = await heldUpTo(queue, { maxLeaseMs: leaseMs / 2 })
       await until('the cap is reached', () => stuck() === 1)
@@ -55,7 +55,7 @@ export const leasesSideBySide: Concern = {
       assert.equal(await delivery.ack(), 'settled')
     }),
 
-    scenario('progress() after maxLeaseMs starts it anew, once', async (bench) => {
+    waitingScenario('progress() after maxLeaseMs starts it anew, once', async (bench) => {
       const { queue, leaseMs } = await leased(bench, 1)
       const { delivery, stuck } = await heldUpTo(queue, { maxLeaseMs: leaseMs / 2 })
       await until('the cap is reached', () => stuck() === 1)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import type { Verb } from '../../faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, waitingScenario } from '../kit.js'
 import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
 import { callsOf, soon, within } from '../wait.js'
 
@@ -12,19 +12,22 @@ export const lostReplies: Concern = {
   scenarios: [
     ...changes().flatMap((change) =>
       (['fail-request', 'fail-reply'] as const).map((kind) =>
-        scenario(`${change.name} happens once and gets its first answer again (${kind}, twice)`, async (bench) => {
-          const check = await change.prepare(bench)
-          bench.backend.inject({ verb: change.verb, kind, times: 2 })
-          const calls = callsOf(bench.backend, change.verb)
-          await soon('it is answered', check())
-          assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
-        }),
+        waitingScenario(
+          `${change.name} happens once and gets its first answer again (${kind}, twice)`,
+          async (bench) => {
+            const check = await change.prepare(bench)
+            bench.backend.inject({ verb: change.verb, kind, times: 2 })
+            const calls = callsOf(bench.backend, change.verb)
+            await soon('it is answered', check())
+            assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
+          },
+        ),
       ),
     ),
 
-    scenario('every change happens once and is answered although all first answers are lost', silent),
+    waitingScenario('every change happens once and is answered although all first answers are lost', silent),
 
-    scenario('a late answer to the first try changes nothing after the repeat was answered', async (bench) => {
+    waitingScenario('a late answer to the first try changes nothing after the repeat was answered', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const delivery = await nextNow(queue)

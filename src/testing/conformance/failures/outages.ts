@@ -3,7 +3,7 @@ import { BackendError, BackendUnavailableError } from '../../../contract/errors.
 import type { Queue } from '../../../queue.js'
 import type { FaultyBackend } from '../../faulty-backend.js'
 import { hinted } from '../hinted.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, waitingScenario } from '../kit.js'
 import { nextNow, receive, recorded } from '../steps.js'
 import { pass, SLACK_MS, soon, until, within } from '../wait.js'
 
@@ -11,7 +11,7 @@ import { pass, SLACK_MS, soon, until, within } from '../wait.js'
 export const outages: Concern = {
   name: 'outages',
   scenarios: [
-    scenario('a wait that began before the backend went down rejects too', async (bench) => {
+    waitingScenario('a wait that began before the backend went down rejects too', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = queue.receive({ timeoutMs: SLACK_MS })
@@ -23,7 +23,7 @@ export const outages: Concern = {
       assert.equal((await receive(queue)).payload, 'a')
     }),
 
-    scenario('a source reports that the backend is down and up again, and goes on', async (bench) => {
+    waitingScenario('a source reports that the backend is down and up again, and goes on', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const source = queue.source()
@@ -42,7 +42,7 @@ export const outages: Concern = {
       subscription.unsubscribe()
     }),
 
-    scenario('after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
+    waitingScenario('after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = receive(queue)
@@ -55,7 +55,7 @@ export const outages: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('a consumer gets its message although the hint was lost with the connection', async (bench) => {
+    waitingScenario('a consumer gets its message although the hint was lost with the connection', async (bench) => {
       const hints = hinted(bench.backend)
       const queue = bench.queue({ backend: hints.backend })
       const peer = await bench.peer(queue)
@@ -70,28 +70,31 @@ export const outages: Concern = {
       assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
     }),
 
-    scenario('when the stream of hints ends for good, each waiting call goes on or gets the error', async (bench) => {
-      const hints = hinted(bench.backend)
-      const queue = bench.queue({ backend: hints.backend })
-      const peer = await bench.peer(queue)
-      await queue.enqueue('held', { id: 'held' })
-      const held = await nextNow(peer)
-      const waits = {
-        receive: queue.receive().then((delivery) => delivery?.payload),
-        source: firstOf(queue),
-        outcome: queue.outcome('held').then(({ state }) => state),
-      }
-      const results = Object.entries(waits).map(async ([name, wait]) => [name, await wait.catch((error) => error)])
-      await pass(20)
-      const given = new BackendError('the watch was given up')
-      hints.end(given)
-      await pass(20)
-      await peer.enqueueAll([{ payload: 'new' }, { payload: 'new' }])
-      await held.ack()
-      const expected: unknown[] = ['new', 'done', given]
-      for (const [name, result] of await soon('all waiting calls', Promise.all(results)))
-        assert.ok(expected.includes(result), `${name}: ${result}`)
-    }),
+    waitingScenario(
+      'when the stream of hints ends for good, each waiting call goes on or gets the error',
+      async (bench) => {
+        const hints = hinted(bench.backend)
+        const queue = bench.queue({ backend: hints.backend })
+        const peer = await bench.peer(queue)
+        await queue.enqueue('held', { id: 'held' })
+        const held = await nextNow(peer)
+        const waits = {
+          receive: queue.receive().then((delivery) => delivery?.payload),
+          source: firstOf(queue),
+          outcome: queue.outcome('held').then(({ state }) => state),
+        }
+        const results = Object.entries(waits).map(async ([name, wait]) => [name, await wait.catch((error) => error)])
+        await pass(20)
+        const given = new BackendError('the watch was given up')
+        hints.end(given)
+        await pass(20)
+        await peer.enqueueAll([{ payload: 'new' }, { payload: 'new' }])
+        await held.ack()
+        const expected: unknown[] = ['new', 'done', given]
+        for (const [name, result] of await soon('all waiting calls', Promise.all(results)))
+          assert.ok(expected.includes(result), `${name}: ${result}`)
+      },
+    ),
   ],
 }
 

@@ -5,7 +5,7 @@ import { mergeMapSettled as settling } from '../../../operators/merge-map-settle
 import { pipe } from '../../../pipe.js'
 import { collect } from '../../../sinks/collect.js'
 import type { FaultyBackend } from '../../faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, waitingScenario } from '../kit.js'
 import { aborted, assertDepth, nextNow, receive, recorded, stopwatch, throughout } from '../steps.js'
 import { pass, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -13,11 +13,11 @@ import { pass, shortLeaseMs, soon, until, within } from '../wait.js'
 export const networkPartitions: Concern = {
   name: 'partitions of the network',
   scenarios: [
-    scenario('a partition shorter than the lease loses no claim and no settlement', async (bench) => {
+    waitingScenario('a partition shorter than the lease loses no claim and no settlement', async (bench) => {
       await Promise.all([keepsClaim(bench, 'drop-request'), keepsClaim(bench, 'drop-reply'), keepsSettlement(bench)])
     }),
 
-    scenario(
+    waitingScenario(
       'a waiting consumer gets its message after a short partition, whether claims or their answers were lost',
       async (bench) => {
         const [waiting, starting] = [bench.queue({ leaseMs: 30_000 }), bench.queue({ leaseMs: 30_000 })]
@@ -38,7 +38,7 @@ export const networkPartitions: Concern = {
     ),
 
     ...(['drop-request', 'drop-reply'] as const).map((kind) =>
-      scenario(
+      waitingScenario(
         `after a partition that is longer than the lease, the holder knows first that its claim is lost (${kind})`,
         async (bench) => {
           const leaseMs = shortLeaseMs(bench.features, 200)
@@ -73,7 +73,7 @@ export const networkPartitions: Concern = {
       ),
     ),
 
-    scenario('a settlement under a lost lease answers stale without a call of the backend', async (bench) => {
+    waitingScenario('a settlement under a lost lease answers stale without a call of the backend', async (bench) => {
       const { delivery, peer, leaseMs } = await claimed(bench, 150)
       cut(bench.backend, 'drop-request')
       await pass(leaseMs * 1.2)
@@ -84,7 +84,7 @@ export const networkPartitions: Concern = {
       assert.equal((await receive(peer)).attempt, 2)
     }),
 
-    scenario('a pipeline reports the messages that it lost, and goes on after the partition', async (bench) => {
+    waitingScenario('a pipeline reports the messages that it lost, and goes on after the partition', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 250)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)

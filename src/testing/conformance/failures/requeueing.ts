@@ -8,7 +8,7 @@ import { retryLater } from '../../../operators/retry-later.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { doomed, sweptUntil } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive } from '../steps.js'
 import { all, EARLY_MS, now, pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
 
@@ -220,22 +220,24 @@ export const requeueing: Concern = {
     scenario('a released message returns to its old place, with attempt 1', (bench) =>
       returnsToItsPlace(bench, (delivery) => delivery.release(), 1),
     ),
-    scenario('a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPlace),
+    waitingScenario('a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPlace),
     scenario('a requeued message keeps its priority', staysWithinItsPriority),
-    scenario('a message that is requeued with a delay comes after it, and its attempt counts', (bench) =>
+    waitingScenario('a message that is requeued with a delay comes after it, and its attempt counts', (bench) =>
       delayedReturn(bench, true),
     ),
-    scenario('a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
+    waitingScenario('a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
       delayedReturn(bench, false),
     ),
     scenario('after its delay a message takes the place of a new arrival', placeAfterDelay),
     scenario('a requeue with a delay of zero or less makes the message ready at once', zeroAndLess),
-    scenario('a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
+    waitingScenario('a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
     scenario('a loop of requeues ends after maxDeliveries attempts', countedLoop),
-    scenario('with maxDeliveries 1, a message is dead after one crash', onlyOneAttempt),
-    scenario('a waiting consumer does not get a message that has died', waiterOutlivesTheDead),
+    waitingScenario('with maxDeliveries 1, a message is dead after one crash', onlyOneAttempt),
+    waitingScenario('a waiting consumer does not get a message that has died', waiterOutlivesTheDead),
     ...BOUNDARIES.map((failures) =>
-      scenario(`after three attempts (${failures.join(', ')}) a message is dead`, (bench) => boundary(bench, failures)),
+      waitingScenario(`after three attempts (${failures.join(', ')}) a message is dead`, (bench) =>
+        boundary(bench, failures),
+      ),
     ),
   ],
 }

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { Claim, QueueDriver, RequestToken } from '../../../contract/driver.js'
 import type { Queue } from '../../../queue.js'
 import { doomed, stopRenewing } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { all, now, pass, range, SLACK_MS, shortLeaseMs, soon, stays, turn, until } from '../wait.js'
 
@@ -220,7 +220,7 @@ export const sweeping: Concern = {
     scenario('an ack at the end of a lease is either final, or stale and the message comes back', async (bench) => {
       await Promise.all(EDGES_MS.map((edgeMs) => lateAck(bench, edgeMs)))
     }),
-    scenario('an ack is stale after the message was delivered again', ackAfterRedelivery),
+    waitingScenario('an ack is stale after the message was delivered again', ackAfterRedelivery),
     scenario(
       'a renewal at the end of a lease either keeps the message, or is refused and the message comes back',
       async (bench) => {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { callsOf, soon } from '../wait.js'
 
@@ -67,13 +67,19 @@ export const unknownOutcomes: Concern = {
   name: 'unknown outcomes',
   scenarios: [
     ...Object.keys(SETTLINGS).map((name) =>
-      scenario(`a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
+      waitingScenario(`a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
         settlesOnce(bench, name, 'fail-reply', 2),
       ),
     ),
-    scenario('a settlement that is never answered is repeated, answers settled and happens once', async (bench) => {
-      await Promise.all(Object.keys(SETTLINGS).map((name) => settlesOnce(bench, name, 'drop-reply', 1)))
-    }),
-    scenario('an ack that was stored answers settled, although the lease has ended meanwhile', confirmedAfterTheLease),
+    waitingScenario(
+      'a settlement that is never answered is repeated, answers settled and happens once',
+      async (bench) => {
+        await Promise.all(Object.keys(SETTLINGS).map((name) => settlesOnce(bench, name, 'drop-reply', 1)))
+      },
+    ),
+    waitingScenario(
+      'an ack that was stored answers settled, although the lease has ended meanwhile',
+      confirmedAfterTheLease,
+    ),
   ],
 }

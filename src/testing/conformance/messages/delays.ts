@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, having, lacking, scenario } from '../kit.js'
+import { type Bench, type Concern, having, lacking, scenario, waitingScenario } from '../kit.js'
 import {
   assertDepth,
   drainDeliveries,
@@ -22,7 +22,7 @@ const DAY_MS = 86_400_000
 export const delays: Concern = {
   name: 'delays',
   scenarios: [
-    scenario('a delayed message comes soon after its delay, with attempt 1', async (bench) => {
+    waitingScenario('a delayed message comes soon after its delay, with attempt 1', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('a', { delayMs: 250 })
@@ -34,7 +34,7 @@ export const delays: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 1 })
     }),
 
-    scenario('a delayed message counts as delayed, and as ready when its delay is over', async (bench) => {
+    waitingScenario('a delayed message counts as delayed, and as ready when its delay is over', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('later', { delayMs: DAY_MS })
       await queue.enqueue('soon', { delayMs: SLACK_MS })
@@ -43,7 +43,7 @@ export const delays: Concern = {
       await assertDepth(queue, { ready: 1, delayed: 1, claimed: 0 })
     }),
 
-    scenario('the shorter of two delays comes first', async (bench) => {
+    waitingScenario('the shorter of two delays comes first', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('long', { delayMs: SLACK_MS })
@@ -55,7 +55,7 @@ export const delays: Concern = {
       assert.ok(firstMs >= 100 - EARLY_MS && clock() >= SLACK_MS - EARLY_MS, `too early: ${firstMs}, ${clock()} ms`)
     }),
 
-    scenario('a shorter delay wakes a waiting consumer earlier', async (bench) => {
+    waitingScenario('a shorter delay wakes a waiting consumer earlier', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('far', { delayMs: 20_000 })
       const wait = receive(queue)
@@ -74,7 +74,7 @@ export const delays: Concern = {
       assert.deepEqual(await drainPayloads(queue), names)
     }),
 
-    scenario(
+    waitingScenario(
       'a delayed message takes its place by the end of its delay, however late the store notices that',
       async (bench) => {
         const queue = bench.queue()
@@ -116,7 +116,7 @@ export const delays: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['zero', 'negative', 'none'])
     }),
 
-    scenario('a consumer that waits on an empty queue gets a delayed message in time', async (bench) => {
+    waitingScenario('a consumer that waits on an empty queue gets a delayed message in time', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const wait = receive(queue)
@@ -128,7 +128,7 @@ export const delays: Concern = {
       assert.equal(delivery.attempt, 1)
     }),
 
-    scenario('a waiting consumer gets a message that another process requeues with a delay', async (bench) => {
+    waitingScenario('a waiting consumer gets a message that another process requeues with a delay', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -168,18 +168,21 @@ export const delays: Concern = {
       lacking('serverTime'),
     ),
 
-    scenario('a delay may be longer than the longest native timer, and costs nothing meanwhile', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
-      const wait = queue.receive({ timeoutMs: 200 })
-      await pass(50)
-      const calls = bench.backend.calls.length
-      assert.equal(await wait, undefined)
-      assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
-      await assertDepth(queue, { delayed: 1 })
-    }),
+    waitingScenario(
+      'a delay may be longer than the longest native timer, and costs nothing meanwhile',
+      async (bench) => {
+        const queue = bench.queue()
+        await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
+        const wait = queue.receive({ timeoutMs: 200 })
+        await pass(50)
+        const calls = bench.backend.calls.length
+        assert.equal(await wait, undefined)
+        assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
+        await assertDepth(queue, { delayed: 1 })
+      },
+    ),
 
-    scenario('a wait that ends before the delay leaves the message to the next wait', async (bench) => {
+    waitingScenario('a wait that ends before the delay leaves the message to the next wait', async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueue('a', { delayMs: SLACK_MS })

@@ -6,7 +6,7 @@ import { InvalidOptionError, LimitError, QueueFullError } from '../../../contrac
 import type { Enqueued, Entry } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive, withWrongClock } from '../steps.js'
 import { assertConserved, callsOf, idsIn, range, SLACK_MS, soon, within } from '../wait.js'
 
@@ -214,7 +214,13 @@ async function wholeOrRefused(bench: Bench): Promise<void> {
     const entries = range(size).map((payload) => ({ payload }))
     if (size <= bench.features.maxBatch) {
       await queue.enqueueAll(entries)
-      assert.deepEqual(await drainPayloads(queue), range(size))
+      const payloads: number[] = []
+      await queue.source({ until: 'empty', credit: 200 }).forEach((delivery) => {
+        payloads.push(delivery.payload)
+        void delivery.ack()
+      })
+      assert.deepEqual(payloads, range(size))
+      await assertDepths(queue, { ackedTotal: size })
     } else {
       await assert.rejects(queue.enqueueAll(entries), LimitError)
       await assertDepths(queue, { enqueuedTotal: 0 })
@@ -262,7 +268,10 @@ async function nothingStuck(bench: Bench): Promise<void> {
 export const enqueueing: Concern = {
   name: 'enqueueing',
   scenarios: [
-    scenario('an enqueue whose answer is lost stores one message, and a repeat gets the same answer', repliesLost),
+    waitingScenario(
+      'an enqueue whose answer is lost stores one message, and a repeat gets the same answer',
+      repliesLost,
+    ),
     scenario('an enqueue that its caller aborts and repeats with the same id stores one message', storesOnceByHand),
     scenario('an id is a duplicate while its message exists, and while its outcome is retained', duplicateInEveryState),
     ...Object.entries(ENDS).map(([name, end]) =>

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { QueueFullError, SettingsConflictError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive, throughout } from '../steps.js'
 import { pass, range, startWaiting, turn, until } from '../wait.js'
 
@@ -87,7 +87,7 @@ export const ephemeralQueues: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['a1', 'a2'])
     }),
 
-    scenario('an unused ephemeral queue is gone with its messages, although it is watched', async (bench) => {
+    waitingScenario('an unused ephemeral queue is gone with its messages, although it is watched', async (bench) => {
       const queue = await filled(bench, 3, BRIEF)
       const monitor = bench.backend.open(queue.name, { close: async () => {} })
       await until('the messages are gone', async () => (await monitor.settings({})) && (await queue.size()) === 0)
@@ -108,7 +108,7 @@ export const ephemeralQueues: Concern = {
       },
     ),
 
-    scenario('a forward makes a deleted queue again as an ephemeral one, and is a use of it', async (bench) => {
+    waitingScenario('a forward makes a deleted queue again as an ephemeral one, and is a use of it', async (bench) => {
       const inbox = bench.queue<number>({ ephemeral: { idleMs: IDLE_MS } })
       await inbox.size()
       await gone(bench, inbox)
@@ -117,20 +117,23 @@ export const ephemeralQueues: Concern = {
       await assert.rejects((await bench.peer(inbox, { ephemeral: false })).size(), SettingsConflictError)
     }),
 
-    scenario('a waiting consumer, a claim, a delay and a time to live each keep an ephemeral queue', async (bench) => {
-      const waited = bench.queue({ ephemeral: { idleMs: IDLE_MS } })
-      const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(waited) }))
-      const [claimed, delayed, timed] = [bench.queue(BRIEF), bench.queue(BRIEF), bench.queue(BRIEF)]
-      await delayed.enqueue('a', { delayMs: 60_000 })
-      for (const queue of [claimed, timed]) await queue.enqueue('a', { ttlMs: 60_000 })
-      const held = await nextNow(claimed)
-      await throughout(IDLE_MS + 300, async () => (await bench.backend.queues()).length === 4, 'all queues stay')
-      assert.equal(await held.ack(), 'settled')
-      await waited.enqueue('a')
-      await wait
-    }),
+    waitingScenario(
+      'a waiting consumer, a claim, a delay and a time to live each keep an ephemeral queue',
+      async (bench) => {
+        const waited = bench.queue({ ephemeral: { idleMs: IDLE_MS } })
+        const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(waited) }))
+        const [claimed, delayed, timed] = [bench.queue(BRIEF), bench.queue(BRIEF), bench.queue(BRIEF)]
+        await delayed.enqueue('a', { delayMs: 60_000 })
+        for (const queue of [claimed, timed]) await queue.enqueue('a', { ttlMs: 60_000 })
+        const held = await nextNow(claimed)
+        await throughout(IDLE_MS + 300, async () => (await bench.backend.queues()).length === 4, 'all queues stay')
+        assert.equal(await held.ack(), 'settled')
+        await waited.enqueue('a')
+        await wait
+      },
+    ),
 
-    scenario('publishes keep no ephemeral group alive, but a group keeps its topic', async (bench) => {
+    waitingScenario('publishes keep no ephemeral group alive, but a group keeps its topic', async (bench) => {
       const topic = bench.topic(BRIEF)
       const kept = await topic.group('kept')
       await kept.enqueue('keeps the group', { delayMs: 60_000 })

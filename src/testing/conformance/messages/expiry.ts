@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.js'
 import { all, pass, range, SLACK_MS, soon, until } from '../wait.js'
 
@@ -95,7 +95,7 @@ export const expiry: Concern = {
       assert.equal((await nextNow(queue)).payload, 'long')
     }),
 
-    scenario('a message that was claimed once does not expire any more', async (bench) => {
+    waitingScenario('a message that was claimed once does not expire any more', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       const ids = ['acked', 'released', 'failed', 'put off']
       await queue.enqueueAll(ids.map((payload) => ({ payload })))
@@ -115,7 +115,7 @@ export const expiry: Concern = {
       await assertDepth(queue, { expiredTotal: 0, ackedTotal: 4 })
     }),
 
-    scenario('the time to live begins when the delay is over', async (bench) => {
+    waitingScenario('the time to live begins when the delay is over', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       const peer = await bench.peer(queue)
       await queue.enqueueAll([
@@ -127,14 +127,14 @@ export const expiry: Concern = {
       await assertDepth(queue, { delayed: 0, expiredTotal: 1 })
     }),
 
-    scenario('a waiting consumer gets a message whose delay is longer than its time to live', async (bench) => {
+    waitingScenario('a waiting consumer gets a message whose delay is longer than its time to live', async (bench) => {
       const queue = bench.queue()
       const wait = receive(queue)
       await queue.enqueue('a', { delayMs: TTL_MS + 100, ttlMs: TTL_MS })
       assert.equal((await soon('the wait ends', wait)).payload, 'a')
     }),
 
-    scenario('a dead letter does not expire, also after a requeue', async (bench) => {
+    waitingScenario('a dead letter does not expire, also after a requeue', async (bench) => {
       const queue = bench.queue({ ttlMs: TTL_MS })
       await queue.enqueue('a', { id: 'a' })
       await (await nextNow(queue)).deadLetter('no')

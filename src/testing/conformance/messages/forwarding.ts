@@ -8,7 +8,7 @@ import { pipe } from '../../../pipe.js'
 import { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { toQueue } from '../../../sinks/to-queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive, recorded } from '../steps.js'
 import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -171,7 +171,7 @@ export const forwarding: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, forwardedTotal: 60 })
     }),
 
-    scenario('a repeated forward to another backend stores one message', async (bench) => {
+    waitingScenario('a repeated forward to another backend stores one message', async (bench) => {
       const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 200) })
       const target = bench.queue()
       const elsewhere = await bench.peer(target)

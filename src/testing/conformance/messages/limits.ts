@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { LimitError, QueueFullError } from '../../../contract/errors.js'
 import type { QueueOptions } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.js'
 import { all, pass, range } from '../wait.js'
 
@@ -125,7 +125,7 @@ export const limits: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['second'])
     }),
 
-    scenario('a full queue of expired messages takes a new one', async (bench) => {
+    waitingScenario('a full queue of expired messages takes a new one', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 3 }, ttlMs: 1_000 })
       await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
       await assert.rejects(queue.enqueue('too early'), QueueFullError)

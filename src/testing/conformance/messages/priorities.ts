@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { drainDeliveries, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
 import { pass, range, seeded, shortLeaseMs } from '../wait.js'
 
@@ -68,7 +68,7 @@ export const priorities: Concern = {
       await assertMiddleLast(queue)
     }),
 
-    scenario('a message whose lease has ended keeps its priority', async (bench) => {
+    waitingScenario('a message whose lease has ended keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)
       await crashed(bench, queue)
       await assertMiddleLast(queue)
@@ -89,13 +89,16 @@ export const priorities: Concern = {
       await assertMiddleLast(peer)
     }),
 
-    scenario('with ageing, a message is overtaken only by those that arrive soon enough after it', async (bench) => {
-      const queue = bench.queue({ ageing: { stepMs: 100 } })
-      await queue.enqueueAll([{ payload: 'low', priority: 3 }, { payload: 'high at once' }])
-      await pass(350)
-      await queue.enqueue('high, too late')
-      assert.deepEqual(await drainPayloads(queue), ['high at once', 'low', 'high, too late'])
-    }),
+    waitingScenario(
+      'with ageing, a message is overtaken only by those that arrive soon enough after it',
+      async (bench) => {
+        const queue = bench.queue({ ageing: { stepMs: 100 } })
+        await queue.enqueueAll([{ payload: 'low', priority: 3 }, { payload: 'high at once' }])
+        await pass(350)
+        await queue.enqueue('high, too late')
+        assert.deepEqual(await drainPayloads(queue), ['high at once', 'low', 'high, too late'])
+      },
+    ),
 
     scenario('with ageing, a message of low priority comes in time although urgent ones keep arriving', (bench) =>
       steadyLoad(bench, 3, 40),
@@ -116,7 +119,7 @@ export const priorities: Concern = {
       })
     }),
 
-    scenario(
+    waitingScenario(
       'a delayed message ages from the end of its delay, however late the store notices that',
       async (bench) => {
         const queue = bench.queue({ ageing: { stepMs: 50 } })
@@ -129,7 +132,7 @@ export const priorities: Concern = {
       having('serverTime'),
     ),
 
-    scenario('a released message keeps its age', async (bench) => {
+    waitingScenario('a released message keeps its age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 50 } })
       await queue.enqueue('low', { priority: 2 })
       await pass(150)
@@ -155,7 +158,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), range(30))
     }),
 
-    scenario('messages above the cap never age, and keep their strict order', async (bench) => {
+    waitingScenario('messages above the cap never age, and keep their strict order', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 10, cap: 3 } })
       await queue.enqueueAll([
         { payload: '5 old', priority: 5 },
@@ -166,7 +169,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['3 new', '4 old', '4 new', '5 old', '5 new'])
     }),
 
-    scenario('messages up to the cap age', async (bench) => {
+    waitingScenario('messages up to the cap age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 20, cap: 3 } })
       await queue.enqueue('3 old', { priority: 3 })
       await pass(150)
@@ -174,7 +177,7 @@ export const priorities: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['3 old', '0 new'])
     }),
 
-    scenario('without ageing, no message ever overtakes one with a lower number', async (bench) => {
+    waitingScenario('without ageing, no message ever overtakes one with a lower number', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('low', { priority: 1 })
       await pass(150)

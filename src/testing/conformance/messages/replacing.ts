@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { QueueFullError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
 import { all, EARLY_MS, SLACK_MS } from '../wait.js'
 
@@ -39,7 +39,7 @@ export const replacing: Concern = {
     ),
 
     ...[0, 60_000].map((delayMs) =>
-      scenario(`a replacing message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
+      waitingScenario(`a replacing message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
         const queue = await waiting(bench, delayMs)
         const clock = stopwatch()
         await queue.enqueue('new', { ...REPLACE, delayMs: SLACK_MS })

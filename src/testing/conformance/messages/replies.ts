@@ -13,7 +13,7 @@ import {
 import type { Queue } from '../../../queue.js'
 import { consume } from '../../../sinks/consume.js'
 import { hinted } from '../hinted.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
 import { aborted, assertDepths, receive } from '../steps.js'
 import { range, rejectsAsCancelled, soon, until } from '../wait.js'
 
@@ -149,7 +149,7 @@ export const replies: Concern = {
       await assertNothingLeft(bench, queue)
     }),
 
-    scenario('the handler of a killed requester aborts at the timeout, and starts no more', async (bench) => {
+    waitingScenario('the handler of a killed requester aborts at the timeout, and starts no more', async (bench) => {
       const queue = await killedRequester(bench)
       const timedOut = assert.rejects(queue.request('a', { timeoutMs: timeToClaim(bench) }), RequestTimeoutError)
       const delivery = await receive(queue)
@@ -160,7 +160,7 @@ export const replies: Concern = {
       await assertNothingLeft(bench, queue, delivery.id)
     }),
 
-    scenario('a reply that a killed requester has left is deleted after the timeout', async (bench) => {
+    waitingScenario('a reply that a killed requester has left is deleted after the timeout', async (bench) => {
       const queue = await killedRequester(bench)
       const reply = queue.request('a', { timeoutMs: timeToClaim(bench) })
       const delivery = await receive(queue)
@@ -177,7 +177,7 @@ export const replies: Concern = {
       assert.equal(await reply, 'second')
     }),
 
-    scenario('a reply arrives although its hint is lost, and no outcomes are kept', async (bench) => {
+    waitingScenario('a reply arrives although its hint is lost, and no outcomes are kept', async (bench) => {
       const deaf = hinted(bench.backend)
       deaf.mute(true)
       const queue = bench.queue({ backend: deaf.backend, retention: { outcomesMs: 0, maxOutcomes: 0 } })

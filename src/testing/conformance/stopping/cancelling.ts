@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, type Scenario, scenario } from '../kit.js'
+import { type Bench, type Concern, type Scenario, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import {
   EARLY_MS,
@@ -23,7 +23,7 @@ import { WAYS, type Way } from '../ways.js'
 
 /** One scenario for each way to consume. */
 function everyWay(title: (way: string) => string, body: (bench: Bench, way: Way) => Promise<void>): Scenario[] {
-  return WAYS.map((way) => scenario(title(way.name), (bench) => body(bench, way)))
+  return WAYS.map((way) => waitingScenario(title(way.name), (bench) => body(bench, way)))
 }
 
 /** Checks that the two messages are ready, in their order, and count as never claimed. */
@@ -198,30 +198,35 @@ export const cancelling: Concern = {
       (way) => `a claim that the store runs after ${way} goes back to its place uncounted`,
       (bench, way) => inFlight(bench, way, 'hold-request'),
     ),
-    scenario(
+    waitingScenario(
       'a message that is granted after receive() has timed out goes back to its place, and no attempt is counted',
       timedOutInFlight,
     ),
-    scenario('three messages that are granted too late go back in their order', manyInFlight),
+    waitingScenario('three messages that are granted too late go back in their order', manyInFlight),
     ...everyWay(
       (way) => `a claim whose answer is lost is repeated after ${way}, and its message is released`,
       answeredLate,
     ),
     ...WAYS.map((way) =>
       way.name === TAKE
-        ? scenario(`when a claim is never answered after ${way.name}, its message is dropped and counted`, (bench) =>
-            takenAndNeverAnswered(bench, way),
+        ? waitingScenario(
+            `when a claim is never answered after ${way.name}, its message is dropped and counted`,
+            (bench) => takenAndNeverAnswered(bench, way),
           )
-        : scenario(
+        : waitingScenario(
             `when a claim is never answered after ${way.name}, its message comes back after the lease`,
             (bench) => neverAnswered(bench, way),
           ),
     ),
-    scenario('a release that does not reach the store is repeated', (bench) =>
+    waitingScenario('a release that does not reach the store is repeated', (bench) =>
       releaseInTrouble(bench, 'fail-request', 3),
     ),
-    scenario('a release whose answer is lost is applied once', (bench) => releaseInTrouble(bench, 'fail-reply', 3)),
-    scenario('a release that is never answered is repeated', (bench) => releaseInTrouble(bench, 'drop-reply', 1)),
+    waitingScenario('a release whose answer is lost is applied once', (bench) =>
+      releaseInTrouble(bench, 'fail-reply', 3),
+    ),
+    waitingScenario('a release that is never answered is repeated', (bench) =>
+      releaseInTrouble(bench, 'drop-reply', 1),
+    ),
     scenario('a wait that has ended leaves no listener on its signal', leavesNoListener),
   ],
 }

@@ -5,7 +5,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, gate, nextNow, receive, stopwatch } from '../steps.js'
 import { all, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
 
@@ -77,7 +77,7 @@ export const closing: Concern = {
       await assertDepth(peer, { ready: 2, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('a settlement during the grace of a close counts, and a later one is stale', async (bench) => {
+    waitingScenario('a settlement during the grace of a close counts, and a later one is stale', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const peer = await bench.peer(queue)
@@ -128,7 +128,7 @@ export const closing: Concern = {
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    scenario('a claim whose answer never comes does not keep the queue from closing', async (bench) => {
+    waitingScenario('a claim whose answer never comes does not keep the queue from closing', async (bench) => {
       const leaseMs = shortLeaseMs(bench.features, 150)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')

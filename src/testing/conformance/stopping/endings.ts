@@ -4,7 +4,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { drain } from '../../../sinks/drain.js'
 import { run } from '../../../sinks/run.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow, stopwatch, throughout } from '../steps.js'
 import { pass, range, soon, until, within } from '../wait.js'
 
@@ -50,7 +50,7 @@ export const endings: Concern = {
       await assertDepth(queue, { delayed: 1, claimed: 0 })
     }),
 
-    scenario("until 'idle' waits for delayed messages", async (bench) => {
+    waitingScenario("until 'idle' waits for delayed messages", async (bench) => {
       const queue = bench.queue()
       const clock = stopwatch()
       await queue.enqueueAll([{ payload: 'now' }, { payload: 'later', delayMs: 150 }])
@@ -58,7 +58,7 @@ export const endings: Concern = {
       assert.ok(clock() >= 145, `it ended after ${clock()} ms`)
     }),
 
-    scenario(
+    waitingScenario(
       "until 'idle' waits for the messages of other consumers, and delivers those that they release",
       async (bench) => {
         const queue = bench.queue()

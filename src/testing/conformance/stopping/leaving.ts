@@ -192,6 +192,10 @@ export const leaving: Concern = {
       '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
       interleavings(subscriber, 2_000, true),
     ),
+    scenario(
+      '2 000 interleavings of receive and abort over a slow network lose nothing',
+      interleavings(receiver, 2_000, true, true),
+    ),
     scenario('a loop that is left after three messages has claimed no fourth', breakAfterThree),
     scenario('return() waits until the message of a claim on its way is released', returnInFlight),
   ],

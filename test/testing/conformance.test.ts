@@ -1,0 +1,60 @@
+import { memoryBackend } from 'millrace/memory'
+import { type ConformanceOptions, conformance } from 'millrace/testing'
+import { expect, it, vi } from 'vitest'
+
+type Test = (this: unknown, context?: unknown) => Promise<void>
+
+const RULED_OUT = 'where the clocks of clients decide, a slow one shortens delays and loses nothing'
+const RUNS = 'an acked message leaves nothing in the queue'
+const REASON = 'only for a backend without serverTime'
+
+/** Registers the suite of the memory backend with a runner that has only `describe` and `it`. */
+function registered(options: Partial<ConformanceOptions> = {}): Map<string, Test> {
+  const tests = new Map<string, Test>()
+  conformance({
+    name: 'memory',
+    backend: () => memoryBackend(),
+    describe: (_, body) => body(),
+    it: (title, body) => {
+      expect(tests.has(title), `two scenarios are called "${title}"`).toBe(false)
+      tests.set(title, body)
+    },
+    ...options,
+  })
+  return tests
+}
+
+it('skips a scenario that the backend cannot run through the argument of the test, and no other', async () => {
+  const [tests, skip] = [registered(), vi.fn()]
+  await tests.get(RUNS)?.({ skip })
+  await tests.get(RULED_OUT)?.({ skip })
+  expect(skip.mock.calls).toEqual([[REASON]])
+})
+
+it('skips it through `this` where the test gets no argument', async () => {
+  const skip = vi.fn()
+  await registered().get(RULED_OUT)?.call({ skip })
+  expect(skip.mock.calls).toEqual([[REASON]])
+})
+
+it('warns of it where the runner cannot skip a running test', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  await registered().get(RULED_OUT)?.()
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(`${REASON}: ${RULED_OUT}`)]])
+})
+
+it('gives it to it.skip if the options name the features', () => {
+  const [run, skip] = [vi.fn(), vi.fn()]
+  registered({ features: memoryBackend().features, it: Object.assign(run, { skip }) })
+  expect(skip).toHaveBeenCalledWith(RULED_OUT, expect.any(Function))
+  expect(run.mock.calls.map(([title]) => title)).not.toContain(RULED_OUT)
+})
+
+it('leaves it out if the options name the features and the runner has no it.skip', () => {
+  const tests = registered({ features: memoryBackend().features })
+  expect([tests.has(RUNS), tests.has(RULED_OUT)]).toEqual([true, false])
+})
+
+it('declares no parameter in a test, which a runner would take for a callback', () => {
+  expect(new Set([...registered().values()].map(({ length }) => length))).toEqual(new Set([0]))
+})

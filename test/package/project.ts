@@ -55,6 +55,6 @@ export class Project {
     expect(lines.toSorted()).toEqual(Array.from({ length: 50 }, (_, n) => `sent mail ${n}`).toSorted())
     // Without `--no`, npx would fetch a package of that name if ours had no command.
     expect(await this.run('npx', '--no', '--', 'millrace', 'status', 'sqlite:mails.db')).toContain('mails')
-    expect(await this.run('npx', '--no', '--', 'millrace', '--version')).toBe(`${manifest.version}\n`)
+    expect(await this.run('node_modules/.bin/millrace', '--version')).toBe(`${manifest.version}\n`)
   }
 }

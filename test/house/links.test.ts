@@ -1,6 +1,6 @@
 /** Checks that the links between documents, and from them to files, lead somewhere. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 
@@ -36,4 +36,13 @@ it.each(documents)('%s has no broken links', (document) => {
   const text = readFileSync(join(ROOT, document), 'utf8')
   const links = [...text.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, link = '']) => link)
   expect(links.filter((link) => isBroken(document, link))).toEqual([])
+})
+
+it('lists every page of the documentation in an index', () => {
+  const missing = documents.filter((document) => {
+    if (!document.startsWith('docs') || basename(document) === 'README.md') return false
+    const index = document.includes('decisions') ? 'docs/decisions/README.md' : 'docs/README.md'
+    return !readFileSync(join(ROOT, index), 'utf8').includes(`${basename(document)})`)
+  })
+  expect(missing).toEqual([])
 })

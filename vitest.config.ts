@@ -13,6 +13,7 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { requiredSources } from './test/support/required-sources.js'
 import { SummaryReporter } from './test/support/summary-reporter.js'
 import { IS_WHOLE } from './test/support/whole.js'
 
@@ -45,7 +46,7 @@ const coverageOfFastLane: Plugin = {
 }
 
 export default defineConfig({
-  plugins: [coverageOfFastLane],
+  plugins: [coverageOfFastLane, requiredSources],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
   // By default, Vite leaves .cts files out.

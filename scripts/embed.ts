@@ -1,18 +1,21 @@
 /** The last step of a build. Puts files that are read at run time into modules, so that bundlers can include them. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { SOURCE } from '../src/sources/redis/source.js'
+import * as queue from '../src/sources/redis/source.js'
+import * as upgrade from '../src/upgrade/redis/source.js'
 
 function writeModule(path: string, comment: string, name: string, value: unknown): void {
   const text = `/*${comment}*/\nexport const ${name} = ${JSON.stringify(value, undefined, 2)}\n`
-  writeFileSync(new URL(`../dist/sources/${path}`, import.meta.url), text)
+  writeFileSync(new URL(`../dist/${path}`, import.meta.url), text)
 }
 
-// Comments are left out, because each server would store them.
-const lua = SOURCE.replaceAll(/^\s*(--.*)?\n/gm, '')
-writeModule('redis/source.js', ' The script, built from src/sources/redis/lua. ', 'SOURCE', lua)
+for (const [folder, { SOURCE }] of Object.entries({ sources: queue, upgrade })) {
+  // Comments are left out, because each server would store them.
+  const lua = SOURCE.replaceAll(/^\s*(--.*)?\n/gm, '')
+  writeModule(`${folder}/redis/source.js`, ` The script, built from the Lua in src/${folder}/redis. `, 'SOURCE', lua)
+}
 
 const etcd3 = new URL('../node_modules/etcd3/', import.meta.url)
 const readEtcd3 = (path: string) => readFileSync(new URL(path, etcd3), 'utf8')
 const protos = readdirSync(new URL('proto', etcd3)).map((name) => [name, readEtcd3(`proto/${name}`)])
 const notice = `! The .proto files of the package etcd3.\n\n${readEtcd3('LICENSE')}`
-writeModule('etcd/proto-texts.js', notice, 'PROTO_TEXTS', Object.fromEntries(protos))
+writeModule('sources/etcd/proto-texts.js', notice, 'PROTO_TEXTS', Object.fromEntries(protos))

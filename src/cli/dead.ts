@@ -1,4 +1,5 @@
 import type { DeadLetter, Queue } from '../index.js'
+import { isConfirmed } from './confirm.js'
 import { ago, type OutputOptions, print, printable, table } from './output.js'
 
 interface DeadOptions extends OutputOptions {
@@ -70,14 +71,4 @@ function textOf({ count, groups, letter }: Found, id?: string): string {
   const payload = printable(JSON.stringify(letter.payload))
   const errors = letter.errors.map((error) => `\n  ${printable(error)}`).join('')
   return `${list}\n\nPayload: ${payload}\nErrors, oldest first:${errors}`
-}
-
-/** Asks the user at the terminal. Throws where there is none, so that no script deletes anything by mistake. */
-async function isConfirmed(action: string): Promise<boolean> {
-  if (!process.stdin.isTTY || !process.stderr.isTTY) {
-    throw new Error(`nothing was changed, because there is no terminal to ask at. Add --yes to ${action}`)
-  }
-  process.stderr.write(`${action}? [y/N] `)
-  for await (const line of process.stdin) return /^y(es)?$/i.test(String(line).trim())
-  return false
 }

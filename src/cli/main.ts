@@ -8,6 +8,8 @@
  *   peek.ts     the messages of a queue
  *   why.ts      why a message is where it is
  *   dead.ts     dead letters by error
+ *   upgrade.ts  converts the store of an older release
+ *   confirm.ts  asks before a change
  *   output.ts   text for people, plain text for pipes, JSON
  */
 import { readFileSync } from 'node:fs'
@@ -75,6 +77,13 @@ for (const [name, description] of [
 queueVerb('cancel', 'cancel a message, or the work on it')
   .argument('<id>')
   .action((url, name, id, options) => onQueue(url, name, (queue) => cancel(queue, id, options)))
+
+verb('upgrade', 'convert the store of an older release')
+  .option('-y, --yes', 'do not ask; needed where no terminal is')
+  .action(async (url, options) => {
+    const { upgradeStore } = await import('./upgrade.js')
+    await onBackend(url, (backend) => upgradeStore(backend, options))
+  })
 
 function atLeastOne(text: string): number {
   const number = Number(text)

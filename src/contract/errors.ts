@@ -168,8 +168,10 @@ export class StoreVersionError extends MillraceError {
     readonly version: number,
     /** The version that this library reads. */
     readonly supported: number,
+    advice?: string,
   ) {
-    super(`${store} has a format of version ${version}. This version of Millrace reads version ${supported} only`)
+    const problem = `${store} has a format of version ${version}. This version of Millrace reads version ${supported} only`
+    super(advice === undefined ? problem : `${problem}. ${advice}`)
   }
 }
 

@@ -1,5 +1,4 @@
 /** The command in a process of its own, on real stores. */
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,13 +8,13 @@ import { etcdBackend } from 'millrace/etcd'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../support/bundled.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { IS_WHOLE } from '../support/whole.js'
+import { bundleCommand, start } from './running.js'
 
 const HOUR_MS = 3_600_000
-const program = await bundled(new URL('../../src/cli/main.ts', import.meta.url))
+const { program, millrace, atTerminal } = await bundleCommand()
 const redis = await startRedis()
 const etcd = await startEtcd()
 const folder = mkdtempSync(join(tmpdir(), 'millrace-command-'))
@@ -29,38 +28,6 @@ afterAll(async () => {
 beforeEach(() => {
   stores += 1
 })
-
-interface Ended {
-  readonly code: number | NodeJS.Signals | null
-  readonly out: string
-  readonly err: string
-}
-
-function start(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-  // Passes no other variables on. `CI`, `NO_COLOR` and `FORCE_COLOR` of the test run would decide on the colours.
-  const child = spawn(command, args, { env: { PATH: process.env['PATH'], ...env } })
-  onTestFinished(() => void child.kill('SIGKILL'))
-  const printed = { out: '', err: '' }
-  child.stdout.on('data', (chunk) => (printed.out += chunk))
-  child.stderr.on('data', (chunk) => (printed.err += chunk))
-  const ended = once(child, 'close').then(([code, signal]): Ended => ({ ...printed, code: signal ?? code }))
-  return { child, ended }
-}
-
-function millrace(...args: readonly string[]): Promise<Ended> {
-  return start(process.execPath, [program, ...args]).ended
-}
-
-/** Prints what the command prints at a terminal. The person there types `answer`. */
-async function atTerminal(args: readonly string[], { answer = '', env = {} } = {}): Promise<string> {
-  const command = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ')
-  const { child, ended } = start('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
-    TERM: 'xterm-256color',
-    ...env,
-  })
-  child.stdout.on('data', (chunk) => String(chunk).includes('[y/N]') && child.stdin.write(answer))
-  return (await ended).out
-}
 
 const STORES: readonly [name: string, url: () => string, open: () => Backend][] = [
   ['sqlite', () => `sqlite:${file()}`, () => sqliteBackend(file())],

@@ -51,6 +51,7 @@ export function compilerSettings() {
     'millrace/redis': 'sources/redis/index.ts',
     'millrace/etcd': 'sources/etcd/index.ts',
     'millrace/http': 'http/index.ts',
+    'millrace/upgrade': 'upgrade/index.ts',
     'millrace/testing': 'testing/index.ts',
   }
   return {

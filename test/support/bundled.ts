@@ -3,7 +3,6 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin } from 'vite'
 import { afterAll } from 'vitest'
-import { SOURCE } from '../../src/sources/redis/source.js'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** A folder below `node_modules`, so that the programs find the packages. */
@@ -12,8 +11,8 @@ const CACHE = join(ROOT, 'node_modules', '.cache', 'millrace')
 /** Puts the scripts of Redis into the program, as a build does. */
 const embeddedScripts: Plugin = {
   name: 'embedded-scripts',
-  load: (id) =>
-    id.endsWith('/src/sources/redis/source.ts') ? `export const SOURCE = ${JSON.stringify(SOURCE)}` : undefined,
+  load: async (id) =>
+    id.endsWith('/redis/source.ts') ? `export const SOURCE = ${JSON.stringify((await import(id)).SOURCE)}` : undefined,
 }
 
 /**

@@ -25,7 +25,11 @@ export function settingsOf<T>(
     ...(codec && { codec: codec.name }),
     ...(maxDeliveries !== undefined && { maxDeliveries }),
     ...(ageing !== undefined && {
-      ageing: ageing && { stepMs: ageing.stepMs, cap: ageing.cap ?? others.ageing?.cap ?? MAX_PRIORITY },
+      ageing: ageing && {
+        ...others.ageing,
+        stepMs: ageing.stepMs,
+        cap: ageing.cap ?? others.ageing?.cap ?? MAX_PRIORITY,
+      },
     }),
     ...(limits && { limits: { ...others.limits, ...given(limits) } }),
     ...(retention && { retention: { ...others.retention, ...given(retention) } }),
@@ -33,7 +37,7 @@ export function settingsOf<T>(
       perKey: perKey && { concurrency: null, whenFailed: 'wait', ...others.perKey, ...given(perKey) },
     }),
     ...(rate !== undefined && { rate: rate && { perKey: false, ...others.rate, ...given(rate) } }),
-    ...(typeof ephemeral === 'object' && { ephemeral }),
+    ...(typeof ephemeral === 'object' && { ephemeral: { ...others.ephemeral, ...ephemeral } }),
   }
 }
 

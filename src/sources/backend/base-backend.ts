@@ -5,6 +5,7 @@
  *   store-driver.ts    the driver for backends whose rules run in this process: memory, SQLite and etcd
  *   reply-cache.ts     answers a repeated request with the first reply
  *   hint-board.ts      sends hints to the listeners in this process
+ *   old-format.ts      the error and the warning for a store of an older release
  *   client-package.ts  loads the optional package of a backend, and keeps passwords out of errors
  */
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'

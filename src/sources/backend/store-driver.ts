@@ -63,6 +63,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
       return this.#read(({ exists, settings }) => (exists ? settings : { ...settings, ...this.#named }))
     return this.#run((queue) => {
       const settings = administration.proposeSettings(queue, proposed)
+      queue.onOpen?.()
       return isTransient(this.queue, settings) ? { ...settings, generation: queue.numbers.generation } : settings
     })
   }

@@ -61,6 +61,12 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     return this.#queues.get(queue)?.hints.board.watched ?? new Set()
   }
 
+  openClient(): EtcdClient {
+    if (!this.isOpen) throw this.closedError()
+    this.#client ??= this.connect()
+    return this.#client
+  }
+
   /** Closes the store of a queue with its last driver. */
   override async release(driver: QueueDriver & BaseDriver): Promise<void> {
     const { store, hints, drivers } = this.#queueOf(driver.queue)
@@ -85,10 +91,10 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
   }
 
   /** Reads the first key of each queue, and then continues after all keys of that queue. */
-  protected async queueNames(): Promise<readonly string[]> {
+  async queueNames(): Promise<readonly string[]> {
     const names: string[] = []
     for (let get = ROOT; ; ) {
-      const { found } = await this.#openClient().txn([], [{ get, end: endOf(ROOT), limit: 1 }], [])
+      const { found } = await this.openClient().txn([], [{ get, end: endOf(ROOT), limit: 1 }], [])
       const [first] = found[0] ?? []
       if (!first) return names
       const [, name = ''] = first.key.split('/')
@@ -97,16 +103,10 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     }
   }
 
-  #openClient(): EtcdClient {
-    if (!this.isOpen) throw this.closedError()
-    this.#client ??= this.connect()
-    return this.#client
-  }
-
   #queueOf(name: string): OpenQueue {
     const known = this.#queues.get(name)
     if (known) return known
-    const client = () => this.#openClient()
+    const client = () => this.openClient()
     const store = new Store(
       name,
       client,

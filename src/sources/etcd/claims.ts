@@ -22,11 +22,10 @@ interface EtcdClaim extends ClaimRecord {
   readonly extender?: string | undefined
 }
 
+/** Keeps all fields of the row, also those of a later release, because a change of the claim writes the row from it. */
 export function claimOf([holder, row]: HeldClaim): EtcdClaim {
-  const { fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, lease, extender } = row
-  const token = `${holder}.${fence}`
   const progress = row.progress === undefined ? undefined : Buffer.from(row.progress, 'base64')
-  return { token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress, lease, extender }
+  return { ...row, token: `${holder}.${row.fence}`, progress }
 }
 
 export class Claims {
@@ -115,7 +114,7 @@ export class Claims {
       const stored = name === this.plan.holder ? undefined : this.plan.get(key)
       // Another process needs its own number to learn whether its last transaction was stored.
       const record: HolderRecord = {
-        txnNumber: stored ? decodeHolder(stored).txnNumber : (txnNumber ?? 0),
+        ...(stored ? decodeHolder(stored) : { txnNumber: txnNumber ?? 0 }),
         at: this.now,
         claims: [...this.#claimsOf(name).values()],
       }

@@ -5,6 +5,7 @@
  *   claims.ts    stores who holds which message, and finds expired claims
  *   outcomes.ts  stores what became of ended messages, and forgets it in time
  *   replies.ts   the same for requests
+ *   format.ts    notices an old format, and applies additions
  *   records.ts   names the keys, and encodes their values
  *
  * This file stores the head: the numbers, the settings, and the next instant at which time changes a message.
@@ -12,16 +13,18 @@
 import { UnsupportedError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
+import { warnOfOldFormat } from '../backend/old-format.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { type Numbers, newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import { Claims, claimOf, type HeldClaim } from './claims.js'
+import { applyAdditions, hasOldFormat } from './format.js'
 import { grantable } from './leases.js'
 import { Messages } from './messages.js'
 import { Outcomes } from './outcomes.js'
 import type { Plan } from './plan.js'
-import { decodeHead, encodeHead, type Head, type Keys, VERSION } from './records.js'
+import { decodeHead, encodeHead, type Head, type Keys, OLD_VERSION, VERSION, versionError } from './records.js'
 import { Replies } from './replies.js'
 
 /** Upkeep stops when the plan has this size. */
@@ -45,6 +48,7 @@ export class EtcdQueue extends QueueStore {
   /** The next end of a delay or of a time to live, or an earlier instant. */
   #dueAt: number
   readonly #enqueued: number
+  readonly #loadedHead: Head | undefined
   readonly #storedHead: string
 
   constructor(
@@ -57,6 +61,8 @@ export class EtcdQueue extends QueueStore {
     plan.heads.add(keys.head)
     const stored = plan.get(keys.head)
     const { value: head, news } = stored ? decodeHead(stored, keys) : {}
+    if (!head && this.#hasOldFormat) throw versionError(keys, OLD_VERSION)
+    this.#loadedHead = head
     this.numbers = { ...newNumbers(), ...head?.numbers }
     this.useSettings(head?.named ?? {})
     this.isPaused = head?.isPaused ?? false
@@ -92,6 +98,11 @@ export class EtcdQueue extends QueueStore {
   /** Whether the plan stores new messages. */
   get hasArrivals(): boolean {
     return this.numbers.enqueued > this.#enqueued
+  }
+
+  override onOpen(): void {
+    if (this.#hasOldFormat) warnOfOldFormat('etcd', this.name)
+    applyAdditions(this.plan, this.keys, this.numbers)
   }
 
   configure(changes: Partial<SharedSettings>): void {
@@ -224,7 +235,13 @@ export class EtcdQueue extends QueueStore {
   get #head(): Head {
     const { numbers, named, isPaused } = this
     const dueAt = this.#dueAt === NEVER ? null : this.#dueAt
-    return { v: VERSION, numbers, named, isPaused, dueAt, ...this.#outcomes.state, ...this.#replies.state }
+    // A later release may have added fields. The head has `replies` only while some are stored.
+    const { replies: _, ...loaded } = this.#loadedHead ?? {}
+    return { ...loaded, v: VERSION, numbers, named, isPaused, dueAt, ...this.#outcomes.state, ...this.#replies.state }
+  }
+
+  get #hasOldFormat(): boolean {
+    return hasOldFormat((key) => this.plan.get(key), this.keys)
   }
 
   #claimed(held: HeldClaim | undefined): Message | undefined {

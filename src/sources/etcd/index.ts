@@ -24,7 +24,7 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * The server is first used by the first request. Requests reject with:
  * - `BackendUnavailableError` while the server cannot be reached or has no leader
  * - `BackendError` if the server refuses, for example a wrong password, or a new message when its space is used up
- * - `StoreVersionError` if a newer version of this library has written the queue
+ * - `StoreVersionError` if the queue has a later format, or an older one that `millrace/upgrade` has to convert
  *
  * @example
  * const backend = etcdBackend({ hosts: ['http://10.0.0.1:2379', 'http://10.0.0.2:2379', 'http://10.0.0.3:2379'] })

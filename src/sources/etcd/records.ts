@@ -1,13 +1,16 @@
 /**
  * The names of a queue's keys, and the form of their values.
  */
-import { BackendError, StoreVersionError } from '../../contract/errors.js'
+import { BackendError, describeValue, StoreVersionError } from '../../contract/errors.js'
 import type { SharedSettings } from '../../contract/settings.js'
+import { oldFormatError } from '../backend/old-format.js'
 import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.js'
 import type { News } from '../lifecycle/news.js'
 import type { Numbers } from '../lifecycle/numbers.js'
 
 export const VERSION = 4
+/** The format of an older release. A head has this version during an upgrade. */
+export const OLD_VERSION = 1
 
 /** A payload above this size gets a key of its own. */
 const SEPARATE_BYTES = 16_384
@@ -40,6 +43,9 @@ export class Keys {
   readonly line: string
   /** One key for each process, with its claims. */
   readonly holders: string
+  /** Two keys by which a queue of the old format is known. */
+  readonly oldMeta: string
+  readonly oldArrivals: string
 
   constructor(readonly queue: string) {
     this.root = `${ROOT}${encodeURIComponent(queue)}/`
@@ -48,6 +54,8 @@ export class Keys {
     this.markers = this.root + MARKERS
     this.line = `${this.watched}line/`
     this.holders = `${this.root}s/`
+    this.oldMeta = `${this.watched}meta`
+    this.oldArrivals = `${this.watched}arrivals`
   }
 
   message(id: string): string {
@@ -154,11 +162,17 @@ export function encode(value: object, bytes?: Uint8Array): Buffer {
   return bytes === undefined ? text : Buffer.concat([text, bytes])
 }
 
+/** Each value of the old format begins with its digit. */
+export function isOldValue(stored: Buffer | undefined): boolean {
+  return stored?.toString('latin1', 0, 1) === String(OLD_VERSION)
+}
+
 export function decode<T>(stored: Buffer): { readonly value: T; readonly bytes: Buffer } {
   try {
     const end = 4 + stored.readUInt32BE(0)
     return { value: JSON.parse(stored.toString('utf8', 4, end)), bytes: stored.subarray(end) }
   } catch (cause) {
+    if (isOldValue(stored)) throw oldFormatError('a part of this queue on etcd', OLD_VERSION, VERSION)
     throw new BackendError('cannot read a value in etcd: another program has written under the keys of this queue', {
       cause,
     })
@@ -182,9 +196,14 @@ export function encodeHead(head: Head, news: HeadNews): Buffer {
   return encode(head, Buffer.from(JSON.stringify(news)))
 }
 
-export function decodeHead(stored: Buffer, { root }: Keys): { readonly value: Head; readonly news: HeadNews } {
+export function versionError({ root, queue }: Keys, version: number): StoreVersionError {
+  if (version !== OLD_VERSION) return new StoreVersionError(root, version, VERSION)
+  return oldFormatError(`queue ${describeValue(queue)} on etcd`, version, VERSION)
+}
+
+export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; readonly news: HeadNews } {
   const { value, bytes } = decode<Head>(stored)
-  if (value.v !== VERSION) throw new StoreVersionError(root, value.v, VERSION)
+  if (value.v !== VERSION) throw versionError(keys, value.v)
   const news = JSON.parse(bytes.toString()) as HeadNews
   return { value, news: { ...news, dueAt: news.dueAt ?? NEVER } }
 }
@@ -196,7 +215,6 @@ function blankMessage(): Message {
 
 /** A stored message leaves out the fields that a blank one has too. */
 const BLANK = blankMessage()
-const FIELDS = (Object.keys(BLANK) as (keyof Message)[]).filter((field) => field !== 'bytes')
 
 interface MessageRecord extends Partial<Omit<Message, 'ending'>> {
   readonly ending?: NonNullable<Message['ending']> & { readonly hasResult?: true }
@@ -206,9 +224,12 @@ export function hasSeparatePayload({ size }: Message): boolean {
   return size > SEPARATE_BYTES
 }
 
+/** Also stores the fields that a later release has added to the message. */
 export function encodeMessage(message: Message): Buffer {
   const record: Record<string, unknown> = { state: message.state }
-  for (const field of FIELDS) if (message[field] !== BLANK[field]) record[field] = message[field]
+  for (const field of Object.keys(message) as (keyof Message)[]) {
+    if (field !== 'bytes' && message[field] !== BLANK[field]) record[field] = message[field]
+  }
   return encode(record, hasSeparatePayload(message) ? undefined : message.bytes)
 }
 

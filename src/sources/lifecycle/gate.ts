@@ -45,9 +45,9 @@ export function newGate(): QueueGate {
   return { restsUntil: 0, starts: [], turn: 0, heldBack: 0 }
 }
 
-/** Whether a gate has nothing to remember. A store need not keep it then. */
-export function isNewGate({ restsUntil, starts, turn, heldBack }: QueueGate): boolean {
-  return restsUntil === 0 && starts.length === 0 && turn === 0 && heldBack === 0
+/** Whether a gate has nothing to remember, also for a later release. A store need not keep it then. */
+export function isNewGate({ restsUntil, starts, turn, heldBack, ...unknown }: QueueGate): boolean {
+  return restsUntil === 0 && starts.length === 0 && turn === 0 && heldBack === 0 && Object.keys(unknown).length === 0
 }
 
 /** Why the gate of the queue is closed. `undefined` if it is open. */

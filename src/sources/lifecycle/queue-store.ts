@@ -108,6 +108,8 @@ export abstract class QueueStore {
   groups?(): Iterable<string>
   /** Deletes the queue with all that it holds. */
   remove?(): void
+  /** Called when a process opens the queue. */
+  onOpen?(): void
   /** Called after a step that counts as a use of the queue. Only stores with `ephemeral` have this method. */
   onUse?(): void
 

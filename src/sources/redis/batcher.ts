@@ -6,7 +6,7 @@ import type { RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Argument } from './client.js'
 import { isQueueLost, refusalIn } from './errors.js'
-import { keysOf } from './keys.js'
+import { keysOf, OLD_SUFFIX } from './keys.js'
 import { arrayIn, type Reply } from './replies.js'
 import { settingsArguments } from './requests.js'
 
@@ -48,6 +48,8 @@ export class Batcher {
    * later calls could overtake one that is sent again.
    */
   isTransient = false
+  /** Whether the server has answered with stored settings. Until then each call looks for the old format too. */
+  isOpened = false
   readonly #keys: readonly string[]
   #steps: PendingStep[] = []
   /** The calls that wait for their replies. They never reject. */
@@ -55,7 +57,7 @@ export class Batcher {
 
   constructor(
     readonly queue: string,
-    prefix: string,
+    readonly prefix: string,
     readonly call: Call,
   ) {
     this.#keys = keysOf(prefix)
@@ -91,8 +93,7 @@ export class Batcher {
   async #send(bundle: Bundle, sendsSettings: boolean): Promise<void> {
     const { steps, bytes } = bundle
     try {
-      const others = steps[0]?.step.others ?? []
-      const keys = others.length === 0 ? this.#keys : [...this.#keys, ...others.flatMap(keysOf)]
+      const keys = this.#keysWith(steps[0]?.step.others ?? [])
       const args = argumentsOf(bundle)
       if (sendsSettings) args.push(this.settingsJson)
       const reply = await this.call(keys, args, bytes)
@@ -105,6 +106,11 @@ export class Batcher {
     } catch (error) {
       for (const { reject } of steps) reject(error)
     }
+  }
+
+  #keysWith(others: readonly string[]): readonly string[] {
+    const keys = others.length === 0 ? this.#keys : [...this.#keys, ...others.flatMap(keysOf)]
+    return this.isOpened ? keys : [...keys, `${this.prefix}:${OLD_SUFFIX}`]
   }
 
   #answer(pending: PendingStep, reply: Reply): void {

@@ -20,6 +20,7 @@ import { describeValue, InvalidOptionError, UnsupportedError } from '../../contr
 import { topicOf } from '../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { type BaseBackend, BaseDriver } from '../backend/base-backend.js'
+import { warnOfOldFormat } from '../backend/old-format.js'
 import { Batcher, type Call, type ScriptStep } from './batcher.js'
 import { refusalIn } from './errors.js'
 import { KEYS_OF_QUEUE, unescaped } from './keys.js'
@@ -191,10 +192,12 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     const topic = topicOf(this.queue)
     const prefix = topic && this.#host.prefixOf(topic)
     const decode = (reply: replies.Reply) => {
-      const { generation, ...named } = replies.settingsIn(reply)
+      const { generation, hasOldFormat, ...named } = replies.settingsIn(reply)
+      if (hasOldFormat) warnOfOldFormat('Redis', this.queue)
       // A lost queue answers with no settings, so the known ones stay.
       if (Object.keys(named).length > 0) this.#named = named
       this.#batcher.settingsJson = JSON.stringify(requests.settingsArguments(this.#named, prefix))
+      this.#batcher.isOpened = Object.keys(this.#named).length > 0
       this.#batcher.isTransient = isTransient(this.queue, this.#named)
       return { ...DEFAULT_SETTINGS, ...this.#named, ...(generation && { generation }) }
     }

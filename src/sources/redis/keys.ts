@@ -5,6 +5,12 @@
  */
 import { topicOf } from '../../contract/names.js'
 
+/** The format of a queue. */
+export const VERSION = 5
+/** The format of an older release. It has other keys, and the one with this suffix holds the settings. */
+export const OLD_VERSION = 1
+export const OLD_SUFFIX = 'q'
+
 /** The keys of a queue, in the order that the script expects. `docs/formats.md` describes each. */
 export const SUFFIXES = [
   ...['queue', 'messages', 'ready', 'claimed', 'ended', 'delayed', 'expiring', 'dead', 'notes', 'arrivals'],
@@ -37,17 +43,24 @@ export function keysOf(prefix: string): string[] {
   return SUFFIXES.map((suffix) => `${prefix}:${suffix}`)
 }
 
-/** Finds the keys of queues by a pattern of `SCAN`, and the name of the queue in such a key. */
+/** The prefix of all keys of a queue in the old format, which had no topics. */
+export function oldPrefixOf(space: KeySpace, queue: string): string {
+  return space.hashTag === undefined ? `${space.keyPrefix}millrace:{${escaped(queue)}}` : prefixOf(space, queue)
+}
+
+/** Finds the keys of queues by a pattern of `SCAN`, and the name of the queue in such a key of either format. */
 export function queueKeys(space: KeySpace) {
   const [before = ''] = prefixOf(space, '\0').split('\0')
-  const after = `:${SUFFIXES[0]}`
+  const namesBy = (prefix: typeof prefixOf, after: string) => (key: string) => {
+    const name = unescaped(key.slice(before.length, -after.length).replace('}', ''))
+    // The pattern also finds the keys of backends with a `hashTag`.
+    return prefix(space, name) + after === key ? [name] : []
+  }
   return {
-    pattern: `${before.replace(/[*?[\]\\]/g, '\\$&')}*${after}`,
-    namesIn(key: string): string[] {
-      const name = unescaped(key.slice(before.length, -after.length).replace('}', ''))
-      // The pattern also finds the keys of backends with a `hashTag`.
-      return prefixOf(space, name) + after === key ? [name] : []
-    },
+    // Both suffixes begin with the old one.
+    pattern: `${before.replace(/[*?[\]\\]/g, '\\$&')}*:${OLD_SUFFIX}*`,
+    namesIn: namesBy(prefixOf, `:${SUFFIXES[0]}`),
+    oldNamesIn: namesBy(oldPrefixOf, `:${OLD_SUFFIX}`),
   }
 }
 

@@ -125,7 +125,12 @@ export function sweepReply(reply: Reply): SweepReply {
   return nextDueMs < 0 ? { moved } : { moved, nextDueMs }
 }
 
-export function settingsIn(reply: Reply): Partial<SharedSettings> & { readonly generation?: number } {
+interface SettingsReply extends Partial<SharedSettings> {
+  readonly generation?: number
+  readonly hasOldFormat?: true
+}
+
+export function settingsIn(reply: Reply): SettingsReply {
   const texts = arrayIn(reply).map(textIn)
   const settings: Record<string, unknown> = {}
   for (let index = 0; index < texts.length; index += 2)

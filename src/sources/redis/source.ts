@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { ERRORS_KEPT } from '../../contract/driver.js'
 import { REQUEST } from '../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
-import { SUFFIXES } from './keys.js'
+import { SUFFIXES, VERSION } from './keys.js'
 
 /** The numbers of a queue in the order in which they are stored, with their values in a new queue. */
 const NUMBERS = {
@@ -44,7 +44,7 @@ const WORDS: Readonly<Record<string, string | number>> = {
   ...Object.fromEntries(FIELDS.map((name, index) => [name, index + 1])),
   NEW_QUEUE: Object.values(NUMBERS).join(', '),
   DEFAULTS: JSON.stringify(DEFAULT_SETTINGS),
-  FORMAT: 5,
+  FORMAT: VERSION,
   /** The body of `keys_of` in `transient.lua`. */
   KEYS_OF_PREFIX: SUFFIXES.map((suffix) => `prefix .. ':${suffix}'`).join(', '),
   REQUEST,
@@ -98,7 +98,7 @@ const WORDS: Readonly<Record<string, string | number>> = {
 }
 
 /** The files with the functions that few calls need. A call creates them only if it uses one. */
-const RARE_FILES = ['messages', 'moves', 'arrivals', 'settling', 'transient', 'administration']
+const RARE_FILES = ['messages', 'format', 'moves', 'arrivals', 'settling', 'transient', 'administration']
 /** The same for queues with limits on claims. */
 const LIMIT_FILES = ['gate', 'lines', 'limits']
 
@@ -110,7 +110,7 @@ function textOf(file: string): string {
  * Lua creates each function anew in each call of the script. So `life()` makes the table of the rare functions, the rules of a
  * message's life, only when a step needs one. Inside their files, `life` is that table.
  */
-const TEXT = `local life, enqueue
+const SHARED = `local life, enqueue
 ${textOf('head')}
 local session, own, storedAnswers = A[1], open(KEYS, 1, A[1])
 local queues, made
@@ -128,8 +128,11 @@ return limits
 end
 made = life
 return life
-end
-${textOf('plain')}
-${textOf('run')}`
+end`
 
-export const SOURCE = TEXT.replace(/\b[A-Z]\w+\b/g, (word) => `${WORDS[word] ?? word}`)
+/** A script whose `main` part can use the rules of a message's life. @internal */
+export function scriptWith(main: string): string {
+  return `${SHARED}\n${main}`.replace(/\b[A-Z]\w+\b/g, (word) => `${WORDS[word] ?? word}`)
+}
+
+export const SOURCE = scriptWith(`${textOf('plain')}\n${textOf('run')}`)

@@ -10,16 +10,16 @@ import { ownTransactionOf } from './own-transaction.js'
 export class SqliteBackend extends BaseBackend implements StepRunner {
   readonly name = 'sqlite'
   readonly features: DriverFeatures
-  readonly #connection: Connection
+  readonly connection: Connection
   readonly #commits: GroupCommit
   readonly #hints: Hints
 
   constructor(target: Target, durability: Durability, busyTimeoutMs: number) {
     super()
     this.features = featuresOf(target)
-    this.#connection = new Connection(target, durability)
-    this.#hints = new Hints(this.#connection)
-    this.#commits = new GroupCommit(this.#connection, busyTimeoutMs, (transaction) => this.#hints.publish(transaction))
+    this.connection = new Connection(target, durability)
+    this.#hints = new Hints(this.connection)
+    this.#commits = new GroupCommit(this.connection, busyTimeoutMs, (transaction) => this.#hints.publish(transaction))
   }
 
   run<T>(queue: string, step: Step<T>, signal?: AbortSignal): Promise<T> {
@@ -37,17 +37,17 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
   protected createDriver(queue: string): QueueDriver {
     const driver = new StoreDriver(queue, this)
     if (!this.features.ownTransactions) return driver
-    return Object.assign(driver, { ownTransaction: ownTransactionOf(queue, this.#connection.target) })
+    return Object.assign(driver, { ownTransaction: ownTransactionOf(queue, this.connection.target) })
   }
 
   protected async queueNames(): Promise<readonly string[]> {
-    return this.#connection.queueNames()
+    return this.connection.queueNames()
   }
 
   protected async disconnect(): Promise<void> {
     await this.#commits.idle()
     // A database in memory lives as long as the backend.
-    if (!this.isOpen || !isInMemory(this.#connection.target)) this.#connection.close()
+    if (!this.isOpen || !isInMemory(this.connection.target)) this.connection.close()
   }
 }
 

@@ -12,7 +12,7 @@ import {
   Statements,
 } from './database.js'
 import { asBackendError } from './errors.js'
-import { checkTables, createTables, namesIn } from './schema.js'
+import { checkVersion, namesIn, prepareTables, usableVersionOf } from './schema.js'
 
 /**
  * When the log has this many pages, SQLite copies them into the file. A busy queue writes the same few pages again and
@@ -63,20 +63,31 @@ export class Connection {
   ) {}
 
   /** Opens the database if need be. If that fails, throws the error of SQLite and leaves nothing open. */
-  get statements(): Statements {
+  open(): Statements {
     this.#statements ??= new Statements(this.#open())
     return this.#statements
   }
 
-  /** The names of all queues. Does not use `#open`, because that would create the file. */
+  /** The names of all queues. Refuses an old file, so that a tool which only looks at it does not lock its processes out. */
   queueNames(): string[] {
+    const names = this.read((database) => {
+      const version = usableVersionOf(database)
+      if (version === undefined) return []
+      checkVersion(database, version)
+      return namesIn(database)
+    })
+    return names ?? []
+  }
+
+  /** Reads the database without creating or upgrading it. `undefined` if there is no file. */
+  read<T>(work: (database: SqliteDatabase) => T): T | undefined {
     const { target } = this
     const own = this.#statements?.database ?? target.shared
-    if (!own && !fileAt(target)) return []
+    if (!own && !fileAt(target)) return undefined
     try {
       const database = own ?? target.open()
       try {
-        return checkTables(database) ? namesIn(database) : []
+        return work(database)
       } finally {
         if (!own) database.close()
       }
@@ -102,16 +113,16 @@ export class Connection {
     if (target.shared) {
       // Throws during a transaction of the caller. Its rollback would take our tables along.
       target.shared.exec('BEGIN; COMMIT')
-      createTables(target.shared)
+      prepareTables(target.shared)
       return target.shared
     }
     const database = target.open()
     try {
       // Check the tables first, because the next statement changes the file.
-      checkTables(database)
+      usableVersionOf(database)
       database.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = ${durability};
         PRAGMA wal_autocheckpoint = ${CHECKPOINT_PAGES}; PRAGMA cache_size = -${CACHE_KIB}`)
-      createTables(database)
+      prepareTables(database)
       this.#file = fileAt(target)
       return database
     } catch (error) {

@@ -85,7 +85,7 @@ export class GroupCommit {
   }
 
   #begin(): Transaction {
-    const { statements } = this.connection
+    const statements = this.connection.open()
     statements.of('BEGIN IMMEDIATE').run()
     try {
       return new Transaction(statements)

@@ -81,7 +81,7 @@ export class Hints {
   #poll(): void {
     try {
       this.connection.checkFile()
-      const { statements } = this.connection
+      const statements = this.connection.open()
       const { data_version: version } = statements.of(DATA_VERSION).get() as { data_version: unknown }
       // The owner of a shared database writes on this connection, which does not change the version.
       const isSame = this.#last?.statements === statements && this.#last.version === version

@@ -53,7 +53,7 @@ export interface SqliteBackendOptions {
  *
  * The file is first opened by the first request. Requests reject with:
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
- * - `StoreVersionError` if another version of this library has written the file
+ * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
  *
  * @example
  * const backend = sqliteBackend('orders.db')

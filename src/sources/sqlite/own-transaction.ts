@@ -19,7 +19,7 @@ import {
   Statements,
 } from './database.js'
 import { asBackendError } from './errors.js'
-import { createTables } from './schema.js'
+import { prepareTables } from './schema.js'
 import { Transaction } from './transaction.js'
 
 /** The prepared statements of each connection. */
@@ -55,7 +55,7 @@ function inSavepoint<T>(database: SqliteDatabase, queue: string, step: Step<T>):
   database.exec('SAVEPOINT millrace')
   try {
     // Check the tables each time, because the caller may have rolled back the transaction that created them.
-    createTables(database)
+    prepareTables(database)
     const statements = prepared.get(database) ?? new Statements(database)
     prepared.set(database, statements)
     const transaction = new Transaction(statements)

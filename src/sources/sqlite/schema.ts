@@ -1,11 +1,15 @@
 /**
- * Creates and checks the tables. A file with tables of another version is refused and not changed.
+ * Creates and checks the tables. A file of an older release is upgraded. One of a later format is refused and not changed.
  */
 import { BackendError, StoreVersionError } from '../../contract/errors.js'
+import { oldFormatError } from '../backend/old-format.js'
 import { NUMBERS } from '../lifecycle/numbers.js'
 import { inTransaction, pathOf, type SqliteDatabase } from './database.js'
+// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+import requireUpgrade from './require-upgrade.cjs'
 
 export const VERSION = 3
+const OLD_VERSIONS = [1, 2]
 
 /**
  * A message is one row, from its enqueue until its outcome is forgotten. `state` is an index into `STATES`. Each
@@ -104,24 +108,50 @@ CREATE INDEX millrace_open_lines ON millrace_lines (queue, rank, turn, place, ar
 CREATE INDEX millrace_due_lines ON millrace_lines (queue, dueAt) WHERE dueAt IS NOT NULL;
 `
 
-/** Returns whether the tables exist. Throws if another version or another program has created them. */
-export function checkTables(database: SqliteDatabase): boolean {
-  const rows = database.prepare(`SELECT name FROM sqlite_schema WHERE name GLOB 'millrace_*' ORDER BY name`).all()
-  const names = (rows as { name: string }[]).map(({ name }) => name)
-  if (names[0] === undefined) return false
+/**
+ * The SQL that adds to these tables, in order. Append only: a file stores how many additions it has. `docs/formats.md` says
+ * what an addition may do.
+ */
+export const ADDITIONS: readonly string[] = []
+const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
+INSERT INTO millrace_additions DEFAULT VALUES`
+
+/** Today's version or an old one. `undefined` without tables. Throws if a later release or another program has created them. */
+export function usableVersionOf(database: SqliteDatabase): number | undefined {
+  const names = tablesIn(database)
+  if (names[0] === undefined) return undefined
   if (!names.includes('millrace_meta')) throw foreign(database, names[0])
-  checkVersion(database, versionOf(database))
-  return true
+  const version = versionOf(database)
+  if (!OLD_VERSIONS.includes(version)) checkVersion(database, version)
+  return version
 }
 
 export function checkVersion(database: SqliteDatabase, version: number): void {
-  if (version !== VERSION) throw new StoreVersionError(pathOf(database), version, VERSION)
+  if (version === VERSION) return
+  if (OLD_VERSIONS.includes(version)) throw oldFormatError(pathOf(database), version, VERSION)
+  throw new StoreVersionError(pathOf(database), version, VERSION)
 }
 
-export function createTables(database: SqliteDatabase): void {
-  if (checkTables(database)) return
-  // Check again inside the transaction, because another process may have created them in the meantime.
-  inTransaction(database, () => checkTables(database) || database.exec(TABLES))
+/** Creates the tables, or upgrades old ones, and applies the additions. Takes no lock if the file needs none of that. */
+export function prepareTables(database: SqliteDatabase): void {
+  if (usableVersionOf(database) === VERSION && missingAdditions(database).length === 0) return
+  inTransaction(database, () => {
+    // Read the version again, because another process may have been faster.
+    const version = usableVersionOf(database)
+    if (version === undefined) database.exec(TABLES)
+    else if (version !== VERSION) requireUpgrade().upgradeTables(database, TABLES)
+    for (const addition of missingAdditions(database)) database.exec(`${addition};\n${COUNT_ADDITION}`)
+  })
+}
+
+function missingAdditions(database: SqliteDatabase): readonly string[] {
+  if (ADDITIONS.length === 0 || !tablesIn(database).includes('millrace_additions')) return ADDITIONS
+  return ADDITIONS.slice(database.prepare('SELECT number FROM millrace_additions').all().length)
+}
+
+function tablesIn(database: SqliteDatabase): string[] {
+  const rows = database.prepare(`SELECT name FROM sqlite_schema WHERE name GLOB 'millrace_*' ORDER BY name`).all()
+  return (rows as { name: string }[]).map(({ name }) => name)
 }
 
 export function namesIn(database: SqliteDatabase): string[] {

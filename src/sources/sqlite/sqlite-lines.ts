@@ -26,8 +26,9 @@ const NEXT = `${READ_WAITING} WHERE queue = ? AND state = 0 AND (rank, place, ar
   FROM millrace_lines WHERE queue = ? AND isOpen = 1 ORDER BY rank, turn, place, arrival LIMIT 1)`
 
 /** `millrace_places` has the position of each ready message, by key. So the first one of a key is found at once. */
-const ADD = 'INSERT INTO millrace_places VALUES (?, ?, ?, ?, ?)'
-const ADD_ALL = `INSERT INTO millrace_places SELECT queue, ifnull(key, '${NO_KEY}'), rank, place, arrival
+const INSERT_PLACE = 'INSERT INTO millrace_places (queue, key, rank, place, arrival)'
+const ADD = `${INSERT_PLACE} VALUES (?, ?, ?, ?, ?)`
+const ADD_ALL = `${INSERT_PLACE} SELECT queue, ifnull(key, '${NO_KEY}'), rank, place, arrival
   FROM millrace_messages WHERE queue = ? AND state = 0`
 const REMOVE = 'DELETE FROM millrace_places WHERE queue = ? AND key = ? AND rank = ? AND place = ? AND arrival = ?'
 const REMOVE_ALL = 'DELETE FROM millrace_places WHERE queue = ?'

@@ -13,9 +13,9 @@ local function place_anew(q, isAged)
   end
 end
 
--- The names and JSON texts of the stored settings, in turns.
+-- The names and JSON texts of the stored settings, in turns. `hasOldFormat` makes the client warn.
 function life.readSettings(q)
-  local reply = {}
+  local reply = life.has_old_format(q) and { 'hasOldFormat', 'true' } or {}
   for i, text in ipairs(call('HMGET', q[QUEUE], unpack(SETTINGS))) do
     if text then reply[#reply + 1], reply[#reply + 2] = SETTINGS[i], text end
   end
@@ -53,6 +53,7 @@ function life.store_settings(q, args, isReplacing)
   trim(q)
   life.limits().rearrange_lines(q, before, changes)
   if changes.ageing then place_anew(q, life.rules(q).ageing ~= cjson.null) end
+  life.apply_additions(q)
 end
 
 function life.settings(q, at, count)
@@ -229,7 +230,9 @@ function life.requeueDead(q, at)
   for _, m in ipairs(found) do
     call('ZREM', q[LETTERS], m.id)
     q[BYTES] = q[BYTES] + m.size
-    m.kind, m.attempt, m.deliveries, m.more = LIVE, 1, 0, {}
+    m.kind, m.attempt, m.deliveries = LIVE, 1, 0
+    -- Other keys belong to a later release, and stay.
+    for _, name in ipairs({ 'ttl', 'errors', 'returns', 'reason', 'attempts', 'at' }) do m.more[name] = nil end
     life.arrive(q, m, 0)
   end
   life.drop_all(q, pushedOut)

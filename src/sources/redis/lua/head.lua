@@ -33,9 +33,11 @@ local function save(q, session, stored)
     publish(q, q[WAKE] and 'ready' or 'due:' .. math.max(0, q[DUE] - now))
   end
   local state = pack('STATE', unpack(q, VERSION, TIDY_AT))
+  -- A later release may store more behind the numbers.
+  if q[STORED] and #q[STORED] > #state then state = state .. sub(q[STORED], #state + 1) end
   if stored then
     call('HSET', q[QUEUE], 'state', state, session, stored)
-  elseif state ~= q[STORED] then call('HSET', q[QUEUE], 'state', state) end
+  elseif state ~= q[STORED] or q.mustWrite then call('HSET', q[QUEUE], 'state', state) end
   if bit.band(q[RARE], EPHEMERAL) ~= 0 then life().set_expiry(q) end
 end
 

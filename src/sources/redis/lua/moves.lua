@@ -44,7 +44,7 @@ function life.enter(q, m)
 end
 
 -- Makes a message ready later, in the position of its arrival.
-local function delay(q, m, till)
+function life.delay(q, m, till)
   call('ZADD', q[DELAYED], till, m.arrival .. m.id)
   move_in_line(q, m, DELAYED)
   life.update_next_due(q, till)
@@ -59,7 +59,7 @@ function life.arrive(q, m, delayMs)
   m.arrival = pack('>d', at)
   life.write(q, m)
   if delayMs <= 0 then return life.enter(q, m) end
-  return delay(q, m, math.floor(at))
+  return life.delay(q, m, math.floor(at))
 end
 
 -- Delays a retry. This costs the message its position, unless it keeps the place of its key.
@@ -67,7 +67,7 @@ local function put_off(q, m, delayMs)
   local keepsPlace = life.has(q, LINED) and life.limits().keeps_place(q, m)
   if not keepsPlace then return life.arrive(q, m, delayMs) end
   life.write(q, m)
-  return delay(q, m, math.min(nowRoundedUp + delayMs, FOREVER))
+  return life.delay(q, m, math.min(nowRoundedUp + delayMs, FOREVER))
 end
 
 -- Removes a message from the ready or delayed ones. Returns from which, or nil if it was not there.
@@ -166,7 +166,7 @@ function life.return_uncounted(q, m, delayMs)
   local pauseMs = doublings < 0 and 0 or math.min(1000, 10 * 2 ^ doublings)
   if delayMs > 0 then return put_off(q, m, math.max(delayMs, pauseMs)) end
   life.write(q, m)
-  if pauseMs > 0 then return delay(q, m, nowRoundedUp + pauseMs) end
+  if pauseMs > 0 then return life.delay(q, m, nowRoundedUp + pauseMs) end
   return life.enter(q, m)
 end
 

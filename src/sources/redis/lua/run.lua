@@ -9,7 +9,8 @@
 local q = own
 local verbs = { enqueue = enqueue, claim = claim, ack = ack }
 
-if q[VERSION] ~= FORMAT and q[VERSION] ~= 0 then return { '!', 'format', q[VERSION], FORMAT } end
+local wrongFormat = q[VERSION] ~= FORMAT and life().refuse_format(q)
+if wrongFormat then return wrongFormat end
 
 -- A server without memory refuses a script if its first write needs memory. Only an enqueue may fail like this, so all
 -- other calls begin with a delete.
@@ -42,7 +43,7 @@ while at < #A do
     end
   else
     -- Makes `save` write, so that a `WAIT` on this connection also covers the first try.
-    q[STORED] = false
+    q.mustWrite = true
   end
   replies[#replies + 1] = reply
   at = from + count

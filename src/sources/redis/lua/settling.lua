@@ -10,7 +10,8 @@ end
 local function opened(keys, at)
   if not queues[keys[at]] then
     local other = open(keys, at, '')
-    if other[VERSION] ~= FORMAT and other[VERSION] ~= 0 then return nil, { '!', 'format', other[VERSION], FORMAT } end
+    local wrongFormat = life.refuse_format(other)
+    if wrongFormat then return nil, wrongFormat end
     if other[NEXT_AT] <= now then life.catch_up(other, A[3] == 'enqueue') end
     queues[keys[at]] = other
   end

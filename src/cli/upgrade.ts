@@ -1,0 +1,53 @@
+import type { Backend } from '../index.js'
+import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
+import { isConfirmed } from './confirm.js'
+import { type OutputOptions, print, printable, table } from './output.js'
+
+/** Moves the cursor to the start of the line, and clears the line. */
+const CLEAR_LINE = '\r\x1b[K'
+
+/** Prints what an upgrade converts, asks, and then converts it. */
+export async function upgradeStore(backend: Backend, options: OutputOptions & { readonly yes?: true }): Promise<void> {
+  const plan = await planUpgrade(backend)
+  if (!plan)
+    return print({ queues: [], renamed: 0 }, options, () => 'The store needs no upgrade.')
+    // JSON output is one document, so it is printed once, with the result.
+  ;(options.json ? process.stderr : process.stdout).write(`${textOf(plan)}\n\n`)
+  if (!options.yes && !(await isConfirmed('upgrade the store'))) {
+    process.exitCode = 1
+    return
+  }
+  const upgraded = await upgrade(backend, { onProgress: progressLines() }).finally(() => {
+    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE)
+  })
+  // Another process may have upgraded the store in the meantime.
+  const result = upgraded ?? { ...plan, renamed: 0 }
+  print(result, options, () => resultOf(result))
+}
+
+function textOf({ from, to, queues }: UpgradePlan): string {
+  const rows = queues.map(({ name, messages, outcomes }) => [name, messages, outcomes])
+  return [
+    `The upgrade converts these queues from format ${from} to format ${to}:`,
+    table(['QUEUE', 'MESSAGES', 'OUTCOMES'], rows),
+    'Stop their processes first. The old release cannot use them afterwards, and only a backup leads back.',
+  ].join('\n\n')
+}
+
+function resultOf({ to, renamed }: Upgraded): string {
+  const ids =
+    renamed > 0 ? ` Old messages with ~old behind their id, because a newer one had taken it: ${renamed}.` : ''
+  return `The store has format ${to} now.${ids}`
+}
+
+/** Rewrites one line at a terminal. Writes a line for each tenth into a log. */
+function progressLines(): (progress: UpgradeProgress) => void {
+  let shownTenths = -1
+  return ({ queue, done, total }) => {
+    const line = `${done} of ${total} converted (${printable(queue)})`
+    const tenths = total === 0 ? 10 : Math.floor((10 * done) / total)
+    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + line)
+    else if (tenths > shownTenths) process.stderr.write(`${line}\n`)
+    shownTenths = tenths
+  }
+}

@@ -1,0 +1,22 @@
+/**
+ * What a backend says when it meets the format of an older release. `src/upgrade` converts such a store.
+ */
+import { describeValue, StoreVersionError } from '../../contract/errors.js'
+
+const HOW_TO_UPGRADE = 'run `npx millrace upgrade URL`, or call upgrade(backend) of millrace/upgrade'
+
+export function oldFormatError(store: string, version: number, supported: number): StoreVersionError {
+  return new StoreVersionError(store, version, supported, `Stop the old processes, then ${HOW_TO_UPGRADE}`)
+}
+
+const warned = new Set<string>()
+
+/** Warns once of a queue that is in use, and has data of an older format too. A refusal would stop its workers. */
+export function warnOfOldFormat(backend: string, queue: string): void {
+  const message =
+    `queue ${describeValue(queue)} on ${backend} also has data of an older release, which no consumer gets. ` +
+    `Stop the processes that use the queue, then ${HOW_TO_UPGRADE}`
+  if (warned.has(message)) return
+  warned.add(message)
+  process.emitWarning(message, { type: 'MillraceWarning', code: 'MILLRACE_OLD_FORMAT' })
+}

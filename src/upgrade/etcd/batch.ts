@@ -1,0 +1,104 @@
+/**
+ * The writes of one transaction of an upgrade: messages in today's format, and the head that counts them.
+ */
+import { isRequest } from '../../contract/names.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings.js'
+import { Messages } from '../../sources/etcd/messages.js'
+import { Known, Plan } from '../../sources/etcd/plan.js'
+import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.js'
+import { type Ending, type EndState, type Message, NEVER } from '../../sources/lifecycle/message.js'
+import { type Numbers, TOTALS } from '../../sources/lifecycle/numbers.js'
+import { placeOf } from '../../sources/lifecycle/order.js'
+import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.js'
+
+export class Batch {
+  /** Only collects writes, so it needs no holder and no leases. */
+  readonly plan = new Plan(new Known(), '', undefined as never, false, 0)
+  readonly #numbers: Numbers
+  readonly #messages: Messages
+  readonly #ended: Message[] = []
+
+  constructor(
+    readonly keys: Keys,
+    readonly before: Head,
+  ) {
+    this.#numbers = { ...before.numbers }
+    this.#messages = new Messages(keys, this.plan, before.numbers)
+  }
+
+  /** Replaces the old value of an id by today's keys. */
+  convert(listed: Listed, stored: Buffer): void {
+    const { id } = listed
+    this.plan.delete(this.keys.message(id))
+    this.plan.delete(this.keys.payload(id))
+    if (listed.state === 'ended') {
+      const { state, ...ending } = endingOf(stored)
+      this.#end(id, state, { ...ending, at: listed.at })
+    } else if (listed.state === 'dead') {
+      const ending = { ...listed.ending, number: ++this.#numbers.deaths }
+      this.#put(Object.assign(messageOf(listed.entry, stored, ending.at), { dueAt: NEVER, ending }), 'dead')
+    } else if ('entry' in listed) this.#wait(messageOf(listed.entry, stored, listed.arrivedAt), listed.state)
+    else {
+      this.#numbers[listed.state] += 1
+      if (listed.state === 'cancelled') this.#end(id, 'cancelled', { at: Date.now() })
+    }
+  }
+
+  /** Deletes a key of the old format. A session passes its totals on. */
+  delete(key: string, value?: Buffer): void {
+    this.plan.delete(key)
+    if (!value || !key.startsWith(this.keys.holders)) return
+    const { t } = parse<Session>(value)
+    for (const [index, total] of TOTALS.entries()) this.#numbers[total] += t[index] ?? 0
+  }
+
+  /** Lists a message of today's format again. An old process has deleted its row, and has counted it as dropped. */
+  restore(message: Message, state: 'ready' | 'delayed'): void {
+    this.#messages.put(message, state)
+    this.#numbers.dropped = Math.max(0, this.#numbers.dropped - 1)
+  }
+
+  /** Stores the page of the outcomes, and returns the head after this batch. */
+  finish(): Head {
+    const [first, last] = [this.#ended[0]?.ending, this.#ended.at(-1)?.ending]
+    if (first && last) {
+      const page: EndedPage = {
+        at: last.at,
+        first: first.number,
+        last: last.number,
+        ids: this.#ended.map(({ id }) => id),
+      }
+      this.plan.put(this.keys.row('ended', [page.last]), encode(page))
+    }
+    return { ...this.before, numbers: this.#numbers }
+  }
+
+  #wait(message: Message, state: 'ready' | 'delayed'): void {
+    const numbers = this.#numbers
+    numbers.bytes += message.size
+    if (state === 'delayed') message.dueAt = message.arrivedAt
+    else {
+      Object.assign(message, placeOf(message.priority, message.arrivedAt, this.before.named.ageing ?? null))
+      numbers.readyBytes += message.size
+      numbers.latestArrivalAt = Math.max(numbers.latestArrivalAt, message.arrivedAt)
+    }
+    this.#put(message, state)
+  }
+
+  #put(message: Message, state: 'ready' | 'delayed' | 'dead'): void {
+    message.state = state
+    message.arrival = ++this.#numbers.arrivals
+    this.#numbers[state] += 1
+    this.#messages.putPayload(message)
+    this.#messages.put(message, state)
+  }
+
+  /** Leaves out an outcome that is forgotten, because it would push a newer one out. */
+  #end(id: string, state: EndState, ending: Omit<Ending, 'number'>): void {
+    const { outcomesMs } = this.before.named.retention ?? DEFAULT_SETTINGS.retention
+    if (isRequest(id) || ending.at + outcomesMs <= Date.now()) return
+    const outcome = outcomeOf(id, state, { ...ending, number: ++this.#numbers.ends })
+    this.#messages.putOutcome(outcome)
+    this.#ended.push(outcome)
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * Converts one queue on etcd:
+ *
+ *     lock      the head gets version 1, and `w/meta` the digit 2. Both releases are refused from now on
+ *     freeze    each old session gets the digit 2, because an old settlement compares only its session
+ *     convert   each transaction replaces the values of some ids
+ *     clean     the old index goes
+ *     restore   messages that an old process has dropped get their rows again
+ *     unlock    the head gets today's version
+ *
+ * The old index does not change before all ids are converted. So a second run finds the same list, and passes over the ids
+ * whose value is new. Each transaction compares and writes the head, so only one upgrade goes on at a time.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import type { EtcdClient, KeyValue, Op } from '../../sources/etcd/client.js'
+import {
+  decode,
+  decodeHolder,
+  decodeMessage,
+  encodeHead,
+  type Head,
+  type Keys,
+  OLD_VERSION,
+  VERSION,
+  versionError,
+} from '../../sources/etcd/records.js'
+import { noNews } from '../../sources/lifecycle/news.js'
+import { newNumbers } from '../../sources/lifecycle/numbers.js'
+import { Batch } from './batch.js'
+import { frozen, isFrozen, isOld, type Listed, listAll, type Meta, parse, SIGNALS } from './old-format.js'
+import { readIndex, readKeys, readRange } from './reading.js'
+
+/** One transaction deals with at most so many ids, and with so many bytes unless it has only one id. */
+const MAX_IDS = 200
+const MAX_BYTES = 500_000
+/** The first read is short, because the values may be large. */
+const FIRST_IDS = 8
+
+const FIRST_PATIENCE_MS = 5_000
+const POLL_MS = 100
+
+const NEW_HEAD: Head = {
+  ...{ v: VERSION, numbers: newNumbers(), named: {}, isPaused: false },
+  ...{ dueAt: null, forgetAt: null, pagesEndAfter: 0, highestReused: 0 },
+}
+
+class LockTaken extends Error {}
+
+export class Conversion {
+  #head = NEW_HEAD
+  #revision = 0
+
+  constructor(
+    readonly client: EtcdClient,
+    readonly keys: Keys,
+  ) {}
+
+  /** Yields after each transaction how many ids it has dealt with. */
+  async *run(): AsyncGenerator<number> {
+    for (let patienceMs = FIRST_PATIENCE_MS; await this.#lock(); patienceMs *= 2) {
+      try {
+        return yield* this.#runLocked()
+      } catch (error) {
+        if (!(error instanceof LockTaken)) throw error
+        yield* this.#waitForOther(patienceMs)
+      }
+    }
+  }
+
+  async *#runLocked(): AsyncGenerator<number> {
+    yield 0
+    while (!(await this.#freeze())) {}
+    yield 0
+    const index = await readIndex(this.client, this.keys)
+    yield* this.#convert(listAll(index, this.keys, Boolean(this.#head.named.ageing)))
+    for (let left = index; left.length > 0; left = await readIndex(this.client, this.keys)) yield* this.#clean(left)
+    yield* this.#restore()
+    const batch = this.#newBatch()
+    for (const signal of SIGNALS) batch.delete(this.keys.root + signal)
+    // The first request looks up what is due, and which outcomes are forgotten.
+    await this.#commit(batch, { v: VERSION, dueAt: 0, forgetAt: 0 })
+  }
+
+  /** Takes the lock, also from another upgrade: that one may have been killed. `false` if the queue needs no upgrade. */
+  async #lock(): Promise<boolean> {
+    const { keys } = this
+    for (;;) {
+      const [head, meta] = await readKeys(this.client, [keys.head, keys.oldMeta])
+      const present = this.#headIn(head)
+      const hasBegun = meta !== undefined && isFrozen(meta.value)
+      if (hasBegun && present.v === VERSION) return false
+      const value = frozen(meta?.value)
+      const locked = { ...(hasBegun ? present : withOldSettings(present, parse<Meta>(value))), v: OLD_VERSION }
+      this.#revision = head?.revision ?? 0
+      if (await this.#write(locked, [{ put: keys.oldMeta, value }], [keys.oldMeta, meta?.revision ?? 0])) return true
+    }
+  }
+
+  /** Waits until the upgrade that has the lock has finished, or has written nothing for so long. */
+  async *#waitForOther(patienceMs: number): AsyncGenerator<number> {
+    for (let changedAt = performance.now(); performance.now() - changedAt < patienceMs; await sleep(POLL_MS)) {
+      const [head] = await readKeys(this.client, [this.keys.head])
+      if (!head || this.#headIn(head).v === VERSION) return
+      if (head.revision !== this.#revision) changedAt = performance.now()
+      this.#revision = head.revision
+      yield 0
+    }
+  }
+
+  /** `true` if it has found all sessions frozen. */
+  async #freeze(): Promise<boolean> {
+    let isAll = true
+    for await (const { key, value, revision } of readRange(this.client, this.keys.holders)) {
+      if (!isOld(value) || isFrozen(value)) continue
+      isAll = false
+      await this.client.txn([[key, revision]], [{ put: key, value: frozen(value) }], [])
+    }
+    return isAll
+  }
+
+  async *#convert(all: readonly Listed[]): AsyncGenerator<number> {
+    for (let from = 0, wanted = FIRST_IDS; from < all.length; ) {
+      const some = all.slice(from, from + wanted)
+      const stored = await readKeys(
+        this.client,
+        some.map(({ id }) => this.keys.message(id)),
+      )
+      const batch = this.#newBatch()
+      let count = 0
+      for (const listed of some) {
+        const value = stored[count]?.value
+        if (count > 0 && batch.plan.bytes + (value?.length ?? 0) > MAX_BYTES) break
+        if (isOld(value)) batch.convert(listed, value)
+        count += 1
+      }
+      await this.#commit(batch)
+      yield count
+      from += count
+      wanted = Math.min(2 * count, MAX_IDS)
+    }
+  }
+
+  async *#clean(index: readonly KeyValue[]): AsyncGenerator<number> {
+    for (let from = 0; from < index.length; from += MAX_IDS) {
+      const batch = this.#newBatch()
+      for (const { key, value } of index.slice(from, from + MAX_IDS)) batch.delete(key, value)
+      await this.#commit(batch)
+      yield 0
+    }
+  }
+
+  /** An old process deletes a row that it cannot read. That happened to rows of today's format, in a queue with both. */
+  async *#restore(): AsyncGenerator<number> {
+    const { client, keys } = this
+    const listed = new Set<string>()
+    for (const list of ['ready', 'delayed'] as const) {
+      for await (const { value } of readRange(client, keys.rows(list))) listed.add(decodeMessage(value).id)
+    }
+    if (listed.size >= this.#head.numbers.ready + this.#head.numbers.delayed) return
+    for await (const { value } of readRange(client, keys.holders)) {
+      for (const { id } of decodeHolder(value).claims) listed.add(id)
+    }
+    for await (const { value } of readRange(client, keys.message(''))) {
+      const message = isOld(value) ? undefined : decodeMessage(value)
+      if ((message?.state !== 'ready' && message?.state !== 'delayed') || listed.has(message.id)) continue
+      const batch = this.#newBatch()
+      batch.restore(message, message.state)
+      await this.#commit(batch)
+      yield 0
+    }
+  }
+
+  #headIn(stored: KeyValue | undefined): Head {
+    const head = stored ? decode<Head>(stored.value).value : NEW_HEAD
+    if (head.v !== VERSION && head.v !== OLD_VERSION) throw versionError(this.keys, head.v)
+    return head
+  }
+
+  #newBatch(): Batch {
+    return new Batch(this.keys, this.#head)
+  }
+
+  async #commit(batch: Batch, changes: Partial<Head> = {}): Promise<void> {
+    const head = { ...batch.finish(), ...changes }
+    if (!(await this.#write(head, batch.plan.changes))) throw new LockTaken()
+  }
+
+  async #write(head: Head, ops: readonly Op[], ...compares: (readonly [string, number])[]): Promise<boolean> {
+    const { keys } = this
+    const news = { ...noNews(), front: keys.rows('ready'), by: '', after: this.#revision }
+    const put = { put: keys.head, value: encodeHead(head, news) }
+    const { succeeded, revision } = await this.client.txn([[keys.head, this.#revision], ...compares], [...ops, put], [])
+    if (succeeded) [this.#head, this.#revision] = [head, revision]
+    return succeeded
+  }
+}
+
+/** Adds the old settings that the queue does not have yet. An ageing would not fit the places of its ready messages. */
+function withOldSettings(head: Head, { settings, paused }: Meta): Head {
+  const { ageing, limits, ...others } = settings
+  const old: Partial<SharedSettings> = {
+    codec: DEFAULT_SETTINGS.codec,
+    ...others,
+    ...(limits && { limits: { ...limits, maxClaimed: null } }),
+    ...(ageing !== undefined && head.numbers.ready === 0 && { ageing }),
+  }
+  return { ...head, named: { ...old, ...head.named }, isPaused: head.isPaused || paused }
+}

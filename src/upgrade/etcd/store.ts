@@ -1,0 +1,51 @@
+/**
+ * Finds the queues of format 1 on etcd.
+ *
+ *   conversion.ts   the steps for one queue, and why a kill between them loses nothing
+ *   batch.ts        writes today's format
+ *   old-format.ts   reads the old format
+ *   reading.ts      reads keys and ranges
+ */
+import { isRequest } from '../../contract/names.js'
+import type { EtcdBackend } from '../../sources/etcd/backend.js'
+import type { EtcdClient } from '../../sources/etcd/client.js'
+import { hasOldFormat } from '../../sources/etcd/format.js'
+import { decode, type Head, Keys, OLD_VERSION, VERSION } from '../../sources/etcd/records.js'
+import type { FoundQueue, OldStore } from '../old-store.js'
+import { Conversion } from './conversion.js'
+import { listAll } from './old-format.js'
+import { readIndex, readKeys } from './reading.js'
+
+export function oldStoreOf(backend: EtcdBackend): OldStore {
+  const client = backend.openClient()
+  return {
+    async inspect() {
+      const queues: FoundQueue[] = []
+      for (const name of await backend.queueNames()) {
+        const keys = new Keys(name)
+        if (await needsUpgrade(client, keys)) queues.push(await inspectQueue(client, keys))
+      }
+      return queues.length > 0 ? { from: OLD_VERSION, to: VERSION, queues } : undefined
+    },
+
+    async *convert(queues) {
+      for (const { name } of queues) {
+        for await (const done of new Conversion(client, new Keys(name)).run()) yield { queue: name, done, renamed: 0 }
+      }
+    },
+  }
+}
+
+async function needsUpgrade(client: EtcdClient, keys: Keys): Promise<boolean> {
+  const found = await readKeys(client, [keys.head, keys.oldMeta, keys.oldArrivals])
+  const get = (key: string) => found.find((each) => each?.key === key)?.value
+  const head = get(keys.head)
+  return hasOldFormat(get, keys) || (head !== undefined && decode<Head>(head).value.v === OLD_VERSION)
+}
+
+async function inspectQueue(client: EtcdClient, keys: Keys): Promise<FoundQueue> {
+  const all = listAll(await readIndex(client, keys), keys, false)
+  const messages = all.filter(({ state }) => state !== 'ended')
+  const reservedId = messages.find(({ id }) => isRequest(id))?.id
+  return { name: keys.queue, messages: messages.length, outcomes: all.length - messages.length, reservedId }
+}

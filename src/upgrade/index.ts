@@ -1,0 +1,142 @@
+/**
+ * Converts the store of an older release to today's format. Only this folder knows the old formats:
+ *
+ *   old-store.ts   what the conversion of each backend offers, and the names that block it
+ *   sqlite/        formats 1 and 2, in one transaction
+ *   redis/         format 1, in calls of a script
+ *   etcd/          format 1, in transactions under a lock
+ *
+ * @packageDocumentation
+ */
+import { retry } from 'abort-controller-x'
+import type { Backend } from '../contract/driver.js'
+import { BackendUnavailableError, InvalidOptionError } from '../contract/errors.js'
+import { abortSignal, callable, checkOptions } from '../contract/options.js'
+import { BaseBackend } from '../sources/backend/base-backend.js'
+import { checkNames, type OldStore } from './old-store.js'
+
+/** A queue that is stored in an old format. */
+export interface OldQueue {
+  readonly name: string
+  /** Its ready, delayed and claimed messages, and its dead letters. */
+  readonly messages: number
+  /** Its ended messages. */
+  readonly outcomes: number
+}
+
+/** What an upgrade converts. */
+export interface UpgradePlan {
+  /** The number of the old format, and that of today's. */
+  readonly from: number
+  readonly to: number
+  readonly queues: readonly OldQueue[]
+}
+
+/** What an upgrade has converted. */
+export interface Upgraded extends UpgradePlan {
+  /** How many old messages have `~old` behind their id now, because another message of their queue had taken the id. */
+  readonly renamed: number
+}
+
+/** `done` and `total` count the messages and outcomes of all queues. */
+export interface UpgradeProgress {
+  readonly queue: string
+  readonly done: number
+  readonly total: number
+}
+
+/** Options of {@link upgrade}. */
+export interface UpgradeOptions {
+  /** Stops the upgrade after the present step. */
+  readonly signal?: AbortSignal | undefined
+  /** Called after each step that the store has confirmed. */
+  readonly onProgress?: ((progress: UpgradeProgress) => void) | undefined
+}
+
+/**
+ * Says what {@link upgrade} would convert. Changes nothing.
+ *
+ * Fulfils with `undefined` if the store needs no upgrade. Rejects as `upgrade` does.
+ */
+export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> {
+  return withOldStore(backend, planOf)
+}
+
+/**
+ * Converts all queues of a backend that an older release has stored. Stop the old processes first: from now on the store
+ * refuses them, so the messages that they work on are delivered again.
+ *
+ * Fulfils with what it has converted, or with `undefined` if the store needs no upgrade. So you can call it at each start.
+ *
+ * Rejects with `BackendError`, before it changes anything, if a queue or a message has a name that is reserved today. Rejects
+ * with `BackendUnavailableError` if the store stays out of reach, and with the signal's reason when that aborts.
+ * An upgrade that ends early, also by a kill, loses nothing. Its queue is refused until another upgrade has finished it.
+ *
+ * @example
+ * const backend = redisBackend('redis://127.0.0.1:6379')
+ * await upgrade(backend, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
+ */
+export async function upgrade(backend: Backend, options: UpgradeOptions = {}): Promise<Upgraded | undefined> {
+  checkOptions(options, 'upgrade', { signal: abortSignal, onProgress: callable })
+  const { signal = new AbortController().signal, onProgress } = options
+  let first: UpgradePlan | undefined
+  let renamed = 0
+  const convert = async (store: OldStore): Promise<void> => {
+    const plan = await planOf(store)
+    if (!plan) return
+    first ??= plan
+    const total = plan.queues.reduce((sum, queue) => sum + queue.messages + queue.outcomes, 0)
+    let done = 0
+    signal.throwIfAborted()
+    for await (const step of store.convert(plan.queues)) {
+      // An old process may have added messages after they were counted.
+      done = Math.min(total, done + step.done)
+      renamed += step.renamed
+      onProgress?.({ queue: step.queue, done, total })
+      signal.throwIfAborted()
+    }
+  }
+  await withOldStore(backend, (store) => retry(signal, () => convert(store), RETRIES))
+  return first && { ...first, renamed }
+}
+
+/** A store that does not answer may have stored the last step or not. A new run finds out. */
+const RETRIES = {
+  baseMs: 200,
+  maxAttempts: 4,
+  onError(error: unknown): void {
+    if (!(error instanceof BackendUnavailableError)) throw error
+  },
+}
+
+async function planOf(store: OldStore): Promise<UpgradePlan | undefined> {
+  const found = await store.inspect()
+  if (!found) return undefined
+  checkNames(found.queues)
+  const queues = found.queues.map(({ name, messages, outcomes }) => ({ name, messages, outcomes }))
+  return { ...found, queues: queues.sort((a, b) => (a.name < b.name ? -1 : 1)) }
+}
+
+/** Loads the code of one backend only, because the others would load their backends. */
+const CONVERSIONS: Readonly<Record<string, () => Promise<{ oldStoreOf(backend: never): OldStore }>>> = {
+  sqlite: () => import('./sqlite/store.js'),
+  redis: () => import('./redis/store.js'),
+  etcd: () => import('./etcd/store.js'),
+}
+
+async function withOldStore<T>(backend: Backend, work: (store: OldStore) => Promise<T>): Promise<T | undefined> {
+  if (!(backend instanceof BaseBackend)) {
+    // The value may be a URL with a password.
+    throw new InvalidOptionError('backend', typeof backend, 'a backend of Millrace, such as redisBackend(url)')
+  }
+  if (!backend.isOpen) throw backend.closedError()
+  const conversion = await CONVERSIONS[backend.name]?.()
+  if (!conversion) return undefined
+  // An open driver keeps the store connected.
+  const driver = backend.open('', { close: () => driver.close() })
+  try {
+    return await work(conversion.oldStoreOf(backend as never))
+  } finally {
+    await driver.close()
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Copies the tables of formats 1 and 2 into today's. The two differ by one index.
+ *
+ * The caller's transaction makes this all or nothing. An old process reads the version in each of its transactions, so it is
+ * refused from then on. Its claims stay until their leases end.
+ */
+import { placeOf } from '../../sources/lifecycle/order.js'
+import type { SqliteDatabase } from '../../sources/sqlite/database.js'
+import { checkNames, type FoundQueue } from '../old-store.js'
+
+const INSPECT = `SELECT name, ready + delayed + claimed + dead AS messages, outcomes,
+  (SELECT id FROM millrace_messages WHERE queue = q.id AND id GLOB '@request/*' AND state < 4) AS reservedId
+  FROM millrace_queues q`
+
+const OLD_INDEXES = ['by_id', 'ready', 'delayed', 'claimed', 'dead', 'ended', 'expiring', 'aged']
+const SET_ASIDE = `${OLD_INDEXES.map((name) => `DROP INDEX IF EXISTS millrace_${name};`).join('\n')}
+DROP TABLE millrace_meta;
+ALTER TABLE millrace_queues RENAME TO millrace_old_queues;
+ALTER TABLE millrace_messages RENAME TO millrace_old_messages;`
+
+const SAME_NUMBERS =
+  'wakes, cancels, ready, delayed, claimed, dead, bytes, readyBytes, arrivals, deaths, ends, latestArrivalAt'
+/** `nextDueAt` is 0, so that the first request looks up what is due. */
+const COPY_QUEUES = `INSERT INTO millrace_queues (id, name, settings, isPaused, nextDueAt, fence,
+  enqueued, acked, forwarded, purged, expired, cancelled, dropped, ${SAME_NUMBERS})
+SELECT id, name,
+  json_insert(iif(settings -> 'limits' IS NULL, settings, json_insert(settings, '$.limits.maxClaimed', NULL)), '$.codec', 'json'),
+  paused, 0, fences, enqueuedTotal, ackedTotal, forwardedTotal, purgedTotal, expiredTotal, cancelledTotal, droppedTotal,
+  ${SAME_NUMBERS}
+FROM millrace_old_queues WHERE name NOT GLOB '@topic/*';`
+
+const SAME_COLUMNS = `seq, queue, id, state, rank, place, arrivedAt, arrival, priority, size, enqueuedAt, attempt, deliveryCount,
+  fence, consumer, endNumber, endedAt, attempts, reason, errors, progress, result, key, headers, bytes`
+/** The states have kept their numbers. An old time to live counts from the enqueue, and today's from the arrival. */
+const COPY_MESSAGES = `INSERT INTO millrace_messages (dueAt, ttlMs, whenExpired, returns, token, claimedAt, isAtMostOnce,
+  isCancelRequested, ${SAME_COLUMNS})
+SELECT CASE state WHEN 0 THEN iif(deliveryCount = 0, expiresAt, NULL) WHEN 1 THEN arrivedAt WHEN 2 THEN leaseAt END,
+  expiresAt - arrivedAt, iif(buryExpired, 'dead-letter', 'drop'), 0, iif(state = 2, size || '.old.' || fence, NULL),
+  iif(state = 2, unixepoch() * 1000, NULL), taken, cancelRequested, ${SAME_COLUMNS}
+FROM millrace_old_messages WHERE queue IN (SELECT id FROM millrace_queues) AND id NOT GLOB '@request/*';`
+
+/** After a change of the ageing, the old release gave the messages their new places in several steps. */
+const HALF_PLACED = `SELECT seq, priority, arrivedAt, ifnull(settings -> 'ageing', 'null') AS ageing
+  FROM millrace_old_queues q JOIN millrace_old_messages ON queue = q.id WHERE reranked IS NOT NULL AND state = 0`
+const PLACE = 'UPDATE millrace_messages SET rank = ?, place = ? WHERE seq = ?'
+
+interface HalfPlaced {
+  readonly seq: number | bigint
+  readonly priority: number | bigint
+  readonly arrivedAt: number | bigint
+  readonly ageing: string
+}
+
+export function inspectTables(database: SqliteDatabase): FoundQueue[] {
+  const rows = database.prepare(INSPECT).all() as FoundQueue[]
+  // The caller's connection may answer with bigints.
+  return rows.map(({ name, messages, outcomes, reservedId }) => {
+    return { name, messages: Number(messages), outcomes: Number(outcomes), reservedId: reservedId ?? undefined }
+  })
+}
+
+/** `createTables` is the SQL that creates today's tables. */
+export function upgradeTables(database: SqliteDatabase, createTables: string): void {
+  checkNames(inspectTables(database))
+  setAside(database)
+  database.exec(createTables + COPY_QUEUES + COPY_MESSAGES)
+  const place = database.prepare(PLACE)
+  for (const { seq, priority, arrivedAt, ageing } of database.prepare(HALF_PLACED).all() as HalfPlaced[]) {
+    const position = placeOf(Number(priority), Number(arrivedAt), JSON.parse(ageing))
+    place.run(position.rank, position.place, seq)
+  }
+  database.exec('DROP TABLE millrace_old_messages; DROP TABLE millrace_old_queues')
+}
+
+/** Without the pragma, a view of the application would follow the renamed table, and break when that is dropped. */
+function setAside(database: SqliteDatabase): void {
+  const [before] = Object.values(database.prepare('PRAGMA legacy_alter_table').get() as object)
+  try {
+    database.exec(`PRAGMA legacy_alter_table = 1; ${SET_ASIDE}`)
+  } finally {
+    database.exec(`PRAGMA legacy_alter_table = ${before}`)
+  }
+}

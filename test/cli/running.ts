@@ -1,0 +1,43 @@
+/** Runs the command in a process of its own. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { onTestFinished } from 'vitest'
+import { bundled } from '../support/bundled.js'
+
+interface Ended {
+  readonly code: number | NodeJS.Signals | null
+  readonly out: string
+  readonly err: string
+}
+
+export function start(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  // Passes no other variables on. `CI`, `NO_COLOR` and `FORCE_COLOR` of the test run would decide on the colours.
+  const child = spawn(command, args, { env: { PATH: process.env['PATH'], ...env } })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  const printed = { out: '', err: '' }
+  child.stdout.on('data', (chunk) => (printed.out += chunk))
+  child.stderr.on('data', (chunk) => (printed.err += chunk))
+  const ended = once(child, 'close').then(([code, signal]): Ended => ({ ...printed, code: signal ?? code }))
+  return { child, ended }
+}
+
+export async function bundleCommand() {
+  const program = await bundled(new URL('../../src/cli/main.ts', import.meta.url))
+
+  function millrace(...args: readonly string[]): Promise<Ended> {
+    return start(process.execPath, [program, ...args]).ended
+  }
+
+  /** Prints what the command prints at a terminal. The person there types `answer`. */
+  async function atTerminal(args: readonly string[], { answer = '', env = {} } = {}): Promise<string> {
+    const command = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ')
+    const { child, ended } = start('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
+      TERM: 'xterm-256color',
+      ...env,
+    })
+    child.stdout.on('data', (chunk) => String(chunk).includes('[y/N]') && child.stdin.write(answer))
+    return (await ended).out
+  }
+
+  return { program, millrace, atTerminal }
+}

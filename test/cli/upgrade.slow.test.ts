@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest'
+import { KINDS, startStores } from '../releases/stores/stores.js'
+import { bundleCommand } from './running.js'
+
+const { millrace, atTerminal } = await bundleCommand()
+const { written } = await startStores()
+
+describe.each(KINDS)('a store of an older release on %s', (kind) => {
+  it('is refused by the other verbs, and by an upgrade that nobody has confirmed', async () => {
+    const { url, dump } = await written('6f59bc4', kind)
+    const before = await dump()
+    for (const args of [
+      ['status', url],
+      ['peek', url, 'kinds'],
+      ['pause', url, 'kinds'],
+    ]) {
+      expect(await millrace(...args)).toEqual({
+        code: 1,
+        out: '',
+        err: expect.stringContaining('npx millrace upgrade URL'),
+      })
+    }
+    const unconfirmed = {
+      code: 1,
+      out: expect.stringMatching(/^kinds +18 +4$/m),
+      err: expect.stringContaining('Add --yes'),
+    }
+    expect(await millrace('upgrade', url)).toEqual(unconfirmed)
+    expect(await dump()).toBe(before)
+  })
+
+  it('is upgraded with --yes, which shows the progress', async () => {
+    const { url } = await written('6f59bc4', kind)
+    expect(await millrace('upgrade', url, '--yes')).toEqual({
+      code: 0,
+      out: expect.stringMatching(/^The upgrade converts .*\nThe store has format \d now.\n$/s),
+      err: expect.stringMatching(/^(\d+ of \d+ converted .*\n){2,11}$/),
+    })
+    expect((await millrace('status', url)).out).toMatch(/^paused +1 .* paused$/m)
+    expect(await millrace('upgrade', url)).toEqual({ code: 0, out: 'The store needs no upgrade.\n', err: '' })
+  })
+})
+
+it('upgrades at a terminal only after a yes', async () => {
+  const { url, dump } = await written('6f59bc4', 'sqlite')
+  const before = await dump()
+  expect(await atTerminal(['upgrade', url], { answer: '\n' })).toContain('upgrade the store? [y/N]')
+  expect(await dump()).toBe(before)
+  expect(await atTerminal(['upgrade', url], { answer: 'y\n' })).toContain('The store has format 3 now.')
+})
+
+it('prints one JSON document with what it has upgraded', async () => {
+  const { url } = await written('both-formats', 'redis')
+  const { out } = await millrace('upgrade', url, '--yes', '--json')
+  expect(JSON.parse(out)).toEqual({ from: 1, to: 5, queues: [{ name: 'both', messages: 4, outcomes: 0 }], renamed: 1 })
+})

@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import { beforeAll, expect, inject, it } from 'vitest'
+import { fileOf } from '../releases/stores/stores.js'
+import { ENTRIES, Project } from './project.js'
+
+const project = new Project({ node: inject('nodes')['24'] })
+
+/** Imports the entries, takes a message from a file, and prints it with the loaded modules that know an old format. */
+const WORKER = `
+import { registerHooks } from 'node:module'
+const loaded = []
+registerHooks({ load: (url, context, next) => (loaded.push(...(url.match(/(?<=dist\\/)upgrade\\/.*/) ?? [])), next(url, context)) })
+for (const entry of ${JSON.stringify(ENTRIES.filter((entry) => entry !== 'millrace/upgrade'))}) await import(entry)
+const { Queue } = await import('millrace')
+const { sqliteBackend } = await import('millrace/sqlite')
+const queue = new Queue('bare', { backend: sqliteBackend(process.argv[2]) })
+console.log(JSON.stringify([await queue.tryTake(), ...loaded.sort()]))
+await queue.close()`
+
+beforeAll(async () => {
+  await project.install(inject('tarball'), 'rxjs')
+  project.write('worker.mjs', WORKER)
+})
+
+it.each([
+  ['57a0385', []],
+  ['6f59bc4', ['upgrade/old-store.js', 'upgrade/sqlite/tables.js']],
+])('opens a file of %s, and loads the code for old formats only if it needs that', async (release, modules) => {
+  const file = join(project.folder, `${release}.db`)
+  new Database(file).exec(readFileSync(fileOf(release, 'sqlite'), 'utf8')).close()
+  expect(JSON.parse(await project.run('node', 'worker.mjs', file))).toEqual(['plain', ...modules])
+})

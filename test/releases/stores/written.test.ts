@@ -1,0 +1,39 @@
+/** The promise that what a release has stored opens, whole, in every later one. */
+import { Queue, Topic } from 'millrace'
+import { planUpgrade, upgrade } from 'millrace/upgrade'
+import { describe, expect, it } from 'vitest'
+import { expectEveryKind, payloadsOf, workOff } from './expectations.js'
+import { KINDS, startStores } from './stores.js'
+
+const { written } = await startStores()
+
+describe.each(KINDS)('on %s', (kind) => {
+  it('a store of 6f59bc4 has every kind of message after its upgrade', async () => {
+    const backend = (await written('6f59bc4', kind)).backend()
+    await upgrade(backend)
+    await expectEveryKind(backend, { keepsClaims: kind === 'sqlite' })
+  })
+
+  it('a store of 57a0385 has every kind of message, and needs no upgrade', async () => {
+    const backend = (await written('57a0385', kind)).backend()
+    expect(await planUpgrade(backend)).toBeUndefined()
+    await expectEveryKind(backend, { keepsClaims: true })
+  })
+})
+
+describe.each(['sqlite', 'redis'] as const)('on %s a store of 57a0385', (kind) => {
+  it('keeps the turns and the pauses of keys', async () => {
+    const backend = (await written('57a0385', kind)).backend()
+    expect(await payloadsOf(backend, 'limited')).toEqual(['a1', 'b1', 'a2'])
+    await new Queue('limited', { backend }).resume({ key: 'c' })
+    expect(await payloadsOf(backend, 'limited')).toEqual(['c1'])
+  })
+
+  it('keeps the groups of a topic', async () => {
+    const news = new Topic('news', { backend: (await written('57a0385', kind)).backend() })
+    await news.publish('later')
+    for (const name of ['mail', 'push']) {
+      expect(await workOff(await news.group(name))).toMatchObject([{ payload: 'headline' }, { payload: 'later' }])
+    }
+  })
+})

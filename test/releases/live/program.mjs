@@ -1,0 +1,195 @@
+/**
+ * A user's program that runs on any release: `node program.mjs DIST URL`. The test sends the name of a task and its
+ * arguments, and gets the result or the error.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
+
+const [dist, url] = process.argv.slice(2)
+const load = (path) => import(pathToFileURL(`${dist}/${path}`).href)
+const millrace = await load('index.js')
+const { Queue, bytes } = millrace
+
+const [, kind, rest] = /^(\w+):(.*)$/.exec(url)
+const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
+const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
+const backend = factory({ sqlite: rest, redis: url, etcd: { hosts, prefix } }[kind])
+
+const CENTURY_MS = 100 * 365 * 86_400_000
+const retention = { outcomesMs: CENTURY_MS, maxOutcomes: 1_000 }
+/** Long enough for this program to end first. */
+const SOON_MS = 5_000
+
+const queues = new Map()
+function queue(name, options = {}) {
+  if (!queues.has(name)) queues.set(name, new Queue(name, { backend, leaseMs: SOON_MS, ...options }))
+  return queues.get(name)
+}
+
+/** The payload of each message is its id. */
+const add = (to, id, options = {}) => to.enqueue(id, { id, ...options })
+
+async function claimed(from, id, options = {}) {
+  await add(from, id, options)
+  return from.tryReceive()
+}
+
+async function fillEnded(kinds) {
+  await (await claimed(kinds, 'done')).ack()
+  await (await claimed(kinds, 'done-with-result')).ack({ total: 7 })
+  await (await claimed(kinds, 'forwarded')).forward(queue('next'), 'was-forwarded')
+  await (await claimed(kinds, 'dead', { key: 'k', headers: { h: 'v' } })).deadLetter('broken')
+  await (await claimed(kinds, 'dead-later')).requeue({ reason: 'first try' })
+  await (await kinds.tryReceive()).deadLetter('second try')
+  await add(kinds, 'purged')
+  await kinds.purge({ state: 'ready' })
+  await add(kinds, 'cancelled')
+  await kinds.cancel('cancelled')
+}
+
+async function fillClaimed(kinds) {
+  await claimed(kinds, 'claimed')
+  await claimed(kinds, 'claimed-and-cancelled')
+  await kinds.cancel('claimed-and-cancelled')
+  // Only a crash leaves the claim of a `take` behind, so this program stops half way through one.
+  await add(kinds, 'taken')
+  const driver = backend.open(kinds.name, { close: async () => {} })
+  const token = { session: 'taker', seq: 1, floor: 1 }
+  await driver.claim({ token, max: 1, leaseMs: SOON_MS, take: true, consumer: 'taker' })
+  await (await claimed(kinds, 'retried-later')).requeue({ delayMs: CENTURY_MS })
+  await (await claimed(kinds, 'retried')).requeue()
+}
+
+async function fillWaiting(kinds) {
+  await add(kinds, 'low', { priority: 9 })
+  await kinds.enqueueAll(['b', 'a', 'c'].map((id) => ({ id, payload: id })))
+  await add(kinds, 'with-details', { key: 'customer "7"/é', headers: { trace: 'ü\n' } })
+  await add(kinds, 'id with ☃/{}%')
+  await kinds.enqueue('x'.repeat(17_000), { id: 'large' })
+  await add(kinds, 'lives-long', { ttlMs: CENTURY_MS })
+  await add(kinds, 'delayed', { delayMs: CENTURY_MS })
+  await add(kinds, 'due', { delayMs: SOON_MS })
+  await add(kinds, 'expires', { ttlMs: SOON_MS })
+  await add(queue('perishable', { ttlMs: SOON_MS, whenExpired: 'dead-letter' }), 'dies')
+}
+
+async function fillOtherQueues() {
+  await add(queue('bare'), 'plain')
+  await queue('binary', { codec: bytes() }).enqueue(Uint8Array.of(0, 49, 255), { id: 'bytes' })
+  await add(queue('{odd}: name/%'), 'odd')
+  const paused = queue('paused')
+  await add(paused, 'held')
+  await paused.pause()
+  const aged = queue('aged', { ageing: { stepMs: 1, cap: 10 } })
+  await add(aged, 'above-the-cap', { priority: 11 })
+  await add(aged, 'old', { priority: 5 })
+  // Ageing counts real time.
+  await sleep(20)
+  await add(aged, 'urgent', { priority: 0 })
+}
+
+const held = []
+const handled = []
+let stopping
+
+const tasks = {
+  /** Stores every kind of message that all releases have. */
+  async fill() {
+    const kinds = queue('kinds', { retention, maxDeliveries: 3, limits: { maxLength: 100 } })
+    await fillOtherQueues()
+    await fillEnded(kinds)
+    await fillClaimed(kinds)
+    await fillWaiting(kinds)
+  },
+
+  /** Stores turns, limits, rates and topics. */
+  async fillLimitsAndTopics() {
+    const limited = queue('limited', { perKey: { concurrency: 1 }, rate: { limit: 100, perMs: 1_000 } })
+    for (const id of ['a1', 'a2', 'b1', 'c1']) await add(limited, id, { key: id[0] })
+    await limited.pause({ key: 'c' })
+    const news = new millrace.Topic('news', { backend })
+    for (const name of ['mail', 'push']) await news.group(name)
+    await news.publish('headline')
+  },
+
+  async add(name, entries, options) {
+    for (const [id, payload = id] of entries) await queue(name, options).enqueue(payload, { id })
+  },
+
+  async addMany(name, prefix, count) {
+    for (let from = 0; from < count; from += 400) {
+      const numbers = Array.from({ length: Math.min(400, count - from) }, (_, index) => from + index)
+      await queue(name).enqueueAll(numbers.map((number) => ({ id: prefix + number, payload: prefix + number })))
+    }
+  },
+
+  /** Returns the ids that the store has confirmed. */
+  async addUntilRefused(name) {
+    const ids = []
+    try {
+      for (;;) ids.push((await queue(name).enqueue('more')).id)
+    } catch {
+      return ids
+    }
+  },
+
+  /** Works off all queues, and returns what they held. */
+  async takeAll() {
+    const found = {}
+    for (const name of await backend.queues()) {
+      const from = queue(name)
+      const [taken, dead] = [[], []]
+      for (let next = await from.tryReceive(); next; next = await from.tryReceive()) {
+        const { payload, attempt, key, headers, priority } = next
+        taken.push({ payload, attempt, key, headers, priority, settled: await next.ack() })
+      }
+      for await (const { id, reason, errors } of from.deadLetters) dead.push({ id, reason, errors })
+      const { oldestReadyAgeMs: _, ...stats } = await from.stats()
+      found[name] = { taken, dead, stats }
+    }
+    return found
+  },
+
+  /** Calls a method of a queue. */
+  call: (name, method, ...args) => queue(name)[method](...args),
+
+  async hold(name) {
+    held.push(await queue(name).tryReceive())
+    return held.at(-1)?.id
+  },
+
+  settle: (method) => held.shift()[method](),
+
+  /** Works until `stop`. The first attempt of each tenth message fails, and each hundredth is a dead letter. */
+  async work(name) {
+    const controller = new AbortController()
+    const handle = async (delivery) => {
+      if (delivery.id.endsWith('00')) return delivery.deadLetter('poison')
+      if (delivery.id.endsWith('0') && delivery.attempt === 1) return delivery.requeue({ delayMs: 5 })
+      if ((await delivery.ack()) === 'settled') handled.push(delivery.id)
+    }
+    const flow = millrace.pipe(queue(name).source({ signal: controller.signal }), millrace.mergeMap(handle, 8))
+    const ended = millrace.run(flow).catch((error) => (error.name === 'AbortError' ? undefined : Promise.reject(error)))
+    // The test gets a failure when it asks for the stop.
+    ended.catch(() => {})
+    stopping = () => {
+      controller.abort()
+      return ended
+    }
+  },
+
+  handled: async () => handled,
+
+  async stop() {
+    await stopping()
+    return handled
+  },
+}
+
+process.on('message', async ({ number, task, args }) => {
+  try {
+    process.send({ number, result: await tasks[task](...args) })
+  } catch ({ code, message }) {
+    process.send({ number, error: { code, message } })
+  }
+})

@@ -1,0 +1,53 @@
+/** Builds the releases from the history of this repository, and runs `program.mjs` on them. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { Child } from '../../support/child.js'
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+const PROGRAM = fileURLToPath(new URL('program.mjs', import.meta.url))
+
+export const OLDEST = '6f59bc4'
+/** The releases that have today's formats. */
+export const SAME_FORMAT = ['57a0385']
+export const TODAY = 'today'
+
+export function distOf(release: string): string {
+  return join(release === TODAY ? ROOT : join(tmpdir(), release), 'dist')
+}
+
+/** The global set-up of Vitest. */
+export function setup(): void {
+  for (const release of [OLDEST, ...SAME_FORMAT]) {
+    const cwd = join(tmpdir(), release)
+    mkdirSync(cwd)
+    execFileSync('git', ['archive', '--output', join(cwd, 'source.tar'), release], { cwd: ROOT })
+    execFileSync('tar', ['-xf', 'source.tar'], { cwd })
+    symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction')
+    execFileSync('npm', ['run', '--silent', 'build'], { cwd, stdio: 'inherit' })
+  }
+}
+
+/** A process of a release on one store. */
+export class Process {
+  readonly #child: Child<{ number: number; result?: unknown; error?: object }>
+  #asked = 0
+
+  constructor(release: string, { url }: { readonly url: string }) {
+    this.#child = new Child(PROGRAM, [distOf(release), url])
+  }
+
+  async ask(task: string, ...args: unknown[]) {
+    const number = ++this.#asked
+    this.#child.tell({ number, task, args })
+    const { result, error } = await this.#child.hear((said) => said.number === number)
+    if (error) throw Object.assign(new Error(), error)
+    return result
+  }
+
+  kill(): Promise<void> {
+    return this.#child.kill()
+  }
+}

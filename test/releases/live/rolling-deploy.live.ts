@@ -1,0 +1,57 @@
+/** A release and today's code share a store, as in a rolling deploy and in a rollback. */
+import { describe, expect, it } from 'vitest'
+import { KINDS, startStores } from '../stores/stores.js'
+import { Process, SAME_FORMAT, TODAY } from './releases.js'
+
+const { empty } = await startStores()
+
+const COUNT = 1_000
+const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
+  [release, TODAY],
+  [TODAY, release],
+])
+
+describe.each(KINDS)('on %s', (kind) => {
+  it.each(DIRECTIONS)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
+    const store = empty(kind)
+    const [leaving, coming] = [new Process(from, store), new Process(to, store)]
+    await leaving.ask('addMany', 'q', 'first-', COUNT)
+    await leaving.ask('work', 'q')
+    await coming.ask('work', 'q')
+    let rounds = 0
+    const haveBothWorked = async () => {
+      rounds += 1
+      await Promise.all([leaving, coming].map((each, index) => each.ask('addMany', 'q', `${rounds}-${index}-`, COUNT)))
+      const handled = await Promise.all([leaving.ask('handled'), coming.ask('handled')])
+      return handled.every(({ length }) => length > 0)
+    }
+    await expect.poll(haveBothWorked).toBe(true)
+    const early = await leaving.ask('stop')
+    await leaving.ask('addMany', 'q', 'last-', COUNT)
+    const total = COUNT * (2 + 2 * rounds)
+    const dead = 9 * (total / COUNT)
+    const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
+    await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
+    const handled = [...early, ...(await coming.ask('stop'))]
+    expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
+  })
+
+  it.each(DIRECTIONS)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
+    const [foreign, own] = await Promise.all(
+      [writer, reader].map(async (release) => {
+        const store = empty(kind)
+        const filling = new Process(release, store)
+        if (kind !== 'etcd') await filling.ask('fillLimitsAndTopics')
+        await filling.ask('fill')
+        await filling.kill()
+        const reading = new Process(reader, store)
+        // The leases, the short delay and the short time to live have ended.
+        await expect.poll(() => reading.ask('call', 'kinds', 'stats')).toMatchObject({ claimed: 0, expiredTotal: 1 })
+        await expect.poll(() => reading.ask('call', 'perishable', 'stats')).toMatchObject({ dead: 1 })
+        return reading.ask('takeAll')
+      }),
+    )
+    expect(own.kinds.taken).toHaveLength(11)
+    expect(foreign).toEqual(own)
+  })
+})

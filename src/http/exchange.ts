@@ -3,9 +3,9 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { LimitError } from '../contract/errors.js'
-import { deferred } from '../engine/deferred.js'
-import { describeReason } from '../engine/describe.js'
-import { onAbort } from '../engine/signals.js'
+import { deferred } from '../engine/async/deferred.js'
+import { onAbort } from '../engine/async/signals.js'
+import { describeReason } from '../engine/reporting/describe.js'
 import { Refusal } from './wire.js'
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true })

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Claim } from '../contract/driver.js'
 import { ClosedError } from '../contract/errors.js'
 import type { SourceEvent } from '../contract/events.js'
-import { Consumer } from '../engine/consumer.js'
-import { deferred } from '../engine/deferred.js'
-import { describeReason } from '../engine/describe.js'
-import { Scope } from '../engine/scope.js'
-import { consumerOptions } from '../engine/source.js'
+import { deferred } from '../engine/async/deferred.js'
+import { Consumer } from '../engine/consumer/consumer.js'
+import { Scope } from '../engine/consumer/scope.js'
+import { consumerOptions } from '../engine/flow/source.js'
+import { describeReason } from '../engine/reporting/describe.js'
 import { type ClaimContext, deliver } from './claims.js'
 import type { Exchange } from './exchange.js'
 import { encodeToken } from './wire.js'
@@ -43,7 +43,7 @@ export async function stream(context: StreamContext, { credit = 1, autoAck = fal
   try {
     for (let next = await consumer.next(); !next.done; next = await consumer.next()) {
       const { held } = next.value
-      if (!held.tryShow()) continue
+      if (!held.tryDeliver()) continue
       if (!(await deliver(context, held, (delivery) => formatEvent('message', delivery)))) break
       if (autoAck) await open.settlements.settle({ kind: 'ack', id: held.claim.id, token: held.claim.token })
       else if (consumer.isOpen) await unsettled.add(held.claim)

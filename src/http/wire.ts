@@ -5,7 +5,7 @@ import { json } from '../contract/codec.js'
 import type { Claim } from '../contract/driver.js'
 import { InvalidOptionError, MillraceError } from '../contract/errors.js'
 import { integer, name, type Rule } from '../contract/options.js'
-import { describeReason } from '../engine/describe.js'
+import { describeReason } from '../engine/reporting/describe.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 
 /** The status of each code, without its prefix. All other errors are faults of the server. */

@@ -2,11 +2,11 @@ import type { Observable } from 'rxjs'
 import { InvalidOptionError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, duration, integer } from '../contract/options.js'
-import type { Clock, Timer } from '../engine/clock.js'
-import { deliveriesOf } from '../engine/delivery.js'
-import type { FailedDelivery } from '../engine/failure.js'
+import type { Clock, Timer } from '../engine/async/clock.js'
+import { deliveriesOf } from '../engine/claims/delivery.js'
+import type { FailedDelivery } from '../engine/claims/failure.js'
+import type { ClaimThrottle, GatedLoop, GrantedClaim } from '../engine/consumer/throttles.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
-import type { GatedLoop, GrantedClaim, OperatorGate } from '../engine/operator-gate.js'
 import { policyOperator, transform, type WithDeliveries } from './transform.js'
 
 export interface CircuitBreakerOptions {
@@ -68,7 +68,7 @@ export function circuitBreaker(
  *
  * The trial is the one message that is claimed while the circuit is half open.
  */
-class Circuit implements OperatorGate {
+class Circuit implements ClaimThrottle {
   #state: 'closed' | 'open' | 'half-open' = 'closed'
   /** When the last attempts have failed. */
   #failedAt: number[] = []

@@ -3,12 +3,12 @@ import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError } from '../contract/errors.js'
 import type { Flow } from '../contract/flow.js'
 import { checkOptions, has, integer } from '../contract/options.js'
-import type { DeliveryHandle } from '../engine/delivery.js'
-import { Channel } from '../engine/flow/channel.js'
-import { eachOf, type Reader, type Result } from '../engine/flow/reader.js'
+import { Channel } from '../engine/async/channel.js'
+import { eachOf, type Reader, type Result } from '../engine/async/reader.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import type { Scope } from '../engine/consumer/scope.js'
+import type { ClaimThrottle, GatedLoop, GrantedClaim } from '../engine/consumer/throttles.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
-import type { GatedLoop, GrantedClaim, OperatorGate } from '../engine/operator-gate.js'
-import type { Scope } from '../engine/scope.js'
 
 export interface MergeOptions {
   /** The share of turns while several sources have messages. Default 1. With 3 and 1, three of four messages are of the first. */
@@ -84,7 +84,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   #willAssign = false
   #end: { readonly error?: unknown } = {}
 
-  add(read: (gate: OperatorGate) => Reader<unknown>, options?: MergeOptions): void {
+  add(read: (gate: ClaimThrottle) => Reader<unknown>, options?: MergeOptions): void {
     this.#branches.push(new Branch(this, read, options))
   }
 
@@ -186,7 +186,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
 }
 
 /** One of the merged sources, and the gate that limits its claims. */
-class Branch implements OperatorGate {
+class Branch implements ClaimThrottle {
   readonly reader: Reader<DeliveryHandle<unknown>>
   /** How many calls of `next()` wait for its deliveries. */
   requests = 0
@@ -210,7 +210,7 @@ class Branch implements OperatorGate {
 
   constructor(
     readonly merged: Merged,
-    read: (gate: OperatorGate) => Reader<unknown>,
+    read: (gate: ClaimThrottle) => Reader<unknown>,
     { weight = 1, reserve = 0 }: MergeOptions = {},
   ) {
     this.turn = 1 / weight

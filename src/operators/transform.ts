@@ -4,9 +4,9 @@
 import type { Observable } from 'rxjs'
 import type { Delivery } from '../contract/delivery.js'
 import { PipelineError } from '../contract/errors.js'
-import { type DeliveryHandle, mapDeliveries } from '../engine/delivery.js'
-import type { Policies } from '../engine/failure.js'
-import { DONE, eachOf, type Reader, type Result } from '../engine/flow/reader.js'
+import { DONE, eachOf, type Reader, type Result } from '../engine/async/reader.js'
+import { type DeliveryHandle, mapDeliveries } from '../engine/claims/delivery.js'
+import type { Policies } from '../engine/claims/failure.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/rxjs.js'
 
 /** The values that failure policies accept. The results of a handler are none of these. */

@@ -1,6 +1,6 @@
 import { CancelledError } from '../contract/errors.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
-import { onAbort } from '../engine/signals.js'
+import { onAbort } from '../engine/async/signals.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 

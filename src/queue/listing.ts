@@ -2,7 +2,7 @@ import type { Explanation, StoredMessage } from '../contract/driver.js'
 import type { QueuedMessage } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/stored-result.js'
+import { decodeResult } from '../engine/store/stored-result.js'
 import { pages } from './paging.js'
 
 /** Lists messages without claiming them, one state after the other. */

@@ -3,12 +3,12 @@ import type { Hint } from '../contract/driver.js'
 import { BackendUnavailableError, CancelledError, describeValue } from '../contract/errors.js'
 import { NOTHING_RELEASED } from '../contract/events.js'
 import type { Outcome, ReceiveOptions } from '../contract/queue.js'
-import { deferred } from '../engine/deferred.js'
-import { FIRST_ANSWER_MS } from '../engine/receive.js'
-import { onAbort } from '../engine/signals.js'
+import { deferred } from '../engine/async/deferred.js'
+import { onAbort } from '../engine/async/signals.js'
+import { FIRST_ANSWER_MS } from '../engine/consumer/receive.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/stored-result.js'
+import { decodeResult } from '../engine/store/stored-result.js'
 
 export const POLL_MS = 1_000
 const FOR_EVER = Number.POSITIVE_INFINITY

@@ -4,7 +4,7 @@
 import type { Observable, SchedulerLike } from 'rxjs'
 import type { Entry, QueueOptions, SourceOptions } from '../contract/queue.js'
 import type { QueueSource } from '../contract/source.js'
-import { describeReason } from '../engine/describe.js'
+import { describeReason } from '../engine/reporting/describe.js'
 import { Queue } from '../queue.js'
 import { type Inspection, MemoryBackend } from '../sources/memory/backend.js'
 import { type Fault, type FaultyBackend, faultyBackend } from './faulty-backend.js'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { describeReason } from '../../src/engine/describe.js'
+import { describeReason } from '../../src/engine/reporting/describe.js'
 
 it('describes an error with its causes, each once', () => {
   const refused = new Error('connect ECONNREFUSED 127.0.0.1:80')

@@ -1,6 +1,6 @@
-import { type DeliveryHandle, deliveriesOf, show } from '../delivery.js'
-import { Scope } from '../scope.js'
-import { DONE, type Reader, type Result } from './reader.js'
+import { DONE, type Reader, type Result } from '../async/reader.js'
+import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
+import { Scope } from '../consumer/scope.js'
 
 /** The iterator behind `for await`. When the loop is left, the deliveries that its body has not settled have failed. */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {

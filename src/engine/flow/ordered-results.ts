@@ -1,4 +1,4 @@
-import { type Deferred, deferred } from '../deferred.js'
+import { type Deferred, deferred } from '../async/deferred.js'
 
 /** The results of one value, until those of all earlier values are emitted. */
 export interface Slot<O> {

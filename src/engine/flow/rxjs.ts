@@ -4,12 +4,12 @@
 import { Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
 import { CancelledError, ClosedError } from '../../contract/errors.js'
 import type { Flow } from '../../contract/flow.js'
-import { type Clock, clockOf } from '../clock.js'
-import { deliveriesOf, show } from '../delivery.js'
-import { Scope } from '../scope.js'
-import { Channel } from './channel.js'
+import { Channel } from '../async/channel.js'
+import { type Clock, clockOf } from '../async/clock.js'
+import { eachOf, type Reader, type Result } from '../async/reader.js'
+import { deliveriesOf, show } from '../claims/delivery.js'
+import { Scope } from '../consumer/scope.js'
 import { FlowIterator } from './iterator.js'
-import { eachOf, type Reader, type Result } from './reader.js'
 
 /** The scope of the sink that is subscribing now. */
 let subscribing: Scope | undefined

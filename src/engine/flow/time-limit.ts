@@ -1,7 +1,7 @@
 import { HandlerTimeoutError } from '../../contract/errors.js'
-import type { Timer } from '../clock.js'
-import { deferred } from '../deferred.js'
-import type { DeliveryHandle } from '../delivery.js'
+import type { Timer } from '../async/clock.js'
+import { deferred } from '../async/deferred.js'
+import type { DeliveryHandle } from '../claims/delivery.js'
 
 /**
  * Limits the time of one run of a handler. When the time is up, the signals of its deliveries abort. Then the handler may take

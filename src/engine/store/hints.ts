@@ -8,8 +8,8 @@ import type { Subscription } from 'rxjs'
 import type { Backend, Hint, QueueDriver, SharedSettings, SweepReply } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Released } from '../../contract/events.js'
-import { Alarm, type Clock } from '../clock.js'
-import type { EventSink } from '../events.js'
+import { Alarm, type Clock } from '../async/clock.js'
+import type { EventSink } from '../reporting/events.js'
 
 const SWEEP_LIMIT = 256
 /** How often a waiting queue is read without a hint, if the backend can lose hints. */

@@ -13,14 +13,14 @@ import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
-import { type Clock, clockOf, waitAtMost } from '../clock.js'
-import { addUp } from '../scope.js'
-import { Warnings } from '../warnings.js'
+import { type Clock, clockOf, waitAtMost } from '../async/clock.js'
+import { addUp } from '../consumer/scope.js'
+import { Warnings } from '../reporting/warnings.js'
 import { Hints } from './hints.js'
-import { Request, type RequestOwner, type Verb } from './request.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
 import { Settlements } from './settlements.js'
+import { StoreCall, type StoreCallOwner, type Verb } from './store-call.js'
 import { WeakList } from './weak-list.js'
 
 /** How long a call waits for the backend, unless it is a settlement. */
@@ -47,7 +47,7 @@ export function openQueueOf<T>(queue: object): OpenQueue<T> | undefined {
   return openQueueOfQueue.get(queue) as OpenQueue<T> | undefined
 }
 
-export class OpenQueue<T> implements RequestOwner {
+export class OpenQueue<T> implements StoreCallOwner {
   readonly backend: Backend
   readonly clock: Clock
   readonly driver: QueueDriver
@@ -109,8 +109,8 @@ export class OpenQueue<T> implements RequestOwner {
   }
 
   /** Sends a request whose time can still be limited. */
-  send<R>(verb: Verb<R>, boundMs?: number): Request<R> {
-    return new Request(this, (token) => verb(this.driver, token), boundMs)
+  send<R>(verb: Verb<R>, boundMs?: number): StoreCall<R> {
+    return new StoreCall(this, (token) => verb(this.driver, token), boundMs)
   }
 
   /** Sends a request, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */

@@ -8,8 +8,8 @@ import {
   SettlementUnknownError,
   TokenExpiredError,
 } from '../../contract/errors.js'
-import { type Deferred, deferred } from '../deferred.js'
-import type { Verb } from './request.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { Verb } from './store-call.js'
 
 /** How long a settlement waits for its confirmation. */
 export const SETTLE_BOUND_MS = 5_000

@@ -1,6 +1,6 @@
 /**
  * Holds ready messages back: at `maxClaimed`, at a rate, and during a rest. These gates are stored with the queue, so they
- * hold for all processes. The gates of operators are others: `engine/operator-gate.ts`.
+ * hold for all processes. The gates of operators are others: `engine/consumer/throttles.ts`.
  *
  * The queue has a gate. If the keys of the queue have lines, each key has a gate too (`lines.ts`), and a rate with
  * `perKey` is theirs. A message can start when both gates are open. Each claim is a start.

@@ -6,14 +6,14 @@
  * failure, so no policy decides on it. A request is not tried later: its requester gets the error.
  */
 
-import { restMsOf } from '../contract/checks.js'
-import type { Delivery, Settlement } from '../contract/delivery.js'
-import { CancelledError, MessageCancelledError } from '../contract/errors.js'
-import type { Failure } from '../contract/events.js'
-import type { Backoff, RetryDelay } from '../contract/handler.js'
-import { isRequest } from '../contract/names.js'
-import type { ForwardTarget } from '../contract/queue.js'
-import { describeReason } from './describe.js'
+import { restMsOf } from '../../contract/checks.js'
+import type { Delivery, Settlement } from '../../contract/delivery.js'
+import { CancelledError, MessageCancelledError } from '../../contract/errors.js'
+import type { Failure } from '../../contract/events.js'
+import type { Backoff, RetryDelay } from '../../contract/handler.js'
+import { isRequest } from '../../contract/names.js'
+import type { ForwardTarget } from '../../contract/queue.js'
+import { describeReason } from '../reporting/describe.js'
 import { moveCommand } from './forward.js'
 import { type Command, type HeldClaim, RELEASE } from './held-claim.js'
 

@@ -5,8 +5,8 @@
  * Without a gate, a consumer claims a message for each `next()` that waits. Such a request cannot be taken back. So an operator
  * that may not want the message any more, because another queue was faster, say, closes its gate instead.
  */
-import type { SettledAs } from '../contract/events.js'
-import type { Clock } from './clock.js'
+import type { SettledAs } from '../../contract/events.js'
+import type { Clock } from '../async/clock.js'
 
 /** A claim loop, as a gate sees it. */
 export interface GatedLoop {
@@ -26,7 +26,7 @@ export interface GrantedClaim {
   whenOver(): Promise<void>
 }
 
-export interface OperatorGate {
+export interface ClaimThrottle {
   /**
    * Returns how many of the `wanted` messages a loop may claim now. If it may claim none, the gate resumes the loop later, and
    * never within this call. A loop that wants none does not wait any more.

@@ -5,8 +5,8 @@
  */
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
-import type { Clock, Timer } from '../clock.js'
-import { deferred } from '../deferred.js'
+import type { Clock, Timer } from '../async/clock.js'
+import { deferred } from '../async/deferred.js'
 import type { Hints } from './hints.js'
 import type { Session } from './session.js'
 
@@ -18,13 +18,13 @@ const LONGEST_PAUSE_MS = 2_000
 export type Verb<R> = (driver: QueueDriver, token: RequestToken) => Promise<R>
 
 /** The queue, as its requests see it. */
-export interface RequestOwner {
+export interface StoreCallOwner {
   readonly clock: Clock
   readonly session: Session
   readonly hints: Pick<Hints, 'onFailing' | 'onRequestEnded'>
 }
 
-export class Request<T> {
+export class StoreCall<T> {
   readonly #answer = deferred<T>()
   readonly answer = this.#answer.promise
   /** When the last try was sent. */
@@ -38,7 +38,7 @@ export class Request<T> {
   #timer: Timer | undefined
 
   constructor(
-    readonly owner: RequestOwner,
+    readonly owner: StoreCallOwner,
     readonly call: (token: RequestToken) => Promise<T>,
     readonly boundMs = Number.POSITIVE_INFINITY,
   ) {

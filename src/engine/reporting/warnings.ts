@@ -1,9 +1,9 @@
 /**
  * Turns events that nobody listens to into warnings of the process: once a minute for each queue and kind.
  */
-import { describeValue } from '../contract/errors.js'
-import type { SourceEvent } from '../contract/events.js'
-import type { Clock } from './clock.js'
+import { describeValue } from '../../contract/errors.js'
+import type { SourceEvent } from '../../contract/events.js'
+import type { Clock } from '../async/clock.js'
 import { describeReason } from './describe.js'
 
 const WARN_EVERY_MS = 60_000

@@ -1,9 +1,9 @@
 /**
  * Stores the result of a handler with the outcome of its message: as JSON, or as the reason why it could not be stored.
  */
-import { json } from '../contract/codec.js'
-import { PayloadError } from '../contract/errors.js'
-import { describeReason } from './describe.js'
+import { json } from '../../contract/codec.js'
+import { PayloadError } from '../../contract/errors.js'
+import { describeReason } from '../reporting/describe.js'
 
 /** The first byte of a stored reason. No JSON text begins with it. */
 const ERROR_MARK = 0

@@ -6,13 +6,13 @@
  * same id, so it stores nothing twice.
  */
 import { createHash } from 'node:crypto'
-import { isTransient } from '../contract/checks.js'
-import { describeValue, InvalidOptionError } from '../contract/errors.js'
-import type { Entry, ForwardTarget } from '../contract/queue.js'
+import { isTransient } from '../../contract/checks.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors.js'
+import type { Entry, ForwardTarget } from '../../contract/queue.js'
+import { confirmCodec, prepare } from '../store/messages.js'
+import { openQueueOf } from '../store/open-queue.js'
+import { encodeResultError } from '../store/stored-result.js'
 import { ACK, type Command, type HeldClaim } from './held-claim.js'
-import { confirmCodec, prepare } from './store/messages.js'
-import { openQueueOf } from './store/open-queue.js'
-import { encodeResultError } from './stored-result.js'
 
 /** Makes the settlement that acks a claim and stores an entry in another queue. */
 export async function forwardCommand<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>): Promise<Command> {

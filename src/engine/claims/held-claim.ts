@@ -8,14 +8,14 @@
  * The fields beside the state change what a settlement answers. `isSeen`: user code has the message. `isRevoked`: the engine
  * has taken it away from user code.
  */
-import type { Settlement } from '../contract/delivery.js'
-import type { Claim, SettleCommand, SettleResult, SettleState } from '../contract/driver.js'
-import { type CancelledError, LeaseLostError, MessageCancelledError } from '../contract/errors.js'
-import type { Failure, SettledAs, SourceEvent } from '../contract/events.js'
-import { isRequest, timeoutOf } from '../contract/names.js'
-import type { Timer } from './clock.js'
-import { type Deferred, deferred } from './deferred.js'
-import type { OpenQueue } from './store/open-queue.js'
+import type { Settlement } from '../../contract/delivery.js'
+import type { Claim, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
+import { type CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
+import type { Failure, SettledAs, SourceEvent } from '../../contract/events.js'
+import { isRequest, timeoutOf } from '../../contract/names.js'
+import type { Timer } from '../async/clock.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { OpenQueue } from '../store/open-queue.js'
 
 /** A settlement without the id and token of the claim. */
 export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> : never
@@ -161,7 +161,7 @@ export class HeldClaim {
    * Call this right before user code gets the message. From then on the message counts as seen. Returns false when the lease
    * is over or the consumer is stopping. The message is released then, as one that nobody has seen.
    */
-  tryShow(): boolean {
+  tryDeliver(): boolean {
     if (!this.isHeld) return this.isSeen && !this.isRevoked && this.endedAs !== 'lost'
     if (!this.owner.isOpen || this.isLeaseOverdue) {
       this.owner.release(this)

@@ -2,7 +2,7 @@
  * The events of a source. An observer that throws does not break the source: its error becomes a warning of the process.
  */
 import { Observable, type Observer, Subscriber } from 'rxjs'
-import type { SourceEvent } from '../contract/events.js'
+import type { SourceEvent } from '../../contract/events.js'
 
 /** Where a consumer sends its events. */
 export interface EventSink {

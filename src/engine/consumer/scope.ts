@@ -3,9 +3,9 @@
  *
  * A consumer belongs to the sink that its values reach. `scopeOf` in `flow/rxjs.ts` finds that sink.
  */
-import { type Failure, NOTHING_RELEASED, type Summary } from '../contract/events.js'
-import type { StopBounds } from '../contract/source.js'
-import type { OperatorGate } from './operator-gate.js'
+import { type Failure, NOTHING_RELEASED, type Summary } from '../../contract/events.js'
+import type { StopBounds } from '../../contract/source.js'
+import type { ClaimThrottle } from './throttles.js'
 
 export interface StopOptions {
   readonly drainMs?: number | undefined
@@ -58,7 +58,7 @@ export class Scope {
   constructor(
     readonly options: ScopeOptions = {},
     /** The consumers ask these before each claim. The gate nearest to the source comes first. */
-    readonly gates: readonly OperatorGate[] = [],
+    readonly gates: readonly ClaimThrottle[] = [],
     shared = new Shared(),
     /** How many lanes take the messages of the consumers side by side, and need no order. */
     readonly lanes = 1,
@@ -67,7 +67,7 @@ export class Scope {
   }
 
   /** Returns the part of this scope whose consumers stand behind a gate. */
-  behind(gate: OperatorGate): Scope {
+  behind(gate: ClaimThrottle): Scope {
     return new Scope(this.options, [gate, ...this.gates], this.#shared)
   }
 

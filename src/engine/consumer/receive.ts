@@ -1,16 +1,16 @@
 /**
  * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
  */
-import { BackendUnavailableError, CancelledError } from '../contract/errors.js'
-import type { SourceEvent } from '../contract/events.js'
-import type { ReceiveOptions } from '../contract/queue.js'
+import { BackendUnavailableError, CancelledError } from '../../contract/errors.js'
+import type { SourceEvent } from '../../contract/events.js'
+import type { ReceiveOptions } from '../../contract/queue.js'
+import { deferred } from '../async/deferred.js'
+import type { DeliveryHandle } from '../claims/delivery.js'
+import { consumerOptions } from '../flow/source.js'
+import { describeReason } from '../reporting/describe.js'
+import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'
-import { deferred } from './deferred.js'
-import type { DeliveryHandle } from './delivery.js'
-import { describeReason } from './describe.js'
 import { Scope } from './scope.js'
-import { consumerOptions } from './source.js'
-import type { OpenQueue } from './store/open-queue.js'
 
 /** How long `tryReceive()` waits for the backend. */
 const ANSWER_BOUND_MS = 10_000
@@ -61,7 +61,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
       // The backend has not answered yet. It may still be connecting, or be busy, which is no outage.
       return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })
     }
-    if (!value.held.tryShow()) {
+    if (!value.held.tryDeliver()) {
       if (signal?.aborted) throw new CancelledError('claiming', { cause: signal.reason })
       // The message was purged, or its lease has ended, before the caller could get it. Waits for the next one.
       return await receiveOne(queue, wait)

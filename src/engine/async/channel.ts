@@ -1,4 +1,4 @@
-import { type Deferred, deferred } from '../deferred.js'
+import { type Deferred, deferred } from './deferred.js'
 import { DONE, type Result } from './reader.js'
 
 /** A buffer between one writer and many readers. A value waits for a reader, and a reader for a value. */

@@ -3,12 +3,12 @@
  *
  * A lease is renewed when a third of it has passed, or sooner to store progress. One timer serves all claims.
  */
-import type { RenewResult } from '../contract/driver.js'
-import { MessageCancelledError } from '../contract/errors.js'
-import type { SourceEvent } from '../contract/events.js'
-import { Alarm } from './clock.js'
+import type { RenewResult } from '../../contract/driver.js'
+import { MessageCancelledError } from '../../contract/errors.js'
+import type { SourceEvent } from '../../contract/events.js'
+import { Alarm } from '../async/clock.js'
+import type { StoreCall } from '../store/store-call.js'
 import type { AnyQueue, HeldClaim } from './held-claim.js'
-import type { Request } from './store/request.js'
 
 /** How much sooner one request may reach the store than another that was sent at the same time. */
 const LATENCY_SPREAD_MS = 100
@@ -25,7 +25,7 @@ export interface LeasesOwner {
 export class Leases {
   readonly #alarm: Alarm
   /** The renewals on their way. Extensions are not among them, because their callers wait for the store's answer. */
-  readonly #requests = new Set<Request<readonly RenewResult[]>>()
+  readonly #requests = new Set<StoreCall<readonly RenewResult[]>>()
   /** The last renewal has failed. */
   #isFailing = false
 

@@ -1,13 +1,13 @@
 /**
  * Enqueues and acks inside the caller's own transaction.
  */
-import type { Settlement } from '../contract/delivery.js'
-import type { OwnTransaction, QueueDriver } from '../contract/driver.js'
-import { InvalidOptionError, UnsupportedError } from '../contract/errors.js'
-import type { Enqueued, Entry } from '../contract/queue.js'
+import type { Settlement } from '../../contract/delivery.js'
+import type { OwnTransaction, QueueDriver } from '../../contract/driver.js'
+import { InvalidOptionError, UnsupportedError } from '../../contract/errors.js'
+import type { Enqueued, Entry } from '../../contract/queue.js'
+import { prepare } from '../store/messages.js'
+import type { OpenQueue } from '../store/open-queue.js'
 import type { HeldClaim } from './held-claim.js'
-import { prepare } from './store/messages.js'
-import type { OpenQueue } from './store/open-queue.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<T>): Enqueued {
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)

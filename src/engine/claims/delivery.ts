@@ -1,17 +1,17 @@
 /**
  * The delivery that user code gets: a claim, a payload, and the failure policies of the operators that it has passed.
  */
-import type { Delivery, RequeueOptions, Settlement } from '../contract/delivery.js'
-import { CancelledError, UnsettledError } from '../contract/errors.js'
-import { boolean, checkOptions, delay, duration } from '../contract/options.js'
-import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
-import { enqueueOptions } from '../contract/rules.js'
-import { describeReason } from './describe.js'
+import type { Delivery, RequeueOptions, Settlement } from '../../contract/delivery.js'
+import { CancelledError, UnsettledError } from '../../contract/errors.js'
+import { boolean, checkOptions, delay, duration } from '../../contract/options.js'
+import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
+import { enqueueOptions } from '../../contract/rules.js'
+import { describeReason } from '../reporting/describe.js'
+import { encodeResult } from '../store/stored-result.js'
 import { fail, type Policies } from './failure.js'
 import { forwardCommand } from './forward.js'
 import { ACK, type HeldClaim, RELEASE } from './held-claim.js'
 import { ackIn } from './own-transaction.js'
-import { encodeResult } from './stored-result.js'
 
 const NO_HEADERS: Readonly<Record<string, string>> = Object.freeze({})
 const NO_POLICIES: Policies = Object.freeze({})
@@ -132,10 +132,10 @@ export class DeliveryHandle<T> implements Delivery<T> {
     await settling.catch((error) => held.owner.onError(error))
   }
 
-  /** As `HeldClaim.tryShow`. A delivery that has failed on its way now follows the failure policies. */
-  tryShow(): boolean {
+  /** As `HeldClaim.tryDeliver`. A delivery that has failed on its way now follows the failure policies. */
+  tryDeliver(): boolean {
     const { failure } = this.passage
-    if (!failure) return this.held.tryShow()
+    if (!failure) return this.held.tryDeliver()
     fail(this, failure.error).catch((error) => this.held.owner.onError(error))
     return false
   }
@@ -169,7 +169,7 @@ export function withOnly<V>(value: V, deliveries: readonly DeliveryHandle<unknow
 /** Returns the value without deliveries that are over, or `undefined` if none is left. User code must get it in this turn. */
 export function show<V>(value: V) {
   const deliveries = deliveriesOf(value)
-  const shown = deliveries.filter((delivery) => delivery.tryShow())
+  const shown = deliveries.filter((delivery) => delivery.tryDeliver())
   if (shown.length === deliveries.length) return { value, deliveries }
   return shown.length === 0 ? undefined : { value: withOnly(value, shown), deliveries: shown }
 }

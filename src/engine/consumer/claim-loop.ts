@@ -6,16 +6,16 @@
  * With one claim at a time, this process and the store would wait for each other. So while many lanes work off a backlog, a
  * second claim travels beside that of the loop. It only fetches messages. The loop alone waits for hints and ends a source.
  */
-import type { Claim, ClaimReply } from '../contract/driver.js'
-import { BackendUnavailableError, TokenExpiredError } from '../contract/errors.js'
-import type { Summary } from '../contract/events.js'
-import type { SourceOptions } from '../contract/queue.js'
-import type { Clock, Timer } from './clock.js'
-import { type Deferred, deferred } from './deferred.js'
-import type { AnyQueue } from './held-claim.js'
-import type { GatedLoop, GrantedClaim } from './operator-gate.js'
+import type { Claim, ClaimReply } from '../../contract/driver.js'
+import { BackendUnavailableError, TokenExpiredError } from '../../contract/errors.js'
+import type { Summary } from '../../contract/events.js'
+import type { SourceOptions } from '../../contract/queue.js'
+import type { Clock, Timer } from '../async/clock.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { AnyQueue } from '../claims/held-claim.js'
+import type { StoreCall } from '../store/store-call.js'
 import type { Scope, ScopeMember } from './scope.js'
-import type { Request } from './store/request.js'
+import type { GatedLoop, GrantedClaim } from './throttles.js'
 
 const LARGEST_CLAIM = 1_000
 /** With fewer lanes, a second claim costs more than it saves. */
@@ -62,7 +62,7 @@ export class ClaimLoop implements GatedLoop {
   /** The last claim was granted in full. */
   #hasBacklog = false
   /** The claims on their way. */
-  readonly #requests = new Set<Request<ClaimReply>>()
+  readonly #requests = new Set<StoreCall<ClaimReply>>()
   /** How many calls of `next()` these claims will answer, if they are granted in full. */
   #requested = 0
   #resumed: Deferred<void> | undefined

@@ -6,9 +6,9 @@
  * While draining, handlers go on undisturbed. Then their signals abort, and during the grace they may still settle. Then the
  * engine releases the other messages, and late settlements answer `'stale'`.
  */
-import type { CancelledError } from '../contract/errors.js'
-import type { Clock, Timer } from './clock.js'
-import { deferred } from './deferred.js'
+import type { CancelledError } from '../../contract/errors.js'
+import type { Clock, Timer } from '../async/clock.js'
+import { deferred } from '../async/deferred.js'
 import type { StopOptions } from './scope.js'
 
 export interface StoppingOwner {

@@ -9,8 +9,12 @@ export interface PeekOptions extends OutputOptions {
   readonly limit: number
 }
 
+type Notes = Partial<
+  Pick<QueuedMessage<unknown>, 'consumer' | 'claimedAt' | 'progress' | 'cancelRequested' | 'lastError'>
+>
+
 /** A message or a dead letter, as this verb shows it. */
-interface Peeked extends Partial<Pick<QueuedMessage<unknown>, 'consumer' | 'claimedAt' | 'progress' | 'lastError'>> {
+interface Peeked extends Notes {
   readonly id: string
   readonly state: string
   readonly priority: number
@@ -26,8 +30,10 @@ export async function peek(queue: Queue, { state, limit, ...output }: PeekOption
   const messages: AsyncIterable<Peeked> =
     state === 'dead' ? deadLetters(queue) : queue.peek({ limit, ...(state && { state }) })
   for await (const message of messages) {
-    const { id, state, priority, attempt, enqueuedAt, key, payload, consumer, claimedAt, progress, lastError } = message
-    found.push({ id, state, priority, attempt, enqueuedAt, key, payload, consumer, claimedAt, progress, lastError })
+    const { id, state, priority, attempt, enqueuedAt, key, payload } = message
+    const { consumer, claimedAt, progress, cancelRequested, lastError } = message
+    const notes = { consumer, claimedAt, progress, ...(cancelRequested && { cancelRequested }), lastError }
+    found.push({ id, state, priority, attempt, enqueuedAt, key, payload, ...notes })
     if (found.length === limit) break
   }
   print(found, output, () => textOf(found, limit))
@@ -47,9 +53,10 @@ function textOf(found: readonly Peeked[], limit: number): string {
   return found.length < limit ? shown : `${shown}\n\nThere may be more than ${limit}: --limit shows them.`
 }
 
-function notesOf({ consumer, claimedAt, progress, lastError }: Partial<Peeked>): string {
+function notesOf({ consumer, claimedAt, progress, cancelRequested, lastError }: Notes): string {
   const notes = [
     claimedAt !== undefined && `held by ${consumer} for ${age(claimedAt)}`,
+    cancelRequested && 'cancel requested',
     progress !== undefined && `progress ${cut(JSON.stringify(progress))}`,
     lastError !== undefined && `last error: ${cut(lastError)}`,
   ]

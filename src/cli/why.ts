@@ -46,10 +46,12 @@ function describe(
         ? [`is delayed and due ${ago(explanation.dueAt)}, and its queue is paused.`, resume]
         : [`is delayed and due ${ago(explanation.dueAt)}.`, 'wait.']
     case 'claimed':
-      return [
-        holderOf(explanation),
-        `wait. If that takes too long, cancel the message: ${commandLine('cancel', url, queue, id)}`,
-      ]
+      return explanation.cancelRequested
+        ? [cancellingOf(explanation), 'wait.']
+        : [
+            holderOf(explanation),
+            `wait. If that takes too long, cancel the message: ${commandLine('cancel', url, queue, id)}`,
+          ]
     case 'dead':
       return [
         `died ${ago(explanation.endedAt)}: ${explanation.reason}`,
@@ -93,6 +95,13 @@ function holderOf({ consumer, claimedAt, leaseExpiresAt, progress }: Claimed): s
   return (
     `has been with ${consumer} for ${age(claimedAt)}.${shown} A live consumer renews the lease, for an hour by default. ` +
     `If it is dead, the message comes back ${ago(leaseExpiresAt)}.`
+  )
+}
+
+function cancellingOf({ consumer, claimedAt, leaseExpiresAt }: Claimed): string {
+  return (
+    `has been with ${consumer} for ${age(claimedAt)}, and its cancel was requested. A live consumer gives its handler ` +
+    `graceMs to end. If it is dead, the message is cancelled ${ago(leaseExpiresAt)}.`
   )
 }
 

@@ -155,6 +155,11 @@ export interface Claim {
   readonly attempt: number
   /** From 1. Counts this claim too. */
   readonly deliveryCount: number
+  /**
+   * How often a lease of this message has ended without a settlement, among its last `ERRORS_KEPT` failed attempts. Absent
+   * when 0. A requeued dead letter begins at 0.
+   */
+  readonly lostLeases?: number
   /** Lower numbers come first. */
   readonly priority: number
   readonly key?: string

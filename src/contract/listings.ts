@@ -58,6 +58,8 @@ export interface StoredMessage {
   readonly leaseExpiresAt?: number
   readonly consumer?: string
   readonly progress?: Uint8Array
+  /** The message is claimed, and `cancel` has answered `'cancelling'` for it. Absent otherwise. */
+  readonly cancelRequested?: true
 }
 
 /** A dead letter as listings show it. */
@@ -109,6 +111,8 @@ export type Explanation<Progress = unknown> =
       readonly leaseExpiresAt: number
       /** The last value of `delivery.progress()`. */
       readonly progress?: Progress
+      /** `queue.cancel()` was called, and the claim has not ended yet. Absent otherwise. */
+      readonly cancelRequested?: true
     })
   | { readonly state: 'dead' | 'dead-elsewhere'; readonly reason: string; readonly endedAt: number }
   | { readonly state: 'done' | 'cancelled' | 'expired'; readonly endedAt: number }

@@ -210,6 +210,8 @@ export interface QueuedMessage<T> {
   readonly consumer: string | undefined
   /** The last value of `delivery.progress()`. */
   readonly progress: unknown
+  /** `queue.cancel()` was called, and the claim has not ended yet. Absent otherwise. */
+  readonly cancelRequested?: true
 }
 
 /** A message that could not be handled, and the reason. */

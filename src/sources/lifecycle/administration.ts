@@ -199,8 +199,10 @@ function triesOf({ attempt, errors }: Message) {
   return { attempt, ...(lastError !== undefined && { lastError }) }
 }
 
-function holderOf({ dueAt: leaseExpiresAt }: Message, { consumer, claimedAt, progress }: ClaimRecord) {
-  return { consumer, claimedAt, leaseExpiresAt, ...(progress && { progress }) }
+function holderOf({ dueAt: leaseExpiresAt }: Message, claim: ClaimRecord) {
+  const { consumer, claimedAt, progress, isCancelRequested } = claim
+  const optional = { ...(progress && { progress }), ...(isCancelRequested && { cancelRequested: true as const }) }
+  return { consumer, claimedAt, leaseExpiresAt, ...optional }
 }
 
 function shown({ id, bytes, deliveryCount, priority, key, headers, enqueuedAt }: Message) {

@@ -2,7 +2,7 @@ import { isTransient } from '../../contract/checks.js'
 import type { Claim, ClaimReply, ClaimRequest, Losses, Renewal, RenewResult } from '../../contract/driver.js'
 import { isHeldBack, roomOf } from './gate.js'
 import type { LineStore } from './lines.js'
-import type { ClaimRecord, Message } from './message.js'
+import { type ClaimRecord, countLostLeases, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 import { doWhatIsDue, expire, nextDueOf } from './upkeep.js'
 
@@ -55,6 +55,7 @@ function grantClaim(queue: QueueStore, message: Message, { token, consumer, take
   }
   const granted = queue.leaseFor(leaseMs)
   queue.claim(message, claim, granted)
+  const lostLeases = message.errors.length > 0 ? countLostLeases(message) : 0
   return {
     id: message.id,
     token: claim.token,
@@ -62,6 +63,7 @@ function grantClaim(queue: QueueStore, message: Message, { token, consumer, take
     bytes: message.bytes,
     attempt: message.attempt,
     deliveryCount: message.deliveryCount,
+    ...(lostLeases > 0 && { lostLeases }),
     priority: message.priority,
     ...(message.key !== undefined && { key: message.key }),
     ...(message.headers && { headers: message.headers }),

@@ -135,6 +135,14 @@ export function keepsOutcome({ id, claim }: Message, state: EndState): boolean {
   return !isRequest(id) || (state !== 'cancelled' && state !== 'expired' && !claim?.isCancelRequested)
 }
 
+/** The reason of an attempt whose lease has ended. The first release wrote "lapsed". */
+export const LOST_LEASE = /the lease (?:ended|lapsed) on attempt \d+ of \d+/
+
+/** Counts the lost leases by their reasons. A stored counter would miss those that a process of an earlier release ends. */
+export function countLostLeases({ errors }: Message): number {
+  return errors.filter((reason) => LOST_LEASE.exec(reason)?.[0] === reason).length
+}
+
 /** A reason as it is stored. */
 export function cutReason(reason: string): string {
   return reason.length > REASON_CHARACTERS ? `${reason.slice(0, REASON_CHARACTERS)}…` : reason

@@ -109,7 +109,7 @@ export function addError(message: Message, reason: string): void {
   message.errors = [...message.errors, cutReason(reason)].slice(-ERRORS_KEPT)
 }
 
-/** The consumer did not renew its lease, so it is most likely dead. This counts as a failed attempt. */
+/** The consumer did not renew its lease, so it is most likely dead. This counts as a failed attempt: see `LOST_LEASE`. */
 function endLease(queue: QueueStore, message: Message): void {
   if (message.claim?.isCancelRequested) return queue.end(message, 'cancelled', 'cancelled')
   if (message.claim?.isAtMostOnce) return queue.drop(message, 'dropped')

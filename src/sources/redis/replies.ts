@@ -17,6 +17,7 @@ import type {
   StoredOutcome,
   SweepReply,
 } from '../../contract/driver.js'
+import { LOST_LEASE } from '../lifecycle/message.js'
 
 const FENCE_DIGITS = 14
 const HALF_FENCE = 16 ** (FENCE_DIGITS / 2)
@@ -103,8 +104,9 @@ function claimIn(
   // The token has the size, so that an ack need not read the message.
   const token = `${size}:${hexOf(fence)}${label}`
   const claim = { id, token, fence, bytes, attempt, deliveryCount, priority, enqueuedAt, leaseMs, leaseExpiresAt }
-  if (key === undefined && headers === undefined) return claim
-  return Object.assign(claim, key !== undefined && { key }, headers !== undefined && { headers })
+  const lostLeases = attempt > 1 ? countLostLeases(record) : 0
+  if (key === undefined && headers === undefined && lostLeases === 0) return claim
+  return Object.assign(claim, key !== undefined && { key }, headers && { headers }, lostLeases > 0 && { lostLeases })
 }
 
 /** Prints each half by itself, because `toString(16)` is slow for large numbers. */
@@ -153,7 +155,7 @@ export function statsIn(reply: Reply): QueueStats {
 
 /** A row of a listing has nine parts. The score is the end of the delay or of the lease. */
 export function storedMessage(reply: Reply, state: StoredMessage['state']): StoredMessage {
-  const [id, record, score, entry, progress, , , , errors] = arrayIn(reply, 9)
+  const [id, record, score, entry, notes, , , , errors] = arrayIn(reply, 9)
   const { deliveries, size: _, ...shown } = recordIn(bytesIn(record))
   const lastError = arrayIn(errors).at(-1)
   return {
@@ -165,16 +167,18 @@ export function storedMessage(reply: Reply, state: StoredMessage['state']): Stor
     ...(state === 'delayed' && { dueAt: Number(textIn(score)) }),
     ...(state === 'claimed' && {
       leaseExpiresAt: Number(textIn(score)),
-      ...claimShown(textIn(entry), progress ? bytesIn(progress) : undefined),
+      ...claimShown(textIn(entry), notes),
     }),
   }
 }
 
 /** A fence is the instant of the claim in microseconds. */
-function claimShown(claim: string, progress: Buffer | undefined) {
+function claimShown(claim: string, notes: Reply | undefined) {
+  const [progress, isCancelled] = arrayIn(notes, 2)
   const claimedAt = Math.floor(Number.parseInt(claim.slice(0, FENCE_DIGITS), 16) / 1_000)
   const consumer = claim.slice(claim.indexOf('\t') + 1, claim.indexOf('\n'))
-  return { claimedAt, consumer, ...(progress && { progress }) }
+  const cancel = isCancelled === 1 && { cancelRequested: true as const }
+  return { claimedAt, consumer, ...(progress !== null && { progress: bytesIn(progress) }), ...cancel }
 }
 
 export function storedDeadLetter(reply: Reply): StoredDeadLetter {
@@ -200,7 +204,7 @@ export function storedOutcome(reply: Reply): StoredOutcome {
 
 /**
  * The reply has the state, a number for it, and the attempts of a live message or the reason of an ended one. Then come
- * the claim and its progress, or the limit that holds a ready message back, and until when.
+ * the claim and its notes, or the limit that holds a ready message back, and until when.
  */
 export function explanationIn(reply: Reply): Explanation<Uint8Array> {
   const [kind, number, more, detail, last] = arrayIn(reply)
@@ -217,7 +221,7 @@ export function explanationIn(reply: Reply): Explanation<Uint8Array> {
     return { state, ahead: at, limit: textIn(detail) as ClaimLimit, ...until, ...tries }
   }
   if (state !== 'claimed') return { state, ahead: at, ...tries }
-  return { state, leaseExpiresAt: at, ...claimShown(textIn(detail), last ? bytesIn(last) : undefined), ...tries }
+  return { state, leaseExpiresAt: at, ...claimShown(textIn(detail), last), ...tries }
 }
 
 interface MessageRecord {
@@ -259,4 +263,15 @@ function recordIn(packed: Buffer): MessageRecord {
   }
   if (metaEnd === META) return record
   return Object.assign(record, JSON.parse(packed.toString('utf8', META, metaEnd)))
+}
+
+/**
+ * Searches the fields that few messages have, so that the script need not unpack them for a claim. They are MessagePack,
+ * which puts the length of a text before it. That byte tells a whole reason from one that only quotes it.
+ */
+function countLostLeases(packed: Buffer): number {
+  const from = META + packed.readUInt32LE(META_SIZE)
+  const more = packed.toString('latin1', from, from + packed.readUInt32LE(MORE_SIZE))
+  const found = [...more.matchAll(new RegExp(LOST_LEASE, 'g'))]
+  return found.filter(({ 0: reason, index }) => more.charCodeAt(index - 1) === reason.length).length
 }

@@ -134,6 +134,12 @@ local function claim_of(q, id)
   end
 end
 
+-- The progress of a claim, and 1 if its cancel was requested. The progress in the notes may be that of an earlier claim.
+local function notes_of_claim(q, id, claim)
+  local notes = life.notes(q, id)
+  return { notes.progress and notes.progress[1] == claim and notes.progress[2] or false, notes.isCancelled and 1 or 0 }
+end
+
 -- Returns the state of a message, a time or the number of messages before it, and the details of that state.
 function life.explain(q, at)
   local m = life.find(q, A[at])
@@ -149,8 +155,7 @@ function life.explain(q, at)
   end
   if till then return { 'delayed', tonumber(till), tries } end
   local claim, lease = claim_of(q, m.id)
-  local progress = life.notes(q, m.id).progress
-  return { 'claimed', tonumber(lease), tries, claim, progress and progress[1] == claim and progress[2] or false }
+  return { 'claimed', tonumber(lease), tries, claim, notes_of_claim(q, m.id, claim) }
 end
 
 local SETS = { ready = READY, delayed = DELAYED, claimed = CLAIMS, dead = LETTERS }
@@ -203,8 +208,8 @@ function life.list(q, at)
       return { rows, state == 'claimed' and found[i - 2] or found[i - 1] .. ':' .. found[i - 2] }
     end
     if record ~= '' then
-      local more, progress = life.read(q, id, record).more, life.notes(q, id).progress
-      rows[#rows + 1] = { id, record, score, entry, progress and progress[1] == entry and progress[2] or false,
+      local more = life.read(q, id, record).more
+      rows[#rows + 1] = { id, record, score, entry, state == 'claimed' and notes_of_claim(q, id, entry),
         more.reason or '', more.attempts or 0, more.at or 0, more.errors or {} }
     end
   end

@@ -1,0 +1,117 @@
+/**
+ * The optional fields of the driver contract, which all our backends have: lost leases, and a requested cancel.
+ *
+ * They are no part of the conformance suite, because a driver without them is still right.
+ */
+import { type Backend, Queue } from 'millrace'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
+import { STORES } from '../support/course/stores.js'
+
+const LONG_LEASE_MS = 60_000
+
+let seq = 0
+
+function token(): RequestToken {
+  seq += 1
+  return { session: 'details', seq, floor: 0 }
+}
+
+function claimRequest(leaseMs: number): ClaimRequest {
+  return { token: token(), max: 1, leaseMs, take: false, consumer: 'test' }
+}
+
+async function claimOne(driver: QueueDriver, request = claimRequest(LONG_LEASE_MS)): Promise<Claim> {
+  const { claims } = await driver.claim(request)
+  expect(claims).toHaveLength(1)
+  return claims[0] as Claim
+}
+
+async function fail(driver: QueueDriver, claim: Claim, reason: string): Promise<void> {
+  const command = { kind: 'requeue', id: claim.id, token: claim.token, delayMs: 0, countAttempt: true, reason } as const
+  await driver.settle([command], token())
+}
+
+describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
+  let store: Awaited<ReturnType<typeof start>>
+  let backend: Backend
+
+  beforeAll(async () => {
+    store = await start()
+    backend = store.client()
+  })
+  afterAll(async () => {
+    await backend.close()
+    await store.stop()
+  })
+
+  async function queueWithOne(name: string): Promise<Queue<string>> {
+    const queue = new Queue<string>(name, { backend, maxDeliveries: 4 })
+    await queue.enqueue('payload', { id: 'one' })
+    return queue
+  }
+
+  function driverOf({ name }: Queue<string>): QueueDriver {
+    return backend.open(name, { close: async () => {} })
+  }
+
+  /** Claims the message through a client that then goes away, and waits until the message is back. */
+  async function loseLease(queue: Queue<string>): Promise<Claim> {
+    const client = store.client()
+    const driver = client.open(queue.name, { close: async () => {} })
+    const claim = await claimOne(driver, claimRequest(20))
+    await driver.close()
+    await vi.waitUntil(async () => (await queue.stats()).ready === 1, 10_000)
+    if (client !== backend) await client.close()
+    return claim
+  }
+
+  it('a claim says how often its message has lost a lease, until it is requeued as a dead letter', async () => {
+    const queue = await queueWithOne('lost')
+    const driver = driverOf(queue)
+    expect(await loseLease(queue)).not.toHaveProperty('lostLeases')
+    const second = await claimOne(driver)
+    expect(second).toMatchObject({ attempt: 2, lostLeases: 1 })
+    await fail(driver, second, 'thrown')
+    expect(await loseLease(queue)).toMatchObject({ attempt: 3, lostLeases: 1 })
+
+    const request = claimRequest(LONG_LEASE_MS)
+    const fourth = await claimOne(driver, request)
+    expect(fourth).toMatchObject({ attempt: 4, lostLeases: 2 })
+    expect(await claimOne(driver, request), 'the repeated request').toMatchObject({ lostLeases: 2 })
+
+    await fail(driver, fourth, 'thrown')
+    await driver.requeueDead(['one'], token())
+    expect(await claimOne(driver)).not.toHaveProperty('lostLeases')
+    await driver.close()
+  }, 30_000)
+
+  it.each([
+    ['the lease lapsed on attempt 1 of 5', 1, 'as an earlier release wrote it'],
+    ['the request has failed: the lease ended on attempt 5 of 5', undefined, 'which only quotes another message'],
+  ])('the reason "%s" makes lostLeases %s, %s', async (reason, lostLeases) => {
+    const driver = driverOf(await queueWithOne(`reason-${lostLeases}`))
+    await fail(driver, await claimOne(driver), reason)
+    expect((await claimOne(driver)).lostLeases).toBe(lostLeases)
+    await driver.close()
+  })
+
+  it('explain and peek show that the cancel of a claimed message was requested', async () => {
+    const queue = await queueWithOne('cancel')
+    const driver = driverOf(queue)
+    const claim = await claimOne(driver)
+    async function shown(): Promise<readonly unknown[]> {
+      const all: unknown[] = [await queue.explain('one')]
+      for await (const message of queue.peek()) all.push(message)
+      return all
+    }
+    const without = expect.not.objectContaining({ cancelRequested: expect.anything() })
+    expect(await shown()).toEqual([without, without])
+
+    expect(await queue.cancel('one')).toBe('cancelling')
+    await driver.renew([{ id: 'one', token: claim.token, leaseMs: LONG_LEASE_MS }])
+    const requested = { state: 'claimed', cancelRequested: true }
+    expect(await shown()).toMatchObject([requested, requested])
+    await driver.close()
+  })
+})

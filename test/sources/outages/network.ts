@@ -16,54 +16,9 @@ const RESETS = 5
 export function describeNetworkOutages<S extends Server>(store: Store<S>, server: S): void {
   const { load, withinMs } = store
 
-  describe.concurrent('a network', () => {
-    it('that resets all connections again and again lets each message be handled once', async ({ onTestFinished }) => {
-      const rig = new OutageRig(store, onTestFinished)
-      const network = await rig.use(startTcpProxy(server.port))
-      const queues = rig.rivalsAt(network)
-      const effects = new Effects()
-      const consumers = consume(queues, effects, { ms: 5 })
-      let resets = 0
-      const resetting = (async () => {
-        for (let handled = 0; handled < load; resets += 1) {
-          await pause(20 + Math.random() * 250)
-          // On a slow machine, resets without progress would count as an outage and fail calls.
-          await until('the consumers have got on', () => effects.size > handled, 30_000)
-          await Promise.all(queues.map((queue) => queue.stats()))
-          handled = effects.size
-          network.resetAll()
-        }
-      })()
-      const producing = (async () => {
-        const left = idsOf(load)
-        for (let part = 0; part < RESETS; part += 1) {
-          await produce(queues, left.splice(0, load / RESETS))
-          await until('all was reset again', () => resets > part, 30_000)
-        }
-      })()
-      await Promise.all([resetting, producing])
-      await untilAcked(queues[0], load, 30_000)
-      await consumers.stop()
-      expect(effects.doubled).toEqual([])
-      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0, dead: 0 })
-    })
-
-    it('that delays replies by 50 ms costs time, and nothing else', async ({ onTestFinished }) => {
-      const rig = new OutageRig(store, onTestFinished)
-      const network = await rig.use(startTcpProxy(server.port))
-      network.delay(50)
-      const queues = rig.rivalsAt(network)
-      const effects = new Effects()
-      const consumers = consume(queues, effects)
-      await produce(queues, idsOf(load))
-      await until('all are handled', () => effects.size === load, 30_000)
-      await untilAcked(queues[0], load, 30_000)
-      await consumers.stop()
-      expect(effects.doubled).toEqual([])
-      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0 })
-    })
-
-    it('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
+  // These have time limits, so they end before the load below begins.
+  describe('a network', () => {
+    it.concurrent('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
       onTestFinished,
     }) => {
       const rig = new OutageRig(store, onTestFinished)
@@ -122,7 +77,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       await expectStats(short, { ackedTotal: 3, claimed: 0, ready: 0, dead: 0 })
     })
 
-    it('that leaves a connection half-open has it replaced within seconds, while claims and calls are on their way', async ({
+    it.concurrent('that leaves a connection half-open has it replaced within seconds, while claims and calls are on their way', async ({
       onTestFinished,
     }) => {
       const rig = new OutageRig(store, onTestFinished)
@@ -150,6 +105,54 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       await until('the source has reconnected', () => connects(waiting.events).includes('reconnected'))
       await waiting.stop()
       await expectStats(producer, { ackedTotal: 4, enqueuedTotal: 4, ready: 0, claimed: 0 })
+    })
+  })
+
+  describe.concurrent('a network under load', () => {
+    it('that resets all connections again and again lets each message be handled once', async ({ onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const network = await rig.use(startTcpProxy(server.port))
+      const queues = rig.rivalsAt(network)
+      const effects = new Effects()
+      const consumers = consume(queues, effects, { ms: 5 })
+      let resets = 0
+      const resetting = (async () => {
+        for (let handled = 0; handled < load; resets += 1) {
+          await pause(20 + Math.random() * 250)
+          // On a slow machine, resets without progress would count as an outage and fail calls.
+          await until('the consumers have got on', () => effects.size > handled, 30_000)
+          await Promise.all(queues.map((queue) => queue.stats()))
+          handled = effects.size
+          network.resetAll()
+        }
+      })()
+      const producing = (async () => {
+        const left = idsOf(load)
+        for (let part = 0; part < RESETS; part += 1) {
+          await produce(queues, left.splice(0, load / RESETS))
+          await until('all was reset again', () => resets > part, 30_000)
+        }
+      })()
+      await Promise.all([resetting, producing])
+      await untilAcked(queues[0], load, 30_000)
+      await consumers.stop()
+      expect(effects.doubled).toEqual([])
+      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0, dead: 0 })
+    })
+
+    it('that delays replies by 50 ms costs time, and nothing else', async ({ onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const network = await rig.use(startTcpProxy(server.port))
+      network.delay(50)
+      const queues = rig.rivalsAt(network)
+      const effects = new Effects()
+      const consumers = consume(queues, effects)
+      await produce(queues, idsOf(load))
+      await until('all are handled', () => effects.size === load, 30_000)
+      await untilAcked(queues[0], load, 30_000)
+      await consumers.stop()
+      expect(effects.doubled).toEqual([])
+      await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0 })
     })
   })
 }

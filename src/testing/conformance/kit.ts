@@ -40,6 +40,8 @@ export interface ConformanceOptions extends TestRunner {
 /** What each test gets. The suite closes the queues and backends of a test when it ends, also after a failure. */
 export interface Bench {
   readonly features: DriverFeatures
+  /** Other scenarios may run at the same time. */
+  readonly isConcurrent: boolean
   /** The backend under test. The test can inject faults into each call. */
   readonly backend: FaultyBackend
   /** Makes a queue with a new name on the backend under test. */
@@ -110,11 +112,12 @@ export function registerConcern(options: ConformanceOptions, concern: Concern): 
 
 function register(options: ConformanceOptions, entry: Scenario, needs: readonly (Need | undefined)[]): void {
   const { title } = entry
+  const isConcurrent = Boolean(entry.isConcurrent && options.itConcurrent)
   const unmetBy = (features: DriverFeatures) => needs.find((need) => need && !need.isMet(features))
 
   // The test declares no parameter. Otherwise jest and mocha would wait for it to call `done`.
   async function test(this: unknown): Promise<void> {
-    const bench = new OpenBench(await options.backend(), options)
+    const bench = new OpenBench(await options.backend(), options, isConcurrent)
     const unmet = unmetBy(bench.features)
     try {
       if (!unmet) return await entry.body(bench)
@@ -126,7 +129,7 @@ function register(options: ConformanceOptions, entry: Scenario, needs: readonly 
   }
 
   if (options.features && unmetBy(options.features)) (options.it as { skip?: TestRunner['it'] }).skip?.(title, test)
-  else if (entry.isConcurrent && options.itConcurrent) options.itConcurrent(title, test)
+  else if (isConcurrent) options.itConcurrent?.(title, test)
   else options.it(title, test)
 }
 
@@ -151,6 +154,7 @@ class OpenBench implements Bench {
   constructor(
     private readonly inner: Backend,
     private readonly options: ConformanceOptions,
+    readonly isConcurrent: boolean,
   ) {
     this.backend = this.faulty(inner)
   }

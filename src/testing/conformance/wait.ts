@@ -3,11 +3,12 @@
  */
 import assert from 'node:assert/strict'
 import { setImmediate, setTimeout as timer } from 'node:timers/promises'
-import type { DriverFeatures, QueueStats } from '../../contract/driver.js'
+import type { QueueStats } from '../../contract/driver.js'
 import type { QueuedMessage } from '../../contract/queue.js'
 import type { Queue } from '../../queue.js'
 import { conserved } from '../conserved.js'
 import type { FaultyBackend, Verb } from '../faulty-backend.js'
+import type { Bench } from './kit.js'
 
 /** The default time limit of a wait. It is long, because only a failing test reaches it. */
 export const TIME_LIMIT_MS = 10_000
@@ -106,9 +107,12 @@ export function assertConserved(stats: QueueStats, what = 'conservation'): void 
   assert.ok(conserved(stats), `${what}: ${JSON.stringify(stats)}`)
 }
 
-/** The shortest lease that the store and a busy machine can keep. */
-export function shortLeaseMs(features: DriverFeatures, ms = 250): number {
-  return features.leaseStepMs > 1 ? Math.max(ms, features.leaseStepMs * 2) : ms
+/**
+ * The shortest lease that the store and a busy machine can keep. It is longer beside other scenarios, because their calls of a
+ * synchronous store hold up the renewals.
+ */
+export function shortLeaseMs({ features, isConcurrent }: Bench, ms = 250): number {
+  return Math.max(ms, features.leaseStepMs * 2, isConcurrent ? SLACK_MS : 0)
 }
 
 /** Collects the values of an iterable. */

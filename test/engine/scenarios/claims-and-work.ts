@@ -184,7 +184,7 @@ export const claimsAndWork: Concern = {
 
 /** A delivery under a short lease, and whether another consumer gets its message in the time of several leases. */
 async function claimed(bench: Bench) {
-  const leaseMs = shortLeaseMs(bench.features, 300)
+  const leaseMs = shortLeaseMs(bench, 300)
   const queue = bench.queue({ leaseMs })
   const peer = await bench.peer(queue)
   await queue.enqueue('a')

@@ -10,7 +10,7 @@ import { isClosed, NOTHING } from '../../../src/testing/conformance/stopping/clo
 import { all, range, SLACK_MS, shortLeaseMs, soon, within } from '../../../src/testing/conformance/wait.js'
 
 async function abandonedIsTold(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const queue = bench.queue({ leaseMs })
   const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
   const source = queue.source({ credit: 2 })

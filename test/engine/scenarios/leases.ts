@@ -33,7 +33,7 @@ export const leases: Concern = {
     scenario(
       'after a handler has blocked the event loop for too long, its signal aborts before its next await continues',
       async (bench) => {
-        const leaseMs = shortLeaseMs(bench.features, 200)
+        const leaseMs = shortLeaseMs(bench, 200)
         const queue = bench.queue({ leaseMs })
         await queue.enqueue('a')
         const seen: unknown[] = []
@@ -58,7 +58,7 @@ export const leases: Concern = {
     ),
 
     scenario('a claimed message whose lease ends while the event loop is blocked is not delivered', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 200)
+      const leaseMs = shortLeaseMs(bench, 200)
       const queue = bench.queue({ leaseMs })
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const starts: string[] = []
@@ -75,7 +75,7 @@ export const leases: Concern = {
     }),
 
     waitingScenario('progress() starts maxLeaseMs anew', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 300)
+      const leaseMs = shortLeaseMs(bench, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const source = queue.source({ maxLeaseMs: 1.5 * leaseMs })
@@ -92,7 +92,7 @@ export const leases: Concern = {
     }),
 
     waitingScenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 250)
+      const leaseMs = shortLeaseMs(bench, 250)
       const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
       await queue.enqueueAll([{ payload: 'stuck' }, { payload: 'b' }, { payload: 'c' }])
       const never = gate()
@@ -111,7 +111,7 @@ export const leases: Concern = {
     }),
 
     scenario('an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 400)
+      const leaseMs = shortLeaseMs(bench, 400)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const source = queue.source({ maxLeaseMs: 10 * leaseMs })
@@ -177,7 +177,7 @@ export const leases: Concern = {
     ),
 
     waitingScenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 200)
+      const leaseMs = shortLeaseMs(bench, 200)
       const queue = await filled(bench, 3, { leaseMs })
       const held = await nextNow(queue)
       await until('renewals go on', () => callsOf(bench.backend, 'renew') >= 2)

@@ -109,7 +109,7 @@ async function requeuesByDefault(bench: Bench): Promise<void> {
 
 /** A handler loses its claim while it runs. Its later calls must not affect the claim of the new consumer. */
 async function failsAfterLoss(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const owner = bench.queue({ leaseMs })
   const { queue, client } = await doomed(bench, owner, { leaseMs })
   await owner.enqueue('job', { id: 'job' })

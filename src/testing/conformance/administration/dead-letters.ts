@@ -153,7 +153,7 @@ const DEATHS: Readonly<Record<string, (bench: Bench, queue: Queue<string>) => Pr
     return /^TypeError: wrong$/
   },
   'by an ended lease': async (bench, queue) => {
-    const consumer = await doomed(bench, queue, { leaseMs: shortLeaseMs(bench.features) })
+    const consumer = await doomed(bench, queue, { leaseMs: shortLeaseMs(bench) })
     await receive(consumer.queue)
     consumer.kill()
     await soon('the lease ends', queue.outcome('a'))
@@ -163,7 +163,7 @@ const DEATHS: Readonly<Record<string, (bench: Bench, queue: Queue<string>) => Pr
 
 async function keepsEverything(bench: Bench, how: string): Promise<void> {
   const die = DEATHS[how] ?? assert.fail(how)
-  const queue = bench.queue({ maxDeliveries: 2, leaseMs: shortLeaseMs(bench.features) })
+  const queue = bench.queue({ maxDeliveries: 2, leaseMs: shortLeaseMs(bench) })
   await queue.enqueueAll([MESSAGE])
   const first = await receive(queue)
   assert.equal(await first.requeue({ reason: 'the first failure' }), 'settled')

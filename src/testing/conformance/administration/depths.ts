@@ -89,7 +89,7 @@ const STEPS = 120
 /** Several workers call random methods of a queue, in an order that the seed decides. Another one checks the counts meanwhile. */
 async function workout(bench: Bench, seed: number): Promise<void> {
   const queue = bench.queue({
-    leaseMs: shortLeaseMs(bench.features, 60),
+    leaseMs: shortLeaseMs(bench, 60),
     maxDeliveries: 3,
     limits: { maxLength: 40, whenFull: seed % 2 ? 'reject' : 'dropOldest' },
   })

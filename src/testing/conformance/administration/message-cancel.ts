@@ -177,7 +177,7 @@ export const messageCancel: Concern = {
 }
 
 async function named(bench: Bench, ids: readonly string[]) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 300) })
+  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 300) })
   await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
   return queue
 }

@@ -249,7 +249,7 @@ export const outcomes: Concern = {
 
 /** Claims message 'a' in one process. Another process can ask for its outcome. */
 export async function claimed(bench: Bench) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 2_000) })
+  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 2_000) })
   const peer = await bench.peer(queue)
   await queue.enqueue('a', { id: 'a' })
   return { queue, peer, delivery: await nextNow(queue) }

@@ -55,7 +55,7 @@ export const pausing: Concern = {
     }),
 
     waitingScenario('a lease is renewed while its queue is paused', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 300)
+      const leaseMs = shortLeaseMs(bench, 300)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const held = await nextNow(queue)
@@ -169,7 +169,7 @@ export const pausing: Concern = {
     }),
 
     waitingScenario('a message whose lease ends during a pause comes back after the pause', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 60)
+      const leaseMs = shortLeaseMs(bench, 60)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)
       await queue.enqueue('a')

@@ -28,7 +28,7 @@ export const purging: Concern = {
     }),
 
     waitingScenario('the signal of a purged message aborts', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 100) })
+      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 100) })
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
       const { signal } = delivery

@@ -34,7 +34,7 @@ export const atMostOnce: Concern = {
     }),
 
     waitingScenario('a message is dropped and counted when the process that took it dies', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 250) })
+      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 250) })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })
       // Neither the ack of the take nor a renewal reaches the store.

@@ -91,15 +91,11 @@ export const concurrency: Concern = {
     waitingScenario(
       'a consumer that requests nothing more claims nothing more, and keeps what it holds',
       async (bench) => {
-        const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench.features, 300) })
+        const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench, 300) })
         const iterator = queue.source()[Symbol.asyncIterator]()
         const first = await soon('the first one', iterator.next())
         const claims = callsOf(bench.backend, 'claim')
-        await throughout(
-          3 * shortLeaseMs(bench.features, 300),
-          async () => (await queue.stats()).claimed === 1,
-          'one is held',
-        )
+        await throughout(3 * shortLeaseMs(bench, 300), async () => (await queue.stats()).claimed === 1, 'one is held')
         assert.equal(callsOf(bench.backend, 'claim'), claims)
         assert.equal(await first.value?.ack(), 'settled')
         await soon('the iterator ends', Promise.resolve(iterator.return?.()))

@@ -38,7 +38,7 @@ export const VERBS: Readonly<Record<Verb, (delivery: Delivery<string>) => Promis
 
 /** Returns a delivery whose lease has ended unnoticed, and the next delivery of the same message. */
 async function claimedAgain(bench: Bench, claimAgain: 'another' | 'the same') {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const other = bench.queue({ leaseMs, consumer: 'worker' })
   const { queue, client } = await doomed(bench, other, { leaseMs, consumer: 'worker' })
   await other.enqueue('job')

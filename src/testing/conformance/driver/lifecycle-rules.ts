@@ -106,7 +106,7 @@ async function returnsInARow(stage: Stage): Promise<void> {
 async function isTakenOnce(stage: Stage): Promise<void> {
   await stage.put({})
   await stage.settle(await stage.one({ take: true }), UNSEEN)
-  await stage.one({ leaseMs: shortLeaseMs(stage.bench.features, 50) })
+  await stage.one({ leaseMs: shortLeaseMs(stage.bench, 50) })
   await until('the lease ends', async () => (await stage.driver.stats()).claimed === 0)
   await stage.endsIn('ready')
 }

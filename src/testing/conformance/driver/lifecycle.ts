@@ -137,7 +137,7 @@ const FORWARDS: readonly Scenario[] = CARRIES.flatMap(({ title, end, answer, out
 const END_OF_LEASE: Scenario = scenario(
   'the end of a lease makes a message ready or dead, dropped after a take, and cancelled after a cancel',
   async (bench) => {
-    const leaseMs = shortLeaseMs(bench.features, 100)
+    const leaseMs = shortLeaseMs(bench, 100)
     const play = async (stage: Stage, claim: Claim, { cancelRequested, take, maxDeliveries }: Variant) => {
       await pass(claim.leaseMs + 20)
       assert.equal((await stage.settle(claim, { kind: 'ack' })).state, 'stale')

@@ -26,7 +26,7 @@ async function holdsFive(bench: Bench, leaseMs: number, ofOwner?: { readonly lea
 }
 
 async function killed(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 400)
+  const leaseMs = shortLeaseMs(bench, 400)
   const { owner, dying } = await holdsFive(bench, leaseMs)
   dying.kill()
   const startedAt = now()
@@ -42,7 +42,7 @@ async function killed(bench: Bench): Promise<void> {
 
 /** The consumer is alive, but was cut off for longer than its leases. */
 async function comesBack(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 400)
+  const leaseMs = shortLeaseMs(bench, 400)
   const { owner, dying, held } = await holdsFive(bench, leaseMs)
   dying.kill()
   const current: Delivery<number>[] = []
@@ -55,7 +55,7 @@ async function comesBack(bench: Bench): Promise<void> {
 }
 
 async function livesOn(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 400)
+  const leaseMs = shortLeaseMs(bench, 400)
   const { owner, dying } = await holdsFive(bench, leaseMs, { leaseMs })
   await owner.enqueue(5)
   const mine = await receive(owner)
@@ -149,7 +149,7 @@ async function callsOfPlay(bench: Bench, play: Play): Promise<number> {
 
 /** The actor dies right before or right after one of its calls. Another consumer then finds each message once. */
 async function crashAt(bench: Bench, play: Play, call: number, when: 'before' | 'after'): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 400)
+  const leaseMs = shortLeaseMs(bench, 400)
   const { owner, actor } = await setTheStage(bench, play, leaseMs)
   actor.kill({ call, when })
   play.act(actor.queue).catch(() => {})

@@ -62,7 +62,7 @@ async function onStage(bench: Bench, play: (stage: Stage) => Promise<void>): Pro
     const owner = new RawOwner(driver, queue.name)
     const claims: Claim[] = []
     while (claims.length < MESSAGES)
-      claims.push(...(await owner.claim(MESSAGES - claims.length, shortLeaseMs(bench.features, 100))))
+      claims.push(...(await owner.claim(MESSAGES - claims.length, shortLeaseMs(bench, 100))))
     await play({ queue, owner, claims, endsAt: now() + (claims[0]?.leaseMs ?? 0) })
   } finally {
     await driver.close()

@@ -21,7 +21,7 @@ export const leaseLimits: Concern = {
     }),
 
     scenario('a store that compares the fence refuses the late effect of a blocked handler', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 100)
+      const leaseMs = shortLeaseMs(bench, 100)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -44,7 +44,7 @@ export const leaseLimits: Concern = {
     }),
 
     waitingScenario('a handler that never ends keeps its message for maxLeaseMs, and no longer', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 300)
+      const leaseMs = shortLeaseMs(bench, 300)
       const maxLeaseMs = 2 * leaseMs
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)
@@ -131,7 +131,7 @@ export function block(ms: number): void {
 }
 
 export async function claimed(bench: Bench, lease: number) {
-  const leaseMs = shortLeaseMs(bench.features, lease)
+  const leaseMs = shortLeaseMs(bench, lease)
   const queue = bench.queue({ leaseMs })
   await queue.enqueue('a')
   return { queue, leaseMs, delivery: await nextNow(queue) }

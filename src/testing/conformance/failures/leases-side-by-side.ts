@@ -70,7 +70,7 @@ export const leasesSideBySide: Concern = {
 
 /** Makes a queue with `count` messages. Its leases are short unless the test gives others. */
 export async function leased(bench: Bench, count: number, ownLeaseMs?: number) {
-  const leaseMs = shortLeaseMs(bench.features, 500)
+  const leaseMs = shortLeaseMs(bench, 500)
   return { queue: await filled(bench, count, { leaseMs: ownLeaseMs ?? leaseMs }), leaseMs }
 }
 

@@ -41,7 +41,7 @@ export const networkPartitions: Concern = {
       waitingScenario(
         `after a partition that is longer than the lease, the holder knows first that its claim is lost (${kind})`,
         async (bench) => {
-          const leaseMs = shortLeaseMs(bench.features, 200)
+          const leaseMs = shortLeaseMs(bench, 200)
           const queue = bench.queue({ leaseMs })
           const peer = await bench.peer(queue)
           await queue.enqueue('a')
@@ -85,7 +85,7 @@ export const networkPartitions: Concern = {
     }),
 
     waitingScenario('a pipeline reports the messages that it lost, and goes on after the partition', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 250)
+      const leaseMs = shortLeaseMs(bench, 250)
       const queue = bench.queue({ leaseMs })
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
@@ -149,7 +149,7 @@ function cut(
 
 /** One message, claimed by a process that the test can cut off, and a process that stays connected. */
 async function claimed(bench: Bench, lease: number, backend = bench.backend) {
-  const leaseMs = shortLeaseMs(bench.features, lease)
+  const leaseMs = shortLeaseMs(bench, lease)
   const queue = bench.queue({ leaseMs, backend })
   const peer = await bench.peer(queue)
   await queue.enqueue('a')

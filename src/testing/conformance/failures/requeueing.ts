@@ -35,7 +35,7 @@ async function returnsToItsPlace(
 }
 
 async function lapsesToItsPlace(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const queue = bench.queue({ leaseMs })
   const { queue: dying, kill } = await doomed(bench, queue, { leaseMs })
   await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }, { payload: 'third' }])
@@ -155,7 +155,7 @@ async function crashOnce(bench: Bench, queue: Queue<string>, leaseMs: number): P
 }
 
 async function onlyOneAttempt(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
   await queue.enqueue('x', { id: 'x' })
   assert.equal(await crashOnce(bench, queue, leaseMs), 1)
@@ -167,7 +167,7 @@ async function onlyOneAttempt(bench: Bench): Promise<void> {
 }
 
 async function waiterOutlivesTheDead(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
   await queue.enqueue('x')
   await crashOnce(bench, queue, leaseMs)
@@ -179,7 +179,7 @@ async function waiterOutlivesTheDead(bench: Bench): Promise<void> {
 }
 
 async function boundary(bench: Bench, failures: readonly ('requeue' | 'fail' | 'crash')[]): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features)
+  const leaseMs = shortLeaseMs(bench)
   const queue = bench.queue({ leaseMs, maxDeliveries: failures.length })
   await queue.enqueue('x', { id: 'x' })
   for (const [index, failure] of failures.entries()) {

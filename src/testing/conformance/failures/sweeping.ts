@@ -40,7 +40,7 @@ async function rawDriver(bench: Bench, queue: Queue<string>): Promise<QueueDrive
 
 /** Twenty leases end at once, each on the last attempt, and two processes sweep. */
 async function oneDeadLetterEach(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 60)
+  const leaseMs = shortLeaseMs(bench, 60)
   const queue = bench.queue({ maxDeliveries: 1 })
   const driver = await rawDriver(bench, queue)
   const ids = range(20).map((n) => `m${n}`)
@@ -60,7 +60,7 @@ async function oneDeadLetterEach(bench: Bench): Promise<void> {
 
 /** Each message counts as moved in one of the two sweeps, not in both. */
 async function movedOnce(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 60)
+  const leaseMs = shortLeaseMs(bench, 60)
   const queue = bench.queue()
   const [one, other] = [await rawDriver(bench, queue), await rawDriver(bench, queue)]
   await queue.enqueueAll(range(20).map((n) => ({ payload: `${n}` })))
@@ -109,7 +109,7 @@ async function at(startedAt: number, afterMs: number): Promise<void> {
 
 /** The ack is on its way when the lease ends, and arrives around that instant. */
 async function lateAck(bench: Bench, edgeMs: number): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 200)
+  const leaseMs = shortLeaseMs(bench, 200)
   const queue = bench.queue()
   const { queue: owner, client } = await doomed(bench, queue, { leaseMs })
   await queue.enqueue('a', { id: 'a' })
@@ -142,7 +142,7 @@ async function ackedAndGone(queue: Queue<string>): Promise<void> {
 
 /** The ack arrives when another consumer has the message. */
 async function ackAfterRedelivery(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 300)
+  const leaseMs = shortLeaseMs(bench, 300)
   const queue = bench.queue()
   const { queue: owner, client } = await doomed(bench, queue, { leaseMs })
   await queue.enqueue('a')
@@ -163,7 +163,7 @@ async function ackAfterRedelivery(bench: Bench): Promise<void> {
 
 /** A renewal arrives around the end of the lease. The claim lives on exactly if the store accepts it. */
 async function renewalAtTheEdge(bench: Bench, edgeMs: number): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 100)
+  const leaseMs = shortLeaseMs(bench, 100)
   const queue = bench.queue()
   await queue.enqueue('a', { id: 'a' })
   const driver = await rawDriver(bench, queue)
@@ -197,7 +197,7 @@ async function lives(queue: Queue<string>): Promise<void> {
 }
 
 async function liveOwner(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 900)
+  const leaseMs = shortLeaseMs(bench, 900)
   const queue = bench.queue({ leaseMs })
   const peer = await bench.peer(queue, { leaseMs })
   await queue.enqueue('a')

@@ -7,7 +7,7 @@ import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
 import { type Bench, type Concern, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { callsOf, soon } from '../wait.js'
+import { callsOf, shortLeaseMs, soon } from '../wait.js'
 
 interface Settling {
   readonly settle: (delivery: Delivery<string>, target: Queue<string>) => Promise<Settlement>
@@ -50,7 +50,7 @@ async function settlesOnce(bench: Bench, name: string, kind: FaultKind, times: n
 
 /** The lease ends while the answer is on its way. The settlement was in time, so it counts. */
 async function confirmedAfterTheLease(bench: Bench): Promise<void> {
-  const leaseMs = Math.max(100, bench.features.leaseStepMs * 2)
+  const leaseMs = shortLeaseMs(bench, 100)
   const queue = bench.queue({ leaseMs })
   await queue.enqueue('x')
   const delivery = await receive(queue)

@@ -168,19 +168,16 @@ export const delays: Concern = {
       lacking('serverTime'),
     ),
 
-    waitingScenario(
-      'a delay may be longer than the longest native timer, and costs nothing meanwhile',
-      async (bench) => {
-        const queue = bench.queue()
-        await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
-        const wait = queue.receive({ timeoutMs: 200 })
-        await pass(50)
-        const calls = bench.backend.calls.length
-        assert.equal(await wait, undefined)
-        assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
-        await assertDepth(queue, { delayed: 1 })
-      },
-    ),
+    scenario('a delay may be longer than the longest native timer, and costs nothing meanwhile', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueue('in a month', { delayMs: 31 * DAY_MS })
+      const wait = queue.receive({ timeoutMs: 200 })
+      await pass(50)
+      const calls = bench.backend.calls.length
+      assert.equal(await wait, undefined)
+      assert.ok(bench.backend.calls.length - calls <= 2, 'a waiting consumer kept the backend busy')
+      await assertDepth(queue, { delayed: 1 })
+    }),
 
     waitingScenario('a wait that ends before the delay leaves the message to the next wait', async (bench) => {
       const queue = bench.queue()

@@ -172,7 +172,7 @@ export const forwarding: Concern = {
     }),
 
     waitingScenario('a repeated forward to another backend stores one message', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 200) })
+      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 200) })
       const target = bench.queue()
       const elsewhere = await bench.peer(target)
       await queue.enqueue('a', { id: 'a' })

@@ -189,7 +189,7 @@ export const priorities: Concern = {
 
 /** Makes a queue with 'first' (priority 3) and 'last' (priority 7). */
 async function withOneOfEach(bench: Bench) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench.features, 100) })
+  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 100) })
   await queue.enqueueAll([
     { payload: 'last', priority: 7 },
     { payload: 'first', priority: 3 },

@@ -84,7 +84,7 @@ async function answeredLate(bench: Bench, way: Way): Promise<void> {
 
 /** The claim is never answered. */
 async function neverAnswered(bench: Bench, way: Way): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 200)
+  const leaseMs = shortLeaseMs(bench, 200)
   const queue = bench.queue({ leaseMs })
   const peer = await bench.peer(queue, { leaseMs })
   await peer.enqueue('first')
@@ -101,7 +101,7 @@ async function neverAnswered(bench: Bench, way: Way): Promise<void> {
 
 /** With `take()` such a message counts as taken: it is dropped and counted, and never delivered again. */
 async function takenAndNeverAnswered(bench: Bench, way: Way): Promise<void> {
-  const leaseMs = shortLeaseMs(bench.features, 200)
+  const leaseMs = shortLeaseMs(bench, 200)
   const queue = bench.queue({ leaseMs })
   const peer = await bench.peer(queue, { leaseMs })
   await peer.enqueue('first')

@@ -129,7 +129,7 @@ export const closing: Concern = {
     }),
 
     waitingScenario('a claim whose answer never comes does not keep the queue from closing', async (bench) => {
-      const leaseMs = shortLeaseMs(bench.features, 150)
+      const leaseMs = shortLeaseMs(bench, 150)
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const peer = await bench.peer(queue)

@@ -8,9 +8,8 @@ import type { Claim } from '../contract/driver.js'
 import { ClosedError } from '../contract/errors.js'
 import type { SourceEvent } from '../contract/events.js'
 import { deferred } from '../engine/async/deferred.js'
+import { consumerOptions } from '../engine/claims/context.js'
 import { Consumer } from '../engine/consumer/consumer.js'
-import { Scope } from '../engine/consumer/scope.js'
-import { consumerOptions } from '../engine/flow/source.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import { type ClaimContext, deliver } from './claims.js'
 import type { Exchange } from './exchange.js'
@@ -36,7 +35,7 @@ export async function stream(context: StreamContext, { credit = 1, autoAck = fal
   // Without the second header, nginx holds events back.
   response.writeHead(200, { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' }).flushHeaders()
   const events = { isObserved: false, emit: (event: SourceEvent) => passOn(event, exchange) }
-  const consumer = new Consumer(open, consumerOptions(open, { signal }), new Scope(), events)
+  const consumer = new Consumer(open, consumerOptions(open, { signal }), events)
   const heartbeat = setInterval(() => response.writableLength === 0 && response.write(':\n\n'), context.heartbeatMs)
   const unsettled = new Credit(context, credit)
   void consumer.closed.then(() => unsettled.stop())

@@ -5,8 +5,10 @@ import { checkOptions, duration, integer } from '../contract/options.js'
 import type { Clock, Timer } from '../engine/async/clock.js'
 import { deliveriesOf } from '../engine/claims/delivery.js'
 import type { FailedDelivery } from '../engine/claims/failure.js'
-import type { ClaimThrottle, GatedLoop, GrantedClaim } from '../engine/consumer/throttles.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
+import type { Reporter } from '../engine/reporting/reporter.js'
 import { policyOperator, transform, type WithDeliveries } from './transform.js'
 
 export interface CircuitBreakerOptions {
@@ -56,8 +58,8 @@ export function circuitBreaker(
   }))
   return (source) => {
     const flow = asFlow(source)
-    const gated = new DerivedFlow(flow.clock, (scope) => flow.read(scope.behind(circuit)), flow.isHandled)
-    return observe(transform(gated, (value) => (circuit.letPass(value) ? value : undefined)))
+    const throttled = new DerivedFlow(flow.clock, (scope) => flow.read(scope.behind(circuit)), flow.isHandled)
+    return observe(transform(throttled, (value) => (circuit.letPass(value) ? value : undefined)))
   }
 }
 
@@ -72,21 +74,21 @@ class Circuit implements ClaimThrottle {
   #state: 'closed' | 'open' | 'half-open' = 'closed'
   /** When the last attempts have failed. */
   #failedAt: number[] = []
-  /** The consumer whose message has opened the circuit. */
-  #reporter: FailedDelivery['held']['owner'] | undefined
+  /** Of the consumer whose message has opened the circuit. */
+  #reporter: Reporter | undefined
   #halfOpensAt = 0
   #timer: Timer | undefined
   /** The loops that may not claim now. */
-  readonly #waiting = new Set<GatedLoop>()
+  readonly #waiting = new Set<Claimant>()
   /** The loop that claims the trial. */
-  #trialLoop: GatedLoop | undefined
-  #trial: GrantedClaim | undefined
+  #trialLoop: Claimant | undefined
+  #trial: HeldClaim | undefined
   /** Why the trial has failed. */
   #trialFailure: { readonly delivery: FailedDelivery; readonly error: unknown } | undefined
 
   constructor(readonly options: CircuitBreakerOptions) {}
 
-  admit(loop: GatedLoop, wanted: number): number {
+  admit(loop: Claimant, wanted: number): number {
     if (this.#state === 'open' && loop.clock.now() >= this.#halfOpensAt) this.#state = 'half-open'
     const admitted = Math.min(wanted, this.#room)
     if (admitted === 0 && wanted > 0) this.#waiting.add(loop)
@@ -95,11 +97,11 @@ class Circuit implements ClaimThrottle {
     return admitted
   }
 
-  onClaim(_requested: number, loop: GatedLoop): void {
+  onClaim(_requested: number, loop: Claimant): void {
     if (this.#state === 'half-open') this.#trialLoop = loop
   }
 
-  onAnswer(_requested: number, [trial]: readonly GrantedClaim[], loop: GatedLoop): void {
+  onAnswer(_requested: number, [trial]: readonly HeldClaim[], loop: Claimant): void {
     if (loop !== this.#trialLoop || this.#trial) return
     if (!trial) return this.#resumeLoops()
     this.#trial = trial
@@ -110,7 +112,7 @@ class Circuit implements ClaimThrottle {
     if (delivery.held === this.#trial) this.#trialFailure = { delivery, error }
     if (this.#state !== 'closed') return
     const { failures, windowMs } = this.options
-    const now = delivery.held.owner.queue.clock.now()
+    const now = delivery.held.queue.clock.now()
     this.#failedAt = [...this.#failedAt, now].slice(-failures)
     const [first = now] = this.#failedAt
     if (this.#failedAt.length === failures && now - first <= windowMs) this.#open(delivery, error)
@@ -120,7 +122,7 @@ class Circuit implements ClaimThrottle {
   letPass(value: unknown): boolean {
     const deliveries = deliveriesOf(value)
     if (this.#state === 'closed' || deliveries.some(({ held }) => held === this.#trial)) return true
-    for (const { held } of deliveries) held.owner.release(held)
+    for (const { held } of deliveries) held.release()
     return false
   }
 
@@ -129,7 +131,7 @@ class Circuit implements ClaimThrottle {
     return this.#state === 'half-open' && !this.#trialLoop ? 1 : 0
   }
 
-  #judge({ isSeen, endedAs }: GrantedClaim): void {
+  #judge({ isSeen, endedAs }: HeldClaim): void {
     const failure = this.#trialFailure
     // A filter may have settled the message before the handler. That says nothing about the work.
     if (isSeen && (endedAs === 'acked' || (endedAs === 'dead-lettered' && !failure))) this.#close()
@@ -137,15 +139,15 @@ class Circuit implements ClaimThrottle {
     else this.#resumeLoops()
   }
 
-  #open({ held: { owner } }: FailedDelivery, error: unknown): void {
+  #open({ held: { queue, reporter } }: FailedDelivery, error: unknown): void {
     const { halfOpenAfterMs } = this.options
     this.#state = 'open'
     this.#failedAt = []
-    this.#halfOpensAt = owner.queue.clock.now() + halfOpenAfterMs
-    this.#reporter ??= owner
+    this.#halfOpensAt = queue.clock.now() + halfOpenAfterMs
+    this.#reporter ??= reporter
     this.#reporter.emit({ type: 'circuit-opened', error, halfOpenAfterMs })
     this.#forgetTrial()
-    this.#setTimer(owner.queue.clock)
+    this.#setTimer(queue.clock)
   }
 
   #close(): void {

@@ -6,8 +6,9 @@ import { checkOptions, has, integer } from '../contract/options.js'
 import { Channel } from '../engine/async/channel.js'
 import { eachOf, type Reader, type Result } from '../engine/async/reader.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
 import type { Scope } from '../engine/consumer/scope.js'
-import type { ClaimThrottle, GatedLoop, GrantedClaim } from '../engine/consumer/throttles.js'
+import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
 
 export interface MergeOptions {
@@ -62,7 +63,7 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
   const read = (scope: Scope) => {
     const merged = new Merged()
     try {
-      for (const { flow, options } of entries) merged.add((gate) => flow.read(scope.behind(gate)), options)
+      for (const { flow, options } of entries) merged.add((throttle) => flow.read(scope.behind(throttle)), options)
     } catch (error) {
       // One of the sources is closed. The others must not wait for messages.
       void merged.return()
@@ -75,7 +76,7 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
 }
 
 /**
- * Reads all sources at the same time. Each gets every request of the lanes. The gates of the branches see to it that together
+ * Reads all sources at the same time. Each gets every request of the lanes. The throttles of the branches see to it that together
  * they claim no more than was requested.
  */
 class Merged implements Reader<DeliveryHandle<unknown>> {
@@ -84,7 +85,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   #willAssign = false
   #end: { readonly error?: unknown } = {}
 
-  add(read: (gate: ClaimThrottle) => Reader<unknown>, options?: MergeOptions): void {
+  add(read: (throttle: ClaimThrottle) => Reader<unknown>, options?: MergeOptions): void {
     this.#branches.push(new Branch(this, read, options))
   }
 
@@ -105,7 +106,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 
   /**
-   * Passes the requests on, and one more to each source. So a source that has messages waits at its gate while all lanes are
+   * Passes the requests on, and one more to each source. So a source that has messages waits at its throttle while all lanes are
    * busy. Otherwise it would come too late when one gets free.
    */
   #request(): void {
@@ -131,7 +132,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   #pass(branch: Branch, delivery: DeliveryHandle<unknown>): void {
     const { held } = delivery
     // The answer of a backend that was down comes late, when another branch has served the lane.
-    if (this.#deliveries.demand === 0) held.owner.release(held)
+    if (this.#deliveries.demand === 0) held.release()
     else {
       branch.onArrived(held)
       this.#deliveries.push(delivery)
@@ -157,7 +158,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
 
   /** Gives each lane that waits to the branch whose turn it is. */
   #assignLanes(): void {
-    const admitted = new Set<GatedLoop>()
+    const admitted = new Set<Claimant>()
     let free = this.#deliveries.demand
     for (const { incoming } of this.#branches) free -= incoming
     for (; free > 0; free -= 1) {
@@ -185,7 +186,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 }
 
-/** One of the merged sources, and the gate that limits its claims. */
+/** One of the merged sources, and the throttle that limits its claims. */
 class Branch implements ClaimThrottle {
   readonly reader: Reader<DeliveryHandle<unknown>>
   /** How many calls of `next()` wait for its deliveries. */
@@ -198,19 +199,19 @@ class Branch implements ClaimThrottle {
   readonly #reserve: number
   /**
    * The loops that want to claim, and how many lanes each was given. It keeps them until its claim goes out, because another
-   * gate may still be closed.
+   * throttle may still be closed.
    */
-  readonly #loops = new Map<GatedLoop, number>()
+  readonly #loops = new Map<Claimant, number>()
   /** How many messages the unanswered claims may still grant. */
   #requested = 0
   /** The messages that have not arrived yet. An operator before the merge may still settle them. */
-  readonly #granted = new Set<GrantedClaim>()
+  readonly #granted = new Set<HeldClaim>()
   /** The messages that have reached a lane. */
-  readonly #arrived = new Set<GrantedClaim>()
+  readonly #arrived = new Set<HeldClaim>()
 
   constructor(
     readonly merged: Merged,
-    read: (gate: ClaimThrottle) => Reader<unknown>,
+    read: (throttle: ClaimThrottle) => Reader<unknown>,
     { weight = 1, reserve = 0 }: MergeOptions = {},
   ) {
     this.turn = 1 / weight
@@ -227,7 +228,7 @@ class Branch implements ClaimThrottle {
   }
 
   /** A loop that wants more lanes than it was given. */
-  get waitingLoop(): GatedLoop | undefined {
+  get waitingLoop(): Claimant | undefined {
     for (const [loop, given] of this.#loops) if (loop.demand > given) return loop
     return undefined
   }
@@ -247,14 +248,14 @@ class Branch implements ClaimThrottle {
     return this.incoming + [...this.#arrived].filter(({ isHeld }) => isHeld).length
   }
 
-  admitOne(): GatedLoop {
-    const loop = this.waitingLoop as GatedLoop
+  admitOne(): Claimant {
+    const loop = this.waitingLoop as Claimant
     this.#loops.set(loop, (this.#loops.get(loop) ?? 0) + 1)
     this.#advanceTurn(1)
     return loop
   }
 
-  admit(loop: GatedLoop, wanted: number): number {
+  admit(loop: Claimant, wanted: number): number {
     if (this.isUnlimited) return wanted
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {
@@ -266,13 +267,13 @@ class Branch implements ClaimThrottle {
     return Math.min(wanted, this.#loops.get(loop) ?? 0)
   }
 
-  onClaim(requested: number, loop: GatedLoop): void {
+  onClaim(requested: number, loop: Claimant): void {
     this.#takeBack(loop)
     this.#requested += requested
     this.#advanceTurn(requested)
   }
 
-  onAnswer(requested: number, granted: readonly GrantedClaim[]): void {
+  onAnswer(requested: number, granted: readonly HeldClaim[]): void {
     this.#requested -= requested
     this.#advanceTurn(granted.length - requested)
     for (const held of granted) {
@@ -286,13 +287,13 @@ class Branch implements ClaimThrottle {
     this.merged.assignLanesSoon()
   }
 
-  onArrived(held: GrantedClaim): void {
+  onArrived(held: HeldClaim): void {
     this.#granted.delete(held)
     if (held.isHeld) this.#arrived.add(held)
   }
 
   /** Takes back the lanes of a loop that claims now, or that wants none any more. */
-  #takeBack(loop: GatedLoop): void {
+  #takeBack(loop: Claimant): void {
     const given = this.#loops.get(loop)
     this.#loops.delete(loop)
     if (!given) return

@@ -8,10 +8,12 @@ import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResult } from '../store/stored-result.js'
+import { ACK, RELEASE } from './commands.js'
 import { fail, type Policies } from './failure.js'
 import { forwardCommand } from './forward.js'
-import { ACK, type HeldClaim, RELEASE } from './held-claim.js'
+import type { HeldClaim } from './held-claim.js'
 import { ackIn } from './own-transaction.js'
+import type { Renewals } from './renewals.js'
 
 const NO_HEADERS: Readonly<Record<string, string>> = Object.freeze({})
 const NO_POLICIES: Policies = Object.freeze({})
@@ -29,6 +31,7 @@ interface Passage {
 export class DeliveryHandle<T> implements Delivery<T> {
   constructor(
     readonly held: HeldClaim,
+    readonly renewals: Renewals,
     readonly payload: T,
     readonly passage: Passage = NO_PASSAGE,
   ) {}
@@ -58,7 +61,7 @@ export class DeliveryHandle<T> implements Delivery<T> {
     return this.held.claim.enqueuedAt
   }
   get leaseExpiresAt(): number {
-    return this.held.leaseExpiresAt
+    return this.held.lease.expiresAt
   }
   get fence(): number {
     return this.held.claim.fence
@@ -75,7 +78,9 @@ export class DeliveryHandle<T> implements Delivery<T> {
   }
 
   ackIn(connection: object, result?: unknown): Settlement {
-    return ackIn(this.held, connection, result === undefined ? undefined : encodeResult(result))
+    const settlement = ackIn(this.held, connection, result === undefined ? undefined : encodeResult(result))
+    if (settlement === 'settled') void this.renewals.confirm(this.held)
+    return settlement
   }
 
   async fail(error: unknown): Promise<Settlement> {
@@ -108,41 +113,39 @@ export class DeliveryHandle<T> implements Delivery<T> {
 
   async extend(ms: number): Promise<'extended' | 'stale' | 'capped'> {
     duration(1)(ms, 'extend.ms')
-    return this.held.owner.leases.extend(this.held, ms)
+    return this.renewals.extend(this.held, ms)
   }
 
   progress(value?: unknown): void {
-    const { held } = this
-    if (value !== undefined) held.storeProgressSoon(encodeResult(value))
-    held.owner.onAlive(held)
-    held.owner.emit({ type: 'progress', id: this.id, value })
+    this.renewals.heartbeat(this.held, value === undefined ? undefined : encodeResult(value))
+    this.held.reporter.onProgress(this.id, value)
   }
 
   /** User code has left the delivery unsettled. The attempt has failed, unless the consumer was cancelled. */
   async [Symbol.asyncDispose](): Promise<void> {
     const { held } = this
     // If the caller has committed its ack, the store answers the release with `'stale'`, and the message stays acked.
-    if (held.isAckedInTransaction || !held.owner.isOpen) held.revoke(RELEASE)
+    if (held.isAckedInTransaction || held.isStopping) held.revoke(RELEASE)
     if (this.settled) return
     // Fails before it aborts. After the abort, `decide` would take the failure for a cancel.
     const settling = fail(this, new UnsettledError(this.id))
-    held.isRevoked = true
+    held.revoke()
     // Ends work that user code has left running in the background.
     held.abort(new CancelledError('handling'))
-    await settling.catch((error) => held.owner.onError(error))
+    await settling.catch((error) => held.reporter.onError(error))
   }
 
   /** As `HeldClaim.tryDeliver`. A delivery that has failed on its way now follows the failure policies. */
   tryDeliver(): boolean {
     const { failure } = this.passage
     if (!failure) return this.held.tryDeliver()
-    fail(this, failure.error).catch((error) => this.held.owner.onError(error))
+    fail(this, failure.error).catch((error) => this.held.reporter.onError(error))
     return false
   }
 
   /** Makes a delivery of the same claim with another payload, and with what another operator has added. */
   with<R>(payload: R, step?: Passage): DeliveryHandle<R> {
-    return new DeliveryHandle(this.held, payload, { ...this.passage, ...step })
+    return new DeliveryHandle(this.held, this.renewals, payload, { ...this.passage, ...step })
   }
 }
 

@@ -14,8 +14,9 @@ import type { Backoff, RetryDelay } from '../../contract/handler.js'
 import { isRequest } from '../../contract/names.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import { describeReason } from '../reporting/describe.js'
+import { type Command, RELEASE } from './commands.js'
 import { moveCommand } from './forward.js'
-import { type Command, type HeldClaim, RELEASE } from './held-claim.js'
+import type { HeldClaim } from './held-claim.js'
 
 export interface DeadLetterRule {
   readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>
@@ -70,11 +71,11 @@ export async function decide(delivery: FailedDelivery, error: unknown, run?: num
     if (await callPolicy(delivery, () => when(error, delivery))) return { kind: 'dead-letter', to }
   for (const observe of policies.observers ?? []) observe(delivery, error)
   const { times = 0, baseMs = 0, ...backoff } = policies.inPlace ?? {}
-  if (run !== undefined && run <= times && held.isHeld && held.owner.isOpen)
-    return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.owner.queue.clock.random()) }
+  if (run !== undefined && run <= times && held.isHeld && !held.isStopping)
+    return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.queue.clock.random()) }
   if (isRequest(delivery.id)) return { kind: 'dead-letter', to: undefined }
   if (retriesNothing(policies)) return { kind: 'dead-letter', to: policies.exhaustedTo }
-  await held.owner.queue.refreshSettings()
+  await held.queue.refreshSettings()
   if (policies.exhaustedTo && isLastAttempt(delivery)) return { kind: 'dead-letter', to: policies.exhaustedTo }
   return { kind: 'requeue', delayMs: await retryDelayMs(delivery, error) }
 }
@@ -91,14 +92,14 @@ function retriesNothing({ isFinal = false, later }: Policies): boolean {
 async function retryDelayMs(delivery: FailedDelivery, error: unknown): Promise<number> {
   const { attempt, policies, held } = delivery
   const { later = {} } = policies
-  const random = held.owner.queue.clock.random()
+  const random = held.queue.clock.random()
   if (typeof later !== 'function') return backoffMs(later, attempt, random)
   const delayMs = (await callPolicy(delivery, () => later(attempt, error))) ?? backoffMs({}, attempt, random)
   return delayMs > 0 && Number.isFinite(delayMs) ? delayMs : 0
 }
 
 function isLastAttempt({ attempt, held }: FailedDelivery): boolean {
-  return attempt >= (held.owner.queue.settings?.maxDeliveries ?? Number.POSITIVE_INFINITY)
+  return attempt >= (held.queue.settings?.maxDeliveries ?? Number.POSITIVE_INFINITY)
 }
 
 /** Calls a function of a policy. If it throws, the next policy decides, because the message must be settled in any case. */
@@ -106,7 +107,7 @@ async function callPolicy<R>({ held }: FailedDelivery, policy: () => R | Promise
   try {
     return await policy()
   } catch (error) {
-    held.owner.onError(error)
+    held.reporter.onError(error)
     return undefined
   }
 }
@@ -117,19 +118,19 @@ export function report(delivery: FailedDelivery, error: unknown, decision: Decis
   if (decision.kind === 'release') return
   const next = held.isHeld ? nextAfter(delivery, decision) : 'none'
   const delayMs = next === 'retry' && 'delayMs' in decision ? decision.delayMs : 0
-  held.owner.onFailed({ id, attempt, error, next, delayMs })
+  held.reporter.onFailed({ id, attempt, error, next, delayMs })
 }
 
 function nextAfter(delivery: FailedDelivery, decision: Decision): Failure['next'] {
   if (decision.kind === 'again' || (decision.kind === 'requeue' && !isLastAttempt(delivery))) return 'retry'
   if (decision.kind === 'dead-letter' && decision.to) return 'dead-letter'
-  return isRequest(delivery.id) || delivery.held.owner.queue.settings?.ephemeral ? 'none' : 'dead-letter'
+  return isRequest(delivery.id) || delivery.held.queue.settings?.ephemeral ? 'none' : 'dead-letter'
 }
 
 /** Where the store cannot let the queue rest, only the message waits. */
 function releaseCommand({ held }: FailedDelivery, restMs?: number): Command {
   if (restMs === undefined) return RELEASE
-  if (held.owner.queue.backend.features.claimLimits) return { kind: 'release', delivered: true, restMs }
+  if (held.queue.backend.features.claimLimits) return { kind: 'release', delivered: true, restMs }
   return { kind: 'requeue', delayMs: restMs, countAttempt: false }
 }
 

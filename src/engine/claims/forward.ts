@@ -12,7 +12,8 @@ import type { Entry, ForwardTarget } from '../../contract/queue.js'
 import { confirmCodec, prepare } from '../store/messages.js'
 import { openQueueOf } from '../store/open-queue.js'
 import { encodeResultError } from '../store/stored-result.js'
-import { ACK, type Command, type HeldClaim } from './held-claim.js'
+import { ACK, type Command } from './commands.js'
+import type { HeldClaim } from './held-claim.js'
 
 /** Makes the settlement that acks a claim and stores an entry in another queue. */
 export async function forwardCommand<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>): Promise<Command> {
@@ -38,7 +39,7 @@ export async function moveCommand(held: HeldClaim, to: ForwardTarget<never>, rea
   const origin = {
     'millrace-reason': reason,
     'millrace-attempts': String(attempt),
-    'millrace-queue': held.owner.queue.name,
+    'millrace-queue': held.queue.name,
     'millrace-id': id,
   }
   const entry = {
@@ -56,7 +57,7 @@ export async function moveCommand(held: HeldClaim, to: ForwardTarget<never>, rea
 /** Returns the message that the settlement must carry. If the other queue is on another backend, stores it there instead. */
 async function carryOrStore<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>, isCopy = false) {
   const { target, message } = await prepareFor(to, entry, isCopy)
-  if (target.backend === held.owner.queue.backend) return [{ queue: target.name, message }]
+  if (target.backend === held.queue.backend) return [{ queue: target.name, message }]
   const copy = { ...message, id: entry.id ?? copyId(held) }
   await target.call((driver, token) => driver.enqueue([copy], token))
   return undefined
@@ -74,7 +75,7 @@ async function prepareFor<U>(to: ForwardTarget<U>, entry: Entry<U>, isCopy: bool
 }
 
 /** Derives the id of the copy from the message. The enqueue time is part of it, because an id can be used again. */
-function copyId({ claim, owner }: HeldClaim): string {
-  const origin = JSON.stringify([owner.queue.name, claim.id, claim.enqueuedAt])
+function copyId({ claim, queue }: HeldClaim): string {
+  const origin = JSON.stringify([queue.name, claim.id, claim.enqueuedAt])
   return createHash('sha256').update(origin).digest('base64url')
 }

@@ -1,125 +1,70 @@
 /**
- * A claim that this process holds: one message, its lease, and how it ends.
+ * A claim that this process holds: one message, and how its claim ends. Only its own methods change its state.
  *
  *     held ──settle──▶ settling ──confirmed, or unknown──▶ over
  *      │                  └──refused──▶ held
  *      └──the lease is lost, or handOver()──▶ over
  *
- * The fields beside the state change what a settlement answers. `isSeen`: user code has the message. `isRevoked`: the engine
- * has taken it away from user code.
+ * Two facts beside the state change what a settlement answers. *Seen*: user code has the message. *Revoked*: the engine has
+ * taken it away from user code.
  */
 import type { Settlement } from '../../contract/delivery.js'
-import type { Claim, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
+import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
 import { type CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
-import type { Failure, SettledAs, SourceEvent } from '../../contract/events.js'
+import type { SettledAs } from '../../contract/events.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import type { Timer } from '../async/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
-import type { OpenQueue } from '../store/open-queue.js'
+import type { Reporter } from '../reporting/reporter.js'
+import { ACK, type Command, endOf, forClaim } from './commands.js'
+import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
+import { Lease } from './lease.js'
+import type { Workload } from './workload.js'
 
-/** A settlement without the id and token of the claim. */
-export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> : never
-
-export const ACK: Command = { kind: 'ack' }
-/** Releases a message that user code has seen. */
-export const RELEASE: Command = { kind: 'release', delivered: true }
-
-/** How long a value of `progress()` waits for newer ones before it is stored. `peek` shows it within a second. */
-const PROGRESS_MS = 500
 /** Stores and timers round. A request that is released before the store sees its timeout would start again. */
 const ROUNDING_MS = 3
 
 export type AbortReason = CancelledError | LeaseLostError | MessageCancelledError
 
-/** The parts of a queue that do not depend on the type of its payloads. */
-export type AnyQueue = Omit<OpenQueue<never>, 'codec' | 'options' | 'configure'>
-
-/** A handler at work on a message. */
-export interface Worker {
-  /** Stops waiting for the handler, because its consumer has closed. */
-  giveUp(): void
-}
-
-/** The consumer, as its claims see it. */
-export interface ClaimOwner {
-  readonly queue: AnyQueue
-  readonly isOpen: boolean
-  readonly options: { readonly graceMs: number; readonly autoAck: boolean }
-  /** The handlers that work on its messages. */
-  readonly workers: Set<Worker>
-  endWork(worker: Worker): void
-  /** Releases the message, although user code may still hold the delivery. */
-  release(claim: HeldClaim): void
-  readonly leases: {
-    extend(claim: HeldClaim, ms: number): Promise<'extended' | 'stale' | 'capped'>
-    confirm(claim: HeldClaim): Promise<void>
-  }
-  /** The handler shows that it is still at work, so `maxLeaseMs` begins anew. */
-  onAlive(claim: HeldClaim): void
-  emit(event: SourceEvent): void
-  onFailed(failure: Omit<Failure, 'queue'>): void
-  onError(error: unknown): void
-  onSettled(claim: HeldClaim, isAfterStop: boolean): void
-  onLost(claim: HeldClaim, why: LeaseLostError['why']): void
-  onUnknown(claim: HeldClaim, error: unknown): void
-  onRefused(claim: HeldClaim): void
-  onOver(claim: HeldClaim): void
-}
+export type Context = ClaimContext<HeldClaim>
 
 export class HeldClaim {
+  readonly queue: AnyQueue
+  readonly options: ConsumerOptions
+  readonly reporter: Reporter
+  readonly lease: Lease
+  readonly #workload: Workload<HeldClaim>
   #state: 'held' | 'settling' | 'over' = 'held'
-  endedAs: SettledAs | undefined
-  /** A handler, a loop or an operator of RxJS has received the message. */
-  isSeen = false
-  /** The body of a loop works on the message. It may take as long as it likes. */
-  isInLoop = false
-  /** When the lease ends by the clock of this process. */
-  leaseEndsAt = 0
-  /** A little before `leaseEndsAt`. After it, another consumer may have the message. */
-  deadline = 0
-  /** When the lease ends by the clock of the store. */
-  leaseExpiresAt = 0
-  /** The end of the lease that `extend()` requested. Renewals must not shorten it. */
-  extendedUntil = 0
-  /** When `maxLeaseMs` began: at the claim, and again at each `progress()`. */
-  aliveAt: number
-  /** `maxLeaseMs` is over, so the lease is not renewed any more. */
-  isStuck = false
-  progress: Uint8Array | undefined
-  /** When a renewal must store the new progress. */
-  progressDueAt = Number.POSITIVE_INFINITY
-  /** The payload as it was stored, before `mapPayload`. */
-  payload: unknown
-  abortReason: AbortReason | undefined
-  #controller: AbortController | undefined
+  #endedAs: SettledAs | undefined
+  #isSeen = false
+  #isRevoked = false
+  #isInLoop = false
+  /** The command of a settlement is not ready yet. */
   #isPreparing = false
-  /** The last settlement. If the store refuses it, the claim is held again. */
-  settling: Promise<Settlement> | undefined
-  /** The engine has settled the claim itself. Settlements of user code answer `'stale'`. */
-  isRevoked = false
   /** The store did not confirm the settlement in time. */
   #isUnknown = false
-  /** User code has acked the message in its own transaction. The engine does not know yet whether that was committed. */
-  isAckedInTransaction = false
+  #isAckedInTransaction = false
+  #payload: unknown
+  #settling: Promise<Settlement> | undefined
+  #abortReason: AbortReason | undefined
+  #controller: AbortController | undefined
   #over: Deferred<void> | undefined
+  #handlers = 0
+  #giveUp: (() => void) | undefined
   readonly #requestTimer: Timer | undefined
 
   constructor(
     readonly claim: Claim,
-    readonly owner: ClaimOwner,
+    { queue, options, reporter, workload }: Context,
     sentAt: number,
   ) {
-    this.aliveAt = sentAt
-    this.onRenewed(sentAt, claim.leaseMs, claim.leaseExpiresAt)
+    this.queue = queue
+    this.options = options
+    this.reporter = reporter
+    this.lease = new Lease(options, claim, sentAt)
+    this.#workload = workload
+    workload.add(this)
     if (isRequest(claim.id)) this.#requestTimer = this.#abortAtTimeout()
-  }
-
-  /** A requester that was killed cannot cancel its request. Both instants here are by the store's clock. */
-  #abortAtTimeout(): Timer {
-    const { id, enqueuedAt, leaseExpiresAt, leaseMs } = this.claim
-    const claimedAt = leaseExpiresAt - leaseMs
-    const leftMs = enqueuedAt + timeoutOf(id) - claimedAt + ROUNDING_MS
-    return this.owner.queue.clock.after(leftMs, () => this.isHeld && this.abort(new MessageCancelledError(id)))
   }
 
   /** No settlement was sent yet, and the lease is not known to be lost. */
@@ -131,21 +76,58 @@ export class HeldClaim {
     return this.#state === 'over'
   }
 
-  /** `delivery.settled`: user code has called a settlement, or the claim has ended. */
-  get isSettled(): boolean {
-    return !this.#canSettle || this.isAckedInTransaction
+  get endedAs(): SettledAs | undefined {
+    return this.#endedAs
   }
 
-  /** After an ack in the caller's transaction it can settle again, because the transaction may have been rolled back. */
-  get #canSettle(): boolean {
-    return !this.loseIfOverdue() && this.isHeld && !this.#isPreparing
+  /** A handler, a loop or an operator of RxJS has received the message. */
+  get isSeen(): boolean {
+    return this.#isSeen
+  }
+
+  /** User code holds the message, and no body of a loop works on it. */
+  get isLeftAlone(): boolean {
+    return this.#isSeen && this.isHeld && !this.#isInLoop
+  }
+
+  /** The consumer of this claim was stopped. */
+  get isStopping(): boolean {
+    return !this.#workload.isOpen
+  }
+
+  /** `delivery.settled`: user code has called a settlement, or the claim has ended. */
+  get isSettled(): boolean {
+    return !this.#canSettle || this.#isAckedInTransaction
+  }
+
+  /** User code has acked the message in its own transaction. The engine does not know yet whether that was committed. */
+  get isAckedInTransaction(): boolean {
+    return this.#isAckedInTransaction
+  }
+
+  get isLeaseOverdue(): boolean {
+    return this.queue.clock.now() >= this.lease.deadline
+  }
+
+  /** The payload as it was stored, before `mapPayload`. */
+  get payload(): unknown {
+    return this.#payload
+  }
+
+  /** The last settlement. If the store refuses it, the claim is held again. */
+  get settling(): Promise<Settlement> | undefined {
+    return this.#settling
+  }
+
+  get abortReason(): AbortReason | undefined {
+    return this.#abortReason
   }
 
   get signal(): AbortSignal {
     this.loseIfOverdue()
     if (!this.#controller) {
       this.#controller = new AbortController()
-      if (this.abortReason) this.#controller.abort(this.abortReason)
+      if (this.#abortReason) this.#controller.abort(this.#abortReason)
     }
     return this.#controller.signal
   }
@@ -157,28 +139,64 @@ export class HeldClaim {
     return this.#over.promise
   }
 
+  // --- user code
+
+  onDecoded(payload: unknown): void {
+    this.#payload = payload
+  }
+
   /**
    * Call this right before user code gets the message. From then on the message counts as seen. Returns false when the lease
    * is over or the consumer is stopping. The message is released then, as one that nobody has seen.
    */
   tryDeliver(): boolean {
-    if (!this.isHeld) return this.isSeen && !this.isRevoked && this.endedAs !== 'lost'
-    if (!this.owner.isOpen || this.isLeaseOverdue) {
-      this.owner.release(this)
+    if (!this.isHeld) return this.#isSeen && !this.#isRevoked && this.#endedAs !== 'lost'
+    if (this.isStopping || this.isLeaseOverdue) {
+      this.release()
       return false
     }
-    if (!this.isSeen) {
-      this.isSeen = true
-      if (this.owner.options.autoAck) this.settle(ACK).catch(reportedByOwner)
+    if (!this.#isSeen) {
+      this.#isSeen = true
+      if (this.options.autoAck) this.settle(ACK).catch(isReported)
     }
     return true
   }
 
+  /** The body of a loop begins or ends its work on the message. It may take as long as it likes. */
+  setInLoop(isInLoop: boolean): void {
+    this.#isInLoop = isInLoop
+  }
+
+  /** A handler begins. `giveUp` makes its lane stop waiting for it. */
+  beginWork(giveUp: () => void): void {
+    const others = this.#giveUp
+    this.#giveUp = others ? () => void [others(), giveUp()] : giveUp
+    this.#handlers += 1
+    this.#workload.onHandlerBegan(this, this.isOver)
+  }
+
+  endWork(): void {
+    this.#handlers -= 1
+    this.#workload.onHandlerEnded(this, this.isOver && this.#handlers === 0)
+  }
+
+  giveUpWork(): void {
+    this.#giveUp?.()
+  }
+
+  abort(reason: AbortReason): void {
+    if (this.#abortReason) return
+    this.#abortReason = reason
+    this.#controller?.abort(reason)
+  }
+
+  // --- settlements
+
   /** Settles the claim, unless it is settled or lost. */
   settle(command: Command): Promise<Settlement> {
     if (!this.#canSettle) return Promise.resolve(this.#answer())
-    this.settling = this.#send(command)
-    return this.settling
+    this.#settling = this.#send(command)
+    return this.#settling
   }
 
   /** Settles the claim with a command that is still being prepared. Meanwhile its lease is renewed. */
@@ -188,135 +206,149 @@ export class HeldClaim {
     const prepared = prepare().finally(() => {
       this.#isPreparing = false
     })
-    this.settling = prepared.then((command) =>
+    this.#settling = prepared.then((command) =>
       this.isHeld && !this.loseIfOverdue() ? this.#send(command) : this.#answer(),
     )
-    return this.settling
+    return this.#settling
   }
 
-  /** Settles the claim for the engine. From now on, settlements of user code answer `'stale'`. */
-  revoke(command: Command): void {
+  /** Acks in the caller's own transaction. `Renewals.confirm` finds out later whether that was committed. */
+  settleInTransaction(ack: () => SettleResult): Settlement {
+    if (!this.#canSettle) return this.#answer()
+    if (ack().state === 'stale') {
+      if (this.#isAckedInTransaction) return 'already-settled'
+      this.lose('taken')
+      return 'stale'
+    }
+    this.#isAckedInTransaction = true
+    return 'settled'
+  }
+
+  onRolledBack(): void {
+    this.#isAckedInTransaction = false
+  }
+
+  /** Takes the message away from user code, whose settlements answer `'stale'` from now on. Settles it with `command`. */
+  revoke(command?: Command): void {
     if (!this.isHeld) return
-    this.isRevoked = true
-    this.#send(command).catch(reportedByOwner)
+    this.#isRevoked = true
+    if (command) this.#send(command).catch(isReported)
+  }
+
+  /** Releases the message, although user code may still hold the delivery. */
+  release(): void {
+    if (!this.isHeld) return
+    this.reporter.emit({ type: 'released', id: this.claim.id })
+    this.revoke({ kind: 'release', delivered: this.#isSeen })
   }
 
   /** Forgets the claim, which stays live in the store. Another program gets its token, and must extend and settle it. */
   handOver(): Claim {
-    this.#end('lost')
-    this.owner.onOver(this)
+    if (!this.isOver) this.#end('lost')
     return this.claim
   }
 
-  /** Acks in the caller's own transaction. `Leases.confirm` finds out later whether that was committed. */
-  settleInTransaction(ack: () => SettleResult): Settlement {
-    if (!this.#canSettle) return this.#answer()
-    if (ack().state === 'stale') {
-      if (this.isAckedInTransaction) return 'already-settled'
-      this.lose('taken')
-      return 'stale'
-    }
-    this.isAckedInTransaction = true
-    return 'settled'
-  }
+  // --- the lease
 
-  onRenewed(sentAt: number, leaseMs: number, leaseExpiresAt: number): void {
-    this.leaseEndsAt = sentAt + leaseMs
-    this.deadline = this.leaseEndsAt - Math.min(leaseMs / 10, 1_000)
-    this.leaseExpiresAt = leaseExpiresAt
-  }
-
-  /** The store says that the claim is not live: the caller's own transaction has acked it, or another consumer has it. */
-  onStale(): void {
-    if (this.isOver) return
-    if (!this.isAckedInTransaction || this.isLeaseOverdue) return this.lose('taken')
-    this.#end('acked')
-    this.owner.onSettled(this, false)
-  }
-
-  abort(reason: AbortReason): void {
-    if (this.abortReason) return
-    this.abortReason = reason
-    this.#controller?.abort(reason)
-  }
-
-  /** Stores progress with a renewal, soon but not at once, because a handler may report each of its steps. */
-  storeProgressSoon(progress: Uint8Array): void {
-    this.progress = progress
-    this.progressDueAt = Math.min(this.progressDueAt, this.owner.queue.clock.now() + PROGRESS_MS)
+  onRenewed(result: RenewResult, sentAt: number): void {
+    if (result.state === 'stale') return this.#onStale()
+    this.lease.onRenewed(result, sentAt)
+    if (result.state === 'cancelled') this.abort(new MessageCancelledError(this.claim.id))
   }
 
   /** Gives up the claim if its lease may have ended. */
   loseIfOverdue(): boolean {
     if (!this.isHeld || !this.isLeaseOverdue) return false
-    this.lose(this.isStuck ? 'capped' : 'expired')
+    this.lose(this.lease.isCapped ? 'capped' : 'expired')
     return true
   }
 
   lose(why: LeaseLostError['why']): void {
     if (this.isOver) return
-    this.#end('lost')
-    this.abort(new LeaseLostError(this.claim.id, why))
-    this.owner.onLost(this, why)
+    this.#end('lost', () => {
+      this.abort(new LeaseLostError(this.claim.id, why))
+      this.reporter.onLost(this.claim.id, why, this.isStopping)
+    })
   }
 
-  get isLeaseOverdue(): boolean {
-    return this.owner.queue.clock.now() >= this.deadline
+  /** After an ack in the caller's transaction it can settle again, because the transaction may have been rolled back. */
+  get #canSettle(): boolean {
+    return !this.loseIfOverdue() && this.isHeld && !this.#isPreparing
+  }
+
+  /** A requester that was killed cannot cancel its request. Both instants here are by the store's clock. */
+  #abortAtTimeout(): Timer {
+    const { id, enqueuedAt, leaseExpiresAt, leaseMs } = this.claim
+    const claimedAt = leaseExpiresAt - leaseMs
+    const leftMs = enqueuedAt + timeoutOf(id) - claimedAt + ROUNDING_MS
+    return this.queue.clock.after(leftMs, () => this.isHeld && this.abort(new MessageCancelledError(id)))
   }
 
   async #send(command: Command): Promise<Settlement> {
     this.#state = 'settling'
-    const isAfterStop = !this.owner.isOpen
-    const { id, token } = this.claim
+    const isAfterStop = this.isStopping
     let result: SettleResult
     try {
-      // Nearly all settlements are plain acks. To spread them would cost more than everything else here.
-      const full = command === ACK ? { id, token, kind: 'ack' as const } : ({ ...command, id, token } as SettleCommand)
-      result = await this.owner.queue.settlements.settle(full)
+      result = await this.queue.settlements.settle(forClaim(command, this.claim))
       // User code has left the message, so nobody would settle it again.
-      if (result.state === 'refused' && this.isRevoked) throw result.error
+      if (result.state === 'refused' && this.#isRevoked) throw result.error
     } catch (error) {
       if (this.isOver) return this.#answer()
-      this.#isUnknown = true
-      this.#end('lost')
-      this.abort(new LeaseLostError(id, 'expired'))
-      this.owner.onUnknown(this, error)
+      this.#onUnknown(error)
       throw error
     }
     if (this.isOver) return this.#answer()
     if (result.state === 'refused') {
-      this.#state = 'held'
-      this.owner.onRefused(this)
+      this.#onRefused()
       throw result.error
     }
     if (result.state === 'stale') {
-      this.onStale()
+      this.#onStale()
       return this.#answer()
     }
-    this.#end(endOf(result.state, command.kind))
-    this.owner.onSettled(this, isAfterStop)
+    this.#onSettled(endOf(result.state, command), isAfterStop)
     return 'settled'
   }
 
-  #answer(): Settlement {
-    return this.isRevoked || (this.endedAs === 'lost' && !this.#isUnknown) ? 'stale' : 'already-settled'
+  #onSettled(as: SettledAs, isAfterStop: boolean): void {
+    this.#end(as, () => this.reporter.onSettled(this.claim.id, as, isAfterStop))
   }
 
-  #end(as: SettledAs): void {
+  #onUnknown(error: unknown): void {
+    this.#isUnknown = true
+    this.#end('lost', () => {
+      this.abort(new LeaseLostError(this.claim.id, 'expired'))
+      this.reporter.onUnknown(error, this.isStopping)
+    })
+  }
+
+  #onRefused(): void {
+    this.#state = 'held'
+    // Delivery at most once: the message must not come back, although the store has refused the ack.
+    if (this.options.autoAck) this.lose('expired')
+    else if (this.#workload.isReleasing) this.release()
+  }
+
+  /** The store says that the claim is not live: the caller's own transaction has acked it, or another consumer has it. */
+  #onStale(): void {
+    if (this.#isAckedInTransaction && !this.isLeaseOverdue) this.#onSettled('acked', false)
+    else this.lose('taken')
+  }
+
+  #answer(): Settlement {
+    return this.#isRevoked || (this.#endedAs === 'lost' && !this.#isUnknown) ? 'stale' : 'already-settled'
+  }
+
+  /** Reports before the claim leaves the workload. Otherwise a consumer that stops could close with a count missing. */
+  #end(as: SettledAs, report?: () => void): void {
     this.#state = 'over'
-    this.endedAs = as
+    this.#endedAs = as
     this.#requestTimer?.stop()
     this.#over?.resolve()
+    report?.()
+    this.#workload.onClaimEnded(this, this.#handlers === 0)
   }
 }
 
-function endOf(state: Exclude<SettleState, 'stale' | 'refused'>, asked: Command['kind']): SettledAs {
-  if (state === 'acked') return 'acked'
-  if (state === 'forwarded') return asked === 'dead-letter' ? 'dead-lettered' : 'acked'
-  if (state === 'dead') return 'dead-lettered'
-  if (state === 'cancelled') return 'cancelled'
-  return asked === 'release' ? 'released' : 'requeued'
-}
-
-/** Ignores the error, because the consumer has emitted and counted it. */
-function reportedByOwner(): void {}
+/** Ignores the error, because the reporter has emitted and counted it. */
+function isReported(): void {}

@@ -23,12 +23,10 @@ export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Ent
 
 export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | undefined): Settlement {
   const { id, token } = held.claim
-  const { queue } = held.owner
+  const { queue } = held
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = { id, token, kind: 'ack' as const, ...(result && { result }) }
-  const settlement = held.settleInTransaction(() => verbs.settle(connection, command))
-  if (settlement === 'settled') void held.owner.leases.confirm(held)
-  return settlement
+  return held.settleInTransaction(() => verbs.settle(connection, command))
 }
 
 function verbsOf(driver: QueueDriver, backend: string, connection: object): OwnTransaction {

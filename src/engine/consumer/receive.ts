@@ -5,12 +5,11 @@ import { BackendUnavailableError, CancelledError } from '../../contract/errors.j
 import type { SourceEvent } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
 import { deferred } from '../async/deferred.js'
+import { consumerOptions } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-import { consumerOptions } from '../flow/source.js'
 import { describeReason } from '../reporting/describe.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'
-import { Scope } from './scope.js'
 
 /** How long `tryReceive()` waits for the backend. */
 const ANSWER_BOUND_MS = 10_000
@@ -39,8 +38,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     },
   }
   const options = consumerOptions(queue, { autoAck: take, ...(signal && { signal }) })
-  const consumer = new Consumer<T>(queue, options, new Scope(), events)
-  consumer.claimLoop.stopsWhenEmpty = triesOnce
+  const consumer = new Consumer<T>(queue, options, events, { triesOnce })
   const unreachable = () => {
     const why = down === undefined ? 'it has not answered yet' : describeReason(down)
     return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause: down })
@@ -56,7 +54,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     const { done, value } = await Promise.race([consumer.next(), timeUp.promise])
     if (done) {
       if (consumer.summary.abandoned > 0) throw unreachable()
-      if (consumer.claimLoop.wasAnswered) return undefined
+      if (consumer.wasAnswered) return undefined
       if (triesOnce) throw unreachable()
       // The backend has not answered yet. It may still be connecting, or be busy, which is no outage.
       return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })

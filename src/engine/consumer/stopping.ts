@@ -7,54 +7,60 @@
  * engine releases the other messages, and late settlements answer `'stale'`.
  */
 import type { CancelledError } from '../../contract/errors.js'
-import type { Clock, Timer } from '../async/clock.js'
+import type { Timer } from '../async/clock.js'
 import { deferred } from '../async/deferred.js'
-import type { StopOptions } from './scope.js'
+import type { Context } from '../claims/held-claim.js'
+import type { ClaimCalls } from './claim-calls.js'
+import { releaseNewestFirst } from './inbox.js'
 
-export interface StoppingOwner {
-  readonly queue: { readonly clock: Clock }
-  /** User code holds a message that it can still settle, or a handler has not ended. */
-  readonly hasOpenWork: boolean
-  /** The consumer holds a message, or a claim is on its way. */
-  readonly isBusy: boolean
-  releaseUnseen(): void
-  abortSignals(reason: CancelledError): void
-  releaseAll(): void
+export interface StopOptions {
+  readonly drainMs?: number | undefined
+  readonly graceMs?: number | undefined
+  /** Why the consumer stops. It becomes the `cause` of the error that signals abort with. */
+  readonly reason?: unknown
+  /** Makes the error that waiting readers get. Default: they get the end of the stream. */
+  readonly error?: ((cancelled: Error) => unknown) | undefined
 }
 
 type Step = 'drainMs' | 'graceMs'
 
 export class Stopping {
-  /** The grace is over: the engine releases all messages. */
-  isReleasing = false
+  readonly #bounds: Record<Step, number>
   #step: Step | undefined
   #stepBeganAt = 0
   #timer: Timer | undefined
   #endWait: (() => void) | undefined
 
   constructor(
-    readonly owner: StoppingOwner,
-    readonly cancelled: CancelledError,
-    readonly bounds: { drainMs: number; graceMs: number },
-  ) {}
+    readonly context: Context,
+    readonly calls: ClaimCalls,
+    { drainMs = context.options.drainMs, graceMs = context.options.graceMs }: StopOptions,
+  ) {
+    this.#bounds = { drainMs, graceMs }
+  }
+
+  get graceMs(): number {
+    return this.#bounds.graceMs
+  }
 
   /** Calls `close` when every message is settled or released, or counted as abandoned. */
-  async run(close: () => void): Promise<void> {
-    const { owner } = this
-    owner.releaseUnseen()
+  async run(cancelled: CancelledError, close: () => void): Promise<void> {
+    const { workload } = this.context
+    workload.enter('stopping')
+    releaseNewestFirst(workload.claims.filter(({ isSeen }) => !isSeen))
     // A step without work awaits nothing. Otherwise an abort would reach the handlers a turn late.
-    if (owner.hasOpenWork && this.bounds.drainMs > 0) await this.#wait('drainMs')
-    owner.abortSignals(this.cancelled)
-    if (owner.hasOpenWork && this.bounds.graceMs > 0) await this.#wait('graceMs')
-    this.isReleasing = true
-    owner.releaseAll()
-    if (owner.isBusy) await this.#wait(undefined)
+    if (this.#hasOpenWork && this.#bounds.drainMs > 0) await this.#wait('drainMs')
+    for (const claim of workload.claims) if (claim.isHeld) claim.abort(cancelled)
+    if (this.#hasOpenWork && this.#bounds.graceMs > 0) await this.#wait('graceMs')
+    workload.enter('releasing')
+    releaseNewestFirst(workload.claims)
+    if (this.calls.isBusy) await this.#wait(undefined)
     close()
   }
 
   /** A second stop can only end sooner than the first. */
   shorten({ drainMs, graceMs }: StopOptions): void {
-    const { bounds } = this
+    const bounds = this.#bounds
     bounds.drainMs = Math.min(bounds.drainMs, drainMs ?? bounds.drainMs)
     bounds.graceMs = Math.min(bounds.graceMs, graceMs ?? bounds.graceMs)
     if (this.#step) this.#arm(this.#step)
@@ -62,14 +68,20 @@ export class Stopping {
 
   /** A message was settled, a handler has ended, or a claim was answered. */
   onProgress(): void {
-    if (!(this.#step ? this.owner.hasOpenWork : this.owner.isBusy)) this.#endWait?.()
+    if (!(this.#step ? this.#hasOpenWork : this.calls.isBusy)) this.#endWait?.()
+  }
+
+  /** A handler has not ended, or user code holds a message that it can still settle. */
+  get #hasOpenWork(): boolean {
+    const { workload } = this.context
+    return workload.hasHandlers || workload.claims.some(({ isHeld }) => isHeld)
   }
 
   async #wait(step: Step | undefined): Promise<void> {
     const over = deferred()
     this.#endWait = over.resolve
     this.#step = step
-    this.#stepBeganAt = this.owner.queue.clock.now()
+    this.#stepBeganAt = this.context.queue.clock.now()
     if (step) this.#arm(step)
     await over.promise
     this.#timer?.stop()
@@ -78,9 +90,10 @@ export class Stopping {
   }
 
   #arm(step: Step): void {
-    const restMs = this.#stepBeganAt + this.bounds[step] - this.owner.queue.clock.now()
+    const { clock } = this.context.queue
+    const leftMs = this.#stepBeganAt + this.#bounds[step] - clock.now()
     this.#timer?.stop()
-    if (restMs <= 0) this.#endWait?.()
-    else this.#timer = this.owner.queue.clock.after(restMs, () => this.#endWait?.())
+    if (leftMs <= 0) this.#endWait?.()
+    else this.#timer = clock.after(leftMs, () => this.#endWait?.())
   }
 }

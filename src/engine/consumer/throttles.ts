@@ -1,39 +1,72 @@
 /**
- * An operator's gate stands between the consumers of a part of a flow and their queues. It decides when they claim, and how
- * many messages. The limits that a store keeps for all processes are in `sources/lifecycle/gate.ts`.
+ * A throttle stands between the consumers of a part of a flow and their queues. It decides when they claim, and how many
+ * messages. The limits that a store keeps for all processes are in `sources/lifecycle/gate.ts`.
  *
- * Without a gate, a consumer claims a message for each `next()` that waits. Such a request cannot be taken back. So an operator
- * that may not want the message any more, because another queue was faster, say, closes its gate instead.
+ * Without a throttle, a consumer claims a message for each `next()` that waits. Such a request cannot be taken back. So an
+ * operator that may not want the message any more, because another queue was faster, say, closes its throttle instead.
  */
-import type { SettledAs } from '../../contract/events.js'
+import type { Channel } from '../async/channel.js'
 import type { Clock } from '../async/clock.js'
-
-/** A claim loop, as a gate sees it. */
-export interface GatedLoop {
-  readonly clock: Clock
-  /** How many calls of `next()` wait for a message. */
-  readonly demand: number
-  /** Makes the loop ask its gates again. */
-  resume(): void
-}
-
-/** A claim, as a gate sees it. */
-export interface GrantedClaim {
-  readonly isHeld: boolean
-  /** A handler, a loop or an operator of RxJS has received the message. */
-  readonly isSeen: boolean
-  readonly endedAs: SettledAs | undefined
-  whenOver(): Promise<void>
-}
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { Waiter } from './waiter.js'
 
 export interface ClaimThrottle {
   /**
-   * Returns how many of the `wanted` messages a loop may claim now. If it may claim none, the gate resumes the loop later, and
-   * never within this call. A loop that wants none does not wait any more.
+   * Returns how many of the `wanted` messages a consumer may claim now. If it may claim none, the throttle resumes it later,
+   * and never within this call. A consumer that wants none does not wait any more.
    */
-  admit(loop: GatedLoop, wanted: number): number
+  admit(claimant: Claimant, wanted: number): number
   /** A claim for `requested` messages goes out. */
-  onClaim?(requested: number, loop: GatedLoop): void
+  onClaim?(requested: number, claimant: Claimant): void
   /** The claim was answered. In an outage, a call with no claims comes first. The real answer may follow, for 0 `requested`. */
-  onAnswer?(requested: number, granted: readonly GrantedClaim[], loop: GatedLoop): void
+  onAnswer?(requested: number, granted: readonly HeldClaim[], claimant: Claimant): void
+}
+
+/** One consumer before its throttles. */
+export class Claimant {
+  readonly #throttles: readonly ClaimThrottle[]
+  readonly #readers: Pick<Channel<unknown>, 'demand'>
+  readonly #waiter: Waiter
+  /** How many messages the throttles still expect from the claim that is on its way. */
+  #expected = 0
+
+  /** The throttle nearest to the source comes first. */
+  constructor(throttles: readonly ClaimThrottle[], readers: Pick<Channel<unknown>, 'demand'>, waiter: Waiter) {
+    this.#throttles = throttles
+    this.#readers = readers
+    this.#waiter = waiter
+  }
+
+  get clock(): Clock {
+    return this.#waiter.queue.clock
+  }
+
+  /** How many calls of `next()` wait for a message. */
+  get demand(): number {
+    return this.#readers.demand
+  }
+
+  /** Makes the claim loop ask its throttles again. */
+  resume(): void {
+    this.#waiter.resume()
+  }
+
+  /** Returns how many messages all throttles let the consumer claim now. */
+  admit(wanted: number): number {
+    let max = wanted
+    for (const throttle of this.#throttles) max = throttle.admit(this, max)
+    return max
+  }
+
+  onClaim(requested: number): void {
+    this.#expected = requested
+    for (const throttle of this.#throttles) throttle.onClaim?.(requested, this)
+  }
+
+  /** Without an answer in sight, the throttles need not keep room for one. */
+  onAnswer(granted: readonly HeldClaim[] = []): void {
+    const requested = this.#expected
+    this.#expected = 0
+    for (const throttle of this.#throttles) throttle.onAnswer?.(requested, granted, this)
+  }
 }

@@ -9,9 +9,9 @@ import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { isRequest } from '../../contract/names.js'
 import { deferred } from '../async/deferred.js'
+import { ACK, RELEASE } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../claims/delivery.js'
 import { backoffMs, decide, fail, report } from '../claims/failure.js'
-import { ACK, RELEASE, type Worker } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResult, encodeResultError } from '../store/stored-result.js'
 import { type Stream, streamOf, takeValues } from './results.js'
@@ -38,8 +38,7 @@ type Deliveries = readonly DeliveryHandle<unknown>[]
 type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
 
 /** The work on one value. */
-export class Work<V, R> implements Worker {
-  #resolve: () => void = nothingToDo
+export class Work<V, R> {
   #isGivenUp = false
   /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
   #isBatch = false
@@ -58,19 +57,17 @@ export class Work<V, R> implements Worker {
    */
   run(value: V): Promise<void> {
     this.#isBatch = Array.isArray(value)
-    for (const { held } of this.deliveries) held.owner.workers.add(this)
     return new Promise((resolve, reject) => {
-      this.#resolve = resolve
+      const giveUp = () => {
+        this.#isGivenUp = true
+        resolve()
+      }
+      for (const { held } of this.deliveries) held.beginWork(giveUp)
       this.#attempt(value, this.deliveries, 1).then(() => {
-        for (const { held } of this.deliveries) held.owner.endWork(this)
+        for (const { held } of this.deliveries) held.endWork()
         resolve()
       }, reject)
     })
-  }
-
-  giveUp(): void {
-    this.#isGivenUp = true
-    this.#resolve()
   }
 
   /** Runs the handler once. Acks its deliveries at its end, and releases them if a cancel has ended it. */
@@ -127,7 +124,7 @@ export class Work<V, R> implements Worker {
 
   /** Runs the handler again, unless the consumer was stopped meanwhile. Then it releases the messages. */
   async #runAgain(value: V, deliveries: Deliveries, run: number): Promise<void> {
-    const isWanted = deliveries.every(({ held }) => held.owner.isOpen && !held.abortReason)
+    const isWanted = deliveries.every(({ held }) => !held.isStopping && !held.abortReason)
     if (isWanted) await this.#attempt(withOnly(value, deliveries), deliveries, run)
     else await this.#release(deliveries)
   }
@@ -147,7 +144,7 @@ export class Work<V, R> implements Worker {
   /** Settles the deliveries that the handler has not settled itself. Fulfils when all have ended. */
   #settle(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const settling = deliveries.map((delivery) => this.#settleOne(delivery, settle, value, error))
-    const isOrdered = this.deliveries[0]?.held.owner.queue.backend.features.ordered
+    const isOrdered = this.deliveries[0]?.held.queue.backend.features.ordered
     if (isOrdered && this.deliveries.every(({ held }) => !held.isHeld)) this.observer.onSettling()
     return settling.length === 1 ? (settling[0] as Promise<void>) : Promise.all(settling)
   }
@@ -179,7 +176,7 @@ async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: n
   const { held } = deliveries[0] as DeliveryHandle<unknown>
   if (delayMs <= 0) return
   const pause = deferred()
-  const timer = held.owner.queue.clock.after(delayMs, pause.resolve)
+  const timer = held.queue.clock.after(delayMs, pause.resolve)
   await abortable(held.signal, pause.promise).catch(() => timer.stop())
 }
 
@@ -189,7 +186,7 @@ async function ackWithResult({ held, id, attempt }: DeliveryHandle<unknown>, val
     return await held.settle({ kind: 'ack', result: encodeResult(value) })
   } catch (error) {
     if (!held.isHeld) throw error
-    held.owner.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
+    held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
     return held.settle({ kind: 'ack', result: encodeResultError(error) })
   }
 }
@@ -197,8 +194,8 @@ async function ackWithResult({ held, id, attempt }: DeliveryHandle<unknown>, val
 /** Puts a message back whose settlement the store has refused. */
 async function requeueRefused({ held }: DeliveryHandle<unknown>, refusal: unknown): Promise<void> {
   if (!held.isHeld) return
-  held.owner.onError(refusal)
-  const delayMs = backoffMs({}, held.claim.attempt, held.owner.queue.clock.random())
+  held.reporter.onError(refusal)
+  const delayMs = backoffMs({}, held.claim.attempt, held.queue.clock.random())
   try {
     await held.settle({ kind: 'requeue', delayMs, countAttempt: true, reason: describeReason(refusal) })
   } catch {

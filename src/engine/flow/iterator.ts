@@ -25,7 +25,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       const shown = show(result.value)
       if (!shown) continue
       for (const delivery of shown.deliveries) {
-        delivery.held.isInLoop = true
+        delivery.held.setInLoop(true)
         this.#given.add(delivery)
       }
       return { done: false, value: shown.value }
@@ -43,17 +43,17 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   /** Releases a value that came after the loop was left. */
   #release(value: T): Result<T> {
-    for (const { held } of deliveriesOf(value)) held.owner.release(held)
+    for (const { held } of deliveriesOf(value)) held.release()
     return DONE
   }
 
   #forgetSettled(): void {
     for (const delivery of this.#given) {
       // The body is done with this delivery. After a stop, nobody would settle it any more.
-      if (!delivery.held.owner.isOpen) delivery.held.owner.release(delivery.held)
+      if (delivery.held.isStopping) delivery.held.release()
       if (delivery.settled) this.#given.delete(delivery)
       else {
-        delivery.held.isInLoop = false
+        delivery.held.setInLoop(false)
         this.scope.expectSettlement()
       }
     }

@@ -1,7 +1,6 @@
 /**
  * The source of a queue. It starts a consumer for each subscription and each loop, and stops them all together.
  */
-import { hostname } from 'node:os'
 import type { Delivery } from '../../contract/delivery.js'
 import { CancelledError, ClosedError } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../../contract/events.js'
@@ -10,19 +9,12 @@ import type { SourceOptions } from '../../contract/queue.js'
 import { stopBounds } from '../../contract/rules.js'
 import type { QueueSource, StopBounds } from '../../contract/source.js'
 import type { Reader } from '../async/reader.js'
-import type { ConsumerOptions } from '../consumer/claim-loop.js'
-import { Consumer } from '../consumer/consumer.js'
-import { addUp, type Scope } from '../consumer/scope.js'
+import type { Consumer } from '../consumer/consumer.js'
+import type { Scope } from '../consumer/scope.js'
 import { EventStream } from '../reporting/events.js'
+import { addUp } from '../reporting/reporter.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { BaseFlow } from './rxjs.js'
-
-export function consumerOptions<T>(queue: OpenQueue<T>, options: SourceOptions): ConsumerOptions {
-  const { leaseMs: usualLeaseMs = 30_000, consumer: label = `${hostname()}:${process.pid}` } = queue.options
-  const { signal, autoAck = false, until, drainMs = 0, graceMs = 10_000, maxLeaseMs = 3_600_000 } = options
-  const { leaseMs = usualLeaseMs } = options
-  return { signal, autoAck, until, drainMs, graceMs, leaseMs, maxLeaseMs, label }
-}
 
 export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   readonly events = new EventStream()
@@ -62,14 +54,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     if (this.#isStopped) throw new ClosedError('the source')
     this.queue.assertOpen()
     if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
-    const { untilEmpty, drainMs, graceMs } = scope.options
-    const options = {
-      ...this.options,
-      ...(untilEmpty && { until: 'empty' as const }),
-      ...(drainMs !== undefined && { drainMs }),
-      ...(graceMs !== undefined && { graceMs }),
-    }
-    const consumer = new Consumer<T>(this.queue, consumerOptions(this.queue, options), scope, this.events)
+    const consumer = scope.start(this.queue, this.options, this.events)
     this.#consumers.add(consumer)
     void consumer.closed.then((released) => {
       this.#consumers.delete(consumer)
@@ -91,7 +76,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
         const { done, value } = await consumer.next()
         if (done) return
         unsettled += 1
-        if (unsettled === credit) consumer.emit({ type: 'credit-limited', credit })
+        if (unsettled === credit) value.held.reporter.emit({ type: 'credit-limited', credit })
         observer(value)
         await value.held.whenOver()
         unsettled -= 1

@@ -16,13 +16,13 @@ export class TimeLimit {
 
   constructor(
     readonly timeoutMs: number,
-    { held: { owner } }: DeliveryHandle<unknown>,
+    { held }: DeliveryHandle<unknown>,
   ) {
-    const { clock } = owner.queue
+    const { clock } = held.queue
     this.#timer = clock.after(timeoutMs, () => {
       const error = new HandlerTimeoutError(timeoutMs)
       this.error = error
-      this.#timer = clock.after(owner.options.graceMs, () => this.#graceIsOver.reject(error))
+      this.#timer = clock.after(held.options.graceMs, () => this.#graceIsOver.reject(error))
       for (const controller of this.#controllers) controller.abort(error)
     })
   }

@@ -14,7 +14,7 @@ import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contrac
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
 import { type Clock, clockOf, waitAtMost } from '../async/clock.js'
-import { addUp } from '../consumer/scope.js'
+import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
 import { Hints } from './hints.js'
 import { Session } from './session.js'

@@ -1,0 +1,26 @@
+/**
+ * The settlements that a claim sends to the store.
+ */
+import type { Claim, SettleCommand, SettleState } from '../../contract/driver.js'
+import type { SettledAs } from '../../contract/events.js'
+
+/** A settlement without the id and token of the claim. */
+export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> : never
+
+export const ACK: Command = { kind: 'ack' }
+/** Releases a message that user code has seen. */
+export const RELEASE: Command = { kind: 'release', delivered: true }
+
+export function forClaim(command: Command, { id, token }: Claim): SettleCommand {
+  // Nearly all settlements are plain acks. To spread them would cost more than everything else on their way.
+  return command === ACK ? { id, token, kind: 'ack' } : ({ ...command, id, token } as SettleCommand)
+}
+
+/** How a claim has ended, by the store's answer to a command. */
+export function endOf(state: Exclude<SettleState, 'stale' | 'refused'>, { kind }: Command): SettledAs {
+  if (state === 'acked') return 'acked'
+  if (state === 'forwarded') return kind === 'dead-letter' ? 'dead-lettered' : 'acked'
+  if (state === 'dead') return 'dead-lettered'
+  if (state === 'cancelled') return 'cancelled'
+  return kind === 'release' ? 'released' : 'requeued'
+}

@@ -1,0 +1,32 @@
+import { hostname } from 'node:os'
+import type { SourceOptions } from '../../contract/queue.js'
+import type { Reporter } from '../reporting/reporter.js'
+import type { OpenQueue } from '../store/open-queue.js'
+import type { Workload } from './workload.js'
+
+/** The parts of a queue that do not depend on the type of its payloads. */
+export type AnyQueue = Omit<OpenQueue<never>, 'codec' | 'options' | 'configure'>
+
+/** The options of a source with their defaults. */
+export interface ConsumerOptions
+  extends Required<Pick<SourceOptions, 'autoAck' | 'drainMs' | 'graceMs' | 'leaseMs' | 'maxLeaseMs'>> {
+  /** Stops the consumer. Its waiting readers get an `AbortError`. */
+  readonly signal: AbortSignal | undefined
+  readonly until: SourceOptions['until']
+  readonly label: string
+}
+
+/** What the parts of one consumer share. None of it knows the consumer. */
+export interface ClaimContext<Claim> {
+  readonly queue: AnyQueue
+  readonly options: ConsumerOptions
+  readonly reporter: Reporter
+  readonly workload: Workload<Claim>
+}
+
+export function consumerOptions<T>(queue: OpenQueue<T>, options: SourceOptions): ConsumerOptions {
+  const { leaseMs: usualLeaseMs = 30_000, consumer: label = `${hostname()}:${process.pid}` } = queue.options
+  const { signal, autoAck = false, until, drainMs = 0, graceMs = 10_000, maxLeaseMs = 3_600_000 } = options
+  const { leaseMs = usualLeaseMs } = options
+  return { signal, autoAck, until, drainMs, graceMs, leaseMs, maxLeaseMs, label }
+}

@@ -1,0 +1,99 @@
+/**
+ * The lease of one claim, as this process knows it: when it ends, and what its next renewal asks for.
+ *
+ * A lease only keeps times. `renewals.ts` talks to the store. Instants are by the clock of this process, except `expiresAt`.
+ */
+import type { Renewal } from '../../contract/driver.js'
+
+/** How long a value of `progress()` waits for newer ones before it is stored. `peek` shows it within a second. */
+const PROGRESS_MS = 500
+const NEVER = Number.POSITIVE_INFINITY
+
+interface Terms {
+  readonly leaseMs: number
+  readonly maxLeaseMs: number
+}
+
+interface Grant {
+  readonly leaseMs: number
+  readonly leaseExpiresAt: number
+}
+
+export class Lease {
+  readonly #terms: Terms
+  #grant: Grant
+  /** When the call went out that the store has answered with the grant. */
+  #grantedAt: number
+  /** When `maxLeaseMs` began: at the claim, and again at each heartbeat. */
+  #aliveAt: number
+  #isCapped = false
+  #keptUntil = 0
+  #progress: Uint8Array | undefined
+  #progressDueAt = NEVER
+
+  constructor(terms: Terms, grant: Grant, sentAt: number) {
+    this.#terms = terms
+    this.#grant = grant
+    this.#grantedAt = sentAt
+    this.#aliveAt = sentAt
+  }
+
+  /** When the lease ends by the clock of the store. */
+  get expiresAt(): number {
+    return this.#grant.leaseExpiresAt
+  }
+
+  /** A little before the lease ends. After this instant, another consumer may have the message. */
+  get deadline(): number {
+    const { leaseMs } = this.#grant
+    return this.#grantedAt + leaseMs - Math.min(leaseMs / 10, 1_000)
+  }
+
+  /** `maxLeaseMs` is over, so the lease is not renewed any more. */
+  get isCapped(): boolean {
+    return this.#isCapped
+  }
+
+  /** When to renew the lease: after a third of it, or sooner to store progress. A capped lease is due at its deadline. */
+  get dueAt(): number {
+    if (this.#isCapped) return this.deadline
+    return Math.min(this.#progressDueAt, this.#grantedAt + this.#grant.leaseMs - (2 / 3) * this.#terms.leaseMs)
+  }
+
+  onRenewed(grant: Grant, sentAt: number): void {
+    this.#grant = grant
+    this.#grantedAt = sentAt
+  }
+
+  /** The handler shows that it is still at work. Its progress is stored soon but not at once, because it may report each step. */
+  heartbeat(now: number, progress: Uint8Array | undefined): void {
+    this.#aliveAt = now
+    this.#isCapped = false
+    if (!progress) return
+    this.#progress = progress
+    this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
+  }
+
+  /** Caps the lease if `maxLeaseMs` has passed since the last heartbeat. Returns true only the first time. */
+  capIfSilent(now: number): boolean {
+    if (this.#isCapped || now - this.#aliveAt < this.#terms.maxLeaseMs) return false
+    this.#isCapped = true
+    return true
+  }
+
+  mayLastUntil(at: number): boolean {
+    return at <= this.#aliveAt + this.#terms.maxLeaseMs
+  }
+
+  /** Renewals must not end the lease before this instant. */
+  keepUntil(at: number): void {
+    this.#keptUntil = at
+  }
+
+  /** What a renewal asks for. It takes the progress along, so that is not due any more. */
+  beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
+    this.#progressDueAt = NEVER
+    const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)
+    return this.#progress ? { leaseMs, progress: this.#progress } : { leaseMs }
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * The claims of one consumer, the handlers at work on them, and whether the consumer takes more.
+ *
+ *     open ──a stop──▶ stopping ──the grace is over──▶ releasing
+ *
+ * A claim and its handler end separately. A claim stays in the workload until both have.
+ */
+type Phase = 'open' | 'stopping' | 'releasing'
+
+const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
+  open: 'stopping',
+  stopping: 'releasing',
+  releasing: undefined,
+}
+
+export class Workload<Claim> {
+  readonly #claims = new Set<Claim>()
+  #phase: Phase = 'open'
+  #live = 0
+  #handlers = 0
+
+  /** Calls `onEnd` whenever a claim or a handler has ended. */
+  constructor(readonly onEnd: () => void) {}
+
+  get isOpen(): boolean {
+    return this.#phase === 'open'
+  }
+
+  get isReleasing(): boolean {
+    return this.#phase === 'releasing'
+  }
+
+  /** Some claim has not ended. */
+  get hasClaims(): boolean {
+    return this.#live > 0
+  }
+
+  get hasHandlers(): boolean {
+    return this.#handlers > 0
+  }
+
+  /** A copy, in the order of the grants. */
+  get claims(): Claim[] {
+    return [...this.#claims]
+  }
+
+  enter(next: Phase): void {
+    if (NEXT[this.#phase] !== next) throw new Error(`a consumer cannot go from ${this.#phase} to ${next}`)
+    this.#phase = next
+  }
+
+  add(claim: Claim): void {
+    this.#claims.add(claim)
+    this.#live += 1
+  }
+
+  onClaimEnded(claim: Claim, isLast: boolean): void {
+    this.#live -= 1
+    this.#onEnd(claim, isLast)
+  }
+
+  onHandlerBegan(claim: Claim, isFirst: boolean): void {
+    if (isFirst) this.#claims.add(claim)
+    this.#handlers += 1
+  }
+
+  onHandlerEnded(claim: Claim, isLast: boolean): void {
+    this.#handlers -= 1
+    this.#onEnd(claim, isLast)
+  }
+
+  #onEnd(claim: Claim, isLast: boolean): void {
+    if (isLast) this.#claims.delete(claim)
+    this.onEnd()
+  }
+}

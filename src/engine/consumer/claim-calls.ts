@@ -1,0 +1,116 @@
+/**
+ * The claims of one consumer that are on their way to the store.
+ *
+ * It awaits the answer to every claim, also after a stop. Otherwise the consumer could not release the granted messages.
+ */
+import type { ClaimReply } from '../../contract/driver.js'
+import { TokenExpiredError } from '../../contract/errors.js'
+import type { Context } from '../claims/held-claim.js'
+import type { StoreCall } from '../store/store-call.js'
+import type { Inbox } from './inbox.js'
+import type { Claimant } from './throttles.js'
+import type { Waiter } from './waiter.js'
+
+const MAX_CLAIM = 1_000
+
+export class ClaimCalls {
+  readonly #calls = new Set<StoreCall<ClaimReply>>()
+  readonly #withdrawal = new AbortController()
+  /** How many calls of `next()` the claims will answer, if they are granted in full. */
+  #requested = 0
+  #wasAnswered = false
+  #hasBacklog = false
+
+  constructor(
+    readonly context: Context,
+    readonly inbox: Omit<Inbox<unknown>, 'queue' | 'readers'>,
+    readonly claimant: Claimant,
+    readonly waiter: Waiter,
+  ) {}
+
+  get isClaiming(): boolean {
+    return this.#calls.size > 0
+  }
+
+  /** The consumer holds a message, a claim is on its way, or a handler works. After a stop, handlers do not count. */
+  get isBusy(): boolean {
+    const { workload } = this.context
+    return workload.hasClaims || this.isClaiming || (workload.isOpen && workload.hasHandlers)
+  }
+
+  /** A claim was answered that was not withdrawn, so the store was read at least once. */
+  get wasAnswered(): boolean {
+    return this.#wasAnswered
+  }
+
+  /** The last claim was granted in full. */
+  get hasBacklog(): boolean {
+    return this.#hasBacklog
+  }
+
+  /** How many messages the next claim should request. */
+  get wanted(): number {
+    return this.context.workload.isOpen ? Math.min(this.claimant.demand - this.#requested, MAX_CLAIM) : 0
+  }
+
+  /** Sends a claim, and delivers its messages. Fulfils with `undefined` when the answer was lost for good. */
+  async send(max: number): Promise<ClaimReply | undefined> {
+    const { queue, options } = this.context
+    const { autoAck: take, leaseMs, label: consumer } = options
+    const { signal } = this.#withdrawal
+    if (this.#requested === 0) this.inbox.forgetCancels()
+    // Otherwise the claim could overtake the ack that makes room for it.
+    if (queue.backend.features.ordered) queue.settlements.flush()
+    const call = queue.send((driver, token) => driver.claim({ token, max, leaseMs, take, consumer, signal }))
+    const { sentAt } = call
+    this.#calls.add(call)
+    this.#requested += max
+    try {
+      const reply = await call.answer
+      this.#onReply(reply, max)
+      const granted = reply.claims.map((claim) => this.inbox.hold(claim, sentAt))
+      this.claimant.onAnswer(granted)
+      const delivering = this.inbox.deliver(granted)
+      // Deleted after the claims are held. Otherwise a stop in between sees neither the call nor its claims.
+      this.#calls.delete(call)
+      // More messages may be ready, and the hint has woken this consumer alone.
+      if (this.#hasBacklog) queue.hints.wakeNext()
+      queue.hints.expectDue(reply.nextDueMs)
+      await delivering
+      return reply
+    } catch (error) {
+      this.#calls.delete(call)
+      return this.#onNoReply(error, max)
+    } finally {
+      this.#requested -= max
+    }
+  }
+
+  /** Asks the store not to grant the claims, and awaits their answers for `boundMs` at most. */
+  withdraw(boundMs: number): void {
+    if (!this.isClaiming) return
+    this.#withdrawal.abort()
+    const { queue, options } = this.context
+    for (const call of this.#calls) {
+      // After the lease that the claim would grant, its answer is of no use.
+      const leaseEndsInMs = call.sentAt + options.leaseMs - queue.clock.now()
+      call.limit(Math.min(Math.max(0, leaseEndsInMs), boundMs))
+    }
+  }
+
+  #onReply({ claims, losses, withdrawn = false }: ClaimReply, max: number): void {
+    this.#wasAnswered ||= !withdrawn
+    // With two claims on their way, the hint may have caused the other one.
+    if (!withdrawn && this.#calls.size === 1) this.waiter.onClaimEnded(true)
+    this.#hasBacklog = claims.length >= max
+    if (losses) this.context.queue.reportLosses(losses)
+  }
+
+  #onNoReply(error: unknown, max: number): undefined {
+    const { workload, reporter } = this.context
+    this.claimant.onAnswer()
+    this.waiter.onClaimEnded(false)
+    if (!workload.isOpen) reporter.onAbandoned(max)
+    else if (!(error instanceof TokenExpiredError)) throw error
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Takes over the claims that the store grants, decodes their messages, and hands them to the waiting readers in order.
+ */
+import type { Claim } from '../../contract/driver.js'
+import { DecodeError } from '../../contract/errors.js'
+import type { Channel } from '../async/channel.js'
+import { DeliveryHandle } from '../claims/delivery.js'
+import { type Context, HeldClaim } from '../claims/held-claim.js'
+import type { Renewals } from '../claims/renewals.js'
+import { describeReason } from '../reporting/describe.js'
+import { decode } from '../store/messages.js'
+import type { OpenQueue } from '../store/open-queue.js'
+
+export class Inbox<T> {
+  /** Messages that were cancelled while a claim was on its way. The claim may have granted them. */
+  readonly #cancelled = new Set<string>()
+
+  constructor(
+    readonly context: Context,
+    readonly queue: OpenQueue<T>,
+    readonly renewals: Renewals,
+    readonly readers: Channel<DeliveryHandle<T>>,
+  ) {}
+
+  get expectsCancels(): boolean {
+    return this.#cancelled.size > 0
+  }
+
+  /** The answer to a renewal says whether the message was cancelled. */
+  onCancelHint(id: string): void {
+    this.#cancelled.add(id)
+    void this.renewals.renewNow(this.context.workload.claims.filter(({ claim }) => claim.id === id))
+  }
+
+  /** Call it while no claim is on its way. A later claim cannot grant a message that was cancelled before it. */
+  forgetCancels(): void {
+    if (this.expectsCancels) this.#cancelled.clear()
+  }
+
+  hold(claim: Claim, sentAt: number): HeldClaim {
+    const held = new HeldClaim(claim, this.context, sentAt)
+    this.renewals.watch(held)
+    return held
+  }
+
+  async deliver(granted: readonly HeldClaim[]): Promise<void> {
+    const { workload, reporter } = this.context
+    if (!workload.isOpen) return releaseNewestFirst(granted)
+    if (granted.length > 0 && reporter.events.isObserved) reporter.emit({ type: 'claimed', count: granted.length })
+    for (const held of granted) {
+      try {
+        const payload = decode(this.queue, held.claim.bytes)
+        // Awaits only an asynchronous schema. Otherwise all messages are delivered in this turn.
+        this.#deliverOne(held, payload instanceof Promise ? await payload : payload)
+      } catch (error) {
+        this.#onPoison(held, error)
+      }
+    }
+  }
+
+  #deliverOne(held: HeldClaim, payload: T): void {
+    if (!held.isHeld) return
+    if (this.readers.demand === 0 || held.isStopping || held.isLeaseOverdue) return held.release()
+    held.onDecoded(payload)
+    const { id, attempt } = held.claim
+    const { reporter } = this.context
+    if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })
+    if (this.expectsCancels && this.#cancelled.delete(id)) void this.renewals.renewNow([held])
+    this.readers.push(new DeliveryHandle(held, this.renewals, payload))
+  }
+
+  #onPoison(held: HeldClaim, cause: unknown): void {
+    const { id } = held.claim
+    const error = new DecodeError(`message ${id} cannot be decoded: ${describeReason(cause)}`, { cause })
+    this.context.reporter.emit({ type: 'decode-failed', id, error })
+    held.revoke({ kind: 'dead-letter', reason: describeReason(error) })
+  }
+}
+
+export function releaseNewestFirst(claims: readonly HeldClaim[]): void {
+  for (const claim of claims.toReversed()) claim.release()
+}

@@ -1,0 +1,43 @@
+/**
+ * Reports a stall: user code holds a message, and nothing was settled for a while. A busy handler or loop is no stall.
+ */
+import type { Timer } from '../async/clock.js'
+import type { Context } from '../claims/held-claim.js'
+
+/** How soon the first settlement should follow the first value that a pipeline emits. */
+const FIRST_SETTLEMENT_MS = 500
+
+export class StallWatch {
+  #reportedAt = Number.NEGATIVE_INFINITY
+  #firstSettlement: Timer | undefined
+
+  constructor(readonly context: Context) {}
+
+  check(now: number, silentMs = this.context.options.leaseMs): void {
+    const { workload, reporter } = this.context
+    if (workload.hasHandlers || now - this.#quietSince < silentMs) return
+    const oldest = workload.claims.find(({ isLeftAlone }) => isLeftAlone)
+    if (!oldest) return
+    this.#reportedAt = now
+    reporter.emit({ type: 'stalled', oldestUnsettledId: oldest.claim.id })
+  }
+
+  /** User code has passed a message on without settling it. If it settles nothing soon, the stall is reported early. */
+  expectSettlement(): void {
+    const { queue, workload, reporter } = this.context
+    const { acked, requeued, deadLettered } = reporter.summary
+    if (this.#firstSettlement || !workload.isOpen || acked + requeued + deadLettered > 0) return
+    const seenAt = queue.clock.now()
+    this.#firstSettlement = queue.clock.after(FIRST_SETTLEMENT_MS, () => {
+      if (this.#quietSince <= seenAt) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
+    })
+  }
+
+  stop(): void {
+    this.#firstSettlement?.stop()
+  }
+
+  get #quietSince(): number {
+    return Math.max(this.#reportedAt, this.context.reporter.progressedAt)
+  }
+}

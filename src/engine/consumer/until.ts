@@ -1,0 +1,57 @@
+/**
+ * Ends a source when its queue is empty: the option `until`, and the sink `drain`.
+ */
+import type { ClaimReply } from '../../contract/driver.js'
+import type { Context } from '../claims/held-claim.js'
+import type { ClaimCalls } from './claim-calls.js'
+import type { Drain } from './drain.js'
+
+export interface Ending {
+  /** Ends the source together with the others of this drain. */
+  readonly drain?: Drain | undefined
+  /** Ends the source at the first claim that grants less than it wants, whatever the queue holds. */
+  readonly triesOnce?: boolean
+}
+
+export class Until {
+  /** `Drain.endings` when the last claim went out. */
+  #endingsBefore = 0
+
+  constructor(
+    readonly context: Context,
+    readonly calls: ClaimCalls,
+    readonly ending: Ending,
+    readonly stop: () => void,
+  ) {
+    ending.drain?.join(calls.waiter, stop)
+  }
+
+  /** The source would end if its queue were empty. */
+  get isWatching(): boolean {
+    return this.context.options.until !== undefined && !this.calls.isBusy
+  }
+
+  onClaim(): void {
+    this.#endingsBefore = this.ending.drain?.onClaim(this.calls.waiter) ?? 0
+  }
+
+  /** Call it after a short reply. Stops a source that has reached its end. Returns true when another claim must tell. */
+  async mustClaimAgain(reply: ClaimReply): Promise<boolean> {
+    const { drain, triesOnce } = this.ending
+    if (!triesOnce) {
+      if (!this.isWatching) return false
+      // A paused queue grants nothing, but may hold messages, and so does one at a limit.
+      const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
+      if (mayHoldMore && !(await this.#isEmpty())) return false
+    }
+    if (drain) return drain.onEmpty(this.calls.waiter, this.#endingsBefore)
+    this.stop()
+    return false
+  }
+
+  async #isEmpty(): Promise<boolean> {
+    const { queue, options } = this.context
+    const { ready, delayed, claimed } = await queue.request((driver) => driver.stats())
+    return !this.calls.isBusy && ready + (options.until === 'idle' ? delayed + claimed : 0) === 0
+  }
+}

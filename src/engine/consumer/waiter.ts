@@ -1,0 +1,67 @@
+/**
+ * Lets a claim loop sleep until it has a reason to claim again.
+ *
+ * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
+ */
+import type { Timer } from '../async/clock.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { AnyQueue } from '../claims/context.js'
+
+/** How soon a source with `until` claims again. No hint tells it that another consumer has settled its last message. */
+const POLL_MS = 200
+
+export class Waiter {
+  #resumed: Deferred<void> | undefined
+  #hasUnusedHint = false
+  #pollTimer: Timer | undefined
+
+  constructor(readonly queue: AnyQueue) {}
+
+  /** Messages may be ready. */
+  wake(): void {
+    this.#hasUnusedHint = true
+    this.resume()
+  }
+
+  resume(): void {
+    this.#resumed?.resolve()
+  }
+
+  /** A claim was answered, or has ended without an answer. */
+  onClaimEnded(hasRead: boolean): void {
+    this.#hasUnusedHint = !hasRead
+  }
+
+  passHintOn(): void {
+    if (this.#hasUnusedHint) this.queue.hints.wakeNext()
+    this.#hasUnusedHint = false
+  }
+
+  untilThrottleOpens(): Promise<void> {
+    // A consumer without this throttle may have room for the message.
+    this.passHintOn()
+    this.#resumed = deferred()
+    return this.#resumed.promise
+  }
+
+  async untilHint({ polls }: { readonly polls: boolean }): Promise<void> {
+    const { hints, clock } = this.queue
+    this.#resumed = deferred()
+    hints.waiting.add(this)
+    // The wait varies. Otherwise one of two consumers always claims first, also what its filter sends back to the other.
+    if (polls) this.#pollTimer = clock.after(POLL_MS * (1 - clock.random() / 2), () => this.wake())
+    await this.#resumed.promise
+    this.#leave()
+  }
+
+  /** Ends the wait at once. */
+  stop(): void {
+    this.#leave()
+    this.resume()
+  }
+
+  #leave(): void {
+    this.#pollTimer?.stop()
+    this.queue.hints.waiting.delete(this)
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * Counts how the messages of one consumer end, and sends its events and warnings.
+ */
+import type { LeaseLostError } from '../../contract/errors.js'
+import {
+  type Failure,
+  NOTHING_RELEASED,
+  type SettledAs,
+  type SourceEvent,
+  type Summary,
+} from '../../contract/events.js'
+import { callObserver, type EventSink } from './events.js'
+import type { Warnings } from './warnings.js'
+
+export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
+
+/** Adds up summaries, number by number. */
+export function addUp<N extends string>(nothing: Record<N, number>, accounts: readonly Record<N, number>[]) {
+  const sum = { ...nothing }
+  for (const name of Object.keys(sum) as N[]) for (const account of accounts) sum[name] += account[name]
+  return sum
+}
+
+export class Reporter {
+  readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
+  #progressedAt: number
+
+  constructor(
+    readonly warnings: Warnings,
+    readonly events: EventSink,
+    readonly onFailure: ((failure: Failure) => void) | undefined,
+  ) {
+    this.#progressedAt = warnings.clock.now()
+  }
+
+  get summary(): Summary {
+    return this.#counts
+  }
+
+  /** When the last message was settled, or its handler has reported progress. */
+  get progressedAt(): number {
+    return this.#progressedAt
+  }
+
+  /** Emits an event. When nobody listens, it becomes a warning of the process. */
+  emit(event: SourceEvent): void {
+    if (!this.events.emit(event)) this.warnings.warn(event)
+  }
+
+  onError(error: unknown): void {
+    this.emit({ type: 'error', error })
+  }
+
+  onFailed(failure: Omit<Failure, 'queue'>): void {
+    const full = { queue: this.warnings.queue, ...failure }
+    const { onFailure } = this
+    if (onFailure) callObserver(() => onFailure(full))
+    const isHeard = this.events.emit({ type: 'failed', ...full })
+    if (!isHeard && !onFailure) this.warnings.warn({ type: 'failed', ...full })
+  }
+
+  onProgress(id: string, value: unknown): void {
+    this.#progressedAt = this.warnings.clock.now()
+    this.emit({ type: 'progress', id, value })
+  }
+
+  onSettled(id: string, as: SettledAs, isAfterStop: boolean): void {
+    const counts = this.#counts
+    this.#progressedAt = this.warnings.clock.now()
+    if (as === 'acked') counts.acked += 1
+    else if (as === 'requeued') counts.requeued += 1
+    else if (as === 'dead-lettered') counts.deadLettered += 1
+    else if (as === 'released') counts.released += 1
+    if (isAfterStop && as !== 'released') counts.settledDuringGrace += 1
+    if (this.events.isObserved) this.events.emit({ type: 'settled', id, as })
+  }
+
+  onLost(id: string, why: LeaseLostError['why'], isAfterStop: boolean): void {
+    this.#counts.lost += 1
+    if (isAfterStop && why !== 'taken') this.#counts.abandoned += 1
+    this.emit({ type: why === 'taken' ? 'lease-lost' : 'lease-expired', id })
+  }
+
+  /** The store did not confirm a settlement in time. */
+  onUnknown(error: unknown, isAfterStop: boolean): void {
+    this.#counts[isAfterStop ? 'abandoned' : 'lost'] += 1
+    this.onError(error)
+  }
+
+  /** The store may have granted so many messages, and its answer came too late for a stop. */
+  onAbandoned(count: number): void {
+    this.#counts.abandoned += count
+  }
+}

@@ -88,7 +88,7 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
     const total = plan.queues.reduce((sum, queue) => sum + queue.messages + queue.outcomes, 0)
     let done = 0
     signal.throwIfAborted()
-    for await (const step of store.convert(plan.queues)) {
+    for await (const step of store.convert(plan.queues, signal)) {
       // An old process may have added messages after they were counted.
       done = Math.min(total, done + step.done)
       renamed += step.renamed

@@ -33,7 +33,7 @@ export interface OldStore {
   /** Changes nothing. `undefined` if all of the store has today's format. */
   inspect(): Promise<Found | undefined>
   /** The caller may stop after any step. The next call goes on from what the store holds. */
-  convert(queues: readonly FoundQueue[]): AsyncIterable<Step> | Iterable<Step>
+  convert(queues: readonly FoundQueue[], signal: AbortSignal): AsyncIterable<Step>
 }
 
 export function isReserved(queue: string): boolean {

@@ -195,6 +195,21 @@ describe('an old SQLite file', () => {
     expect(await payloadsOf(store.backend(), 'bare')).toEqual(['plain', 'committed'])
   })
 
+  it('is upgraded in the short moments in which a busy process leaves the lock free', async () => {
+    const { store, database } = await oldFile()
+    const backend = store.backend()
+    const { connection } = backend
+    const open = connection.open.bind(connection)
+    let tries = 0
+    database.exec('BEGIN IMMEDIATE')
+    vi.spyOn(connection, 'open').mockImplementation(() => {
+      if (++tries === 20) database.exec('COMMIT')
+      return open()
+    })
+    expect(await upgrade(backend)).toMatchObject({ from: 2 })
+    expect(tries).toBe(20)
+  })
+
   it('keeps the tables and views of the application', async () => {
     const { store, database } = await oldFile()
     database.exec(`CREATE TABLE orders (id); INSERT INTO orders VALUES (1);

@@ -64,5 +64,5 @@ export const deadLetter: typeof deadLetterByRule & BareDeadLetter = <T>(options:
   checkOptions(options, 'deadLetter', deadLetterOptions)
   if (options.to !== undefined || options.when !== undefined) return deadLetterByRule(options)
   // No failure gets past this policy, so it replaces those before it. A circuit breaker still counts.
-  return policyOperator('deadLetter', ({ observers = [] }) => ({ observers, isFinal: true }))
+  return policyOperator('deadLetter', ({ circuits = [] }) => ({ circuits, isFinal: true }))
 }

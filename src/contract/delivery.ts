@@ -28,6 +28,8 @@ export interface RequeueOptions {
  * A message that you have received. Settle it with `ack`, `fail`, `requeue`, `deadLetter`, `release` or `forward`. A handler
  * of `mergeMap` need not: its end settles the message.
  *
+ * The methods need no `this`, so a handler may take them apart: `({ payload, ack }) => …`.
+ *
  * Millrace renews the lease until then, for `maxLeaseMs` at most. So nobody else gets the message.
  *
  * Each settlement fulfils with a {@link Settlement} when the store has answered. It rejects with `SettlementUnknownError`
@@ -36,6 +38,8 @@ export interface RequeueOptions {
  */
 export interface Delivery<T> extends AsyncDisposable {
   readonly id: string
+  /** The name of its queue. */
+  readonly queue: string
   readonly payload: T
   /** From 1. Rises when an attempt fails or its lease ends, and never otherwise. */
   readonly attempt: number

@@ -53,7 +53,7 @@ export type SourceEvent =
   | { readonly type: 'claimed'; readonly count: number }
   | { readonly type: 'delivered'; readonly id: string; readonly attempt: number }
   | { readonly type: 'settled'; readonly id: string; readonly as: SettledAs }
-  /** The engine released a message, because its consumer was stopped. */
+  /** The engine released a message, because its consumer was stopped, say. */
   | { readonly type: 'released'; readonly id: string }
   /** The backend says that this consumer does not hold the message any more. */
   | { readonly type: 'lease-lost'; readonly id: string }
@@ -74,6 +74,10 @@ export type SourceEvent =
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
   /** The handler has kept its message for `maxLeaseMs`. The lease is not renewed any more. */
   | { readonly type: 'stuck'; readonly id: string }
+  /** The handler has not ended within `graceMs` after it has lost its message. Its lane takes the next one. */
+  | { readonly type: 'given-up'; readonly id: string }
+  /** The message has lost its lease twice, and may kill its process. The consumer holds nothing else while it runs. */
+  | { readonly type: 'runs-alone'; readonly id: string }
   /** A `circuitBreaker` has opened after this failure: nothing is claimed for so long. */
   | { readonly type: 'circuit-opened'; readonly error: unknown; readonly halfOpenAfterMs: number }
   /** A message was done while the circuit was half open, so messages are claimed as before. */
@@ -82,5 +86,13 @@ export type SourceEvent =
   | { readonly type: 'reconnecting'; readonly error: unknown }
   | { readonly type: 'reconnected' }
   | { readonly type: 'error'; readonly error: unknown }
+
+/** A problem that no call rejects with. Each code comes once a minute at most for one queue object. */
+export interface MillraceWarning extends Error {
+  /** Such as `'MILLRACE_FAILED'`. */
+  readonly code: string
+  readonly queue: string
+  readonly event: SourceEvent
+}
 
 export const NOTHING_RELEASED: Released = { released: 0, settledDuringGrace: 0, abandoned: 0 }

@@ -3,6 +3,7 @@
  */
 import type { Codec } from './codec.js'
 import type { Backend, EnqueueStatus, Ephemeral, Limits, PerKey, Rate, Retention } from './driver.js'
+import type { MillraceWarning } from './events.js'
 import type { StandardSchemaV1 } from './schema.js'
 
 /**
@@ -74,8 +75,10 @@ export interface QueueOptions<T> {
    * Shared. A queue is ephemeral from its start or never: a change of that is refused with a `SettingsConflictError`.
    */
   readonly ephemeral?: boolean | Ephemeral
-  /** The name that `peek` shows for messages claimed through this object. Default: the queue's name and the process id. */
+  /** The name that `peek` shows for messages claimed through this object. Default: the host name and the process id. */
   readonly consumer?: string
+  /** Takes the warnings of this queue object, for a logger. Default: `process.emitWarning`. */
+  readonly onWarning?: (warning: MillraceWarning) => unknown
 }
 
 /** The shared settings, as `queue.configure()` changes them. */

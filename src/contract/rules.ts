@@ -83,6 +83,7 @@ const queueRules = {
   ttlMs: duration(1),
   whenExpired: oneOf('drop', 'dead-letter'),
   consumer: name,
+  onWarning: callable,
   ephemeral,
 }
 

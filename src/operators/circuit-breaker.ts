@@ -4,7 +4,7 @@ import type { Flow } from '../contract/flow.js'
 import { checkOptions, duration, integer } from '../contract/options.js'
 import type { Clock, Timer } from '../engine/async/clock.js'
 import { deliveriesOf } from '../engine/claims/delivery.js'
-import type { FailedDelivery } from '../engine/claims/failure.js'
+import type { CircuitPolicy } from '../engine/claims/failure.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
 import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
@@ -27,11 +27,11 @@ const RULES = { failures: integer(1, 10_000), windowMs: duration(1), halfOpenAft
  * keep their attempts, and other consumers can take them.
  *
  * - **Closed**, at first: messages are claimed as usual. After `failures` failures within `windowMs` the circuit opens.
- * - **Open**: nothing is claimed. Handlers at work go on. Claims that are on their way are released when they are answered.
+ * - **Open**: nothing is claimed. Handlers at work go on, but none begins or runs again: its message goes back uncounted.
  * - **Half open**, after `halfOpenAfterMs`: one message is claimed. If it is done, the circuit closes. If it fails, the circuit
  *   opens again. If it ends otherwise, because it was cancelled or released, say, the next message decides.
  *
- * The events `circuit-opened` and `circuit-closed` say so. If nobody listens, the process warns when the circuit opens.
+ * The events `circuit-opened` and `circuit-closed` say so. The process warns when the circuit opens.
  *
  * A failure is what the other policies call one, and they decide what happens to its message. A failure that a
  * `deadLetter({ when })` matches is the message's own fault, and does not count. Give the handler a `timeoutMs`: one that
@@ -52,9 +52,9 @@ export function circuitBreaker(
   for (const field of ['failures', 'windowMs', 'halfOpenAfterMs'] as const)
     if (options?.[field] === undefined) throw new InvalidOptionError(`circuitBreaker.${field}`, undefined, 'given')
   const circuit = new Circuit(options)
-  const observe = policyOperator('circuitBreaker', ({ observers = [], ...before }) => ({
+  const observe = policyOperator('circuitBreaker', ({ circuits = [], ...before }) => ({
     ...before,
-    observers: [...observers, circuit.onFailure],
+    circuits: [...circuits, circuit],
   }))
   return (source) => {
     const flow = asFlow(source)
@@ -70,7 +70,7 @@ export function circuitBreaker(
  *
  * The trial is the one message that is claimed while the circuit is half open.
  */
-class Circuit implements ClaimThrottle {
+class Circuit implements ClaimThrottle, CircuitPolicy {
   #state: 'closed' | 'open' | 'half-open' = 'closed'
   /** When the last attempts have failed. */
   #failedAt: number[] = []
@@ -84,7 +84,7 @@ class Circuit implements ClaimThrottle {
   #trialLoop: Claimant | undefined
   #trial: HeldClaim | undefined
   /** Why the trial has failed. */
-  #trialFailure: { readonly delivery: FailedDelivery; readonly error: unknown } | undefined
+  #trialFailure: { readonly error: unknown } | undefined
 
   constructor(readonly options: CircuitBreakerOptions) {}
 
@@ -108,14 +108,18 @@ class Circuit implements ClaimThrottle {
     void trial.whenOver().then(() => this.#judge(trial))
   }
 
-  readonly onFailure = (delivery: FailedDelivery, error: unknown): void => {
-    if (delivery.held === this.#trial) this.#trialFailure = { delivery, error }
+  onFailure(held: HeldClaim, error: unknown): void {
+    if (held === this.#trial) this.#trialFailure = { error }
     if (this.#state !== 'closed') return
     const { failures, windowMs } = this.options
-    const now = delivery.held.queue.clock.now()
+    const now = held.queue.clock.now()
     this.#failedAt = [...this.#failedAt, now].slice(-failures)
     const [first = now] = this.#failedAt
-    if (this.#failedAt.length === failures && now - first <= windowMs) this.#open(delivery, error)
+    if (this.#failedAt.length === failures && now - first <= windowMs) this.#open(held, error)
+  }
+
+  holdsBack(held: HeldClaim): boolean {
+    return this.#state !== 'closed' && held !== this.#trial
   }
 
   /** Returns whether a value may go on to the handler. Releases its messages if the circuit has opened since their claim. */
@@ -131,15 +135,16 @@ class Circuit implements ClaimThrottle {
     return this.#state === 'half-open' && !this.#trialLoop ? 1 : 0
   }
 
-  #judge({ isSeen, endedAs }: HeldClaim): void {
+  #judge(trial: HeldClaim): void {
+    const { isSeen, endedAs } = trial
     const failure = this.#trialFailure
     // A filter may have settled the message before the handler. That says nothing about the work.
     if (isSeen && (endedAs === 'acked' || (endedAs === 'dead-lettered' && !failure))) this.#close()
-    else if (failure) this.#open(failure.delivery, failure.error)
+    else if (failure) this.#open(trial, failure.error)
     else this.#resumeLoops()
   }
 
-  #open({ held: { queue, reporter } }: FailedDelivery, error: unknown): void {
+  #open({ queue, reporter }: HeldClaim, error: unknown): void {
     const { halfOpenAfterMs } = this.options
     this.#state = 'open'
     this.#failedAt = []

@@ -37,9 +37,9 @@ export function changeDeliveries<T, R, A>(
     try {
       const answer = compute(delivery, index)
       if (!isThenable(answer)) return apply(delivery, answer)
-      return Promise.resolve(answer)
-        .then((value) => apply(delivery, value))
-        .catch(onError)
+      const applied = Promise.resolve(answer).then((value) => apply(delivery, value))
+      // A function that never answers must not keep a lane waiting.
+      return delivery.held.whileLive(applied.catch(onError))
     } catch (error) {
       return onError(error)
     }

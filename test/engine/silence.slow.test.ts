@@ -16,6 +16,7 @@ function warnedOf(what: string): Promise<Warned> {
 describe('a program that listens to nothing', () => {
   it.each([
     ['a failure', 'MILLRACE_FAILED'],
+    ['a failure with events', 'MILLRACE_FAILED'],
     ['bytes that cannot be decoded', 'MILLRACE_DEAD_LETTER'],
   ])('gets one warning about %s, with the cause', async (what, code) => {
     const { warnings } = await warnedOf(what)
@@ -23,8 +24,8 @@ describe('a program that listens to nothing', () => {
     for (const part of ['orders', 'order-1', 'out of paper']) expect(warnings[0]?.message).toContain(part)
   })
 
-  it.each(['a failure with a report', 'a failure with events'])('gets no warning about %s', async (what) => {
-    expect((await warnedOf(what)).warnings).toEqual([])
+  it('gets no warning about a failure that onFailure takes', async () => {
+    expect((await warnedOf('a failure with a report')).warnings).toEqual([])
   })
 
   it.each(['redis', 'etcd'])('gets one warning about a wrong port of %s, with the cause', async (backend) => {

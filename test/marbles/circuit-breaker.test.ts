@@ -88,7 +88,8 @@ describe('circuitBreaker', () => {
           1,
         ),
       )
-      expectObservable(handled, '^ 40ms !').toBe('26ms cxy', { c: 'c', x: 'de', y: 'fg' })
+      // The circuit opens before b runs alone. So b is the first trial and fails, and c is the second.
+      expectObservable(handled, '^ 60ms !').toBe('50ms cxy', { c: 'c', x: 'de', y: 'fg' })
     }))
 
   it('is shared by all pipelines with the same operator', () =>

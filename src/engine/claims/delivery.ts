@@ -28,6 +28,7 @@ interface Passage {
   readonly failure?: { readonly error: unknown }
 }
 
+/** Its methods for user code are fields, so that `({ ack }) => ack()` works. */
 export class DeliveryHandle<T> implements Delivery<T> {
   constructor(
     readonly held: HeldClaim,
@@ -38,6 +39,9 @@ export class DeliveryHandle<T> implements Delivery<T> {
 
   get policies(): Policies {
     return this.passage.policies ?? NO_POLICIES
+  }
+  get queue(): string {
+    return this.held.queue.name
   }
   get id(): string {
     return this.held.claim.id
@@ -73,21 +77,21 @@ export class DeliveryHandle<T> implements Delivery<T> {
     return this.held.isSettled
   }
 
-  async ack(result?: unknown): Promise<Settlement> {
+  ack = async (result?: unknown): Promise<Settlement> => {
     return this.held.settle(result === undefined ? ACK : { kind: 'ack', result: encodeResult(result) })
   }
 
-  ackIn(connection: object, result?: unknown): Settlement {
+  ackIn = (connection: object, result?: unknown): Settlement => {
     const settlement = ackIn(this.held, connection, result === undefined ? undefined : encodeResult(result))
     if (settlement === 'settled') void this.renewals.confirm(this.held)
     return settlement
   }
 
-  async fail(error: unknown): Promise<Settlement> {
+  fail = async (error: unknown): Promise<Settlement> => {
     return fail(this, error)
   }
 
-  async requeue(options: RequeueOptions = {}): Promise<Settlement> {
+  requeue = async (options: RequeueOptions = {}): Promise<Settlement> => {
     checkOptions(options, 'requeue', REQUEUE_RULES)
     const { delayMs = 0, reason, countAttempt = true } = options
     return this.held.settle({
@@ -98,25 +102,25 @@ export class DeliveryHandle<T> implements Delivery<T> {
     })
   }
 
-  async deadLetter(reason: unknown): Promise<Settlement> {
+  deadLetter = async (reason: unknown): Promise<Settlement> => {
     return this.held.settle({ kind: 'dead-letter', reason: describeReason(reason) })
   }
 
-  async release(): Promise<Settlement> {
+  release = async (): Promise<Settlement> => {
     return this.held.settle(RELEASE)
   }
 
-  async forward<U>(to: ForwardTarget<U>, payload: U, options?: EnqueueOptions): Promise<Settlement> {
+  forward = async <U>(to: ForwardTarget<U>, payload: U, options?: EnqueueOptions): Promise<Settlement> => {
     checkOptions(options, 'forward', enqueueOptions)
     return this.held.settleAfter(() => forwardCommand(this.held, to, { ...options, payload }))
   }
 
-  async extend(ms: number): Promise<'extended' | 'stale' | 'capped'> {
+  extend = async (ms: number): Promise<'extended' | 'stale' | 'capped'> => {
     duration(1)(ms, 'extend.ms')
     return this.renewals.extend(this.held, ms)
   }
 
-  progress(value?: unknown): void {
+  progress = (value?: unknown): void => {
     this.renewals.heartbeat(this.held, value === undefined ? undefined : encodeResult(value))
     this.held.reporter.onProgress(this.id, value)
   }
@@ -135,9 +139,16 @@ export class DeliveryHandle<T> implements Delivery<T> {
     await settling.catch((error) => held.reporter.onError(error))
   }
 
+  /** No handler may begin: a circuit has opened since the claim, or another handler has thrown a `RetryAfter`. */
+  get isHeldBack(): boolean {
+    const { held } = this
+    return held.isCoolingDown || (this.policies.circuits?.some((circuit) => circuit.holdsBack(held)) ?? false)
+  }
+
   /** As `HeldClaim.tryDeliver`. A delivery that has failed on its way now follows the failure policies. */
   tryDeliver(): boolean {
     const { failure } = this.passage
+    if (!failure && this.isHeldBack) this.held.release()
     if (!failure) return this.held.tryDeliver()
     fail(this, failure.error).catch((error) => this.held.reporter.onError(error))
     return false

@@ -23,14 +23,20 @@ export interface DeadLetterRule {
   readonly to: ForwardTarget<never> | undefined
 }
 
+export interface CircuitPolicy {
+  /** Called for each failure for which no `deadLetter({ when })` blames the message. */
+  onFailure(held: HeldClaim, error: unknown): void
+  /** Whether no handler may begin to work on this message now. */
+  holdsBack(held: HeldClaim): boolean
+}
+
 /** The failure policies that a delivery has passed. Of two `retryInPlace`, say, the one nearer to the handler counts. */
 export interface Policies {
   /** The rule nearest to the handler comes first. */
   readonly deadLetters?: readonly DeadLetterRule[]
   readonly inPlace?: Backoff & { readonly times: number }
   readonly later?: Backoff | RetryDelay
-  /** Called for each failure for which no `deadLetter({ when })` blames the message. */
-  readonly observers?: readonly ((delivery: FailedDelivery, error: unknown) => void)[]
+  readonly circuits?: readonly CircuitPolicy[]
   /** The queue that gets messages without an attempt left. */
   readonly exhaustedTo?: ForwardTarget<never>
   /** Without `later`, the first attempt that fails is the last. */
@@ -69,7 +75,7 @@ export async function decide(delivery: FailedDelivery, error: unknown, run?: num
   if (isCancelled(held)) return { kind: 'release' }
   for (const { when, to } of policies.deadLetters ?? [])
     if (await callPolicy(delivery, () => when(error, delivery))) return { kind: 'dead-letter', to }
-  for (const observe of policies.observers ?? []) observe(delivery, error)
+  for (const circuit of policies.circuits ?? []) circuit.onFailure(held, error)
   const { times = 0, baseMs = 0, ...backoff } = policies.inPlace ?? {}
   if (run !== undefined && run <= times && held.isHeld && !held.isStopping)
     return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.queue.clock.random()) }

@@ -8,9 +8,10 @@
  * Two facts beside the state change what a settlement answers. *Seen*: user code has the message. *Revoked*: the engine has
  * taken it away from user code.
  */
+import { hasLines } from '../../contract/checks.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
-import { type CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
+import { CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import type { Timer } from '../async/clock.js'
@@ -25,6 +26,9 @@ import type { Workload } from './workload.js'
 const ROUNDING_MS = 3
 
 export type AbortReason = CancelledError | LeaseLostError | MessageCancelledError
+
+/** Makes a lane stop waiting for its handler: the consumer has closed, or the handler has outlasted its grace. */
+export type GiveUp = (why: 'closed' | 'hung') => void
 
 export type Context = ClaimContext<HeldClaim>
 
@@ -50,7 +54,9 @@ export class HeldClaim {
   #controller: AbortController | undefined
   #over: Deferred<void> | undefined
   #handlers = 0
-  #giveUp: (() => void) | undefined
+  #giveUp: GiveUp | undefined
+  #grace: Timer | undefined
+  #coolsDownUntil = 0
   readonly #requestTimer: Timer | undefined
 
   constructor(
@@ -88,6 +94,15 @@ export class HeldClaim {
   /** User code holds the message, and no body of a loop works on it. */
   get isLeftAlone(): boolean {
     return this.#isSeen && this.isHeld && !this.#isInLoop
+  }
+
+  get hasHandlers(): boolean {
+    return this.#handlers > 0
+  }
+
+  /** The handler of a neighbour has thrown a `RetryAfter` that holds for this message too. */
+  get isCoolingDown(): boolean {
+    return this.#coolsDownUntil > 0 && this.queue.clock.now() < this.#coolsDownUntil
   }
 
   /** The consumer of this claim was stopped. */
@@ -167,26 +182,38 @@ export class HeldClaim {
     this.#isInLoop = isInLoop
   }
 
-  /** A handler begins. `giveUp` makes its lane stop waiting for it. */
-  beginWork(giveUp: () => void): void {
+  /** Settles as the answer of user code does. Fulfils with `undefined` if the claim ends first. */
+  whileLive<A>(answer: Promise<A>): Promise<A | undefined> {
+    return Promise.race([answer, this.whenOver() as Promise<undefined>])
+  }
+
+  beginWork(giveUp: GiveUp): void {
     const others = this.#giveUp
-    this.#giveUp = others ? () => void [others(), giveUp()] : giveUp
+    this.#giveUp = others ? (why) => void [others(why), giveUp(why)] : giveUp
     this.#handlers += 1
     this.#workload.onHandlerBegan(this, this.isOver)
   }
 
   endWork(): void {
     this.#handlers -= 1
-    this.#workload.onHandlerEnded(this, this.isOver && this.#handlers === 0)
+    this.#workload.onHandlerEnded(this, this.#leaveIfDone())
   }
 
-  giveUpWork(): void {
-    this.#giveUp?.()
+  giveUpWork(why: 'closed' | 'hung'): void {
+    this.#grace?.stop()
+    this.#giveUp?.(why)
   }
 
+  /** Aborts the signal. User code that ignores it loses the message and its lane after the grace. A stop has its own. */
   abort(reason: AbortReason): void {
     if (this.#abortReason) return
     this.#abortReason = reason
+    if (!(reason instanceof CancelledError) && (this.isHeld || this.hasHandlers)) {
+      this.#grace = this.queue.clock.after(this.options.graceMs, () => {
+        this.release()
+        this.giveUpWork('hung')
+      })
+    }
     this.#controller?.abort(reason)
   }
 
@@ -287,6 +314,7 @@ export class HeldClaim {
   async #send(command: Command): Promise<Settlement> {
     this.#state = 'settling'
     const isAfterStop = this.isStopping
+    if (command.kind === 'release' && command.restMs) this.#beginCooldown(command.restMs)
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(forClaim(command, this.claim))
@@ -308,6 +336,16 @@ export class HeldClaim {
     }
     this.#onSettled(endOf(result.state, command), isAfterStop)
     return 'settled'
+  }
+
+  /** The store holds back the messages of the key, or of the queue. It cannot hold back those that are claimed already. */
+  #beginCooldown(ms: number): void {
+    const { clock, settings } = this.queue
+    const key = settings && hasLines(settings) ? this.claim.key : undefined
+    const until = clock.now() + ms
+    for (const other of this.#workload.claims) {
+      if (key === undefined || other.claim.key === key) other.#coolsDownUntil = Math.max(other.#coolsDownUntil, until)
+    }
   }
 
   #onSettled(as: SettledAs, isAfterStop: boolean): void {
@@ -346,7 +384,14 @@ export class HeldClaim {
     this.#requestTimer?.stop()
     this.#over?.resolve()
     report?.()
-    this.#workload.onClaimEnded(this, this.#handlers === 0)
+    this.#workload.onClaimEnded(this, this.#leaveIfDone())
+  }
+
+  /** Returns whether the claim and its handlers have all ended. */
+  #leaveIfDone(): boolean {
+    if (!this.isOver || this.hasHandlers) return false
+    this.#grace?.stop()
+    return true
   }
 }
 

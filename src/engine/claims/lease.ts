@@ -49,6 +49,11 @@ export class Lease {
     return this.#grantedAt + leaseMs - Math.min(leaseMs / 10, 1_000)
   }
 
+  /** When `maxLeaseMs` is over, unless a heartbeat comes first. */
+  get capsAt(): number {
+    return this.#aliveAt + this.#terms.maxLeaseMs
+  }
+
   /** `maxLeaseMs` is over, so the lease is not renewed any more. */
   get isCapped(): boolean {
     return this.#isCapped
@@ -76,13 +81,9 @@ export class Lease {
 
   /** Caps the lease if `maxLeaseMs` has passed since the last heartbeat. Returns true only the first time. */
   capIfSilent(now: number): boolean {
-    if (this.#isCapped || now - this.#aliveAt < this.#terms.maxLeaseMs) return false
+    if (this.#isCapped || now < this.capsAt) return false
     this.#isCapped = true
     return true
-  }
-
-  mayLastUntil(at: number): boolean {
-    return at <= this.#aliveAt + this.#terms.maxLeaseMs
   }
 
   /** Renewals must not end the lease before this instant. */

@@ -48,7 +48,7 @@ export class Renewals {
     const { lease } = claim
     const until = this.#now + ms
     if (claim.loseIfOverdue() || !claim.isHeld) return 'stale'
-    if (!lease.mayLastUntil(until)) return 'capped'
+    if (until > lease.capsAt) return 'capped'
     lease.keepUntil(until)
     try {
       // Waits no longer than the present lease. After it, the answer cannot save the claim.
@@ -105,6 +105,7 @@ export class Renewals {
     const due: HeldClaim[] = []
     for (const held of workload.claims) {
       const { lease, claim } = held
+      if (held.isOver) this.#watchHandler(held, now)
       if (!held.isHeld || held.loseIfOverdue()) continue
       if (lease.capIfSilent(now)) reporter.emit({ type: 'stuck', id: claim.id })
       if (lease.isCapped || lease.dueAt > now + 1) this.watch(held)
@@ -113,6 +114,13 @@ export class Renewals {
     // If this renewal fails, another one must follow before the lease ends.
     for (const { lease } of due) this.#setAlarm(Math.min(lease.deadline, now + options.leaseMs / 6))
     void this.renewNow(due)
+  }
+
+  /** A handler may hang after it has settled its message. No lease ends then, so `maxLeaseMs` and the grace bound it. */
+  #watchHandler(held: HeldClaim, now: number): void {
+    const givesUpAt = held.lease.capsAt + this.#context.options.graceMs
+    if (now >= givesUpAt) held.giveUpWork('hung')
+    else this.#setAlarm(givesUpAt)
   }
 
   async #renew(

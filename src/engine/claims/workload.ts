@@ -39,6 +39,10 @@ export class Workload<Claim> {
     return this.#handlers > 0
   }
 
+  get size(): number {
+    return this.#claims.size
+  }
+
   /** A copy, in the order of the grants. */
   get claims(): Claim[] {
     return [...this.#claims]
@@ -59,8 +63,8 @@ export class Workload<Claim> {
     this.#onEnd(claim, isLast)
   }
 
-  onHandlerBegan(claim: Claim, isFirst: boolean): void {
-    if (isFirst) this.#claims.add(claim)
+  onHandlerBegan(claim: Claim, hasEnded: boolean): void {
+    if (hasEnded) this.#claims.add(claim)
     this.#handlers += 1
   }
 

@@ -50,10 +50,11 @@ export class ClaimCalls {
 
   /** How many messages the next claim should request. */
   get wanted(): number {
-    return this.context.workload.isOpen ? Math.min(this.claimant.demand - this.#requested, MAX_CLAIM) : 0
+    if (!this.context.workload.isOpen) return 0
+    return Math.min(this.claimant.demand - this.#requested, this.inbox.quarantine.room, MAX_CLAIM)
   }
 
-  /** Sends a claim, and delivers its messages. Fulfils with `undefined` when the answer was lost for good. */
+  /** Sends a claim, and delivers its messages. Fulfils with `undefined` if the reply was lost, or is out of date. */
   async send(max: number): Promise<ClaimReply | undefined> {
     const { queue, options } = this.context
     const { autoAck: take, leaseMs, label: consumer } = options
@@ -76,8 +77,7 @@ export class ClaimCalls {
       // More messages may be ready, and the hint has woken this consumer alone.
       if (this.#hasBacklog) queue.hints.wakeNext()
       queue.hints.expectDue(reply.nextDueMs)
-      await delivering
-      return reply
+      return (await delivering) ? reply : undefined
     } catch (error) {
       this.#calls.delete(call)
       return this.#onNoReply(error, max)

@@ -59,7 +59,7 @@ export class ClaimLoop {
 
   async #claim(): Promise<void> {
     const { calls, until } = this
-    const { queue, workload } = this.context
+    const { queue, options, workload } = this.context
     // Waits for the end of this turn, so that one claim serves all lanes that become free in it.
     await undefined
     if (calls.wanted <= 0) return
@@ -69,7 +69,8 @@ export class ClaimLoop {
     until.onClaim()
     calls.claimant.onClaim(max)
     const reply = await calls.send(max)
-    const isShort = reply && reply.claims.length < max && reply.nextDueMs !== 0
+    const isShort = reply !== undefined && reply.claims.length < max && reply.nextDueMs !== 0
+    if (options.until && workload.isOpen) calls.claimant.setExhausted(isShort)
     if (!isShort || !workload.isOpen) return
     const wasWatching = until.isWatching
     if (await until.mustClaimAgain(reply)) return

@@ -5,6 +5,7 @@
  *   throttles.ts              lets operators hold claims back
  *   claim-calls.ts            the claims on their way to the store
  *   inbox.ts                  decodes the granted messages, and delivers them to the readers
+ *   quarantine.ts             lets a message run alone that may kill its process
  *   ../claims/held-claim.ts   one claim, from its grant to its end
  *   ../claims/renewals.ts     renews the leases of held claims
  *   until.ts, drain.ts        end a source whose queue is empty
@@ -32,6 +33,7 @@ import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import { ClaimCalls } from './claim-calls.js'
 import { ClaimLoop } from './claim-loop.js'
 import { Inbox } from './inbox.js'
+import { Quarantine } from './quarantine.js'
 import { StallWatch } from './stalls.js'
 import { type StopOptions, Stopping } from './stopping.js'
 import { Claimant, type ClaimThrottle } from './throttles.js'
@@ -54,6 +56,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   readonly #context: Context
   readonly #readers = new Channel<DeliveryHandle<T>>()
   readonly #renewals: Renewals
+  readonly #quarantine: Quarantine
   readonly #calls: ClaimCalls
   readonly #until: Until
   readonly #loop: ClaimLoop
@@ -78,8 +81,10 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     this.#context = context
     this.stalls = new StallWatch(context)
     this.#renewals = new Renewals(context, (now) => this.stalls.check(now))
-    const inbox = new Inbox(context, queue, this.#renewals, this.#readers)
-    this.#calls = new ClaimCalls(context, inbox, new Claimant(throttles, this.#readers, waiter), waiter)
+    const claimant = new Claimant(throttles, this.#readers, waiter)
+    this.#quarantine = new Quarantine(context, claimant)
+    const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
+    this.#calls = new ClaimCalls(context, inbox, claimant, waiter)
     this.#until = new Until(context, this.#calls, downstream, () => void this.stop({}))
     // Throttles count on one claim at a time.
     this.#loop = new ClaimLoop(context, this.#calls, this.#until, throttles.length > 0 ? 1 : lanes, {
@@ -124,10 +129,12 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     else {
       const cancelled = new CancelledError(this.#phase(), { cause: options.reason })
       this.downstream.drain?.leave(waiter)
+      this.#calls.claimant.setExhausted(true)
       this.#stopping = new Stopping(this.#context, this.#calls, options)
       void this.#stopping.run(cancelled, () => this.#close(cancelled))
     }
     waiter.stop()
+    this.#quarantine.onProgress()
     this.#calls.withdraw(this.#stopping.graceMs + SETTLE_BOUND_MS)
     return this.closed
   }
@@ -152,6 +159,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** A claim or a handler has ended. */
   #onProgress(): void {
     this.downstream.drain?.onDeliveryEnded()
+    this.#quarantine.onProgress()
     if (this.#stopping) this.#stopping.onProgress()
     else if (this.#until.isWatching) this.#calls.waiter.wake()
   }
@@ -171,7 +179,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     this.#renewals.stop()
     this.stalls.stop()
     this.#context.queue.hints.leave(this)
-    for (const claim of this.#context.workload.claims) claim.giveUpWork()
+    for (const claim of this.#context.workload.claims) claim.giveUpWork('closed')
     const { released, settledDuringGrace, abandoned } = this.summary
     this.#closed.resolve({ released, settledDuringGrace, abandoned })
     const error = this.#error?.(cancelled)

@@ -10,6 +10,7 @@ import type { Renewals } from '../claims/renewals.js'
 import { describeReason } from '../reporting/describe.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
+import { isSuspect, type Quarantine } from './quarantine.js'
 
 export class Inbox<T> {
   /** Messages that were cancelled while a claim was on its way. The claim may have granted them. */
@@ -19,6 +20,7 @@ export class Inbox<T> {
     readonly context: Context,
     readonly queue: OpenQueue<T>,
     readonly renewals: Renewals,
+    readonly quarantine: Quarantine,
     readonly readers: Channel<DeliveryHandle<T>>,
   ) {}
 
@@ -43,15 +45,30 @@ export class Inbox<T> {
     return held
   }
 
-  async deliver(granted: readonly HeldClaim[]): Promise<void> {
+  /** Fulfils with false if it has released messages, so that one of them could run alone. */
+  async deliver(granted: readonly HeldClaim[]): Promise<boolean> {
     const { workload, reporter } = this.context
-    if (!workload.isOpen) return releaseNewestFirst(granted)
+    const { quarantine } = this
+    if (!workload.isOpen || quarantine.room === 0) {
+      releaseNewestFirst(granted)
+      return false
+    }
     if (granted.length > 0 && reporter.events.isObserved) reporter.emit({ type: 'claimed', count: granted.length })
+    const index = granted.findIndex(isSuspect)
+    const suspect = granted[index]
+    if (!suspect) quarantine.lift()
+    else releaseNewestFirst(granted.slice(index + 1))
+    const decoding = this.#deliverAll(suspect ? granted.slice(0, index) : granted)
+    await (suspect ? quarantine.run(suspect, () => decoding.then(() => this.#deliverAll([suspect]))) : decoding)
+    return !suspect
+  }
+
+  async #deliverAll(granted: readonly HeldClaim[]): Promise<void> {
     for (const held of granted) {
       try {
         const payload = decode(this.queue, held.claim.bytes)
         // Awaits only an asynchronous schema. Otherwise all messages are delivered in this turn.
-        this.#deliverOne(held, payload instanceof Promise ? await payload : payload)
+        this.#deliverOne(held, payload instanceof Promise ? ((await held.whileLive(payload)) as T) : payload)
       } catch (error) {
         this.#onPoison(held, error)
       }

@@ -5,6 +5,7 @@ import { BackendUnavailableError, CancelledError } from '../../contract/errors.j
 import type { SourceEvent } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
 import { deferred } from '../async/deferred.js'
+import { onAbort } from '../async/signals.js'
 import { consumerOptions } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { describeReason } from '../reporting/describe.js'
@@ -34,7 +35,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
       if (event.type === 'reconnecting') down = event.error
       else if (event.type === 'reconnected') down = undefined
       // The caller gets these errors, so the process need not warn.
-      return event.type === 'reconnecting' || event.type === 'error'
+      return (event.type === 'reconnecting' && timeoutMs !== undefined) || event.type === 'error'
     },
   }
   const options = consumerOptions(queue, { autoAck: take, ...(signal && { signal }) })
@@ -50,6 +51,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     void consumer.stop({})
   }
   const timer = timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs || ANSWER_BOUND_MS, onTime)
+  const forgetTimer = onAbort(signal, () => timer?.stop())
   try {
     const { done, value } = await Promise.race([consumer.next(), timeUp.promise])
     if (done) {
@@ -68,6 +70,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     return value
   } finally {
     timer?.stop()
+    forgetTimer()
     // An abort from now on must not affect a delivery that the caller has received.
     consumer.forgetSignal()
   }

@@ -20,6 +20,8 @@ export interface ClaimThrottle {
   onClaim?(requested: number, claimant: Claimant): void
   /** The claim was answered. In an outage, a call with no claims comes first. The real answer may follow, for 0 `requested`. */
   onAnswer?(requested: number, granted: readonly HeldClaim[], claimant: Claimant): void
+  /** `claimant.isExhausted` has become true. */
+  onExhausted?(): void
 }
 
 /** One consumer before its throttles. */
@@ -29,6 +31,7 @@ export class Claimant {
   readonly #waiter: Waiter
   /** How many messages the throttles still expect from the claim that is on its way. */
   #expected = 0
+  #isExhausted = false
 
   /** The throttle nearest to the source comes first. */
   constructor(throttles: readonly ClaimThrottle[], readers: Pick<Channel<unknown>, 'demand'>, waiter: Waiter) {
@@ -44,6 +47,16 @@ export class Claimant {
   /** How many calls of `next()` wait for a message. */
   get demand(): number {
     return this.#readers.demand
+  }
+
+  /** No more messages come before those that the consumer holds have ended. So an operator must not wait for more. */
+  get isExhausted(): boolean {
+    return this.#isExhausted
+  }
+
+  setExhausted(isExhausted: boolean): void {
+    this.#isExhausted = isExhausted
+    if (isExhausted) for (const throttle of this.#throttles) throttle.onExhausted?.()
   }
 
   /** Makes the claim loop ask its throttles again. */

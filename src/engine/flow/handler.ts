@@ -12,6 +12,7 @@ import { deferred } from '../async/deferred.js'
 import { ACK, RELEASE } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../claims/delivery.js'
 import { backoffMs, decide, fail, report } from '../claims/failure.js'
+import type { GiveUp } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResult, encodeResultError } from '../store/stored-result.js'
 import { type Stream, streamOf, takeValues } from './results.js'
@@ -40,6 +41,10 @@ type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
 /** The work on one value. */
 export class Work<V, R> {
   #isGivenUp = false
+  #hasEnded = false
+  #reported: Set<DeliveryHandle<unknown>> | undefined
+  /** A run has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
+  #retryAfter: unknown
   /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
   #isBatch = false
 
@@ -52,22 +57,48 @@ export class Work<V, R> {
   ) {}
 
   /**
-   * Fulfils when the handler and the deliveries have ended, or when a closing consumer stops waiting for the handler. Rejects
-   * with the handler's error if the value has no delivery that could fail.
+   * Fulfils when the handler and the deliveries have ended, or when the engine stops waiting for the handler. Rejects with the
+   * handler's error if the value has no delivery that could fail.
    */
   run(value: V): Promise<void> {
     this.#isBatch = Array.isArray(value)
     return new Promise((resolve, reject) => {
-      const giveUp = () => {
+      const end = () => {
+        this.#end()
+        resolve()
+      }
+      const giveUp: GiveUp = (why) => {
+        if (why === 'hung') return this.#leaveHandler(end)
         this.#isGivenUp = true
         resolve()
       }
       for (const { held } of this.deliveries) held.beginWork(giveUp)
-      this.#attempt(value, this.deliveries, 1).then(() => {
-        for (const { held } of this.deliveries) held.endWork()
-        resolve()
-      }, reject)
+      this.#attempt(value, this.deliveries, 1).then(end, reject)
     })
+  }
+
+  #end(): void {
+    if (this.#hasEnded) return
+    this.#hasEnded = true
+    for (const { held } of this.deliveries) held.endWork()
+  }
+
+  /** Frees the lane of a handler that has outlasted its grace, unless it still works on other members of its batch. */
+  #leaveHandler(end: () => void): void {
+    const [first] = this.deliveries
+    if (!first || this.#isGivenUp || this.#hasEnded || this.deliveries.some(({ held }) => held.isHeld)) return
+    this.#isGivenUp = true
+    first.held.reporter.emit({ type: 'given-up', id: first.id })
+    const ending = this.deliveries.map((delivery) => delivery.held.whenOver().then(() => this.#onSettled(delivery)))
+    void Promise.all(ending).then(end)
+  }
+
+  /** Once for each delivery, although a handler that was given up may still end. */
+  #onSettled(delivery: DeliveryHandle<unknown>, value?: R, error?: unknown): void {
+    const { onSettled } = this.observer
+    if (!onSettled || this.#reported?.has(delivery)) return
+    this.#reported = (this.#reported ?? new Set()).add(delivery)
+    onSettled(delivery, delivery.held.endedAs ?? 'lost', value, error)
   }
 
   /** Runs the handler once. Acks its deliveries at its end, and releases them if a cancel has ended it. */
@@ -111,6 +142,7 @@ export class Work<V, R> {
     const [first = deliveries[0]] = unsettled
     if (!first) throw error
     const decision = await decide(first, error, run)
+    if (decision.kind === 'release' && decision.restMs !== undefined) this.#retryAfter = error
     if (unsettled.length === 0) report(first, error, decision)
     else if (decision.kind === 'again') {
       await reportAndPause(unsettled, error, decision.delayMs)
@@ -122,10 +154,10 @@ export class Work<V, R> {
     await this.#settle(others, (delivery) => fail(delivery, error), undefined, error)
   }
 
-  /** Runs the handler again, unless the consumer was stopped meanwhile. Then it releases the messages. */
+  /** Runs the handler again, unless the work was stopped or held back meanwhile. Then it releases the messages. */
   async #runAgain(value: V, deliveries: Deliveries, run: number): Promise<void> {
-    const isWanted = deliveries.every(({ held }) => !held.isStopping && !held.abortReason)
-    if (isWanted) await this.#attempt(withOnly(value, deliveries), deliveries, run)
+    if (this.#retryAfter) await this.#settle(deliveries, (delivery) => fail(delivery, this.#retryAfter))
+    else if (deliveries.every(isWanted)) await this.#attempt(withOnly(value, deliveries), deliveries, run)
     else await this.#release(deliveries)
   }
 
@@ -145,7 +177,7 @@ export class Work<V, R> {
   #settle(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const settling = deliveries.map((delivery) => this.#settleOne(delivery, settle, value, error))
     const isOrdered = this.deliveries[0]?.held.queue.backend.features.ordered
-    if (isOrdered && this.deliveries.every(({ held }) => !held.isHeld)) this.observer.onSettling()
+    if (isOrdered && !this.#isGivenUp && this.deliveries.every(({ held }) => !held.isHeld)) this.observer.onSettling()
     return settling.length === 1 ? (settling[0] as Promise<void>) : Promise.all(settling)
   }
 
@@ -163,18 +195,22 @@ export class Work<V, R> {
       await requeueRefused(delivery, refusal)
     }
     if (!held.isOver) await held.whenOver()
-    this.observer.onSettled?.(delivery, held.endedAs ?? 'lost', value, error)
+    this.#onSettled(delivery, value, error)
   }
 }
 
 /** The number of a run after which `retryInPlace` allows no other. */
 const LAST_RUN = Number.POSITIVE_INFINITY
 
+function isWanted({ held, isHeldBack }: DeliveryHandle<unknown>): boolean {
+  return !held.isStopping && !held.abortReason && !isHeldBack
+}
+
 /** Reports that the handler will run again, and waits until then. A cancel ends the pause. */
 async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: number): Promise<void> {
   for (const delivery of deliveries) report(delivery, error, { kind: 'again', delayMs })
   const { held } = deliveries[0] as DeliveryHandle<unknown>
-  if (delayMs <= 0) return
+  if (delayMs <= 0 || deliveries.some(({ isHeldBack }) => isHeldBack)) return
   const pause = deferred()
   const timer = held.queue.clock.after(delayMs, pause.resolve)
   await abortable(held.signal, pause.promise).catch(() => timer.stop())

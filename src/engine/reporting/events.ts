@@ -8,7 +8,7 @@ import type { SourceEvent } from '../../contract/events.js'
 export interface EventSink {
   /** False when nobody listens. Then events that need no warning are not even made. */
   readonly isObserved: boolean
-  /** Returns false when nobody listens. */
+  /** Returns true if the caller of a method gets the problem instead, so that it needs no warning. */
   emit(event: SourceEvent): boolean
 }
 
@@ -28,7 +28,7 @@ export class EventStream extends Observable<SourceEvent> implements EventSink {
 
   emit(event: SourceEvent): boolean {
     for (const observer of [...this.#observers]) observer.next(event)
-    return this.isObserved
+    return false
   }
 
   override subscribe(observerOrNext?: Partial<Observer<SourceEvent>> | ((event: SourceEvent) => void) | null) {

@@ -42,7 +42,7 @@ export class Reporter {
     return this.#progressedAt
   }
 
-  /** Emits an event. When nobody listens, it becomes a warning of the process. */
+  /** Emits an event, and warns if it shows a problem. */
   emit(event: SourceEvent): void {
     if (!this.events.emit(event)) this.warnings.warn(event)
   }
@@ -55,8 +55,8 @@ export class Reporter {
     const full = { queue: this.warnings.queue, ...failure }
     const { onFailure } = this
     if (onFailure) callObserver(() => onFailure(full))
-    const isHeard = this.events.emit({ type: 'failed', ...full })
-    if (!isHeard && !onFailure) this.warnings.warn({ type: 'failed', ...full })
+    this.events.emit({ type: 'failed', ...full })
+    if (!onFailure) this.warnings.warn({ type: 'failed', ...full })
   }
 
   onProgress(id: string, value: unknown): void {

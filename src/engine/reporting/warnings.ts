@@ -1,10 +1,11 @@
 /**
- * Turns events that nobody listens to into warnings of the process: once a minute for each queue and kind.
+ * Turns the events that show a problem into warnings: once a minute for each queue and kind.
  */
 import { describeValue } from '../../contract/errors.js'
-import type { SourceEvent } from '../../contract/events.js'
+import type { MillraceWarning, SourceEvent } from '../../contract/events.js'
 import type { Clock } from '../async/clock.js'
 import { describeReason } from './describe.js'
+import { callObserver } from './events.js'
 
 const WARN_EVERY_MS = 60_000
 
@@ -14,6 +15,7 @@ export class Warnings {
   constructor(
     readonly queue: string,
     readonly clock: Clock,
+    readonly onWarning: (warning: MillraceWarning) => unknown = (warning) => process.emitWarning(warning),
   ) {}
 
   warn(event: SourceEvent): void {
@@ -23,7 +25,9 @@ export class Warnings {
     const now = this.clock.now()
     if (now - (this.#warnedAt.get(code) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
     this.#warnedAt.set(code, now)
-    process.emitWarning(`queue ${describeValue(this.queue)}: ${text}`, { type: 'MillraceWarning', code })
+    const { queue, onWarning } = this
+    const error = new Error(`queue ${describeValue(queue)}: ${text}`)
+    callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, queue, event })))
   }
 }
 
@@ -40,7 +44,7 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
       const text = `message ${describeValue(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
       const code = next === 'dead-letter' ? 'MILLRACE_DEAD_LETTER' : 'MILLRACE_FAILED'
-      return [code, `${text} To handle failures yourself, pass onFailure or subscribe to source.events.`]
+      return [code, `${text} To handle failures yourself, pass onFailure.`]
     }
     case 'decode-failed':
       return ['MILLRACE_DEAD_LETTER', `${describeReason(event.error)}. It is a dead letter now.`]
@@ -50,12 +54,28 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
         `message ${describeValue(event.oldestUnsettledId)} was delivered, but nobody settles it. ` +
           'Handle messages with the mergeMap of millrace, or call delivery.ack().',
       ]
+    case 'stuck':
+      return [
+        'MILLRACE_STUCK',
+        `message ${describeValue(event.id)} was held for maxLeaseMs, so its lease ends. Long work must call delivery.progress().`,
+      ]
+    case 'given-up':
+      return [
+        'MILLRACE_GIVEN_UP',
+        `the handler of message ${describeValue(event.id)} has not ended within graceMs, and may still run. ` +
+          'Its lane takes the next message. Pass delivery.signal on to the work.',
+      ]
+    case 'runs-alone':
+      return [
+        'MILLRACE_RUNS_ALONE',
+        `message ${describeValue(event.id)} has lost its lease twice, and may kill or block its process. So it runs alone.`,
+      ]
     case 'gap': {
       const text =
         event.missed === undefined
           ? 'the queue was gone, with all its messages'
           : `${event.missed} of its messages found no room, have expired, or were dropped`
-      return ['MILLRACE_GAP', `${text}. To handle gaps yourself, subscribe to source.events.`]
+      return ['MILLRACE_GAP', text]
     }
     case 'reconnecting':
       return [

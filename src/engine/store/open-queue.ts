@@ -84,7 +84,7 @@ export class OpenQueue<T> implements StoreCallOwner {
     this.backend = options.backend
     this.codec = options.codec
     this.clock = clockOf(this.backend.scheduler)
-    this.warnings = new Warnings(name, this.clock)
+    this.warnings = new Warnings(name, this.clock, options.onWarning)
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     this.hints = new Hints(this)

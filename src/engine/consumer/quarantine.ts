@@ -1,0 +1,66 @@
+/**
+ * Lets a message run alone after it has lost its lease twice.
+ *
+ * A message that kills its process ends the leases of all its neighbours too, and each of them counts an attempt. Nobody can tell
+ * which one it was. When each suspect runs alone, only the message at fault becomes a dead letter.
+ */
+import { waitAtMost } from '../async/clock.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { Context, HeldClaim } from '../claims/held-claim.js'
+import type { Claimant } from './throttles.js'
+
+/** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
+const LOST_LEASES = 2
+
+export function isSuspect({ claim }: HeldClaim): boolean {
+  return (claim.lostLeases ?? 0) >= LOST_LEASES
+}
+
+export class Quarantine {
+  #room = Number.POSITIVE_INFINITY
+  #ended: Deferred<void> | undefined
+
+  constructor(
+    readonly context: Context,
+    readonly claimant: Claimant,
+  ) {}
+
+  /** How many messages the consumer may claim now. */
+  get room(): number {
+    return this.#room
+  }
+
+  /** A claim has granted no suspect. */
+  lift(): void {
+    if (this.#room > 0) this.#room = Number.POSITIVE_INFINITY
+  }
+
+  /** A claim or a handler has ended. */
+  onProgress(): void {
+    this.#ended?.resolve()
+  }
+
+  /** Delivers a suspect when all other work has ended. Fulfils when the suspect has ended too. */
+  async run(suspect: HeldClaim, deliver: () => Promise<void>): Promise<void> {
+    const { workload, reporter } = this.context
+    this.#room = 0
+    reporter.emit({ type: 'runs-alone', id: suspect.claim.id })
+    this.claimant.setExhausted(true)
+    await this.#waitUntil(() => workload.size <= 1 || !suspect.isHeld)
+    await deliver()
+    await this.#waitUntil(() => suspect.isOver && !suspect.hasHandlers)
+    this.claimant.setExhausted(!workload.isOpen)
+    // Suspects come in rows. A full claim would have to release all but one of them, each time.
+    this.#room = 1
+  }
+
+  /** Waits for handlers without limit, and otherwise for one lease: a loop may settle nothing before it gets more messages. */
+  async #waitUntil(isDone: () => boolean): Promise<void> {
+    const { queue, options, workload } = this.context
+    const endsAt = queue.clock.now() + options.leaseMs
+    while (!isDone() && (workload.hasHandlers || queue.clock.now() < endsAt) && workload.isOpen) {
+      this.#ended = deferred()
+      await waitAtMost(queue.clock, options.leaseMs, this.#ended.promise)
+    }
+  }
+}

@@ -11,6 +11,7 @@ import type { Enqueued, EnqueueOptions, QueueOptions, SourceOptions } from './co
 import * as rules from './contract/rules.js'
 import type { QueueSource } from './contract/source.js'
 import { addUp } from './engine/reporting/reporter.js'
+import { stopTogether } from './engine/store/closing.js'
 import { OpenQueue, openQueueOf } from './engine/store/open-queue.js'
 import { WeakList } from './engine/store/weak-list.js'
 import { enqueue } from './queue/enqueue.js'
@@ -48,8 +49,6 @@ export class Topic<T = unknown> implements AsyncDisposable {
   readonly #optionsOfGroups = new Map<string, GroupOptions>()
   /** The groups that the store may not have yet. A publish waits for them. */
   readonly #unstoredGroups = new Set<OpenQueue<T>>()
-  /** The latest wait for new groups. Later publishes wait for it too, so that they keep their order. */
-  #lastWait: Promise<unknown> | undefined
   #closed: Promise<Released> | undefined
 
   constructor(name: string, options: QueueOptions<T>) {
@@ -137,7 +136,7 @@ export class Topic<T = unknown> implements AsyncDisposable {
     await this.#waitForGroups()
     await Promise.all([...this.#groups].filter((group) => group.name === queue).map((group) => group.close()))
     this.#optionsOfGroups.delete(name)
-    return this.#queue.call(async (driver, token) => (await driver.removeGroup?.(queue, token)) ?? false)
+    return this.#queue.calls.change(async (driver, token) => (await driver.removeGroup?.(queue, token)) ?? false)
   }
 
   /** Stops the consumers of this object and disconnects, as `queue.close()` does. The groups stay in the store. */
@@ -154,6 +153,7 @@ export class Topic<T = unknown> implements AsyncDisposable {
   /** Closes the groups first, because their handlers may still publish. */
   async #close(graceMs: number | undefined): Promise<Released> {
     const open = [...this.#groups].filter(({ isClosed }) => !isClosed)
+    await stopTogether(open, graceMs)
     const released = await Promise.all(open.map((group) => group.close(graceMs)))
     await this.#queue.close()
     return addUp(NOTHING_RELEASED, released)
@@ -181,13 +181,10 @@ export class Topic<T = unknown> implements AsyncDisposable {
 
   /** Fulfils when the store has all groups that were opened so far. `undefined` if it has them now. */
   #waitForGroups(): Promise<unknown> | undefined {
-    if (this.#unstoredGroups.size === 0) return this.#lastWait
-    const wait = Promise.all([this.#lastWait, ...[...this.#unstoredGroups].map((group) => this.#storeGroup(group))])
-    const forget = () => {
-      if (this.#lastWait === wait) this.#lastWait = undefined
-    }
-    wait.then(forget, forget)
-    this.#lastWait = wait
+    if (this.#unstoredGroups.size === 0) return undefined
+    const wait = Promise.all([...this.#unstoredGroups].map((group) => this.#storeGroup(group)))
+    // A publish that is refused at once does not wait for it.
+    wait.catch(() => {})
     return wait
   }
 

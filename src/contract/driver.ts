@@ -71,6 +71,12 @@ export interface RequestToken {
    * with `TokenExpiredError`. The other answers it keeps for at least two leases after the session's last request.
    */
   readonly floor: number
+  /**
+   * The number of an earlier request that must take effect first, and whose answer the engine does not have yet. If that one
+   * was lost, the driver should reject this one with `BackendUnavailableError`. A driver that ignores this keeps the order only
+   * as far as its requests fail together.
+   */
+  readonly after?: number
 }
 
 /** A message to store. */

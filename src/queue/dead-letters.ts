@@ -77,7 +77,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
 
   async #apply(verb: Verb, ids: readonly string[]): Promise<number> {
     try {
-      const changed = await this.#queue.call((driver, token) => driver[verb](ids, token))
+      const changed = await this.#queue.calls.change((driver, token) => driver[verb](ids, token))
       return changed.filter(Boolean).length
     } catch (error) {
       if (!(error instanceof LimitError) || ids.length === 1) throw error

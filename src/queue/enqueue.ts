@@ -1,3 +1,4 @@
+import type { NewMessage } from '../contract/driver.js'
 import { CancelledError } from '../contract/errors.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
 import { onAbort } from '../engine/async/signals.js'
@@ -15,37 +16,38 @@ interface Conditions {
 /** Stores all entries in this order, or none. Sends nothing if one of them is not valid. */
 export async function enqueue<T>(
   queue: OpenQueue<T>,
-  entries: readonly Entry<T>[],
+  entries: readonly Entry<unknown>[],
   { signal, after, isWithdrawn }: Conditions = {},
 ): Promise<Enqueued[]> {
   if (signal?.aborted) throw cancelled(signal)
   if (entries.length === 0) return []
+  const isCodecKnown = queue.codec !== undefined
   const prepared = entries.map((entry) => prepare(queue, entry))
-  // Awaits only an async schema. So messages are sent in the turn of their call, and arrive in the order of the calls.
-  const messages = prepared.some((message) => message instanceof Promise)
-    ? await Promise.all(prepared)
-    : (prepared as Awaited<(typeof prepared)[number]>[])
-  const store = () => queue.call((driver, token) => driver.enqueue(isWithdrawn?.() ? [] : messages, token))
-  const storeLater = async () => {
-    if (after !== undefined) await after
-    if (!queue.isReady) await queue.ready()
-    for (const { payload } of entries) confirmCodec(queue, payload)
-    if (signal?.aborted) throw cancelled(signal)
-    return store()
+  let messages = prepared as NewMessage[]
+  const complete = async () => {
+    ;[messages] = await Promise.all([Promise.all(prepared), after])
   }
-  const storing = queue.isReady && after === undefined ? store() : storeLater()
-  const statuses = await (signal ? untilAbort(storing, signal) : storing)
+  const mustWait = after !== undefined || prepared.some((message) => message instanceof Promise)
+  const storing = queue.calls.change((driver, token) => driver.enqueue(isWithdrawn?.() ? [] : messages, token), {
+    before: mustWait ? untilAbort(complete(), signal) : undefined,
+    check() {
+      if (!isCodecKnown) for (const { payload } of entries) confirmCodec(queue, payload)
+      if (signal?.aborted) throw cancelled(signal)
+    },
+  })
+  const statuses = await untilAbort(storing, signal)
   return messages.map(({ id }, index) => ({ id, status: statuses[index] ?? 'enqueued' }))
 }
 
-/** Stops waiting when the signal aborts. The request goes on. */
-function untilAbort<R>(pending: Promise<R>, signal: AbortSignal): Promise<R> {
+/** Stops waiting when the signal aborts. The store call goes on. */
+function untilAbort<R>(pending: Promise<R>, signal: AbortSignal | undefined): Promise<R> {
+  if (!signal) return pending
   return new Promise((resolve, reject) => {
     const forget = onAbort(signal, () => reject(cancelled(signal)))
     pending.then(resolve, reject).finally(forget)
   })
 }
 
-function cancelled(signal: AbortSignal): CancelledError {
-  return new CancelledError('idle', { cause: signal.reason })
+export function cancelled(signal: AbortSignal | undefined): CancelledError {
+  return new CancelledError('idle', { cause: signal?.reason })
 }

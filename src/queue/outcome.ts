@@ -1,73 +1,52 @@
-import { abortable } from 'abort-controller-x'
-import type { Hint } from '../contract/driver.js'
-import { BackendUnavailableError, CancelledError, describeValue } from '../contract/errors.js'
-import { NOTHING_RELEASED } from '../contract/events.js'
+import { BackendUnavailableError, describeValue } from '../contract/errors.js'
 import type { Outcome, ReceiveOptions } from '../contract/queue.js'
 import { deferred } from '../engine/async/deferred.js'
 import { onAbort } from '../engine/async/signals.js'
 import { FIRST_ANSWER_MS } from '../engine/consumer/receive.js'
-import type { Member } from '../engine/store/hints.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/store/stored-result.js'
-
-export const POLL_MS = 1_000
-const FOR_EVER = Number.POSITIVE_INFINITY
+import { cancelled } from './enqueue.js'
+import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
 
 /**
- * Waits for the end of a message. Reads its outcome after each hint, and once a second, because hints can be lost. Fulfils with
- * `'pending'` when the time is up. Rejects when the signal aborts, the queue closes, or the backend is down at the timeout.
+ * Waits for the end of a message. Fulfils with `'pending'` when the time is up. Rejects when the signal aborts, the queue closes,
+ * or the backend does not answer.
  */
 export async function outcomeOf<T>(
-  queue: OpenQueue<T>,
+  watch: OutcomeWatch<T>,
   id: string,
-  { signal, timeoutMs = FOR_EVER }: ReceiveOptions,
+  { signal, timeoutMs }: ReceiveOptions,
 ): Promise<Outcome> {
-  queue.assertOpen()
-  if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
+  const { queue } = watch
+  queue.assertUsable()
+  if (signal?.aborted) throw cancelled(signal)
   if (timeoutMs === 0) return readOutcome(queue, id, false)
-  const endsAt = queue.clock.now() + timeoutMs
-  const ending = new AbortController()
-  let hinted = deferred()
-  let down: Error | undefined
-  const member: Member = {
-    onHint(hint: Hint) {
-      down = hint.kind === 'down' ? hint.error : hint.kind === 'up' ? undefined : down
-      if (hint.kind !== 'down' && (!('id' in hint) || hint.id === id)) hinted.resolve()
-    },
-    async stop({ error }) {
-      ending.abort(error?.())
-      return NOTHING_RELEASED
-    },
+  const { promise, resolve, reject } = deferred<Outcome>()
+  let isTimeUp = false
+  const onRead = (outcome: Outcome) => {
+    if (outcome.state !== 'pending' || isTimeUp) resolve(outcome)
   }
-  const forget = onAbort(signal, () => ending.abort(new CancelledError('idle', { cause: signal?.reason })))
+  const waiter: Waiter = { id, resolve, reject, read: () => readOutcome(queue, id, true).then(onRead, reject) }
   const onSilence = () => {
-    const why = down?.message ?? 'the backend did not answer in time'
-    const problem = `cannot read the outcome of message ${describeValue(id)}: ${why}`
-    ending.abort(new BackendUnavailableError(problem, { cause: down }))
+    const cause = queue.hints.outage
+    const why = cause?.message ?? 'the backend did not answer in time'
+    reject(new BackendUnavailableError(`cannot read the outcome of message ${describeValue(id)}: ${why}`, { cause }))
   }
-  const timer = timeoutMs < FOR_EVER ? queue.clock.after(timeoutMs + FIRST_ANSWER_MS, onSilence) : undefined
+  const onTime = () => {
+    isTimeUp = true
+    timer = queue.clock.after(FIRST_ANSWER_MS, onSilence)
+    void watch.read(waiter)
+  }
+  let timer = timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs, onTime)
+  const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   // Listens before it reads. Otherwise it could miss a hint in between.
-  queue.hints.join(member)
+  watch.add(waiter)
   // Makes the queue do what is due now. Without a consumer, nobody else would let messages expire.
   queue.hints.expectDue(0)
+  void watch.read(waiter)
   try {
-    for (;;) {
-      hinted = deferred()
-      const outcome = await abortable(ending.signal, readOutcome(queue, id, true))
-      const leftMs = endsAt - queue.clock.now()
-      if (outcome.state !== 'pending' || leftMs <= 0) return outcome
-      const poll = queue.clock.after(Math.min(POLL_MS, leftMs), hinted.resolve)
-      await abortable(ending.signal, hinted.promise).finally(() => poll.stop())
-    }
+    return await promise
   } finally {
-    queue.hints.leave(member)
+    watch.delete(waiter)
     timer?.stop()
-    forget()
+    forgetSignal()
   }
-}
-
-export async function readOutcome<T>(queue: OpenQueue<T>, id: string, isWatched: boolean): Promise<Outcome> {
-  const outcome = await queue.call((driver) => driver.outcome(id, isWatched))
-  if (outcome.state !== 'done') return outcome
-  return { state: 'done', ...(outcome.result ? decodeResult(outcome.result) : { result: undefined }) }
 }

@@ -20,6 +20,8 @@ export interface Timer {
 export interface Clock {
   now(): number
   after(delayMs: number, work: () => void): Timer
+  /** Runs `work` when the promises of this turn have run, before any timer. In virtual time at once. */
+  afterTurn(work: () => void): void
   /** As `Math.random()`. In virtual time always 0.5. */
   random(): number
 }
@@ -38,6 +40,7 @@ export function keepProcessAlive(): Timer {
 const REAL_CLOCK: Clock = {
   now: () => performance.timeOrigin + performance.now(),
   after: realTimer,
+  afterTurn: (work) => process.nextTick(work),
   random: Math.random,
 }
 
@@ -64,6 +67,7 @@ function virtualClock(scheduler: SchedulerLike): Clock {
       const action = scheduler.schedule(work, Math.max(0, Math.ceil(delayMs)))
       return { stop: () => action.unsubscribe() }
     },
+    afterTurn: (work) => work(),
     random: () => 0.5,
   }
 }
@@ -98,6 +102,7 @@ export class Alarm {
 
   stop(): void {
     this.#timer?.stop()
+    this.#timer = undefined
     this.#firesAt = Number.POSITIVE_INFINITY
   }
 }

@@ -30,7 +30,7 @@ export async function fanOutCommand<U>(held: HeldClaim, to: readonly ForwardTarg
 /** Stores a copy of a payload in a queue, after its message was acked. */
 export async function storeCopy<U>(to: ForwardTarget<U>, payload: U): Promise<void> {
   const { target, message } = await prepareFor(to, { payload }, true)
-  await target.call((driver, token) => driver.enqueue([message], token))
+  await target.calls.change((driver, token) => driver.enqueue([message], token))
 }
 
 /** Makes the settlement that moves a message to another queue. Headers say why, and where it comes from. */
@@ -59,7 +59,7 @@ async function carryOrStore<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Ent
   const { target, message } = await prepareFor(to, entry, isCopy)
   if (target.backend === held.queue.backend) return [{ queue: target.name, message }]
   const copy = { ...message, id: entry.id ?? copyId(held) }
-  await target.call((driver, token) => driver.enqueue([copy], token))
+  await target.calls.change((driver, token) => driver.enqueue([copy], token))
   return undefined
 }
 

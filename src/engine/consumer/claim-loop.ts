@@ -21,6 +21,7 @@ interface Listener {
 
 export class ClaimLoop {
   #isRunning = false
+  #hasBegun = false
   #hasSecondClaim = false
 
   /** `freeLanes` take the messages side by side and need no order, so a second claim may overtake the first. */
@@ -44,7 +45,9 @@ export class ClaimLoop {
     this.#isRunning = true
     while (this.calls.wanted > 0) {
       try {
-        if (!queue.isReady) await queue.ready()
+        const earlierCalls = this.#hasBegun ? undefined : queue.calls.whenReadable()
+        if (earlierCalls !== undefined) await earlierCalls
+        this.#hasBegun = true
         await this.#claim()
       } catch (error) {
         this.#onError(error)

@@ -26,7 +26,7 @@ interface Wait extends ReceiveOptions {
 /** Fulfils with a delivery, or with `undefined` when the queue was empty until the time was up. */
 export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<DeliveryHandle<T> | undefined> {
   const { signal, timeoutMs, take, triesOnce = timeoutMs === 0 } = wait
-  queue.assertOpen()
+  queue.assertUsable()
   if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
   let down: unknown
   const events = {

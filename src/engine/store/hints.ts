@@ -5,7 +5,7 @@
  * next consumer. So one message costs one claim, however many consumers wait.
  */
 import type { Subscription } from 'rxjs'
-import type { Backend, Hint, QueueDriver, SharedSettings, SweepReply } from '../../contract/driver.js'
+import type { Backend, Hint, QueueDriver, SweepReply } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Released } from '../../contract/events.js'
 import { Alarm, type Clock } from '../async/clock.js'
@@ -18,20 +18,12 @@ const POLL_MS = 2_000
 /** The queues of each backend that poll. The more there are, the slower each polls: all send under one command a second. */
 const polling = new WeakMap<Backend, Set<Hints>>()
 
-/** The queue, as its hints see it. */
-export interface HintsOwner {
-  readonly backend: Backend
-  readonly driver: QueueDriver
-  readonly clock: Clock
-  readonly isClosed: boolean
-  readonly settings: SharedSettings | undefined
-  request(verb: (driver: QueueDriver) => Promise<SweepReply>): Promise<SweepReply>
-}
-
 /** A consumer, or calls that wait for an outcome. A queue that closes stops its members. */
 export interface Member {
   readonly events?: EventSink
-  onHint(hint: Hint): void
+  /** The member is no consumer, and handlers may wait for it. So it is stopped after them. */
+  readonly servesCalls?: boolean
+  onHint?(hint: Hint): void
   stop(options: { readonly graceMs?: number | undefined; readonly error?: () => unknown }): Promise<Released>
 }
 
@@ -41,18 +33,26 @@ export class Hints {
   readonly members = new Set<Member>()
   /** The claim loops that wait for a hint. Waking one removes it. */
   readonly waiting = new Set<{ wake(): void }>()
+  /** Why the backend is down, if that is the last thing that members were notified of. */
+  outage: Error | undefined
+  /** After so long without use the store deletes an ephemeral queue. Only the poll shows that it is still in use. */
+  idleMs: number | undefined
   readonly #due: Alarm
+  #isClosed = false
   #subscription: Subscription | undefined
   /** The driver has ended the stream of hints. */
   #hasEnded = false
   #isSweeping = false
-  /** The last thing that members were notified of is that the backend is down. */
-  #isDown = false
-  /** How many requests have failed and are being repeated. */
+  /** How many store calls have failed and are being repeated. */
   #failing = 0
 
-  constructor(readonly queue: HintsOwner) {
-    this.#due = new Alarm(queue.clock, () => this.#onDue())
+  constructor(
+    readonly backend: Backend,
+    readonly driver: QueueDriver,
+    readonly clock: Clock,
+    readonly sweep: (limit: number) => Promise<SweepReply>,
+  ) {
+    this.#due = new Alarm(clock, () => this.#onDue())
   }
 
   join(member: Member): void {
@@ -61,14 +61,19 @@ export class Hints {
   }
 
   leave(member: Member): void {
-    if (this.members.delete(member) && this.members.size === 0) this.stop()
+    if (this.members.delete(member) && this.members.size === 0) this.#stop()
   }
 
-  stop(): void {
+  close(): void {
+    this.#isClosed = true
+    this.#stop()
+  }
+
+  #stop(): void {
     this.#subscription?.unsubscribe()
     this.#subscription = undefined
     this.#due.stop()
-    polling.get(this.queue.backend)?.delete(this)
+    polling.get(this.backend)?.delete(this)
   }
 
   /** Messages may be ready. Makes the consumer that has waited longest claim again. */
@@ -78,6 +83,7 @@ export class Hints {
   }
 
   wakeNext(): void {
+    if (this.waiting.size === 0) return
     const [next] = this.waiting
     if (next) this.waiting.delete(next)
     next?.wake()
@@ -85,38 +91,39 @@ export class Hints {
 
   /** A delay, a lease or a time to live ends in so many milliseconds. Default: the store knows of none. */
   expectDue(ms = Number.POSITIVE_INFINITY): void {
-    if (this.members.size > 0) this.#due.setTo(this.queue.clock.now() + Math.min(ms, this.#pollMs()))
+    if (this.members.size === 0) return
+    const inMs = Math.min(ms, this.#pollMs())
+    if (inMs < Number.POSITIVE_INFINITY) this.#due.setTo(this.clock.now() + inMs)
   }
 
-  /** A request has failed for the first time, and is repeated. */
-  onFailing(error: unknown): void {
+  /** A store call has failed for the first time, and is repeated. */
+  onFailing(error: Error): void {
     this.#failing += 1
-    this.#notify({ kind: 'down', error: error as Error })
+    this.#notify({ kind: 'down', error })
   }
 
-  /** An answer shows that the backend is up, unless other requests are still failing. */
-  onRequestEnded(isAnswered: boolean, hadFailed: boolean): void {
+  /** An answer shows that the backend is up, unless other calls are still failing. */
+  onCallEnded(isAnswered: boolean, hadFailed: boolean): void {
     if (hadFailed) this.#failing -= 1
-    if (!this.#isDown) return
+    if (!this.outage) return
     if (isAnswered && (hadFailed || this.#failing === 0)) this.#onUp()
-    // The last request has given up. Another consumer must claim now, or nobody would notice that the backend is up again.
+    // The last call has given up. Another consumer must claim now, or nobody would notice that the backend is up again.
     else if (!isAnswered && this.#failing === 0) this.wakeNext()
   }
 
   #pollMs(): number {
-    const { backend, settings } = this.queue
+    const { backend, idleMs = Number.POSITIVE_INFINITY } = this
     if (!this.#hasEnded && backend.features.exactHints) return Number.POSITIVE_INFINITY
     const sharers = polling.get(backend) ?? new Set()
     polling.set(backend, sharers.add(this))
-    // Only the poll shows the store that an ephemeral queue is still in use.
-    return Math.min(POLL_MS * sharers.size, (settings?.ephemeral?.idleMs ?? Number.POSITIVE_INFINITY) / 3)
+    return Math.min(POLL_MS * sharers.size, idleMs / 3)
   }
 
   /** Something is due. A claim takes care of that by itself. If no consumer waits to claim, a sweep does. */
   #onDue(): void {
     this.#listen()
     // A woken consumer may not claim, because its circuit is open, say. The poll must go on all the same.
-    if (this.queue.settings?.ephemeral) this.expectDue()
+    if (this.idleMs !== undefined) this.expectDue()
     if (this.waiting.size > 0) this.wake()
     else if (!this.#isSweeping) void this.#sweep()
   }
@@ -125,7 +132,7 @@ export class Hints {
     this.#isSweeping = true
     let nextDueMs: number | undefined
     try {
-      const reply = await this.queue.request((driver) => driver.sweep(SWEEP_LIMIT))
+      const reply = await this.sweep(SWEEP_LIMIT)
       if (reply.moved > 0) this.wake()
       nextDueMs = reply.moved >= SWEEP_LIMIT ? 0 : reply.nextDueMs
     } catch (error) {
@@ -138,10 +145,10 @@ export class Hints {
 
   /** Subscribes to the driver's hints. If the driver ends them, the slow poll replaces them, and subscribes again. */
   #listen(): void {
-    if (this.#subscription || this.members.size === 0 || this.queue.isClosed) return
+    if (this.#subscription || this.members.size === 0 || this.#isClosed) return
     const hadEnded = this.#hasEnded
     this.#hasEnded = false
-    const subscription = this.queue.driver.arrivals().subscribe({
+    const subscription = this.driver.arrivals().subscribe({
       next: (hint) => this.#onHint(hint),
       error: (error) => this.#onEnd(error),
       complete: () => this.#onEnd(new BackendUnavailableError('the stream of hints ended')),
@@ -160,7 +167,7 @@ export class Hints {
 
   #onHint(hint: Hint): void {
     if (hint.kind === 'due') this.expectDue(hint.inMs)
-    // While requests fail, the backend is not up, whatever the hints say. A claim will find out.
+    // While calls fail, the backend is not up, whatever the hints say. A claim will find out.
     else if (hint.kind === 'ready' || (hint.kind === 'up' && this.#failing > 0)) this.wake()
     else if (hint.kind === 'up') this.#onUp()
     else this.#notify(hint)
@@ -173,7 +180,7 @@ export class Hints {
   }
 
   #notify(hint: Hint): void {
-    if (hint.kind === 'down' || hint.kind === 'up') this.#isDown = hint.kind === 'down'
-    for (const member of [...this.members]) member.onHint(hint)
+    if (hint.kind === 'down' || hint.kind === 'up') this.outage = hint.kind === 'down' ? hint.error : undefined
+    for (const member of [...this.members]) member.onHint?.(hint)
   }
 }

@@ -10,15 +10,16 @@ import type { StandardSchemaV1 } from '../../contract/schema.js'
 import type { OpenQueue } from './open-queue.js'
 
 /** Checks and encodes an entry at once, before the caller can change the payload. Only an async schema makes it a promise. */
-export function prepare<T>(queue: OpenQueue<T>, entry: Entry<T>): NewMessage | Promise<NewMessage> {
-  const encode = () => messageOf(queue, entry, (queue.codec ?? likelyCodec(entry.payload)).encode(entry.payload))
+export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessage | Promise<NewMessage> {
+  const payload = entry.payload as T
+  const encode = () => messageOf(queue, entry, (queue.codec ?? likelyCodec(payload)).encode(payload))
   const checked = validate(queue.options.schema, entry.payload)
   return checked instanceof Promise ? checked.then(encode) : encode()
 }
 
 /** Throws if the stored codec refuses a payload that was encoded before that codec was known. */
-export function confirmCodec<T>({ codec }: OpenQueue<T>, payload: T): void {
-  if (likelyCodec(payload).name !== codec?.name) codec?.encode(payload)
+export function confirmCodec<T>({ codec }: OpenQueue<T>, payload: unknown): void {
+  if (likelyCodec(payload).name !== codec?.name) codec?.encode(payload as T)
 }
 
 /** Decodes and checks a stored payload. Throws or rejects if it does not fit the codec or the schema. */
@@ -31,7 +32,7 @@ function likelyCodec<T>(payload: T): Codec<T> {
   return (payload instanceof Uint8Array ? bytes() : json()) as Codec<T>
 }
 
-function messageOf<T>(queue: OpenQueue<T>, entry: Entry<T>, encoded: Uint8Array): NewMessage {
+function messageOf<T>(queue: OpenQueue<T>, entry: Entry<unknown>, encoded: Uint8Array): NewMessage {
   const { options, settings } = queue
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes
   if (maxPayloadBytes !== undefined && encoded.byteLength > maxPayloadBytes)

@@ -1,9 +1,10 @@
 /**
  * The state of one open queue object. All its consumers and calls share it: the driver, the session and the settings.
  *
- *     open ──close()──▶ closing ──its consumers have stopped──▶ closed
+ *     open ──close()──▶ finishing ──its consumers have stopped──▶ closing ──its calls have ended──▶ closed
  *
- * While a queue is closing it takes no new consumers. Handlers may still enqueue into it until they have ended.
+ * While a queue is finishing it takes no new streams, but handlers may still use it in every other way. If no handler can be
+ * at work, it skips that state.
  */
 
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
@@ -16,26 +17,21 @@ import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
 import { type Clock, clockOf, waitAtMost } from '../async/clock.js'
 import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
-import { Hints } from './hints.js'
+import { CallOrder } from './call-order.js'
+import { type Closable, register, stopConsumersOn } from './closing.js'
+import { Hints, type Member } from './hints.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
 import { Settlements } from './settlements.js'
-import { StoreCall, type StoreCallOwner, type Verb } from './store-call.js'
-import { WeakList } from './weak-list.js'
+import { SharedTimer } from './shared-timer.js'
+import { CALL_BOUND_MS, type CallContext, StoreCall, type Verb } from './store-call.js'
 
-/** How long a call waits for the backend, unless it is a settlement. */
-const CALL_BOUND_MS = 10_000
 /** Another process may have changed settings that are older. */
 const SETTINGS_AGE_MS = 5_000
 /** How long a failed message waits for the settings before the known ones decide. */
 const SETTINGS_BOUND_MS = 1_000
-/** How long a driver may take to disconnect. */
+/** How long a close waits for earlier calls to start, and then for the driver to disconnect. */
 const CLOSE_BOUND_MS = 1_000
-
-/** The open queues of each backend. A backend that closes stops the consumers of all of them before it closes any. */
-const openQueues = new WeakMap<Backend, WeakList<OpenQueue<never>>>()
-/** Stops them once for each backend. Once for each queue would take long with many queues. */
-const stoppedBackends = new WeakMap<Backend, Promise<unknown>>()
 
 /** Closes the driver of a transient queue whose object the program has left without `close()`. */
 const leftDrivers = new FinalizationRegistry<QueueDriver>((driver) => driver.close().catch(() => {}))
@@ -47,29 +43,27 @@ export function openQueueOf<T>(queue: object): OpenQueue<T> | undefined {
   return openQueueOfQueue.get(queue) as OpenQueue<T> | undefined
 }
 
-export class OpenQueue<T> implements StoreCallOwner {
+export class OpenQueue<T> implements Closable {
   readonly backend: Backend
   readonly clock: Clock
   readonly driver: QueueDriver
   readonly session = new Session()
   readonly hints: Hints
+  /** The calls of the program, in their order. */
+  readonly calls: CallOrder
   readonly settlements = new Settlements((verb, boundMs) => this.request(verb, boundMs))
   readonly warnings: Warnings
-  /** The store's last answer. `undefined` before the first one. */
-  settings: SharedSettings | undefined
   codec: Codec<T> | undefined
   /** The store has the settings of this process. Stays false after `enqueueIn`: the caller may still roll them back. */
   isReady = false
-  isClosed = false
   /** The topic of a group. A new group takes the settings that its options leave out from there. */
   topic: Pick<OpenQueue<never>, 'ready' | 'settings'> | undefined
-  /** For each key, the verb of the last call of `setPaused`, while any call waits for its answer. */
-  readonly #pauseWishes = new Map<string | undefined, { verb: 'pause' | 'resume'; calls: number }>()
+  readonly #context: CallContext
+  #life: 'open' | 'finishing' | 'closing' | 'closed' = 'open'
+  #settings: SharedSettings | undefined
   #generation: number | undefined
   #settingsReadAt = Number.NEGATIVE_INFINITY
-  #isClosing = false
   #ready: Promise<void> | undefined
-  #configured = Promise.resolve()
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
 
@@ -87,9 +81,15 @@ export class OpenQueue<T> implements StoreCallOwner {
     this.warnings = new Warnings(name, this.clock, options.onWarning)
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
-    this.hints = new Hints(this)
-    const siblings = openQueues.get(this.backend) ?? new WeakList()
-    openQueues.set(this.backend, siblings.add(this as unknown as OpenQueue<never>))
+    const { backend, driver, clock, session } = this
+    this.hints = new Hints(backend, driver, clock, (limit) => this.request(() => driver.sweep(limit)))
+    this.#context = { clock, driver, session, hints: this.hints, timer: new SharedTimer(clock) }
+    this.calls = new CallOrder(this.#context, {
+      whenReady: () => (this.isReady ? undefined : this.ready()),
+      closedError: () => (this.isClosed ? this.#closedError() : undefined),
+      request: (verb, boundMs) => this.request(verb, boundMs),
+    })
+    register(backend, this)
     openQueueOfQueue.set(owner, this as unknown as OpenQueue<never>)
   }
 
@@ -98,30 +98,51 @@ export class OpenQueue<T> implements StoreCallOwner {
     return {
       async close() {
         const queue = reference.deref()
-        if (queue) await queue.#closeWithBackend()
+        if (!queue) return
+        await stopConsumersOn(queue.backend)
+        await queue.close()
       },
     }
   }
 
-  /** Throws if the queue is closing or closed. */
+  /** The store's last answer. `undefined` before the first one. */
+  get settings(): SharedSettings | undefined {
+    return this.#settings
+  }
+
+  get isClosed(): boolean {
+    return this.#life === 'closed'
+  }
+
+  get hasConsumers(): boolean {
+    return this.#consumers().length > 0
+  }
+
+  /** Throws if the queue takes no new streams. */
   assertOpen(): void {
-    if (this.#isClosing) throw this.#closedError()
+    if (this.#life !== 'open') throw this.#closedError()
   }
 
-  /** Sends a request whose time can still be limited. */
+  /** Throws if not even a handler that is finishing may use the queue. */
+  assertUsable(): void {
+    if (this.#life !== 'finishing') this.assertOpen()
+  }
+
+  /** Starts a store call outside the order of the program's calls. Its time can still be limited. */
   send<R>(verb: Verb<R>, boundMs?: number): StoreCall<R> {
-    return new StoreCall(this, (token) => verb(this.driver, token), boundMs)
+    const call = new StoreCall(this.#context, verb, boundMs)
+    call.send()
+    return call
   }
 
-  /** Sends a request, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */
+  /** As `send`, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */
   request<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
     return this.isClosed ? Promise.reject(this.#closedError()) : this.send(verb, boundMs).answer
   }
 
-  /** As `request`, but agrees on the settings first. */
-  async call<R>(verb: Verb<R>): Promise<R> {
-    if (!this.isReady) await this.ready()
-    return this.request(verb)
+  /** Reads from the store for the program: after the settings are agreed on, and after its earlier changes. */
+  call<R>(read: (driver: QueueDriver) => Promise<R>): Promise<R> {
+    return this.calls.read(read)
   }
 
   /** Agrees on the shared settings with the store, once. After a failure, the next call tries again. */
@@ -141,7 +162,7 @@ export class OpenQueue<T> implements StoreCallOwner {
   adoptSettings(stored: SharedSettings): void {
     checkEphemeral(this.name, this.options, stored)
     this.codec = storedCodec(this.name, this.options.codec, stored)
-    this.settings = stored
+    this.#keepSettings(stored)
     this.#settingsReadAt = this.clock.now()
   }
 
@@ -151,28 +172,25 @@ export class OpenQueue<T> implements StoreCallOwner {
     if (now - this.#settingsReadAt < SETTINGS_AGE_MS) return
     // Set first, so that many failures at once read them once.
     this.#settingsReadAt = now
-    this.settings = await this.request((driver) => driver.settings({}), SETTINGS_BOUND_MS).catch(() => this.settings)
+    const stored = await this.request((driver) => driver.settings({}), SETTINGS_BOUND_MS).catch(() => undefined)
+    if (stored) this.#keepSettings(stored)
   }
 
-  /** Waits for the earlier calls. Otherwise this one could store the parts of a group as they were before them. */
   configure(changes: SettingChanges<T>): Promise<void> {
     checkSupport(this.backend, changes)
-    const configuring = this.#configured.then(() => this.#configure(changes))
-    this.#configured = configuring.catch(() => {})
-    return configuring
+    return this.calls.alone(async (send) => {
+      checkRetention('retention', changes.retention, this.settings?.ephemeral)
+      // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
+      const stored = await send((driver) => driver.settings({}))
+      this.#keepSettings(await send((driver) => driver.configure(settingsOf(changes, stored))))
+      if (changes.codec) this.codec = changes.codec
+    })
   }
 
-  /** Pauses or resumes the queue, or one key. Each try sends the latest wish. Otherwise a repeat could undo a later call. */
-  async setPaused(verb: 'pause' | 'resume', key: string | undefined): Promise<void> {
+  /** Pauses or resumes the queue, or one key. */
+  setPaused(verb: 'pause' | 'resume', key: string | undefined): Promise<void> {
     if (key !== undefined) requireFeature(this.backend, 'claimLimits')
-    const wish = this.#pauseWishes.get(key) ?? { verb, calls: 0 }
-    this.#pauseWishes.set(key, Object.assign(wish, { verb, calls: wish.calls + 1 }))
-    try {
-      await this.call((driver) => driver[wish.verb](key))
-    } finally {
-      wish.calls -= 1
-      if (wish.calls === 0) this.#pauseWishes.delete(key)
-    }
+    return this.calls.alone((send) => send((driver) => driver[verb](key)))
   }
 
   /** Emits a gap if the answer to a claim shows one. */
@@ -186,6 +204,14 @@ export class OpenQueue<T> implements StoreCallOwner {
   close(graceMs?: number): Promise<Released> {
     this.#closed ??= this.#close(graceMs)
     return this.#closed
+  }
+
+  /** A second call can only shorten the grace. It gets the counts of the first call, which found all consumers. */
+  stopConsumers(staysUsable: boolean, graceMs?: number): Promise<Released> {
+    if (this.#life === 'open') this.#life = staysUsable ? 'finishing' : 'closing'
+    const stopping = this.#stop(this.#consumers(), graceMs)
+    this.#stopped ??= stopping
+    return this.#stopped
   }
 
   async #agree(): Promise<void> {
@@ -202,13 +228,9 @@ export class OpenQueue<T> implements StoreCallOwner {
     this.isReady = true
   }
 
-  async #configure(changes: SettingChanges<T>): Promise<void> {
-    await this.ready()
-    checkRetention('retention', changes.retention, this.settings?.ephemeral)
-    // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
-    const stored = await this.request((driver) => driver.settings({}))
-    this.settings = await this.request((driver) => driver.configure(settingsOf(changes, stored)))
-    if (changes.codec) this.codec = changes.codec
+  #keepSettings(stored: SharedSettings): void {
+    this.#settings = stored
+    this.hints.idleMs = stored.ephemeral?.idleMs
   }
 
   #emit(event: SourceEvent): void {
@@ -217,30 +239,25 @@ export class OpenQueue<T> implements StoreCallOwner {
   }
 
   async #close(graceMs?: number): Promise<Released> {
-    const released = await this.#stopMembers(graceMs)
-    this.isClosed = true
-    this.hints.stop()
+    const released = await this.stopConsumers(this.hasConsumers, graceMs)
+    this.#life = 'closing'
+    const rest = await this.#stop([...this.hints.members], graceMs)
     // `close()` must fulfil although the backend is down.
+    const started = this.hints.outage ? undefined : this.calls.whenStarted()
+    if (started !== undefined) await waitAtMost(this.clock, CLOSE_BOUND_MS, started)
+    this.#life = 'closed'
+    this.hints.close()
     await waitAtMost(this.clock, CLOSE_BOUND_MS, this.driver.close())
-    return released
+    return addUp(released, [rest])
   }
 
-  /** A second call can only shorten the grace. It gets the counts of the first call, which found all members. */
-  #stopMembers(graceMs?: number): Promise<Released> {
-    this.#isClosing = true
+  #consumers(): Member[] {
+    return [...this.hints.members].filter(({ servesCalls }) => !servesCalls)
+  }
+
+  async #stop(members: readonly Member[], graceMs: number | undefined): Promise<Released> {
     const error = () => this.#closedError()
-    const stopping = [...this.hints.members].map((member) => member.stop({ graceMs, error }))
-    this.#stopped ??= Promise.all(stopping).then((accounts) => addUp(NOTHING_RELEASED, accounts))
-    return this.#stopped
-  }
-
-  /** Stops the consumers of all queues before it closes this one, because their handlers may still enqueue into it. */
-  async #closeWithBackend(): Promise<void> {
-    const { backend } = this
-    const stopAll = () => Promise.all([...(openQueues.get(backend) ?? [])].map((queue) => queue.#stopMembers()))
-    if (!stoppedBackends.has(backend)) stoppedBackends.set(backend, stopAll())
-    await stoppedBackends.get(backend)
-    await this.close()
+    return addUp(NOTHING_RELEASED, await Promise.all(members.map((member) => member.stop({ graceMs, error }))))
   }
 
   #closedError(): ClosedError {

@@ -1,5 +1,5 @@
 /**
- * The session of an open queue object. It numbers requests, so that the store can recognise a repeat. It also counts the
+ * The session of an open queue object. It numbers store calls, so that the store can recognise a repeat. It also counts the
  * answers that have arrived, so that the store can forget them.
  */
 import { randomBytes } from 'node:crypto'
@@ -9,9 +9,9 @@ export class Session {
   readonly name = randomBytes(9).toString('base64url')
   #seq = 0
   #ids = 0
-  /** All requests with a lower number have ended. */
+  /** All calls with a lower number have ended. */
   #floor = 1
-  /** Requests above the floor that have ended. */
+  /** Calls above the floor that have ended. */
   readonly #ended = new Set<number>()
 
   begin(): RequestToken {
@@ -22,7 +22,7 @@ export class Session {
   end({ seq }: RequestToken): void {
     if (seq !== this.#floor) return void this.#ended.add(seq)
     do this.#floor += 1
-    while (this.#ended.delete(this.#floor))
+    while (this.#ended.size > 0 && this.#ended.delete(this.#floor))
   }
 
   /** Makes an id for a message that the caller gave none. */

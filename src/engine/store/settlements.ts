@@ -1,5 +1,5 @@
 /**
- * Sends the settlements of one turn of the event loop as one request.
+ * Sends the settlements of one turn of the program as one store call.
  */
 import type { SettleCommand, SettleResult } from '../../contract/driver.js'
 import {
@@ -8,52 +8,62 @@ import {
   SettlementUnknownError,
   TokenExpiredError,
 } from '../../contract/errors.js'
-import { type Deferred, deferred } from '../async/deferred.js'
 import type { Verb } from './store-call.js'
 
 /** How long a settlement waits for its confirmation. */
 export const SETTLE_BOUND_MS = 5_000
-const LARGEST_BATCH = 1_000
+const MAX_BATCH = 1_000
+const NOW = Promise.resolve()
 
-interface Batch {
-  readonly commands: SettleCommand[]
-  readonly results: Deferred<readonly SettleResult[]>
+interface Caller {
+  readonly resolve: (result: SettleResult) => void
+  readonly reject: (error: unknown) => void
 }
 
 export class Settlements {
-  readonly #batches: Batch[] = []
+  #commands: SettleCommand[] = []
+  #callers: Caller[] = []
 
   constructor(readonly send: <R>(verb: Verb<R>, boundMs: number) => Promise<R>) {}
 
   /** Fulfils with the store's answer. Rejects when the store may have carried out the settlement or not. */
   settle(command: SettleCommand): Promise<SettleResult> {
-    const last = this.#batches.at(-1)
-    const batch = last && last.commands.length < LARGEST_BATCH ? last : this.#newBatch()
-    const index = batch.commands.push(command) - 1
-    return batch.results.promise.then((results) => results[index] as SettleResult)
+    if (this.#commands.push(command) === 1) void NOW.then(this.flush)
+    return new Promise((resolve, reject) => this.#callers.push({ resolve, reject }))
   }
 
   /** Sends the waiting settlements now. */
-  flush(): void {
-    for (const batch of this.#batches.splice(0)) void this.#send(batch)
+  readonly flush = (): void => {
+    const commands = this.#commands
+    const callers = this.#callers
+    if (commands.length === 0) return
+    this.#commands = []
+    this.#callers = []
+    if (commands.length <= MAX_BATCH) return this.#send(commands, callers)
+    for (let at = 0; at < commands.length; at += MAX_BATCH)
+      this.#send(commands.slice(at, at + MAX_BATCH), callers.slice(at, at + MAX_BATCH))
   }
 
-  #newBatch(): Batch {
-    const batch: Batch = { commands: [], results: deferred() }
-    if (this.#batches.push(batch) === 1) void Promise.resolve().then(() => this.flush())
-    return batch
+  #send(commands: readonly SettleCommand[], callers: readonly Caller[]): void {
+    this.send((driver, token) => driver.settle(commands, token), SETTLE_BOUND_MS).then(
+      (results) => {
+        for (let at = 0; at < callers.length; at += 1) callers[at]?.resolve(results[at] as SettleResult)
+      },
+      (error) => {
+        const rejection = rejectionFor(error)
+        for (const { resolve, reject } of callers) {
+          if (rejection) reject(rejection)
+          else resolve({ state: 'refused', error })
+        }
+      },
+    )
   }
+}
 
-  async #send({ commands, results }: Batch): Promise<void> {
-    try {
-      results.resolve(await this.send((driver, token) => driver.settle(commands, token), SETTLE_BOUND_MS))
-    } catch (error) {
-      if (error instanceof BackendUnavailableError) {
-        const message = `the backend did not confirm a settlement within ${SETTLE_BOUND_MS} ms: ${error.message}`
-        results.reject(new SettlementUnknownError(message, { cause: error }))
-      } else if (error instanceof ClosedError || error instanceof TokenExpiredError) results.reject(error)
-      // Any other error is an answer of the store, which has changed nothing.
-      else results.resolve(commands.map(() => ({ state: 'refused', error: error as Error })))
-    }
-  }
+/** Returns `undefined` for an error that is an answer of the store, which has changed nothing. */
+function rejectionFor(error: unknown): Error | undefined {
+  if (error instanceof ClosedError || error instanceof TokenExpiredError) return error
+  if (!(error instanceof BackendUnavailableError)) return undefined
+  const message = `the backend did not confirm a settlement within ${SETTLE_BOUND_MS} ms: ${error.message}`
+  return new SettlementUnknownError(message, { cause: error })
 }

@@ -1,124 +1,166 @@
 /**
- * One request to the store. It is repeated, with the same token, until the store answers or the time is up.
+ * One call to the store. It tries again, with the same token, until the store answers or the time is up.
  *
- * The first answer counts, whichever try it belongs to. Without one, the store may or may not have carried out the request.
+ * The first answer counts, whichever try it belongs to. Without one, the store may or may not have carried out the call.
  */
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Clock, Timer } from '../async/clock.js'
-import { deferred } from '../async/deferred.js'
 import type { Hints } from './hints.js'
 import type { Session } from './session.js'
+import type { SharedTimer } from './shared-timer.js'
 
+/** How long a call waits for the backend, unless it is a claim, a renewal or a settlement. */
+export const CALL_BOUND_MS = 10_000
 /** How long a try waits for its answer before the next is sent. */
 const SILENCE_LIMIT_MS = 5_000
 const FIRST_PAUSE_MS = 50
-const LONGEST_PAUSE_MS = 2_000
+const MAX_PAUSE_MS = 2_000
+const NEVER = Number.POSITIVE_INFINITY
 
 export type Verb<R> = (driver: QueueDriver, token: RequestToken) => Promise<R>
 
-/** The queue, as its requests see it. */
-export interface StoreCallOwner {
+/** The parts of an open queue that all its calls share. */
+export interface CallContext {
   readonly clock: Clock
+  readonly driver: QueueDriver
   readonly session: Session
-  readonly hints: Pick<Hints, 'onFailing' | 'onRequestEnded'>
+  readonly hints: Hints
+  readonly timer: SharedTimer
 }
 
 export class StoreCall<T> {
-  readonly #answer = deferred<T>()
-  readonly answer = this.#answer.promise
+  readonly answer: Promise<T>
   /** When the last try was sent. */
   sentAt: number
-  readonly #token: RequestToken
+  protected readonly token: RequestToken
+  readonly #context: CallContext
+  readonly #verb: Verb<T>
+  readonly #silenceMs: number
+  #resolve!: (answer: T) => void
+  #reject!: (error: unknown) => void
   #isPending = true
+  #tries = 0
   #failures = 0
-  #lastError: unknown
-  #resendAt = 0
+  #lastError: Error | undefined
+  #resendAt = NEVER
   #deadline: number
+  /** Only a call that is late or has failed has a timer of its own. */
   #timer: Timer | undefined
 
-  constructor(
-    readonly owner: StoreCallOwner,
-    readonly call: (token: RequestToken) => Promise<T>,
-    readonly boundMs = Number.POSITIVE_INFINITY,
-  ) {
-    this.#token = owner.session.begin()
-    this.sentAt = owner.clock.now()
+  constructor(context: CallContext, verb: Verb<T>, boundMs = NEVER) {
+    this.answer = new Promise((resolve, reject) => {
+      this.#resolve = resolve
+      this.#reject = reject
+    })
+    this.#context = context
+    this.#verb = verb
+    this.#silenceMs = Math.min(SILENCE_LIMIT_MS, boundMs / 3)
+    this.token = context.session.begin()
+    this.sentAt = context.clock.now()
     this.#deadline = this.sentAt + boundMs
-    this.#send()
   }
 
-  /** Lets the request wait for `boundMs` more at most. */
+  /** When the call must act without an answer: by its next try, or by giving up. */
+  get dueAt(): number {
+    return Math.min(this.#resendAt, this.#deadline)
+  }
+
+  /** Sends a try. */
+  send(token = this.token): void {
+    const tries = ++this.#tries
+    if (tries > 1 || this.#timer) this.sentAt = this.#context.clock.now()
+    this.#resendAt = this.sentAt + this.#silenceMs
+    if (this.#timer) this.setOwnTimer()
+    else this.#context.timer.add(this)
+    this.#verb(this.#context.driver, token).then(
+      (answer) => {
+        if (this.#end(true)) this.#resolve(answer)
+      },
+      (error) => this.#onError(error, tries),
+    )
+  }
+
+  /** Lets the call wait for `boundMs` more at most. */
   limit(boundMs: number): void {
-    const now = this.owner.clock.now()
-    if (!this.#isPending || now + boundMs >= this.#deadline) return
-    this.#deadline = now + boundMs
-    this.#arm(now)
+    const deadline = this.#context.clock.now() + boundMs
+    if (!this.#isPending || deadline >= this.#deadline) return
+    this.#deadline = deadline
+    this.setOwnTimer()
   }
 
   /** Ends the tries, and fulfils with `answer` in place of the store's. */
   abandon(answer: T): void {
-    if (!this.#isPending) return
-    this.#end(false)
-    this.#answer.resolve(answer)
+    if (this.#end(false)) this.#resolve(answer)
   }
 
-  #send(): void {
-    this.#resendAt = this.sentAt + Math.min(SILENCE_LIMIT_MS, this.boundMs / 3)
-    this.#arm(this.sentAt)
-    this.call(this.#token).then(
-      (value) => {
-        if (!this.#isPending) return
-        this.#end(true)
-        this.#answer.resolve(value)
-      },
-      (error) => this.#onError(error),
-    )
+  setOwnTimer(): void {
+    const { clock, timer } = this.#context
+    timer.delete(this)
+    this.#timer?.stop()
+    this.#timer = clock.after(this.dueAt - clock.now(), () => this.onDue())
   }
 
-  #onError(error: unknown): void {
+  onDue(): void {
+    if (this.#deadline <= this.#resendAt) this.#giveUp()
+    else this.resend()
+  }
+
+  /** The last try was silent for too long, or the pause after its failure is over. */
+  protected resend(): void {
+    if (this.#failures === 0) this.#countFailure(new BackendUnavailableError('the backend does not answer'))
+    this.send()
+  }
+
+  /** The last try has failed. The next follows after a growing pause. */
+  protected backOff(error: Error): void {
+    const { clock } = this.#context
+    this.#countFailure(error)
+    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** (this.#failures - 1), MAX_PAUSE_MS)
+    this.#resendAt = clock.now() + pauseMs * (0.5 + clock.random() / 2)
+    this.setOwnTimer()
+  }
+
+  /** Makes no further try before the next `send()`. The time runs on. */
+  protected suspend(): void {
+    this.#resendAt = NEVER
+    this.setOwnTimer()
+  }
+
+  protected onEnd(_isAnswered: boolean): void {}
+
+  #onError(error: unknown, tries: number): void {
     if (!this.#isPending) return
     if (!(error instanceof BackendUnavailableError)) {
       this.#end(true)
-      return this.#answer.reject(error)
-    }
-    this.#countFailure(error)
-    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** (this.#failures - 1), LONGEST_PAUSE_MS)
-    const now = this.owner.clock.now()
-    this.#resendAt = now + pauseMs * (0.5 + this.owner.clock.random() / 2)
-    this.#arm(now)
+      this.#reject(error)
+    } else if (tries === this.#tries) this.backOff(error)
+    else this.#lastError = error
   }
 
-  #countFailure(error: unknown): void {
+  #countFailure(error: Error): void {
     this.#lastError = error
     this.#failures += 1
-    if (this.#failures === 1) this.owner.hints.onFailing(error)
-  }
-
-  /** Sets the timer for the next try, or for the end of the time if that is sooner. */
-  #arm(now: number): void {
-    this.#timer?.stop()
-    this.#timer = this.owner.clock.after(Math.min(this.#resendAt, this.#deadline) - now, this.#onTime)
-  }
-
-  readonly #onTime = (): void => {
-    if (this.#deadline <= this.#resendAt) return this.#giveUp()
-    if (this.#failures === 0) this.#countFailure(new BackendUnavailableError('the backend does not answer'))
-    this.sentAt = this.owner.clock.now()
-    this.#send()
+    if (this.#failures === 1) this.#context.hints.onFailing(error)
   }
 
   #giveUp(): void {
-    const cause = this.#lastError
-    const why = cause instanceof Error ? `: ${cause.message}` : ''
+    const cause = this.#lastError ?? this.#context.hints.outage
+    const why = cause ? `: ${cause.message}` : ''
     this.#end(false)
-    this.#answer.reject(new BackendUnavailableError(`the backend did not answer in time${why}`, { cause }))
+    this.#reject(new BackendUnavailableError(`the backend did not answer in time${why}`, { cause }))
   }
 
-  #end(isAnswered: boolean): void {
+  /** Returns false if the call has ended before. */
+  #end(isAnswered: boolean): boolean {
+    if (!this.#isPending) return false
+    const { timer, session, hints } = this.#context
     this.#isPending = false
+    timer.delete(this)
     this.#timer?.stop()
-    this.owner.session.end(this.#token)
-    this.owner.hints.onRequestEnded(isAnswered, this.#failures > 0)
+    session.end(this.token)
+    hints.onCallEnded(isAnswered, this.#failures > 0)
+    this.onEnd(isAnswered)
+    return true
   }
 }

@@ -20,6 +20,8 @@ export abstract class BaseBackend implements Backend {
   isOpen = true
   readonly #owners = new Map<QueueDriver, BackendOwner>()
   #closed: Promise<void> | undefined
+  /** Stays true during a close, while handlers may finish. */
+  #takesQueues = true
 
   protected abstract createDriver(queue: string): QueueDriver
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
@@ -30,8 +32,8 @@ export abstract class BaseBackend implements Backend {
 
   open(queue: string, owner: BackendOwner): QueueDriver {
     const driver = this.createDriver(queue)
-    if (this.#closed !== undefined) void driver.close()
-    else this.#owners.set(driver, owner)
+    if (this.#takesQueues) this.#owners.set(driver, owner)
+    else void driver.close()
     return driver
   }
 
@@ -62,7 +64,12 @@ export abstract class BaseBackend implements Backend {
   }
 
   async #close(): Promise<void> {
-    await Promise.allSettled([...this.#owners.values()].map(async (owner) => owner.close()))
+    const closeAll = (owners: BackendOwner[]) => Promise.allSettled(owners.map(async (owner) => owner.close()))
+    const first = new Set(this.#owners.values())
+    this.#takesQueues = first.size > 0
+    await closeAll([...first])
+    this.#takesQueues = false
+    await closeAll([...this.#owners.values()].filter((owner) => !first.has(owner)))
     await Promise.all([...this.#owners.keys()].map((driver) => driver.close()))
     this.isOpen = false
     await this.disconnect()

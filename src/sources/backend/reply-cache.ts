@@ -1,10 +1,16 @@
 import { type RequestToken, tokenExpired } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 
+interface Attempt {
+  reply?: Promise<unknown>
+  /** The request has changed nothing, so a repeat has to run. */
+  isLost: boolean
+}
+
 interface Session {
   floor: number
   /** The replies to request `floor` and to those behind it. A request may have parts, each with a reply of its own. */
-  readonly replies: (Promise<unknown> | undefined)[][]
+  readonly replies: (Attempt | undefined)[][]
 }
 
 /** Remembers replies, so that a repeated request gets the first reply and does not run again. */
@@ -14,20 +20,24 @@ export class ReplyCache {
   /**
    * Runs a request, or a part of one, and returns its reply. A repeat gets the first reply, even if the request still
    * runs. Rejects with `TokenExpiredError` if the requester has already confirmed the reply.
+   *
+   * `run` gets a function to call right before it changes anything. That throws if the request `token.after` was lost.
    */
-  once<T>(token: RequestToken, run: () => Promise<T>, part = 0): Promise<T> {
+  once<T>(token: RequestToken, run: (checkOrder: () => void) => Promise<T>, part = 0): Promise<T> {
     const { replies, floor } = this.#sessionOf(token)
     if (token.seq < floor) return Promise.reject(tokenExpired(token))
     const index = token.seq - floor
     const parts = replies[index] ?? []
     replies[index] = parts
     const known = parts[part]
-    if (known !== undefined) return known as Promise<T>
-    const reply = run()
-    parts[part] = reply
+    if (known && !known.isLost) return known.reply as Promise<T>
+    const attempt: Attempt = { isLost: false }
+    parts[part] = attempt
+    const { after = 0 } = token
+    const reply = run(after < floor ? inOrder : checkBehind(replies[after - floor]?.[0], attempt))
+    attempt.reply = reply
     reply.catch((error) => {
-      // The request has changed nothing, so a repeat has to run.
-      if (error instanceof BackendUnavailableError) parts[part] = undefined
+      if (error instanceof BackendUnavailableError) attempt.isLost = true
     })
     return reply
   }
@@ -39,5 +49,16 @@ export class ReplyCache {
     session.replies.splice(0, Math.max(0, floor - session.floor))
     session.floor = Math.max(floor, session.floor)
     return session
+  }
+}
+
+function inOrder(): void {}
+
+function checkBehind(earlier: Attempt | undefined, attempt: Attempt): () => void {
+  return () => {
+    if (earlier && !earlier.isLost) return
+    // Set at once, because the next request may run in the same transaction.
+    attempt.isLost = true
+    throw new BackendUnavailableError('an earlier request has not reached the store')
   }
 }

@@ -177,7 +177,12 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   #once<T>(token: RequestToken, work: (queue: QueueStore) => T, part = 0): Promise<T> {
-    return this.#replies.once(token, () => this.#run(work), part)
+    const run = (checkOrder: () => void) =>
+      this.#run((queue) => {
+        checkOrder()
+        return work(queue)
+      })
+    return this.#replies.once(token, run, part)
   }
 
   /** Runs a step that only shows the queue. If that counted as a use, monitoring would keep ephemeral queues alive. */

@@ -1,0 +1,167 @@
+/**
+ * Lets the calls that a program makes on one queue object take effect in the order in which it made them.
+ *
+ * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call that
+ * runs alone. From their start on, `changes.ts` keeps them in order. A running consumer does not come here, so nothing
+ * holds up its claims, renewals and settlements.
+ */
+import { deferred } from '../async/deferred.js'
+import { Changes } from './changes.js'
+import { CALL_BOUND_MS, type CallContext, type Verb } from './store-call.js'
+
+export interface Conditions {
+  /** The call and all later changes wait for this. If it rejects, so does the call. */
+  readonly before?: Promise<unknown> | undefined
+  /** Runs right before the call starts. If it throws, nothing is sent. */
+  readonly check?: () => void
+}
+
+/** Sends one store call of a task. */
+export type Send = <R>(verb: Verb<R>) => Promise<R>
+
+interface QueueState {
+  /** Returns a promise while the store does not have the queue's settings. */
+  readonly whenReady: () => Promise<void> | undefined
+  /** Returns an error once the queue is closed. */
+  readonly closedError: () => Error | undefined
+  readonly request: <R>(verb: Verb<R>, boundMs: number) => Promise<R>
+}
+
+/** A call that has not started, or that runs alone. */
+interface Place {
+  isHeldUp: boolean
+  /** Absent once the call has started or failed. */
+  start: (() => void) | undefined
+  behind?: Place
+}
+
+const ignore = () => {}
+
+export class CallOrder {
+  readonly #changes: Changes
+  readonly #queue: QueueState
+  #first: Place | undefined
+  #last: Place | undefined
+  /** How many calls wait for their `before`. */
+  #preparing = 0
+
+  constructor(context: CallContext, queue: QueueState) {
+    this.#changes = new Changes(context)
+    this.#queue = queue
+  }
+
+  /** Fulfils when all calls so far have started. `undefined` if they have. */
+  whenStarted(): Promise<void> | undefined {
+    return this.#first ? this.#inTurn(undefined, async () => {}) : undefined
+  }
+
+  /** Fulfils when a read or a first claim may start. `undefined` if it may now. */
+  whenReadable(): Promise<void> | undefined {
+    const ready = this.#queue.whenReady()
+    return this.#first && this.#preparing === 0 ? this.#inTurn(ready, async () => {}) : ready
+  }
+
+  /** Sends a verb that takes a token. */
+  change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
+    const ready = this.#queue.whenReady()
+    if (ready === undefined && !this.#first && conditions?.before === undefined)
+      return this.#change(verb, CALL_BOUND_MS)
+    return this.#inTurn(this.#prepare(ready, conditions?.before), (boundMs) => {
+      conditions?.check?.()
+      return this.#change(verb, boundMs())
+    })
+  }
+
+  /** Sends a verb that changes nothing. It does not wait for an async schema, because that may be the caller. */
+  read<R>(verb: Verb<R>): Promise<R> {
+    const ready = this.#queue.whenReady()
+    if (this.#first && this.#preparing === 0) return this.#inTurn(ready, (boundMs) => this.#read(verb, boundMs()))
+    return ready?.then(() => this.#read(verb, CALL_BOUND_MS)) ?? this.#read(verb, CALL_BOUND_MS)
+  }
+
+  /**
+   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several steps, and for a
+   * verb without a token, which the store cannot put in order.
+   */
+  alone<R>(task: (send: Send) => Promise<R>): Promise<R> {
+    const run = async (boundMs: () => number) => {
+      while (this.#changes.last) await this.#changes.last.answer.catch(ignore)
+      return task((verb) => this.#change(verb, boundMs()))
+    }
+    return this.#inTurn(this.#queue.whenReady(), run, true)
+  }
+
+  #change<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+    const error = this.#queue.closedError()
+    return error ? Promise.reject(error) : this.#changes.send(verb, boundMs)
+  }
+
+  /** Reads again if it may have overtaken an earlier change. */
+  #read<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+    const { last, stalls } = this.#changes
+    const { request } = this.#queue
+    if (!last) return request(verb, boundMs)
+    return request(verb, boundMs).then(async (answer) => {
+      if (!this.#changes.isStalled && this.#changes.stalls === stalls) return answer
+      await last.answer.catch(ignore)
+      return request(verb, boundMs)
+    })
+  }
+
+  #prepare(ready: Promise<void> | undefined, before: Promise<unknown> | undefined): Promise<unknown> | undefined {
+    if (before === undefined) return ready
+    this.#preparing += 1
+    const prepared = before.finally(() => {
+      this.#preparing -= 1
+    })
+    return Promise.all([ready, prepared])
+  }
+
+  /** Starts a call when `need` has fulfilled, and the calls before it have started. */
+  #inTurn<R>(
+    need: Promise<unknown> | undefined,
+    run: (boundMs: () => number) => Promise<R>,
+    isAlone = false,
+  ): Promise<R> {
+    const { clock } = this.#changes.context
+    const madeAt = clock.now()
+    // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
+    const boundMs = () => CALL_BOUND_MS - (this.#changes.gaveUpAt >= madeAt ? clock.now() - madeAt : 0)
+    const { promise, resolve, reject } = deferred<R>()
+    const goOn = () => {
+      place.isHeldUp = false
+      this.#startNext()
+    }
+    const start = () => {
+      try {
+        const answer = run(boundMs)
+        place.isHeldUp = isAlone
+        if (isAlone) answer.then(goOn, goOn)
+        answer.then(resolve, reject)
+      } catch (error) {
+        reject(error)
+      }
+    }
+    const place: Place = { isHeldUp: need !== undefined, start }
+    if (this.#last) this.#last.behind = place
+    this.#last = place
+    this.#first ??= place
+    need?.then(goOn, (error) => {
+      place.start = undefined
+      reject(error)
+      goOn()
+    })
+    if (this.#first === place) this.#startNext()
+    return promise
+  }
+
+  #startNext(): void {
+    for (let place = this.#first; place && !place.isHeldUp; place = this.#first) {
+      const { start } = place
+      place.start = undefined
+      if (start) start()
+      else this.#first = place.behind
+    }
+    if (!this.#first) this.#last = undefined
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Keeps the store calls that change a queue in their order, although any try may fail.
+ *
+ *     flowing ──a try fails or stays silent──▶ stalled ──the first change is answered──▶ flowing
+ *
+ * While the changes flow, each is sent at once. Its token names the change before it, so that the store does not let it
+ * overtake one that was lost. While they are stalled, only the first is tried. After its answer all others are sent again.
+ */
+import { type CallContext, StoreCall, type Verb } from './store-call.js'
+
+/** The changes that have not ended, as a list that is linked in both directions. */
+export class Changes {
+  last: Change<unknown> | undefined
+  isStalled = false
+  /** Rises whenever a try fails or stays silent. */
+  stalls = 0
+  /** When a change has last given up. An answer takes that back. */
+  gaveUpAt = Number.NEGATIVE_INFINITY
+
+  constructor(readonly context: CallContext) {}
+
+  send<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+    const change = new Change(this, verb, boundMs)
+    change.send()
+    return change.answer
+  }
+}
+
+class Change<T> extends StoreCall<T> {
+  readonly #changes: Changes
+  #before: Change<unknown> | undefined
+  #behind: Change<unknown> | undefined
+  /** The last try named a change before it, and may have failed only for that reason. */
+  #wasBehind = false
+
+  constructor(changes: Changes, verb: Verb<T>, boundMs: number) {
+    super(changes.context, verb, boundMs)
+    this.#changes = changes
+    this.#before = changes.last
+    changes.last = this as Change<unknown>
+    if (this.#before) this.#before.#behind = changes.last
+  }
+
+  override send(): void {
+    const before = this.#before
+    this.#wasBehind = before !== undefined
+    if (!before) super.send()
+    else if (this.#changes.isStalled) this.suspend()
+    else {
+      const { session, seq, floor } = this.token
+      super.send({ session, seq, floor, after: before.token.seq })
+    }
+  }
+
+  protected override resend(): void {
+    this.#stall()
+    if (this.#before) this.suspend()
+    else super.resend()
+  }
+
+  protected override backOff(error: Error): void {
+    this.#stall()
+    if (this.#wasBehind) this.send()
+    else super.backOff(error)
+  }
+
+  protected override onEnd(isAnswered: boolean): void {
+    const changes = this.#changes
+    const before = this.#before
+    const behind = this.#behind
+    if (before) before.#behind = behind
+    if (behind) behind.#before = before
+    else changes.last = before
+    changes.gaveUpAt = isAnswered ? Number.NEGATIVE_INFINITY : changes.context.clock.now()
+    if (before || !changes.isStalled) return
+    changes.isStalled = !isAnswered && behind !== undefined
+    for (let next = behind; next; next = changes.isStalled ? undefined : next.#behind) next.send()
+  }
+
+  #stall(): void {
+    this.#changes.isStalled = true
+    this.#changes.stalls += 1
+  }
+}

@@ -1,0 +1,51 @@
+/**
+ * One timer for all store calls of a queue that wait for their first answer.
+ *
+ * Nearly every call is answered long before it is due, and a native timer costs more than a call to the memory backend. So
+ * the timer is set only for calls that outlast their turn of the program. When it fires, they get timers of their own.
+ */
+import { Alarm, type Clock } from '../async/clock.js'
+
+interface Timed {
+  readonly dueAt: number
+  onDue(): void
+  setOwnTimer(): void
+}
+
+export class SharedTimer {
+  readonly #calls = new Set<Timed>()
+  readonly #clock: Clock
+  readonly #alarm: Alarm
+  /** The earliest instant among the calls of this turn. `undefined` before the first of them. */
+  #dueAt: number | undefined
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+    this.#alarm = new Alarm(clock, () => this.#onTime())
+  }
+
+  add(call: Timed): void {
+    const before = this.#dueAt
+    this.#dueAt = before === undefined || this.#calls.size === 0 ? call.dueAt : Math.min(before, call.dueAt)
+    this.#calls.add(call)
+    if (before === undefined) this.#clock.afterTurn(this.#setAlarm)
+  }
+
+  delete(call: Timed): void {
+    if (this.#calls.delete(call) && this.#calls.size === 0) this.#alarm.stop()
+  }
+
+  readonly #setAlarm = (): void => {
+    if (this.#calls.size > 0) this.#alarm.setTo(this.#dueAt as number)
+    this.#dueAt = undefined
+  }
+
+  #onTime(): void {
+    const now = this.#clock.now()
+    for (const call of [...this.#calls]) {
+      if (!this.#calls.delete(call)) continue
+      if (call.dueAt <= now) call.onDue()
+      else call.setOwnTimer()
+    }
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Finds out when messages end, for all calls of `outcome()` and `request()` on one queue object.
+ *
+ * A hint names one message, and only its waiters read. Hints can be lost, so one poll reads for all waiters in turn.
+ */
+import type { Hint } from '../contract/driver.js'
+import { NOTHING_RELEASED, type Released } from '../contract/events.js'
+import { isRequest } from '../contract/names.js'
+import type { Outcome } from '../contract/queue.js'
+import { Alarm } from '../engine/async/clock.js'
+import type { Member } from '../engine/store/hints.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { decodeResult } from '../engine/store/stored-result.js'
+
+const POLL_MS = 1_000
+/** How many outcomes one poll reads. The next poll reads the next ones. */
+const POLLED_AT_ONCE = 100
+
+export interface Waiter {
+  readonly id: string
+  /** Reads the outcome, and calls `resolve` or `reject` if the wait is over. Never rejects. */
+  readonly read: () => Promise<void>
+  readonly resolve: (outcome: Outcome) => void
+  readonly reject: (error: unknown) => void
+}
+
+export class OutcomeWatch<T> implements Member {
+  readonly servesCalls = true
+  /** In the order in which the poll reads for them. */
+  readonly #waiters = new Set<Waiter>()
+  readonly #waitersOf = new Map<string, Set<Waiter>>()
+  /** The waiters that are reading, and whether each must read once more after that. */
+  readonly #reading = new Map<Waiter, boolean>()
+  readonly #poll: Alarm
+  /** A request was made since the last poll. More may follow, and to listen again may take a new connection. */
+  #keepsListening = false
+
+  constructor(readonly queue: OpenQueue<T>) {
+    this.#poll = new Alarm(queue.clock, () => this.#onPoll())
+  }
+
+  add(waiter: Waiter): void {
+    const { hints, clock, backend } = this.queue
+    this.#waiters.add(waiter)
+    this.#waitersOf.set(waiter.id, (this.#waitersOf.get(waiter.id) ?? new Set<Waiter>()).add(waiter))
+    this.#keepsListening ||= isRequest(waiter.id) && !backend.features.exactHints
+    hints.join(this)
+    this.#poll.setTo(clock.now() + POLL_MS)
+  }
+
+  delete(waiter: Waiter): void {
+    const others = this.#waitersOf.get(waiter.id)
+    if (others?.delete(waiter) && others.size === 0) this.#waitersOf.delete(waiter.id)
+    this.#waiters.delete(waiter)
+    if (this.#waiters.size === 0 && !this.#keepsListening) this.#leave()
+  }
+
+  /** Reads for a waiter. A read that is on its way may be too old, so another follows it. */
+  async read(waiter: Waiter): Promise<void> {
+    if (this.#reading.has(waiter)) return void this.#reading.set(waiter, true)
+    do {
+      this.#reading.set(waiter, false)
+      await waiter.read()
+    } while (this.#reading.get(waiter) && this.#waiters.has(waiter))
+    this.#reading.delete(waiter)
+  }
+
+  onHint(hint: Hint): void {
+    if (hint.kind === 'up') for (const waiter of this.#waiters) void this.read(waiter)
+    if (hint.kind !== 'outcome') return
+    for (const waiter of this.#waitersOf.get(hint.id) ?? []) {
+      if (hint.result) waiter.resolve({ state: 'done', ...decodeResult(hint.result) })
+      else void this.read(waiter)
+    }
+  }
+
+  async stop({ error }: Parameters<Member['stop']>[0]): Promise<Released> {
+    for (const waiter of this.#waiters) waiter.reject(error?.())
+    this.#leave()
+    return NOTHING_RELEASED
+  }
+
+  #onPoll(): void {
+    if (this.#waiters.size === 0 && !this.#keepsListening) return this.#leave()
+    // The last `delete` must not leave at once while requests come and go.
+    this.#keepsListening &&= this.#waiters.size > 0
+    this.#poll.setTo(this.queue.clock.now() + POLL_MS)
+    let left = Math.min(POLLED_AT_ONCE, this.#waiters.size)
+    for (const waiter of this.#waiters) {
+      if (left-- === 0) break
+      this.#waiters.delete(waiter)
+      this.#waiters.add(waiter)
+      if (!this.#reading.has(waiter)) void this.read(waiter)
+    }
+  }
+
+  #leave(): void {
+    this.#keepsListening = false
+    this.#poll.stop()
+    this.queue.hints.leave(this)
+  }
+}
+
+export async function readOutcome<T>(queue: OpenQueue<T>, id: string, isWatched: boolean): Promise<Outcome> {
+  const outcome = await queue.call((driver) => driver.outcome(id, isWatched))
+  if (outcome.state !== 'done') return outcome
+  return { state: 'done', ...(outcome.result ? decodeResult(outcome.result) : { result: undefined }) }
+}

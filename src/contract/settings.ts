@@ -7,7 +7,7 @@ export interface SharedSettings {
   readonly maxDeliveries: number
   /** `null` means strict priority without ageing. */
   readonly ageing: Ageing | null
-  readonly limits: Limits
+  readonly limits: Required<Limits>
   readonly retention: Retention
   /** `null`: keys do not matter. */
   readonly perKey: PerKey | null
@@ -55,8 +55,8 @@ export interface Limits {
   readonly maxPayloadBytes: number
   /** What happens to a new message at a limit: it is refused, or the oldest ready messages are deleted to make room. */
   readonly whenFull: 'reject' | 'dropOldest'
-  /** The most messages that are claimed at once, by all consumers together. */
-  readonly maxClaimed: number | null
+  /** The most messages that are claimed at once, by all consumers together. Stored settings always have it. */
+  readonly maxClaimed?: number | null
 }
 
 /** How long a queue remembers how its messages ended. Meanwhile the id of a message that is done is a duplicate. */

@@ -7,10 +7,10 @@ import {
   type Delivery,
   deadLetter,
   type Flow,
-  type Limits,
   mapPayload,
   pipe,
   type Queue,
+  type SharedSettings,
   type TopicSourceOptions,
 } from 'millrace'
 import { expectTypeOf, it } from 'vitest'
@@ -45,6 +45,6 @@ it('by of batch knows the payload', () => {
 })
 
 it('a driver reads maxClaimed, and a topic demands its group', () => {
-  expectTypeOf<Limits['maxClaimed']>().toEqualTypeOf<number | null>()
+  expectTypeOf<SharedSettings['limits']['maxClaimed']>().toEqualTypeOf<number | null>()
   expectTypeOf<Pick<TopicSourceOptions, 'group'>>().toEqualTypeOf<{ readonly group: string }>()
 })

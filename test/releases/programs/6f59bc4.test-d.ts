@@ -5,6 +5,7 @@ import {
   type Delivery,
   deadLetter,
   type Flow,
+  type Limits,
   type Processed,
   pipe,
   process,
@@ -56,4 +57,8 @@ it('a verb of a driver answers with a Reply', () => {
 
 it('asyncMarbles gives AsyncMarbleHelpers', () => {
   expectTypeOf(asyncMarbles((helpers: AsyncMarbleHelpers) => helpers.flush())).toEqualTypeOf<Promise<void>>()
+})
+
+it('limits need no maxClaimed', () => {
+  expectTypeOf({ maxLength: 5, maxBytes: null, maxPayloadBytes: 1_024, whenFull: 'reject' } as const).toExtend<Limits>()
 })

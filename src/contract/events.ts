@@ -70,6 +70,11 @@ export type SourceEvent =
   | { readonly type: 'decode-failed'; readonly id: string; readonly error: unknown }
   /** As many deliveries are unsettled as `credit` allows, so the source delivers no more for now. */
   | { readonly type: 'credit-limited'; readonly credit: number }
+  /**
+   * The way in which the source is read holds it to `limit` deliveries at a time. `'unsettled'`: user code has so many and wants
+   * more. `'no-handle'`: a handler in an operator of RxJS acks by hand. `'switched'`: `switchMap` has cancelled a handler.
+   */
+  | { readonly type: 'held-back'; readonly why: 'unsettled' | 'no-handle' | 'switched'; readonly limit: number }
   /** A message was delivered, and for a whole lease nobody has settled anything. */
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
   /** The handler has kept its message for `maxLeaseMs`. The lease is not renewed any more. */

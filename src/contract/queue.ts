@@ -141,7 +141,10 @@ export interface Enqueued {
 export interface SourceOptions {
   /** Stops the source as `stop()` does, and ends it with an `AbortError`. */
   readonly signal?: AbortSignal
-  /** The most unsettled deliveries when an operator of RxJS reads the source, which cannot request messages. Default 1. */
+  /**
+   * The most unsettled deliveries of a loop, a subscriber or an operator of RxJS. Default: 1,000 for a loop, and 1 for a
+   * subscriber. An operator of RxJS gets as many as the lanes or the calls of `handle` behind it can work on.
+   */
   readonly credit?: number
   /** Acks each message right before you get it: delivery at most once. Default false. */
   readonly autoAck?: boolean

@@ -9,6 +9,7 @@ import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
 import type { Scope } from '../engine/consumer/scope.js'
 import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
+import { Offers } from '../engine/flow/offers.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
 
 export interface MergeOptions {
@@ -41,7 +42,8 @@ type DeliveryOf<E extends Entry> = E extends readonly [Observable<infer D>, ...u
  *
  * Completes when all sources have. When one fails, stops the others, and fails. A cancel stops all of them.
  *
- * Right before an operator of RxJS, which cannot request messages, each source delivers its own `credit`, whatever its weight.
+ * Before an operator of RxJS the weights count only if lanes of Millrace follow, and no source has a `credit`. Otherwise each
+ * source delivers as if it were alone.
  *
  * @example
  * ```ts
@@ -60,6 +62,7 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
     return { flow: asFlow(entry[0]), options: entry[1] }
   })
   const [first] = entries as [(typeof entries)[0]]
+  const isHandled = entries.some(({ flow }) => flow.isHandled)
   const read = (scope: Scope) => {
     const merged = new Merged()
     try {
@@ -69,9 +72,9 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
       void merged.return()
       throw error
     }
-    return merged as Reader<unknown> as Reader<DeliveryOf<E>>
+    const sharesLanes = scope.route.outlet?.hasLanes && !merged.hasCredit && !isHandled
+    return (sharesLanes ? new Offers(merged, scope) : merged) as Reader<unknown> as Reader<DeliveryOf<E>>
   }
-  const isHandled = entries.some(({ flow }) => flow.isHandled)
   return new DerivedFlow(first.flow.clock, read, isHandled)
 }
 
@@ -84,6 +87,10 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   readonly #deliveries = new Channel<DeliveryHandle<unknown>>()
   #willAssign = false
   #end: { readonly error?: unknown } = {}
+
+  get hasCredit(): boolean {
+    return this.#branches.some(({ reader }) => reader.hasCredit)
+  }
 
   add(read: (throttle: ClaimThrottle) => Reader<unknown>, options?: MergeOptions): void {
     this.#branches.push(new Branch(this, read, options))

@@ -65,6 +65,10 @@ class TransformReader<T, R> implements Reader<R> {
     readonly change: Change<T, R>,
   ) {}
 
+  get hasCredit(): boolean | undefined {
+    return this.source.hasCredit
+  }
+
   async next(): Promise<Result<R>> {
     for (;;) {
       const { done, value } = await this.source.next()

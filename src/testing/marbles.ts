@@ -3,7 +3,7 @@
  */
 import type { TestScheduler } from 'rxjs/testing'
 import { supervised } from './supervised.js'
-import { type Arrival, arrive, TestQueue, type TestQueueOptions } from './test-queue.js'
+import { type Arrival, TestQueue, type TestQueueOptions } from './test-queue.js'
 import { VirtualTime } from './virtual-time.js'
 
 type RunHelpers = Parameters<Parameters<TestScheduler['run']>[0]>[0]
@@ -42,7 +42,8 @@ const MAX_FRAMES = 100_000
  * something that comes neither in virtual time nor within a second of real time.
  *
  * The test and its handlers may be async functions. The next frame begins only when all promises of this one have settled.
- * Operators of RxJS such as `delay` and `timer` use virtual time. Tests that are started together run one after the other.
+ * Operators of RxJS such as `delay` and `timer` use virtual time, and so does a `memoryBackend()` that is made within the test.
+ * Tests that are started together run one after the other.
  *
  * Await it. If you forget that, a test of Vitest or `node:test` still waits for it, and fails with its error.
  *
@@ -84,7 +85,7 @@ export function helpersOf(time: VirtualTime): MarbleHelpers {
       made += 1
       const queue = new TestQueue<T>(`test-${made}`, time, options)
       time.createHotObservable(marbles).subscribe({
-        next: (marble) => arrive(queue, marble, values),
+        next: (marble) => void queue.arrive(marble, values?.[marble]),
         complete: () => queue.end(),
       })
       return queue

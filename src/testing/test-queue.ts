@@ -39,6 +39,8 @@ export class TestQueue<T> extends Queue<T> {
   readonly #store: MemoryBackend
   readonly #sources = new Set<QueueSource<T>>()
   #ended = false
+  /** How many marbles are on their way into the store. */
+  #arriving = 0
 
   /** @internal */
   constructor(name: string, scheduler: SchedulerLike, options: TestQueueOptions<T>) {
@@ -76,11 +78,17 @@ export class TestQueue<T> extends Queue<T> {
     this.#record.onStep = listener
   }
 
-  /** Fails the test. @internal */
-  fail(error: Error): void {
-    this.#scheduler.schedule(() => {
-      throw error
+  /** Enqueues the message of a marble. Fails the test if the queue refuses it. @internal */
+  async arrive(marble: string, value: Arrival<T> | undefined): Promise<void> {
+    const { payload, ...options } = isEntry(value) ? value : { payload: (value ?? marble) as T }
+    this.#arriving += 1
+    await this.enqueue(payload, { id: marble, ...options }).catch((cause) => {
+      this.#scheduler.schedule(() => {
+        throw new Error(`marble ${marble} could not be enqueued: ${describeReason(cause)}`, { cause })
+      })
     })
+    this.#arriving -= 1
+    this.#endWhenEmpty()
   }
 
   /** Completes the sources as soon as the store is empty. @internal */
@@ -95,7 +103,7 @@ export class TestQueue<T> extends Queue<T> {
   }
 
   #endWhenEmpty(): void {
-    if (!this.#ended) return
+    if (!this.#ended || this.#arriving > 0) return
     const { ready, delayed, claimed } = this.inspect().stats
     if (ready + delayed + claimed > 0) return
     for (const source of this.#sources) void source.stop()
@@ -104,20 +112,6 @@ export class TestQueue<T> extends Queue<T> {
 
 /** An arrival: a payload, or an entry with its options. */
 export type Arrival<T> = T | Entry<T>
-
-/** Enqueues the message of a marble. */
-export function arrive<T>(
-  queue: TestQueue<T>,
-  marble: string,
-  values: Readonly<Record<string, Arrival<T>>> | undefined,
-): void {
-  const value = values?.[marble]
-  const entry = isEntry(value) ? value : { payload: (value ?? marble) as T }
-  const { payload, ...options } = entry
-  queue.enqueue(payload, { id: marble, ...options }).then(null, (error) => {
-    queue.fail(new Error(`marble ${marble} could not be enqueued: ${describeReason(error)}`, { cause: error }))
-  })
-}
 
 function isEntry<T>(value: Arrival<T> | undefined): value is Entry<T> {
   return typeof value === 'object' && value !== null && 'payload' in value

@@ -12,6 +12,7 @@ import { intervalProvider } from 'rxjs/internal/scheduler/intervalProvider'
 import { performanceTimestampProvider } from 'rxjs/internal/scheduler/performanceTimestampProvider'
 import { timeoutProvider } from 'rxjs/internal/scheduler/timeoutProvider'
 import { TestScheduler } from 'rxjs/testing'
+import { setDefaultScheduler } from '../contract/default-scheduler.js'
 import { Expectations } from './expectations.js'
 
 type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
@@ -76,7 +77,7 @@ export class VirtualTime extends TestScheduler {
     return played
   }
 
-  /** Makes RxJS use this time, until the returned function is called. */
+  /** Makes RxJS and new memory backends use this time, until the returned function is called. */
   #enter(): () => void {
     const { frameTimeFactor } = TestScheduler
     TestScheduler.frameTimeFactor = 1
@@ -86,7 +87,9 @@ export class VirtualTime extends TestScheduler {
     timeoutProvider.delegate = timeout
     dateTimestampProvider.delegate = this
     performanceTimestampProvider.delegate = this
+    setDefaultScheduler(this)
     return () => {
+      setDefaultScheduler(undefined)
       TestScheduler.frameTimeFactor = frameTimeFactor
       animationFrameProvider.delegate = undefined
       for (const provider of [immediateProvider, intervalProvider, timeoutProvider]) provider.delegate = undefined
@@ -126,7 +129,7 @@ export class VirtualTime extends TestScheduler {
     const text = `the test waits in frame ${this.frame}`
     return next < Number.POSITIVE_INFINITY
       ? `${text} for frame ${next}, which is after maxFrames (${this.#lastFrame}). Pass marbles a larger maxFrames, unless a handler waits for real time, such as a timer of Node: then use those of RxJS`
-      : `${text} for something that never happens in virtual time, such as a timer of Node, a request, or the end of a queue whose marbles have no |`
+      : `${text} for something that never happens in virtual time, such as a timer of Node, a request, a backend that was made outside the test, or the end of a queue whose marbles have no |`
   }
 
   #nextFrame(): number {

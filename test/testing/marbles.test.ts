@@ -1,6 +1,7 @@
-import { consume, type Delivery, drain, mergeMap, pipe, retryLater } from 'millrace'
+import { batch, consume, type Delivery, drain, mergeMap, pipe, Queue, retryLater } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { delay, firstValueFrom, NEVER, of, throwError, timer } from 'rxjs'
+import { defer, delay, firstValueFrom, NEVER, of, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { takes } from '../marbles/handlers.js'
 import { turn } from '../support/wait.js'
@@ -206,3 +207,39 @@ it('marble tests that are started together run one after the other', async () =>
 function lineOf({ stack = '' }: Error): number {
   return Number(/marbles\.test\.ts:(\d+)/.exec(stack)?.[1])
 }
+
+describe('a pipeline of the user', () => {
+  it('runs in virtual time on a plain memory backend', async () => {
+    await marbles(async ({ expectObservable }) => {
+      const queue = new Queue<string>('own', { backend: memoryBackend() })
+      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b', delayMs: 60_000 }])
+      const handled = pipe(
+        queue.source({ until: 'idle' }),
+        mergeMap(({ payload }) => payload, 1),
+      )
+      expectObservable(handled).toBe('a 59999ms (b|)')
+    })
+    expect(memoryBackend().scheduler).toBeUndefined()
+  })
+
+  it('runs in virtual time behind a plain Observable', () =>
+    marbles(({ testQueue, expectObservable }) => {
+      const deliveries = defer(() => testQueue('a').source())
+      const batched = pipe(
+        deliveries,
+        batch({ size: 2, withinMs: 5 }),
+        mergeMap(({ length }) => String(length), 1),
+      )
+      expectObservable(batched, '^ 9ms !').toBe('-----1')
+    }))
+
+  it('gets the messages that arrive in the frame of the end', () =>
+    marbles(({ testQueue, expectObservable }) => {
+      expectObservable(
+        pipe(
+          testQueue('(ab|)').source(),
+          mergeMap(({ id }) => id, 1),
+        ),
+      ).toBe('(ab|)')
+    }))
+})

@@ -11,6 +11,8 @@ export interface Reader<T> {
   next(): Promise<Result<T>>
   /** Ends the flow for this reader. Fulfils when its consumers hold no message any more. */
   return(): Promise<unknown>
+  /** The source of the values has the option `credit`. */
+  readonly hasCredit?: boolean | undefined
   /** Pushes every value to an observer that cannot request values. Fulfils at the end. */
   each?(observer: (value: T) => void): Promise<void>
 }

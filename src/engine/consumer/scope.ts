@@ -1,7 +1,7 @@
 /**
  * The consumers behind one sink, one loop or one subscription. A stop reaches all of them, and a summary counts all of them.
  *
- * A consumer belongs to the sink that its values reach. `scopeOf` in `flow/rxjs.ts` finds that sink.
+ * A consumer belongs to the sink that its values reach. `scopeOf` in `flow/subscribers.ts` finds that sink.
  */
 import type { Failure, Summary } from '../../contract/events.js'
 import type { SourceOptions } from '../../contract/queue.js'
@@ -12,6 +12,7 @@ import { addUp, NOTHING_DONE } from '../reporting/reporter.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'
 import { Drain } from './drain.js'
+import { LoopCredit } from './loop-credit.js'
 import type { StopOptions } from './stopping.js'
 import type { ClaimThrottle } from './throttles.js'
 
@@ -19,6 +20,34 @@ export interface ScopeOptions extends StopBounds {
   /** Stops all consumers when all their queues are empty. */
   readonly untilEmpty?: boolean
   readonly onFailure?: ((failure: Failure) => void) | undefined
+}
+
+/** The place where lanes or a loop read what an operator of RxJS emits. */
+export interface Outlet {
+  /** False when the readers have left. */
+  readonly isOpen: boolean
+  /** How many calls of `next()` wait for a value. */
+  readonly demand: number
+  /** Values wait for a reader. */
+  readonly hasValues: boolean
+  readonly hasLanes: boolean
+  /** Calls `onChange` when a reader requests a value or leaves, until the returned function is called. */
+  watch(onChange: () => void): () => void
+}
+
+/** What stands between the consumers of one part of a scope and its sink. */
+interface Route {
+  /** The consumers ask these before each claim. The throttle nearest to the source comes first. */
+  readonly throttles: readonly ClaimThrottle[]
+  /** How many lanes take the messages side by side, and need no order. Absent if no handler of Millrace follows. */
+  readonly lanes?: number | undefined
+  /** The messages reach a loop, and no lanes before it. */
+  readonly loop?: LoopCredit | undefined
+  readonly outlet?: Outlet | undefined
+  /** An operator of RxJS gets the messages, and not a subscriber at the end. */
+  readonly isOperator?: boolean
+  /** A source has refused a subscription, because it is closed for good. */
+  readonly onClosed?: () => void
 }
 
 /** What all parts of a scope share. */
@@ -33,28 +62,36 @@ export class Scope {
 
   constructor(
     readonly options: ScopeOptions = {},
-    /** The consumers ask these before each claim. The throttle nearest to the source comes first. */
-    readonly throttles: readonly ClaimThrottle[] = [],
+    readonly route: Route = { throttles: [] },
     shared: Shared = { consumers: new Set(), drain: options.untilEmpty ? new Drain() : undefined, isStopped: false },
-    /** How many lanes take the messages of the consumers side by side, and need no order. */
-    readonly lanes = 1,
   ) {
     this.#shared = shared
   }
 
+  /** Returns a part of this scope with another route. */
+  with(changes: Partial<Route>): Scope {
+    return new Scope(this.options, { ...this.route, ...changes }, this.#shared)
+  }
+
   /** Returns the part of this scope whose consumers stand behind a throttle. */
   behind(throttle: ClaimThrottle): Scope {
-    return new Scope(this.options, [throttle, ...this.throttles], this.#shared)
+    return this.with({ throttles: [throttle, ...this.route.throttles] })
   }
 
   /** Returns the part of this scope whose consumers feed so many lanes. */
   feeding(lanes: number): Scope {
-    return new Scope(this.options, this.throttles, this.#shared, lanes)
+    return this.with({ lanes, loop: undefined, outlet: undefined })
+  }
+
+  /** Returns the part of this scope whose consumers feed a loop. */
+  looping(): Scope {
+    return this.with({ loop: new LoopCredit() })
   }
 
   /** Starts a consumer. The options of the sink take the place of those of the source. */
   start<T>(queue: OpenQueue<T>, source: SourceOptions, events: EventSink): Consumer<T> {
-    const { throttles, lanes } = this
+    const { lanes = 1, loop } = this.route
+    const throttles = loop ? [loop.throttleFor(source.credit), ...this.route.throttles] : this.route.throttles
     const { untilEmpty, drainMs, graceMs, onFailure } = this.options
     const { consumers, drain, isStopped } = this.#shared
     const options = consumerOptions(queue, {

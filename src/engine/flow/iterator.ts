@@ -1,6 +1,7 @@
+import { isAbortError } from 'abort-controller-x'
 import { DONE, type Reader, type Result } from '../async/reader.js'
 import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
-import { Scope } from '../consumer/scope.js'
+import type { Scope } from '../consumer/scope.js'
 
 /** The iterator behind `for await`. When the loop is left, the deliveries that its body has not settled have failed. */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
@@ -11,16 +12,17 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
-    readonly scope = new Scope(),
+    readonly scope: Scope,
   ) {}
 
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
     this.#forgetSettled()
+    this.scope.route.loop?.onNext(this.#given.size)
     this.#reader ??= this.read(this.scope)
     for (;;) {
       const result = await this.#reader.next()
-      if (result.done) return result
+      if (result.done) return this.#onDone()
       if (this.#isLeft) return this.#release(result.value)
       const shown = show(result.value)
       if (!shown) continue
@@ -38,6 +40,29 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     await Promise.all([...this.#given].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
     await this.scope.closed()
+    return DONE
+  }
+
+  /**
+   * `Readable.from` calls this when its stream is destroyed. Such a stream reads ahead, so only its oldest delivery can be at
+   * fault, and none at an abort. The others go back to the queue.
+   */
+  async throw(error: unknown): Promise<Result<T>> {
+    const unsettled = [...this.#given].filter(({ settled }) => !settled)
+    const failing = isAbortError(error) ? undefined : unsettled.shift()?.fail(error)
+    this.#isLeft = true
+    if (failing) await failing.catch(() => {})
+    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
+    const returning = this.#reader?.return()
+    for (const { held } of unsettled.toReversed()) held.release()
+    await returning
+    await this.scope.closed()
+    throw error
+  }
+
+  /** A loop that ends by itself calls no `return()`. But behind `take`, say, the consumer waits for that. */
+  #onDone(): Result<T> {
+    void this.#reader?.return()
     return DONE
   }
 

@@ -1,26 +1,29 @@
 /**
  * Connects flows with RxJS: a flow is an Observable, and any Observable can be read as a flow.
+ *
+ *   offers.ts          decides when an operator of RxJS gets the next delivery
+ *   pushed-reader.ts   lets lanes and loops read what such an operator emits
+ *   subscribers.ts     finds the sink behind such an operator
  */
-import { Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
+import { ConnectableObservable, Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
+import { defaultScheduler } from '../../contract/default-scheduler.js'
 import { CancelledError, ClosedError } from '../../contract/errors.js'
-import type { Flow } from '../../contract/flow.js'
-import { Channel } from '../async/channel.js'
+import type { Flow, Operator } from '../../contract/flow.js'
+import { callable } from '../../contract/options.js'
 import { type Clock, clockOf } from '../async/clock.js'
-import { eachOf, type Reader, type Result } from '../async/reader.js'
-import { deliveriesOf, show } from '../claims/delivery.js'
+import { eachOf, type Reader } from '../async/reader.js'
+import { show } from '../claims/delivery.js'
 import { Scope } from '../consumer/scope.js'
 import { FlowIterator } from './iterator.js'
-
-/** The scope of the sink that is subscribing now. */
-let subscribing: Scope | undefined
+import { PushedReader } from './pushed-reader.js'
+import { chainOf, Refusals, scopeOf, subscribeIn } from './subscribers.js'
 
 export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
   /** The clock of everything in this flow: real time, or virtual time in a test. */
   abstract readonly clock: Clock
   /** A handler stands before this point, so failure policies come too late. */
   readonly isHandled: boolean = false
-  /** A subscriber has received the error of a cancel or a close. */
-  #hasEmittedEnd = false
+  readonly #refusals = new Refusals()
 
   /** Subscribes directly to a `wrapped` Observable. A reader would delay its values, and a group of `groupBy` miss one. */
   constructor(wrapped?: Observable<T>) {
@@ -31,45 +34,65 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
   abstract read(scope: Scope): Reader<T>
 
   [Symbol.asyncIterator](): AsyncIterator<T, undefined> {
-    return new FlowIterator((scope) => this.read(scope))
+    return new FlowIterator((scope) => this.read(scope), new Scope().looping())
+  }
+
+  override pipe(...operators: Operator<never, unknown>[]): Flow<never> {
+    for (const [index, operator] of operators.entries()) callable(operator, `pipe.operators[${index}]`)
+    let result: Observable<unknown> = this
+    for (const operator of operators) result = operator(asFlow(result as Observable<never>, this.clock))
+    const flow = asFlow(result as Observable<never>, this.clock)
+    return result instanceof ConnectableObservable ? Object.assign(flow, connectionOf(result)) : flow
   }
 
   /**
    * An operator of RxJS subscribes with a `Subscriber`, and belongs to the sink at its end. User code subscribes with
    * functions, and is a sink of its own.
    */
-  override subscribe(observer?: Partial<Observer<T>> | ((value: T) => void) | null): Subscription {
+  override subscribe(
+    observer?: Partial<Observer<T>> | ((value: T) => void) | null,
+    error?: ((error: unknown) => void) | null,
+    complete?: (() => void) | null,
+  ): Subscription {
     return observer instanceof Subscriber
       ? super.subscribe(observer)
-      : subscribeIn(undefined, () => super.subscribe(observer as Partial<Observer<T>>))
+      : subscribeIn(undefined, () => super.subscribe(observer as (value: T) => void, error, complete))
   }
 
   #push(subscriber: Subscriber<T>): void {
+    const chain = chainOf(subscriber)
+    const scope = scopeOf(chain)
+    let isClosed = false
+    const onClosed = () => {
+      isClosed = true
+      scope.route.onClosed?.()
+    }
+    const onError = (error: unknown) => {
+      if (!(error instanceof CancelledError || error instanceof ClosedError)) return subscriber.error(error)
+      onClosed()
+      this.#refusals.end(subscriber, this.clock, error)
+    }
     let reader: Reader<T>
     try {
       // An operator of RxJS may count on the order, whatever comes behind it.
-      reader = this.read(scopeOf(subscriber).feeding(1))
+      const lanes = scope.route.lanes && 1
+      reader = this.read(scope.with({ lanes, isOperator: chain.length > 1, onClosed }))
     } catch (error) {
-      return this.#endWith(subscriber, error)
+      return onError(error)
     }
-    subscriber.add(() => void reader.return())
     const push = (value: T) => {
       const shown = show(value)
       if (shown) subscriber.next(shown.value)
     }
-    eachOf(reader, push).then(
-      () => subscriber.complete(),
-      (error) => this.#endWith(subscriber, error),
-    )
+    const onEnd = () => (isClosed ? this.#refusals.end(subscriber, this.clock) : subscriber.complete())
+    subscriber.add(() => void reader.return())
+    eachOf(reader, push).then(onEnd, onError)
   }
+}
 
-  /** Emits the error of a cancel or a close once. Later subscriptions complete. Otherwise `retry()` would subscribe for ever. */
-  #endWith(subscriber: Subscriber<T>, error: unknown): void {
-    const isEnd = error instanceof CancelledError || error instanceof ClosedError
-    if (isEnd && this.#hasEmittedEnd) return subscriber.complete()
-    this.#hasEmittedEnd ||= isEnd
-    subscriber.error(error)
-  }
+/** The methods that `publish` and `multicast` add to their result. */
+function connectionOf(observable: ConnectableObservable<unknown>) {
+  return { connect: () => observable.connect(), refCount: () => observable.refCount() }
 }
 
 /** A flow that is defined by its reader. */
@@ -85,69 +108,7 @@ export class DerivedFlow<T> extends BaseFlow<T> {
 }
 
 /** Makes a flow of any Observable. The values that it pushes wait until a reader requests them. */
-export function asFlow<T>(observable: Observable<T>, clock: Clock = clockOf(undefined)): BaseFlow<T> {
+export function asFlow<T>(observable: Observable<T>, clock: Clock = clockOf(defaultScheduler())): BaseFlow<T> {
   if (observable instanceof BaseFlow) return observable
   return new DerivedFlow(clock, (scope) => new PushedReader(observable, scope), false, observable)
-}
-
-class PushedReader<T> implements Reader<T> {
-  readonly #values = new Channel<T>()
-  #subscription: Subscription | undefined
-
-  constructor(
-    readonly observable: Observable<T>,
-    readonly scope: Scope,
-  ) {}
-
-  next(): Promise<Result<T>> {
-    this.#subscription ??= this.#subscribe()
-    return this.#values.next()
-  }
-
-  async return(): Promise<void> {
-    this.#subscription?.unsubscribe()
-    this.#values.end()
-  }
-
-  #subscribe(): Subscription {
-    const subscriber = new ScopedSubscriber<T>(this.scope, {
-      next: (value) => {
-        if (deliveriesOf(value).length === 0) this.scope.expectSettlement()
-        this.#values.push(value)
-      },
-      error: (error) => this.#values.end({ error }),
-      complete: () => this.#values.end(),
-    })
-    return subscribeIn(this.scope, () => this.observable.subscribe(subscriber))
-  }
-}
-
-/** The last subscriber of a chain. It knows the scope of its sink. */
-class ScopedSubscriber<T> extends Subscriber<T> {
-  constructor(
-    readonly scope: Scope,
-    observer: Observer<T>,
-  ) {
-    super(observer)
-  }
-}
-
-/**
- * Finds the scope of the sink that a subscriber's values reach. RxJS chains its subscribers by `destination`. Operators such as
- * `share` break the chain, but they subscribe while the sink subscribes.
- */
-function scopeOf(subscriber: Subscriber<unknown>): Scope {
-  for (let at: unknown = subscriber; at instanceof Subscriber; at = at['destination'])
-    if (at instanceof ScopedSubscriber) return at.scope
-  return subscribing ?? new Scope()
-}
-
-function subscribeIn(scope: Scope | undefined, subscribe: () => Subscription): Subscription {
-  const outer = subscribing
-  subscribing = scope
-  try {
-    return subscribe()
-  } finally {
-    subscribing = outer
-  }
 }

@@ -27,7 +27,8 @@ export async function sink<T>(
   has('a flow', 'subscribe')(observable, `${name}.flow`)
   checkOptions(options, name, sinkOptions)
   const { signal, killSignal } = options
-  const scope = new Scope({ ...options, untilEmpty })
+  const whole = new Scope({ ...options, untilEmpty })
+  const scope = each ? whole.looping() : whole
   if (signal?.aborted || killSignal?.aborted) return scope.summary
   const reader = asFlow(observable).read(scope)
   const stop = async (how: StopOptions) => {

@@ -14,6 +14,7 @@ import type { Scope } from '../consumer/scope.js'
 import { EventStream } from '../reporting/events.js'
 import { addUp } from '../reporting/reporter.js'
 import type { OpenQueue } from '../store/open-queue.js'
+import { Offers } from './offers.js'
 import { BaseFlow } from './rxjs.js'
 
 export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
@@ -22,8 +23,8 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   /** The counts of the consumers that have closed. */
   #released = NOTHING_RELEASED
   #isStopped = false
-  /** One promise for each subscriber. It settles when the subscriber gets the end. */
-  readonly #pushing = new Set<Promise<unknown>>()
+  /** One promise for each consumer. It fulfils when its subscriber, if it has one, has got the end. */
+  readonly #ending = new Set<Promise<unknown>>()
 
   constructor(
     readonly queue: OpenQueue<T>,
@@ -41,7 +42,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     this.#isStopped = true
     await Promise.all([...this.#consumers].map((consumer) => consumer.stop(bounds)))
     // Otherwise `stop()` would fulfil before subscribers get `complete`.
-    await Promise.allSettled(this.#pushing)
+    await Promise.all(this.#ending)
     return this.#released
   }
 
@@ -50,7 +51,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   }
 
   read(scope: Scope): Reader<Delivery<T>> {
-    const { signal } = this.options
+    const { signal, credit } = this.options
     if (this.#isStopped) throw new ClosedError('the source')
     this.queue.assertOpen()
     if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
@@ -60,32 +61,10 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
       this.#consumers.delete(consumer)
       this.#released = addUp(this.#released, [released])
     })
-    return {
-      next: () => consumer.next(),
-      return: () => consumer.return(),
-      each: (observer) => this.#push(consumer, observer),
-    }
-  }
-
-  /** An operator of RxJS cannot request messages. So it gets `credit` of them, and the next when one is settled. */
-  #push(consumer: Consumer<T>, observer: (value: Delivery<T>) => void): Promise<void> {
-    const { credit = 1 } = this.options
-    let unsettled = 0
-    const pushOneByOne = async () => {
-      for (;;) {
-        const { done, value } = await consumer.next()
-        if (done) return
-        unsettled += 1
-        if (unsettled === credit) value.held.reporter.emit({ type: 'credit-limited', credit })
-        observer(value)
-        await value.held.whenOver()
-        unsettled -= 1
-      }
-    }
-    const pushed = Promise.all(Array.from({ length: credit }, pushOneByOne)).then(() => {})
-    this.#pushing.add(pushed)
-    const forget = () => this.#pushing.delete(pushed)
-    pushed.then(forget, forget)
-    return pushed
+    const offers = new Offers(consumer, scope, credit)
+    const ended = consumer.closed.then(() => offers.readEnd())
+    this.#ending.add(ended)
+    void ended.then(() => this.#ending.delete(ended))
+    return offers
   }
 }

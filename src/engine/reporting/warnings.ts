@@ -52,7 +52,8 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
       return [
         'MILLRACE_STALLED',
         `message ${describeValue(event.oldestUnsettledId)} was delivered, but nobody settles it. ` +
-          'Handle messages with the mergeMap of millrace, or call delivery.ack().',
+          'Use the mergeMap of millrace, or handle(work) in that of RxJS, or call delivery.ack(). ' +
+          'Operators of RxJS such as filter and exhaustMap do not settle what they drop.',
       ]
     case 'stuck':
       return [
@@ -70,6 +71,18 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
         'MILLRACE_RUNS_ALONE',
         `message ${describeValue(event.id)} has lost its lease twice, and may kill or block its process. So it runs alone.`,
       ]
+    case 'held-back': {
+      const text = {
+        unsettled: `${event.limit} deliveries are unsettled, so no more come. Settle each, or give the source a larger credit.`,
+        'no-handle':
+          'an operator of RxJS gets one message at a time, because it cannot ask for more. ' +
+          'Write mergeMap(handle(work), n) with the handle of millrace, or give the source a credit.',
+        switched:
+          'switchMap has cancelled a handler for the next message, so messages now come one at a time. ' +
+          'Use concatMap or mergeMap.',
+      }
+      return [event.why === 'unsettled' ? 'MILLRACE_CREDIT' : 'MILLRACE_ONE_AT_A_TIME', text[event.why]]
+    }
     case 'gap': {
       const text =
         event.missed === undefined

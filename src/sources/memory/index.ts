@@ -2,13 +2,14 @@
  * The memory backend: queues that live as long as the backend object, in this process.
  */
 import type { SchedulerLike } from 'rxjs'
+import { defaultScheduler } from '../../contract/default-scheduler.js'
 import type { Backend } from '../../contract/driver.js'
 import { checkOptions, has } from '../../contract/options.js'
 import { MemoryBackend } from './backend.js'
 
 /** Options of {@link memoryBackend}. */
 export interface MemoryBackendOptions {
-  /** Runs the clock and all timers of this backend. Default: real time. A `TestScheduler` runs it in virtual time. */
+  /** Runs the clock and all timers of this backend. Default: real time, or virtual time if it is made within `marbles`. */
   readonly scheduler?: SchedulerLike
 }
 
@@ -26,5 +27,5 @@ export interface MemoryBackendOptions {
  */
 export function memoryBackend(options: MemoryBackendOptions = {}): Backend {
   checkOptions(options, 'memoryBackend', { scheduler: has('an RxJS scheduler', 'now', 'schedule') })
-  return new MemoryBackend(options.scheduler)
+  return new MemoryBackend(options.scheduler ?? defaultScheduler())
 }

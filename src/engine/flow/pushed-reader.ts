@@ -1,0 +1,94 @@
+/**
+ * Reads an Observable. Its values wait until a reader requests them, so it shows its demand to the sources before it.
+ */
+import type { Observable, Subscription } from 'rxjs'
+import { Channel } from '../async/channel.js'
+import type { Reader, Result } from '../async/reader.js'
+import { deliveriesOf } from '../claims/delivery.js'
+import type { Outlet, Scope } from '../consumer/scope.js'
+import { begin } from './offers.js'
+import { ScopedSubscriber, subscribeIn } from './subscribers.js'
+
+export class PushedReader<T> implements Reader<T>, Outlet {
+  isOpen = true
+  readonly #values = new Channel<T>()
+  /** How many values have come that no reader has begun. */
+  #unread = 0
+  readonly #watchers = new Set<() => void>()
+  #subscription: Subscription | undefined
+
+  constructor(
+    readonly observable: Observable<T>,
+    readonly scope: Scope,
+  ) {}
+
+  get demand(): number {
+    return this.#values.demand
+  }
+
+  get hasValues(): boolean {
+    return this.#unread > 0
+  }
+
+  get hasLanes(): boolean {
+    return this.scope.route.lanes !== undefined
+  }
+
+  watch(onChange: () => void): () => void {
+    this.#watchers.add(onChange)
+    return () => this.#watchers.delete(onChange)
+  }
+
+  next(): Promise<Result<T>> {
+    const hadValues = this.#values.hasValues
+    const result = this.#values.next()
+    if (hadValues) void result.then(({ value }) => this.#onRead(value))
+    this.#subscription ??= this.#subscribe(this.scope.with({ outlet: this }), (value) => this.#buffer(value))
+    this.#notify()
+    return result
+  }
+
+  /** Nothing waits here, so the sources go on seeing the readers further behind. */
+  async each(observer: (value: T) => void): Promise<void> {
+    const end = this.#values.next()
+    this.#subscription = this.#subscribe(this.scope, observer)
+    await end
+  }
+
+  async return(): Promise<void> {
+    this.isOpen = false
+    this.#subscription?.unsubscribe()
+    this.#values.end()
+    this.#notify()
+  }
+
+  #buffer(value: T): void {
+    const isRequested = this.demand > 0
+    this.#unread += 1
+    this.#values.push(value)
+    if (isRequested) this.#onRead(value)
+  }
+
+  #onRead(value: unknown): void {
+    this.#unread -= 1
+    begin(deliveriesOf(value))
+    this.#notify()
+  }
+
+  #notify(): void {
+    for (const onChange of this.#watchers) onChange()
+  }
+
+  #subscribe(scope: Scope, next: (value: T) => void): Subscription {
+    const subscriber = new ScopedSubscriber<T>(scope, {
+      next: (value) => {
+        if (deliveriesOf(value).length === 0) scope.expectSettlement()
+        next(value)
+      },
+      error: (error) => this.#values.end({ error }),
+      complete: () => this.#values.end(),
+    })
+    if (!this.isOpen) return subscriber
+    return subscribeIn(scope, () => this.observable.subscribe(subscriber))
+  }
+}

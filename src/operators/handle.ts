@@ -1,0 +1,70 @@
+import { Observable } from 'rxjs'
+import { CancelledError } from '../contract/errors.js'
+import type { Handler, HandlerOptions } from '../contract/handler.js'
+import { callable, checkOptions } from '../contract/options.js'
+import { handlerOptions } from '../contract/rules.js'
+import { show } from '../engine/claims/delivery.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { Work } from '../engine/flow/handler.js'
+import { beginHandler } from '../engine/flow/offers.js'
+
+/**
+ * Turns a handler into a function for a flattening operator of RxJS, such as its `mergeMap` or `concatMap`.
+ *
+ * The function returns an Observable of the handler's values, which completes when the message is settled. As in the `mergeMap`
+ * of Millrace, the message is acked when the handler ends. When the handler fails, the failure policies decide, and the stream
+ * goes on. An unsubscribe aborts `delivery.signal` and releases the message; an async function has `graceMs` to end by itself.
+ *
+ * Without `credit`, the source offers the next message when the last has begun. So it claims one more than runs, and 1,000 at
+ * most. `switchMap` and `exhaustMap` drop work, so they need `credit: 1`.
+ *
+ * @example
+ * ```ts
+ * orders.source().pipe(rx.mergeMap(handle((d) => charge(d.payload), { timeoutMs: 30_000 }), 8)).subscribe()
+ * ```
+ */
+export function handle<V, R>(
+  work: Handler<V, R>,
+  options: HandlerOptions = {},
+): (value: V, index?: number) => Observable<R> {
+  callable(work, 'handle.work')
+  checkOptions(options, 'handle', handlerOptions)
+  return (value, index = 0) =>
+    new Observable<R>((subscriber) => {
+      const shown = show(value)
+      if (!shown) return subscriber.complete()
+      const { deliveries } = shown
+      const ending = new AbortController()
+      const observer = { ended: ending.signal, onValue: (result: R) => subscriber.next(result), onSettling: () => {} }
+      const onEnded = beginHandler(deliveries)
+      let isDone = false
+      const running = new Work(work, options, observer, index, deliveries).run(shown.value).then(
+        () => {
+          if (subscriber.closed) return
+          isDone = true
+          // Completes first, so that the operator begins the delivery in its buffer before the source finds itself idle.
+          subscriber.complete()
+          onEnded(false)
+        },
+        (error) => subscriber.error(error),
+      )
+      return () => {
+        if (isDone) return
+        ending.abort()
+        onEnded(deliveries.some(({ held }) => held.isHeld))
+        // Waits for the rest of the unsubscribe, which may stop the consumer.
+        for (const { held } of deliveries) queueMicrotask(() => cancel(held, running))
+      }
+    })
+}
+
+/** Cancels the work on one message, while its consumer goes on. */
+function cancel(held: HeldClaim, running: Promise<void>): void {
+  if (held.isStopping) return
+  held.abort(new CancelledError('handling'))
+  const grace = held.queue.clock.after(held.options.graceMs, () => {
+    held.release()
+    held.giveUpWork('hung')
+  })
+  void running.then(grace.stop)
+}

@@ -37,8 +37,10 @@ export function keepProcessAlive(): Timer {
   return { stop: () => clearInterval(interval) }
 }
 
+const ORIGIN = performance.timeOrigin
+
 const REAL_CLOCK: Clock = {
-  now: () => performance.timeOrigin + performance.now(),
+  now: () => ORIGIN + performance.now(),
   after: realTimer,
   afterTurn: (work) => process.nextTick(work),
   random: Math.random,
@@ -90,11 +92,14 @@ export class Alarm {
     readonly onTime: () => void,
   ) {}
 
-  setTo(at: number): void {
+  setTo(at: number, leastDelayMs = Number.NEGATIVE_INFINITY): void {
     if (at >= this.#firesAt) return
+    const now = this.clock.now()
+    const firesAt = Math.max(at, now + leastDelayMs)
+    if (firesAt >= this.#firesAt) return
     this.stop()
-    this.#firesAt = at
-    this.#timer = this.clock.after(at - this.clock.now(), () => {
+    this.#firesAt = firesAt
+    this.#timer = this.clock.after(firesAt - now, () => {
       this.#firesAt = Number.POSITIVE_INFINITY
       this.onTime()
     })

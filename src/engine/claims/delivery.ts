@@ -183,6 +183,7 @@ export function withOnly<V>(value: V, deliveries: readonly DeliveryHandle<unknow
 /** Returns the value without deliveries that are over, or `undefined` if none is left. User code must get it in this turn. */
 export function show<V>(value: V) {
   const deliveries = deliveriesOf(value)
+  if (value instanceof DeliveryHandle) return value.tryDeliver() ? { value, deliveries } : undefined
   const shown = deliveries.filter((delivery) => delivery.tryDeliver())
   if (shown.length === deliveries.length) return { value, deliveries }
   return shown.length === 0 ? undefined : { value: withOnly(value, shown), deliveries: shown }

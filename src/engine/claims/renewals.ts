@@ -97,7 +97,7 @@ export class Renewals {
 
   /** Waits at least a millisecond. Otherwise a claim whose renewals fail would keep the timer spinning. */
   #setAlarm(at: number): void {
-    this.#alarm.setTo(Math.max(at, this.#now + 1))
+    this.#alarm.setTo(at, 1)
   }
 
   #renewDue(now: number): void {

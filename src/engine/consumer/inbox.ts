@@ -45,8 +45,8 @@ export class Inbox<T> {
     return held
   }
 
-  /** Fulfils with false if it has released messages, so that one of them could run alone. */
-  async deliver(granted: readonly HeldClaim[]): Promise<boolean> {
+  /** Answers false if it has released messages, so that one of them could run alone. Returns a promise only if it must wait. */
+  deliver(granted: readonly HeldClaim[]): boolean | Promise<boolean> {
     const { workload, reporter } = this.context
     const { quarantine } = this
     if (!workload.isOpen || quarantine.room === 0) {
@@ -55,23 +55,41 @@ export class Inbox<T> {
     }
     if (granted.length > 0 && reporter.events.isObserved) reporter.emit({ type: 'claimed', count: granted.length })
     const index = granted.findIndex(isSuspect)
-    const suspect = granted[index]
-    if (!suspect) quarantine.lift()
-    else releaseNewestFirst(granted.slice(index + 1))
-    const decoding = this.#deliverAll(suspect ? granted.slice(0, index) : granted)
-    await (suspect ? quarantine.run(suspect, () => decoding.then(() => this.#deliverAll([suspect]))) : decoding)
-    return !suspect
+    if (index >= 0) return this.#deliverAlone(granted, index)
+    quarantine.lift()
+    return this.#deliverAll(granted)?.then(() => true) ?? true
   }
 
-  async #deliverAll(granted: readonly HeldClaim[]): Promise<void> {
-    for (const held of granted) {
-      try {
-        const payload = decode(this.queue, held.claim.bytes)
-        // Awaits only an asynchronous schema. Otherwise all messages are delivered in this turn.
-        this.#deliverOne(held, payload instanceof Promise ? ((await held.whileLive(payload)) as T) : payload)
-      } catch (error) {
-        this.#onPoison(held, error)
-      }
+  /** Delivers the messages before the suspect, releases those behind it, and runs it when nothing else is held. */
+  async #deliverAlone(granted: readonly HeldClaim[], index: number): Promise<false> {
+    const suspect = granted[index] as HeldClaim
+    releaseNewestFirst(granted.slice(index + 1))
+    const decoding = this.#deliverAll(granted.slice(0, index))
+    await this.quarantine.run(suspect, async () => {
+      await decoding
+      await this.#deliverAll([suspect])
+    })
+    return false
+  }
+
+  /** Waits only for an asynchronous schema. Otherwise all messages are delivered in this turn. */
+  #deliverAll(granted: readonly HeldClaim[], from = 0): Promise<void> | undefined {
+    for (let at = from; at < granted.length; at += 1) {
+      const decoding = this.#decode(granted[at] as HeldClaim)
+      if (decoding) return decoding.then(() => this.#deliverAll(granted, at + 1))
+    }
+  }
+
+  #decode(held: HeldClaim): Promise<void> | void {
+    try {
+      const payload = decode(this.queue, held.claim.bytes)
+      if (!(payload instanceof Promise)) return this.#deliverOne(held, payload)
+      return held.whileLive(payload).then(
+        (decoded) => this.#deliverOne(held, decoded as T),
+        (error) => this.#onPoison(held, error),
+      )
+    } catch (error) {
+      this.#onPoison(held, error)
     }
   }
 

@@ -19,7 +19,7 @@ import { dead } from './dead.js'
 import { print } from './output.js'
 import { peek } from './peek.js'
 import { status } from './status.js'
-import { onBackend, onQueue } from './store.js'
+import { onBackend, onQueue, URLS } from './store.js'
 import { why } from './why.js'
 
 const program = new Command('millrace')
@@ -32,11 +32,7 @@ const program = new Command('millrace')
   })
 
 function verb(usage: string, description: string): Command {
-  return program
-    .command(usage)
-    .description(description)
-    .argument('<url>', 'sqlite:FILE, redis://HOST:PORT or etcd://HOST:PORT')
-    .option('--json', 'print JSON')
+  return program.command(usage).description(description).argument('<url>', URLS).option('--json', 'print JSON')
 }
 
 function queueVerb(usage: string, description: string): Command {
@@ -82,7 +78,7 @@ verb('upgrade', 'convert the store of an older release')
   .option('-y, --yes', 'do not ask; needed where no terminal is')
   .action(async (url, options) => {
     const { upgradeStore } = await import('./upgrade.js')
-    await onBackend(url, (backend) => upgradeStore(backend, options))
+    await onBackend(url, (backend, signal) => upgradeStore(backend, { ...options, signal }))
   })
 
 function atLeastOne(text: string): number {

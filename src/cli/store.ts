@@ -12,8 +12,13 @@ import { printable } from './output.js'
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-/** Runs `work` on a backend. Prints an error, and then sets the exit code to 1. */
-export async function onBackend(url: string, work: (backend: Backend) => Promise<void>): Promise<void> {
+export const URLS = 'sqlite:FILE, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
+
+/** Runs `work` on a backend. Prints an error, and then sets the exit code to 1. The signal aborts on Ctrl-C. */
+export async function onBackend(
+  url: string,
+  work: (backend: Backend, signal: AbortSignal) => Promise<void>,
+): Promise<void> {
   const interrupted = new AbortController()
   for (const name of SIGNALS) process.once(name, () => interrupted.abort(name))
   // The reader of the output has closed the pipe, as `head` does. Node ignores SIGPIPE, so the exit code stays 0.
@@ -23,7 +28,7 @@ export async function onBackend(url: string, work: (backend: Backend) => Promise
     backend = backendOf(url)
     // An open driver keeps the connection until the end.
     const driver = backend.open('', { close: () => driver.close() })
-    await abortable(interrupted.signal, work(backend))
+    await abortable(interrupted.signal, work(backend, interrupted.signal))
   } catch (error) {
     if (!interrupted.signal.aborted) fail(error)
   }
@@ -78,19 +83,23 @@ function backendOf(url: string): Backend {
   if (scheme === 'sqlite') return sqliteOf(rest)
   if (scheme === 'redis' || scheme === 'rediss') return redisOf(url)
   if (scheme === 'etcd') return etcdOf(url)
-  const forFile = scheme === undefined ? `. For a file, write sqlite:${url}` : ''
+  const forFile = scheme === undefined && !/:\d+$/.test(url) ? `. For a file, write sqlite:${url}` : ''
   throw new Error(`the URL must begin with sqlite:, redis:// or etcd://${forFile}`)
 }
 
 function sqliteOf(path: string): Backend {
   // The backend would create the file.
-  if (!existsSync(path)) throw new Error(`there is no file ${path}`)
-  return sqliteBackend(path)
+  if (existsSync(path)) return sqliteBackend(path)
+  throw new Error(`there is no file ${path}${path.startsWith('//') ? '. Write the path right behind sqlite:' : ''}`)
 }
 
 /** `redis://HOST:PORT/DB?hashTag=TAG`, and everything else that ioredis reads in a URL. */
 function redisOf(text: string): Backend {
   const url = new URL(text)
+  for (const given of url.searchParams.keys()) {
+    const meant = ['hashTag', 'keyPrefix'].find((name) => name !== given && name.toLowerCase() === given.toLowerCase())
+    if (meant) throw new Error(`the URL has the parameter ${given}. Write ${meant}`)
+  }
   const hashTag = url.searchParams.get('hashTag')
   url.searchParams.delete('hashTag')
   return redisBackend(url.href, hashTag === null ? {} : { hashTag })
@@ -100,6 +109,7 @@ function redisOf(text: string): Backend {
 function etcdOf(text: string): Backend {
   const [, user, password = '', hosts = '', prefix = ''] =
     /^etcd:\/\/(?:([^:@/]*):([^@/]*)@)?([^/]+)\/?(.*)$/.exec(text) ?? []
+  if (hosts.includes('?')) throw new Error('an etcd URL has no parameters. Write etcd://HOST:PORT/PREFIX')
   const auth = user && { auth: { username: decodeURIComponent(user), password: decodeURIComponent(password) } }
   return etcdBackend({ hosts: hosts.split(','), prefix, ...auth })
 }

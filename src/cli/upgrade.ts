@@ -2,27 +2,42 @@ import type { Backend } from '../index.js'
 import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
 import { isConfirmed } from './confirm.js'
 import { type OutputOptions, print, printable, table } from './output.js'
+import { URLS } from './store.js'
 
 /** Moves the cursor to the start of the line, and clears the line. */
 const CLEAR_LINE = '\r\x1b[K'
+const INTERRUPTED = '\nInterrupted. Nothing is lost. Run the upgrade again: it counts and converts what is left.\n'
+
+interface Options extends OutputOptions {
+  readonly yes?: true
+  readonly signal: AbortSignal
+}
 
 /** Prints what an upgrade converts, asks, and then converts it. */
-export async function upgradeStore(backend: Backend, options: OutputOptions & { readonly yes?: true }): Promise<void> {
+export async function upgradeStore(backend: Backend, options: Options): Promise<void> {
   const plan = await planUpgrade(backend)
-  if (!plan)
-    return print({ queues: [], renamed: 0 }, options, () => 'The store needs no upgrade.')
-    // JSON output is one document, so it is printed once, with the result.
-  ;(options.json ? process.stderr : process.stdout).write(`${textOf(plan)}\n\n`)
+  if (!plan) return sayThatNothingIsOld(backend, options)
+  // JSON output is one document, so it is printed once, with the result.
+  const output = options.json ? process.stderr : process.stdout
+  output.write(`${textOf(plan)}\n\n`)
   if (!options.yes && !(await isConfirmed('upgrade the store'))) {
     process.exitCode = 1
     return
   }
+  options.signal.addEventListener('abort', () => process.stderr.write(INTERRUPTED))
   const upgraded = await upgrade(backend, { onProgress: progressLines() }).finally(() => {
     if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE)
   })
   // Another process may have upgraded the store in the meantime.
   const result = upgraded ?? { ...plan, renamed: 0 }
   print(result, options, () => resultOf(result))
+}
+
+/** An empty store may be new. More often the URL names another place than the code does. */
+async function sayThatNothingIsOld(backend: Backend, options: OutputOptions): Promise<void> {
+  const { length } = await backend.queues()
+  if (length === 0) process.stderr.write(`The store has no queues. If you expected some, check the URL: ${URLS}\n`)
+  print({ queues: [], renamed: 0 }, options, () => `The store needs no upgrade. Queues in today's format: ${length}.`)
 }
 
 function textOf({ from, to, queues }: UpgradePlan): string {

@@ -37,8 +37,23 @@ describe.each(KINDS)('a store of an older release on %s', (kind) => {
       err: expect.stringMatching(/^(\d+ of \d+ converted .*\n){2,11}$/),
     })
     expect((await millrace('status', url)).out).toMatch(/^paused +1 .* paused$/m)
-    expect(await millrace('upgrade', url)).toEqual({ code: 0, out: 'The store needs no upgrade.\n', err: '' })
+    expect(await millrace('upgrade', url)).toEqual({
+      code: 0,
+      out: expect.stringMatching(/^The store needs no upgrade. Queues in today's format: [1-9]/),
+      err: '',
+    })
   })
+})
+
+it('says so if a URL names another place than the one with the old queues', async () => {
+  const { url } = await written('6f59bc4', 'redis')
+  const withParameter = (name) => `${url}${url.includes('?') ? '&' : '?'}${name}=shop`
+  expect((await millrace('upgrade', withParameter('hashTag'), '--yes')).err).toContain('The store has no queues')
+  expect(await millrace('upgrade', withParameter('hashtag'))).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('Write hashTag'),
+  })
+  expect((await millrace('upgrade', 'etcd://127.0.0.1:1?prefix=team/')).err).toContain('has no parameters')
 })
 
 it('upgrades at a terminal only after a yes', async () => {

@@ -3,7 +3,9 @@
  */
 import { describeValue, StoreVersionError } from '../../contract/errors.js'
 
-const HOW_TO_UPGRADE = 'run `npx millrace upgrade URL`, or call upgrade(backend) of millrace/upgrade'
+const HOW_TO_UPGRADE =
+  'call upgrade(backend) of millrace/upgrade, or run `npx millrace upgrade URL`. ' +
+  'The URL must name the hashTag or prefix of your backend, if it has one: see `npx millrace upgrade --help`'
 
 export function oldFormatError(store: string, version: number, supported: number): StoreVersionError {
   return new StoreVersionError(store, version, supported, `Stop the old processes, then ${HOW_TO_UPGRADE}`)

@@ -35,7 +35,14 @@ export function handle<V, R>(
       if (!shown) return subscriber.complete()
       const { deliveries } = shown
       const ending = new AbortController()
-      const observer = { ended: ending.signal, onValue: (result: R) => subscriber.next(result), onSettling: () => {} }
+      const observer = {
+        // A signal is costly, and only a value without deliveries needs this one.
+        get ended() {
+          return ending.signal
+        },
+        onValue: (result: R) => subscriber.next(result),
+        onSettling: () => {},
+      }
       const onEnded = beginHandler(deliveries)
       let isDone = false
       const running = new Work(work, options, observer, index, deliveries).run(shown.value).then(

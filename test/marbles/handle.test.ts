@@ -56,6 +56,14 @@ describe('handle', () => {
       expectObservable(queue.released, '^-----!').toBe('-----a')
     }))
 
+  it('passes on the error of a value without a delivery, and ends its stream at an unsubscribe', () =>
+    marbles(({ cold, expectObservable, expectSubscriptions }) => {
+      const endless = cold('-')
+      expectObservable(cold('a').pipe(rx.mergeMap(handle(failsAfter(1))))).toBe('-#', undefined, new Error('no'))
+      expectObservable(cold('a').pipe(rx.mergeMap(handle(() => endless))), '^-!').toBe('')
+      expectSubscriptions(endless.subscriptions).toBe('^-!')
+    }))
+
   it('finishes the messages that take lets through', () =>
     marbles(({ testQueue, expectObservable }) => {
       const source = testQueue('(abcd)').source()

@@ -39,7 +39,7 @@ export function beginHandler(deliveries: Deliveries): (isCancelled: boolean) => 
 }
 
 function offersIn(deliveries: Deliveries): Offer[] {
-  return deliveries.flatMap(({ held }) => offerOf.get(held) ?? [])
+  return deliveries.map(({ held }) => offerOf.get(held)).filter((offer) => offer !== undefined)
 }
 
 /** Adds `each` to a reader of deliveries or batches. */
@@ -194,7 +194,10 @@ export class Offers<T> implements Reader<T> {
     const [first] = offer.claims
     const wasKept = first?.isHeld && first.isSeen
     if (first) this.#reportLimit(first)
-    for (const held of offer.claims) await held.whenOver()
+    for (const held of offer.claims) {
+      await held.whenOver()
+      offerOf.delete(held)
+    }
     this.#open.delete(offer)
     this.#waiting.delete(offer)
     if (wasKept && first.endedAs === 'acked') this.#warnIfByHand(first)

@@ -7,7 +7,7 @@ import { BackendUnavailableError, ClosedError, describeValue } from './contract/
 import { NOTHING_RELEASED, type Released } from './contract/events.js'
 import { topicQueue } from './contract/names.js'
 import { checkOptions } from './contract/options.js'
-import type { Enqueued, EnqueueOptions, QueueOptions, SourceOptions } from './contract/queue.js'
+import type { Enqueued, EnqueueOptions, GroupOptions, Input, QueueOptions, SourceOptions } from './contract/queue.js'
 import * as rules from './contract/rules.js'
 import type { QueueSource } from './contract/source.js'
 import { addUp } from './engine/reporting/reporter.js'
@@ -17,11 +17,7 @@ import { WeakList } from './engine/store/weak-list.js'
 import { enqueue } from './queue/enqueue.js'
 import { Queue } from './queue.js'
 
-/** The settings in which a group can differ from its topic. */
-export type GroupOptions = Pick<
-  QueueOptions<unknown>,
-  'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate'
->
+export type { GroupOptions }
 
 export interface TopicSourceOptions extends SourceOptions {
   /** The name of the group. The consumers of one group share its messages. */
@@ -42,7 +38,7 @@ export interface TopicSourceOptions extends SourceOptions {
  * await orders.publish({ sku: 'A-1' })
  * ```
  */
-export class Topic<T = unknown> implements AsyncDisposable {
+export class Topic<T = unknown, In = never> implements AsyncDisposable {
   readonly name: string
   readonly #queue: OpenQueue<T>
   readonly #groups = new WeakList<OpenQueue<T>>()
@@ -51,11 +47,11 @@ export class Topic<T = unknown> implements AsyncDisposable {
   readonly #unstoredGroups = new Set<OpenQueue<T>>()
   #closed: Promise<Released> | undefined
 
-  constructor(name: string, options: QueueOptions<T>) {
+  constructor(name: string, options: QueueOptions<T, In>) {
     rules.name(name, 'topic name')
     rules.queueOptions(options, 'TopicOptions')
     this.name = name
-    this.#queue = new OpenQueue(topicQueue(name), options, this)
+    this.#queue = new OpenQueue(topicQueue(name), options as QueueOptions<T>, this)
   }
 
   /**
@@ -70,7 +66,7 @@ export class Topic<T = unknown> implements AsyncDisposable {
    * await orders.publish({ sku: 'A-1' }, { id: 'order-1' })
    * ```
    */
-  async publish(payload: T, options?: EnqueueOptions): Promise<Enqueued> {
+  async publish(payload: Input<T, In>, options?: EnqueueOptions): Promise<Enqueued> {
     checkOptions(options, 'publish', rules.enqueueOptions)
     const [enqueued] = await enqueue(this.#queue, [{ ...options, payload }], {
       signal: options?.signal,
@@ -108,7 +104,7 @@ export class Topic<T = unknown> implements AsyncDisposable {
    * await audit.deadLetters.requeueAll()
    * ```
    */
-  async group(name: string, options?: GroupOptions): Promise<Queue<T>> {
+  async group(name: string, options?: GroupOptions): Promise<Queue<T, In>> {
     rules.name(name, 'group name')
     checkOptions(options, 'group', rules.groupOptions)
     const queue = this.#open(name, options)
@@ -159,9 +155,9 @@ export class Topic<T = unknown> implements AsyncDisposable {
     return addUp(NOTHING_RELEASED, released)
   }
 
-  #open(name: string, options = this.#optionsOfGroups.get(name)): Queue<T> {
+  #open(name: string, options = this.#optionsOfGroups.get(name)): Queue<T, In> {
     if (this.#closed !== undefined) throw new ClosedError(`topic ${describeValue(this.name)}`)
-    const queue = new Queue(this.#queueName(name), { ...this.#queue.options, ...options })
+    const queue = new Queue<T, In>(this.#queueName(name), { ...this.#queue.options, ...options })
     const group = openQueueOf<T>(queue) as OpenQueue<T>
     group.topic = this.#queue
     this.#groups.add(group)

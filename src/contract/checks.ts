@@ -63,9 +63,14 @@ export function isTransient(queue: string, settings: { readonly ephemeral?: unkn
 /** How long the queue must rest if the error is a `RetryAfter`. */
 export function restMsOf(error: unknown): number | undefined {
   try {
-    return error instanceof RetryAfter ? error.ms : undefined
+    return error instanceof RetryAfter && error.ms >= 0 ? error.ms : undefined
   } catch {
     // A handler can throw a proxy that refuses `instanceof`.
     return undefined
   }
+}
+
+/** The sentence for an object that works only with the copy of Millrace that made it. */
+export function fromOtherCopy(what: string): string {
+  return `${what} comes from another copy of Millrace: import both from the same copy. \`npm ls millrace\` lists the installed ones`
 }

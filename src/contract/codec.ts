@@ -12,6 +12,13 @@ export interface Codec<T> {
   decode(bytes: Uint8Array): T
 }
 
+/** A codec whose functions may be async, such as one that compresses or encrypts. */
+export interface AsyncCodec<T> {
+  readonly name: string
+  encode(value: T): Uint8Array | PromiseLike<Uint8Array>
+  decode(bytes: Uint8Array): T | PromiseLike<T>
+}
+
 /**
  * The codec for JSON values: objects, arrays, strings, finite numbers, booleans and null.
  *

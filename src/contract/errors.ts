@@ -3,6 +3,8 @@
  *
  * Compare the `code`, which is stable across versions. Messages are for people and may change. `cause` is the error that led
  * to this one, if there is one. A cancel has the platform's own name: `name === 'AbortError'`.
+ *
+ * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
  */
 
 /** The base class of all errors of Millrace. */
@@ -13,6 +15,17 @@ export abstract class MillraceError extends Error {
     super(message, options)
     this.name = new.target.name
   }
+}
+
+Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
+
+function hasInstance(this: object, value: unknown): boolean {
+  if (Function.prototype[Symbol.hasInstance].call(this, value)) return true
+  if (Object.prototype.toString.call(value) !== '[object Error]') return false
+  const { code } = value as { readonly code?: unknown }
+  return (
+    typeof code === 'string' && (this === MillraceError ? code.startsWith('ERR_MILLRACE_') : code === CODES.get(this))
+  )
 }
 
 /** An argument or an option has a wrong value. No request was sent. */
@@ -236,25 +249,43 @@ export class HandlerTimeoutError extends MillraceError {
  * decides. The message goes back to its place, and its queue rests: for `ms` milliseconds no process claims from it. With
  * `perKey`, only the messages of the same key rest.
  *
+ * `wait` is milliseconds, a `Date`, or the header `Retry-After` as it comes: seconds or a date. Without a readable header the wait
+ * is a second.
+ *
  * A backend without `features.claimLimits` lets only this message wait.
  *
  * @example
  * ```ts
  * const response = await fetch(url, { signal: delivery.signal })
- * if (response.status === 429) throw new RetryAfter(Number(response.headers.get('retry-after') ?? 1) * 1_000)
+ * if (response.status === 429) throw new RetryAfter(response.headers.get('retry-after'))
  * ```
  */
 export class RetryAfter extends MillraceError {
   readonly code = 'ERR_MILLRACE_RETRY_AFTER'
+  readonly ms: number
 
-  constructor(
-    readonly ms: number,
-    options?: ErrorOptions,
-  ) {
+  constructor(wait: number | Date | string | null | undefined, options?: ErrorOptions) {
+    const ms = typeof wait === 'number' ? wait : waitMsOf(wait)
     if (!Number.isFinite(ms) || ms < 0)
       throw new InvalidOptionError('RetryAfter.ms', ms, 'a finite number of milliseconds, 0 or more')
     super(`the work can go on in ${ms} ms`, options)
+    this.ms = ms
   }
+}
+
+const DEFAULT_WAIT_MS = 1_000
+
+/** Never throws, because the header comes from outside, and an error here would count as a failed attempt. */
+function waitMsOf(wait: Date | string | null | undefined): number {
+  const ms = typeof wait === 'string' ? headerMsOf(wait.trim()) : Number(wait ?? Number.NaN) - Date.now()
+  return Number.isFinite(ms) ? Math.max(0, ms) : DEFAULT_WAIT_MS
+}
+
+function headerMsOf(header: string): number {
+  if (/^\d+(\.\d+)?$/.test(header)) return Number(header) * 1_000
+  // `Date.parse` finds a date in nearly any text. The oldest form of an HTTP date names no zone, and means GMT.
+  if (!/\d:\d\d/.test(header)) return Number.NaN
+  return Date.parse(/:\d\d \d{4}$/.test(header) ? `${header} GMT` : header) - Date.now()
 }
 
 /** A loop was left, or an `await using` scope ended, before its delivery was settled. The attempt has failed. */
@@ -298,6 +329,33 @@ export class RequestFailedError extends MillraceError {
     super(reason.replace(/^\w*Error: /, ''))
   }
 }
+
+/** The code that stands for each class. Its name cannot, because bundlers change it. */
+const CODES = new Map<object, MillraceError['code']>([
+  [InvalidOptionError, 'ERR_MILLRACE_INVALID_OPTION'],
+  [PayloadError, 'ERR_MILLRACE_PAYLOAD'],
+  [SchemaError, 'ERR_MILLRACE_SCHEMA'],
+  [DecodeError, 'ERR_MILLRACE_DECODE'],
+  [LimitError, 'ERR_MILLRACE_LIMIT'],
+  [QueueFullError, 'ERR_MILLRACE_QUEUE_FULL'],
+  [SettingsConflictError, 'ERR_MILLRACE_SETTINGS_CONFLICT'],
+  [PipelineError, 'ERR_MILLRACE_PIPELINE'],
+  [ClosedError, 'ERR_MILLRACE_CLOSED'],
+  [UnsupportedError, 'ERR_MILLRACE_UNSUPPORTED'],
+  [BackendUnavailableError, 'ERR_MILLRACE_BACKEND_UNAVAILABLE'],
+  [BackendError, 'ERR_MILLRACE_BACKEND'],
+  [StoreVersionError, 'ERR_MILLRACE_STORE_VERSION'],
+  [TokenExpiredError, 'ERR_MILLRACE_TOKEN_EXPIRED'],
+  [SettlementUnknownError, 'ERR_MILLRACE_SETTLEMENT_UNKNOWN'],
+  [CancelledError, 'ERR_MILLRACE_CANCELLED'],
+  [LeaseLostError, 'ERR_MILLRACE_LEASE_LOST'],
+  [HandlerTimeoutError, 'ERR_MILLRACE_HANDLER_TIMEOUT'],
+  [RetryAfter, 'ERR_MILLRACE_RETRY_AFTER'],
+  [UnsettledError, 'ERR_MILLRACE_UNSETTLED'],
+  [MessageCancelledError, 'ERR_MILLRACE_MESSAGE_CANCELLED'],
+  [RequestTimeoutError, 'ERR_MILLRACE_REQUEST_TIMEOUT'],
+  [RequestFailedError, 'ERR_MILLRACE_REQUEST_FAILED'],
+])
 
 /** A value as error messages show it: short, on one line, and with quotes around a string. */
 export function describeValue(value: unknown): string {

@@ -6,8 +6,15 @@ import { describeValue, InvalidOptionError } from './errors.js'
 /** Checks one value. Throws an `InvalidOptionError` that names `field` when the value does not fit. */
 export type Rule = (value: unknown, field: string) => void
 
+/** One rule for each option of `O`. A table that `satisfies` this cannot miss a new option. */
+export type Rules<O> = Record<Exclude<keyof O, Deprecated>, Rule>
+
+/** `T` itself, if `K` names all its fields. Where code passes them on one by one, the compiler thus names a new field. */
+export type AllFields<T extends { [F in Exclude<keyof T, K | Deprecated>]-?: never }, K extends keyof T> = T
+
 /** Deprecated options. No backend has ever taken a value for them, but programs may pass `undefined`. */
-const DEPRECATED = ['group', 'partition']
+type Deprecated = 'group' | 'partition'
+const DEPRECATED: readonly string[] = ['group', 'partition'] satisfies Deprecated[]
 
 /** Checks an options object. `what` is the name of the object in error messages. */
 export function checkOptions(options: unknown, what: string, rules: Readonly<Record<string, Rule>>): void {

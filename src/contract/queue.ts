@@ -1,29 +1,36 @@
 /**
  * The options and results of a queue's methods.
  */
-import type { Codec } from './codec.js'
+import type { AsyncCodec, Codec } from './codec.js'
 import type { Backend, EnqueueStatus, Ephemeral, Limits, PerKey, Rate, Retention } from './driver.js'
 import type { MillraceWarning } from './events.js'
 import type { StandardSchemaV1 } from './schema.js'
 
+/** What producers give: the input `In` of the queue's schema. Without one, or if it is `unknown`, the payload `T` itself. */
+export type Input<T, In> = [In] extends [never]
+  ? T
+  : [In] extends [string | number | bigint | boolean | symbol | object | null | undefined]
+    ? In
+    : T
+
 /**
- * The options of a queue.
+ * The options of a queue. Handlers get a `T`. `In` is the input of the schema.
  *
  * Options marked *shared* are stored with the queue. If you leave one out, the stored value applies. If you give another
  * value, it changes for every process, and a warning names the old and the new value.
  */
-export interface QueueOptions<T> {
+export interface QueueOptions<T, In = never> {
   readonly backend: Backend
   /**
    * Validates payloads; any Standard Schema. `enqueue` rejects a payload that does not fit with a `SchemaError`. A stored
-   * payload that does not fit becomes a dead letter.
+   * payload that does not fit becomes a dead letter. Producers give the schema's input, which is stored. Handlers get its output.
    */
-  readonly schema?: StandardSchemaV1<unknown, T>
+  readonly schema?: StandardSchemaV1<In, T> | StandardSchemaV1<unknown, T>
   /**
-   * How payloads become bytes. Default: the stored codec, or `json()` for a new queue. A codec that differs from the stored
+   * How payloads become bytes; may be async. Default: the stored codec, or `json()` for a new queue. A codec that differs from the stored
    * one is refused with a `SettingsConflictError`. Shared.
    */
-  readonly codec?: Codec<T>
+  readonly codec?: Codec<T> | AsyncCodec<T> | AsyncCodec<Input<T, In>>
   /**
    * How soon the messages of a dead consumer come back, in milliseconds. Default 30 000, at least 50. A handler may take
    * longer, because a live consumer renews its leases.
@@ -90,6 +97,12 @@ export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries'
   /** `null` turns the rate off. */
   readonly rate?: QueueOptions<T>['rate'] | null
 }
+
+/** The settings in which a group can differ from its topic. */
+export type GroupOptions = Pick<
+  QueueOptions<unknown>,
+  'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate'
+>
 
 export interface EnqueueOptions {
   /**
@@ -242,8 +255,8 @@ export interface DeadLetter<T> {
   readonly errors: readonly string[]
 }
 
-/** Selects dead letters: return `true` for those to requeue or purge. */
-export type DeadLetterFilter<T> = (letter: DeadLetter<T>) => boolean
+/** Selects dead letters: return `true` for those to requeue or purge. May be async. */
+export type DeadLetterFilter<T> = (letter: DeadLetter<T>) => boolean | PromiseLike<boolean>
 
 /** A `Queue` that messages are forwarded to. */
 export interface ForwardTarget<in T> {

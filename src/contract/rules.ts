@@ -3,6 +3,8 @@
  */
 import { checkRetention } from './checks.js'
 import { InvalidOptionError } from './errors.js'
+import type { SinkOptions } from './flow.js'
+import type { Backoff, HandlerOptions } from './handler.js'
 import { isRequest, REQUEST } from './names.js'
 import {
   abortSignal,
@@ -19,11 +21,24 @@ import {
   oneOf,
   options,
   type Rule,
+  type Rules,
   record,
 } from './options.js'
-import { MAX_PRIORITY } from './settings.js'
+import type {
+  EnqueueOptions,
+  Entry,
+  GroupOptions,
+  QueueOptions,
+  ReceiveOptions,
+  RequestOptions,
+  SettingChanges,
+  SourceOptions,
+} from './queue.js'
+import { type Ephemeral, MAX_PRIORITY } from './settings.js'
 
 export { name } from './options.js'
+
+type Options = Required<QueueOptions<unknown>>
 
 /** A lease shorter than this could not be renewed in time. */
 const MIN_LEASE_MS = 50
@@ -47,20 +62,29 @@ const limits = options({
   maxPayloadBytes: integer(1),
   whenFull: oneOf('reject', 'dropOldest'),
   maxClaimed: integer(1),
-})
+} satisfies Rules<Options['limits']>)
 
-const retention = options({ outcomesMs: duration(0), maxOutcomes: integer(0) })
+const retention = options({ outcomesMs: duration(0), maxOutcomes: integer(0) } satisfies Rules<Options['retention']>)
 
-const ageing = withGiven({ stepMs: duration(1), cap: integer(0, MAX_PRIORITY) }, 'stepMs')
+const ageing = withGiven(
+  { stepMs: duration(1), cap: integer(0, MAX_PRIORITY) } satisfies Rules<Options['ageing']>,
+  'stepMs',
+)
 
-const perKey = options({ concurrency: integer(1), whenFailed: oneOf('wait', 'pass') })
+const perKey = options({ concurrency: integer(1), whenFailed: oneOf('wait', 'pass') } satisfies Rules<
+  Options['perKey']
+>)
 
 /** The store remembers this many starts, for the queue or for each key. */
-const MOST_STARTS = 10_000
+const MAX_STARTS = 10_000
 
-const rate = withGiven({ limit: integer(1, MOST_STARTS), perMs: duration(1), perKey: boolean }, 'limit', 'perMs')
+const rate = withGiven(
+  { limit: integer(1, MAX_STARTS), perMs: duration(1), perKey: boolean } satisfies Rules<Options['rate']>,
+  'limit',
+  'perMs',
+)
 
-const idleTime = withGiven({ idleMs: number(100, 365 * DAY_MS) }, 'idleMs')
+const idleTime = withGiven({ idleMs: number(100, 365 * DAY_MS) } satisfies Rules<Ephemeral>, 'idleMs')
 
 const ephemeral: Rule = (value, field) => (typeof value === 'object' ? idleTime : boolean)(value, field)
 
@@ -85,7 +109,7 @@ const queueRules = {
   consumer: name,
   onWarning: callable,
   ephemeral,
-}
+} satisfies Rules<Options>
 
 /** The options of a queue or a topic. */
 export const queueOptions: Rule = (value, field) => {
@@ -95,7 +119,12 @@ export const queueOptions: Rule = (value, field) => {
   checkRetention(`${field}.retention`, given.retention, given.ephemeral)
 }
 
-export const sharedSettings = { ...shared, ageing: orNull(ageing), perKey: orNull(perKey), rate: orNull(rate) }
+export const sharedSettings = {
+  ...shared,
+  ageing: orNull(ageing),
+  perKey: orNull(perKey),
+  rate: orNull(rate),
+} satisfies Rules<SettingChanges<unknown>>
 
 export const enqueueOptions = {
   id,
@@ -106,7 +135,7 @@ export const enqueueOptions = {
   headers,
   ttlMs: duration(1),
   signal: abortSignal,
-}
+} satisfies Rules<EnqueueOptions>
 
 export const requestOptions = {
   timeoutMs: number(1, DAY_MS),
@@ -114,11 +143,18 @@ export const requestOptions = {
   priority: enqueueOptions.priority,
   key: name,
   headers,
-}
+} satisfies Rules<RequestOptions>
 
-export const groupOptions = { maxDeliveries: shared.maxDeliveries, limits, retention, ageing, perKey, rate }
+export const groupOptions = {
+  maxDeliveries: shared.maxDeliveries,
+  limits,
+  retention,
+  ageing,
+  perKey,
+  rate,
+} satisfies Rules<GroupOptions>
 
-const entry = { ...enqueueOptions, payload: () => {} }
+const entry = { ...enqueueOptions, payload: () => {} } satisfies Rules<Entry<unknown>>
 
 export const entries: Rule = (value, field) => {
   if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
@@ -144,11 +180,11 @@ export const sourceOptions = {
   until: oneOf('empty', 'idle'),
   leaseMs: duration(MIN_LEASE_MS),
   maxLeaseMs: duration(MIN_LEASE_MS),
-}
+} satisfies Rules<SourceOptions>
 
-export const handlerOptions = { storeResult: boolean, timeoutMs: duration(1) }
+export const handlerOptions = { storeResult: boolean, timeoutMs: duration(1) } satisfies Rules<HandlerOptions>
 
-export const receiveOptions = { signal: abortSignal, timeoutMs: duration(0) }
+export const receiveOptions = { signal: abortSignal, timeoutMs: duration(0) } satisfies Rules<ReceiveOptions>
 
 export const peekOptions = { state: oneOf('ready', 'delayed', 'claimed'), limit: integer(1) }
 
@@ -166,7 +202,7 @@ export const backoffRules = {
   factor: number(1, 1_000),
   maxMs: duration(0),
   jitter: number(0, 1),
-}
+} satisfies Rules<Backoff>
 
 /** A backoff, or a function that returns the delay. */
 export const backoff: Rule = (value, field) => {
@@ -184,7 +220,7 @@ export const sinkOptions = {
   graceMs: duration(0),
   killSignal: abortSignal,
   onFailure: callable,
-}
+} satisfies Rules<SinkOptions>
 
 /** Options inside options, of which some must be given. */
 function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly string[]): Rule {

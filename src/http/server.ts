@@ -1,12 +1,14 @@
 /**
  * The HTTP server. Each connection has one signal, so a client that goes away and a server that closes are the same cancel.
  */
+
 import { EventEmitter, once, setMaxListeners } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { HttpBindings } from '@hono/node-server'
 import { abortable, isAbortError } from 'abort-controller-x'
 import type { Context } from 'hono'
+import { fromOtherCopy } from '../contract/checks.js'
 import { ClosedError, describeValue, InvalidOptionError } from '../contract/errors.js'
 import { callable, checkOptions, integer, name, type Rule, record } from '../contract/options.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
@@ -24,9 +26,21 @@ type Routed = Context<{ Bindings: HttpBindings }>
 
 const queuesRule: Rule = (value, field) => {
   if (typeof value === 'function') return
+  if (Array.isArray(value)) for (const each of value) refuseOtherCopy(each, field)
   const areQueues = Array.isArray(value) && value.every((each) => each instanceof Queue || each instanceof Topic)
   if (!areQueues || new Set(value.map((each) => each.name)).size < value.length)
     throw new InvalidOptionError(field, value, 'a function, or an array of queues and topics with different names')
+}
+
+/** The server needs the inside of a queue, which only its own copy of Millrace can reach. */
+function refuseOtherCopy(value: unknown, field: string): void {
+  if (
+    value instanceof Queue ||
+    value instanceof Topic ||
+    typeof (value as { source?: unknown } | undefined)?.source !== 'function'
+  )
+    return
+  throw new InvalidOptionError(field, value, 'a queue or a topic', fromOtherCopy(`a queue in ${field}`))
 }
 
 const RULES = {
@@ -160,6 +174,7 @@ class Server {
   async #findQueue({ queue, action, group }: HttpAccess): Promise<Queue | Topic> {
     const { queues } = this.options
     const found = typeof queues === 'function' ? await queues(queue) : queues.find((each) => each.name === queue)
+    refuseOtherCopy(found, 'serve.queues')
     if (!(found instanceof Queue || found instanceof Topic))
       throw new Refusal('NOT_FOUND', `this server has no queue ${describeValue(queue)}`)
     if (found instanceof Topic && action !== 'push') {

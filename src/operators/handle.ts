@@ -3,7 +3,7 @@ import { CancelledError } from '../contract/errors.js'
 import type { Handler, HandlerOptions } from '../contract/handler.js'
 import { callable, checkOptions } from '../contract/options.js'
 import { handlerOptions } from '../contract/rules.js'
-import { show } from '../engine/claims/delivery.js'
+import { refuseOtherCopy, show } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
 import { Work } from '../engine/flow/handler.js'
 import { beginHandler } from '../engine/flow/offers.js'
@@ -31,6 +31,8 @@ export function handle<V, R>(
   checkOptions(options, 'handle', handlerOptions)
   return (value, index = 0) =>
     new Observable<R>((subscriber) => {
+      const error = refuseOtherCopy(value)
+      if (error) return subscriber.error(error)
       const shown = show(value)
       if (!shown) return subscriber.complete()
       const { deliveries } = shown

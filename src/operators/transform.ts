@@ -4,6 +4,7 @@
 import type { Observable } from 'rxjs'
 import type { Delivery } from '../contract/delivery.js'
 import { PipelineError } from '../contract/errors.js'
+import { isThenable } from '../engine/async/deferred.js'
 import { DONE, eachOf, type Reader, type Result } from '../engine/async/reader.js'
 import { type DeliveryHandle, mapDeliveries } from '../engine/claims/delivery.js'
 import type { Policies } from '../engine/claims/failure.js'
@@ -100,8 +101,4 @@ class TransformReader<T, R> implements Reader<R> {
     })
     await last
   }
-}
-
-function isThenable<A>(value: A | PromiseLike<A>): value is PromiseLike<A> {
-  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function'
 }

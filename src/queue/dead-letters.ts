@@ -26,7 +26,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<DeadLetter<T>, undefined> {
-    for await (const page of this.#pages()) for (const stored of page) yield this.#letter(stored)
+    for await (const page of this.#pages()) for (const stored of page) yield await this.#letter(stored)
   }
 
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
@@ -65,7 +65,8 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     const { dead } = await this.#queue.call((driver) => driver.stats())
     let count = 0
     for await (const page of this.#pages(dead)) {
-      const ids = page.filter((stored) => filter(this.#letter(stored))).map(({ id }) => id)
+      const ids: string[] = []
+      for (const stored of page) if (await filter(await this.#letter(stored))) ids.push(stored.id)
       if (ids.length > 0) count += await this.#apply(verb, ids)
     }
     return count
@@ -87,8 +88,8 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     }
   }
 
-  #letter(stored: StoredDeadLetter): DeadLetter<T> {
+  async #letter(stored: StoredDeadLetter): Promise<DeadLetter<T>> {
     const { key, headers = {}, ...rest } = stored
-    return { ...rest, payload: tryDecode(this.#queue, stored.bytes), key, headers }
+    return { ...rest, payload: await tryDecode(this.#queue, stored.bytes), key, headers }
   }
 }

@@ -15,7 +15,7 @@ export async function* listing<T>(
   for (const state of states) {
     for await (const page of pages((page) => queue.call((driver) => driver.list(state, page)), left)) {
       left -= page.length
-      for (const stored of page) yield toQueuedMessage(queue, stored)
+      for (const stored of page) yield await toQueuedMessage(queue, stored)
     }
   }
 }
@@ -27,21 +27,19 @@ export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Expla
   return { ...explanation, progress: decodeResult(explanation.progress).result }
 }
 
-function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): QueuedMessage<T> {
+async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): Promise<QueuedMessage<T>> {
   const { key, headers = {}, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress, ...rest } = stored
-  const payload = tryDecode(queue, stored.bytes)
+  const payload = await tryDecode(queue, stored.bytes)
   const value = progress && decodeResult(progress).result
   return { ...rest, payload, key, headers, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress: value }
 }
 
-/** Decodes a payload for a listing. Returns `undefined` if it does not decode, or if the schema is async. */
-export function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): T | undefined {
+/** Decodes a payload for a listing. Returns `undefined` if it does not decode. */
+export async function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): Promise<T | undefined> {
   try {
-    const payload = decode(queue, bytes)
-    if (!(payload instanceof Promise)) return payload
-    payload.catch(() => {})
+    return await decode(queue, bytes)
   } catch {
     // The listing shows the bytes.
+    return undefined
   }
-  return undefined
 }

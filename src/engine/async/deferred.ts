@@ -15,3 +15,7 @@ export function deferred<T = void>(): Deferred<T> {
   })
   return { promise, resolve, reject }
 }
+
+export function isThenable<A>(value: A | PromiseLike<A>): value is PromiseLike<A> {
+  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function'
+}

@@ -1,8 +1,9 @@
 /**
  * The delivery that user code gets: a claim, a payload, and the failure policies of the operators that it has passed.
  */
+import { fromOtherCopy } from '../../contract/checks.js'
 import type { Delivery, RequeueOptions, Settlement } from '../../contract/delivery.js'
-import { CancelledError, UnsettledError } from '../../contract/errors.js'
+import { CancelledError, PipelineError, UnsettledError } from '../../contract/errors.js'
 import { boolean, checkOptions, delay, duration } from '../../contract/options.js'
 import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
@@ -165,6 +166,21 @@ export function deliveriesOf(value: unknown): readonly DeliveryHandle<unknown>[]
   if (value instanceof DeliveryHandle) return [value]
   if (!Array.isArray(value)) return []
   return value.filter((member) => member instanceof DeliveryHandle)
+}
+
+/** Releases deliveries that another copy of Millrace has made, and returns an error for them. Nothing here could settle them. */
+export function refuseOtherCopy(value: unknown): PipelineError | undefined {
+  const members: unknown[] = Array.isArray(value) ? value : [value]
+  const [first] = members
+  if (
+    first instanceof DeliveryHandle ||
+    typeof first !== 'object' ||
+    !first ||
+    !('held' in first && 'passage' in first)
+  )
+    return undefined
+  for (const delivery of members as Delivery<unknown>[]) delivery.release().catch(() => {})
+  return new PipelineError(fromOtherCopy('the delivery for this operator or sink'))
 }
 
 /** Replaces each delivery in a value of a stream. */

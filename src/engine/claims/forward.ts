@@ -3,17 +3,23 @@
  *
  * If both queues are on one backend, the settlement carries the message, and both happen in one atomic step. Otherwise the
  * message is stored in the other queue first and then acked in this one. A crash in between repeats the first step with the
- * same id, so it stores nothing twice.
+ * same id, so it stores nothing twice. A queue of another copy of Millrace counts as one on another backend.
  */
 import { createHash } from 'node:crypto'
 import { isTransient } from '../../contract/checks.js'
-import { describeValue, InvalidOptionError } from '../../contract/errors.js'
+import type { NewMessage } from '../../contract/driver.js'
+import { describeValue, PayloadError, SchemaError } from '../../contract/errors.js'
 import type { Entry, ForwardTarget } from '../../contract/queue.js'
+import { queue as queueRule } from '../../contract/rules.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { confirmCodec, prepare } from '../store/messages.js'
-import { openQueueOf } from '../store/open-queue.js'
+import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
 import { encodeResultError } from '../store/stored-result.js'
 import { ACK, type Command } from './commands.js'
 import type { HeldClaim } from './held-claim.js'
+
+/** After this the store's clock shows another millisecond, although a timer may fire one too early. */
+const TICK_MS = 2
 
 /** Makes the settlement that acks a claim and stores an entry in another queue. */
 export async function forwardCommand<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>): Promise<Command> {
@@ -29,8 +35,9 @@ export async function fanOutCommand<U>(held: HeldClaim, to: readonly ForwardTarg
 
 /** Stores a copy of a payload in a queue, after its message was acked. */
 export async function storeCopy<U>(to: ForwardTarget<U>, payload: U): Promise<void> {
-  const { target, message } = await prepareFor(to, { payload }, true)
-  await target.calls.change((driver, token) => driver.enqueue([message], token))
+  const target = openQueueOf<U>(to)
+  if (target) await store(target, await prepareFor(target, { payload }, true))
+  else await to.enqueue(payload)
 }
 
 /** Makes the settlement that moves a message to another queue. Headers say why, and where it comes from. */
@@ -44,38 +51,62 @@ export async function moveCommand(held: HeldClaim, to: ForwardTarget<never>, rea
   }
   const entry = {
     payload: held.payload as never,
-    id: copyId(held),
+    id: await copyId(held),
     priority,
     headers: { ...headers, ...origin },
     ...(key !== undefined && { key }),
   }
-  const carry = await carryOrStore(held, to, entry)
+  const carry = await carryOrStore(held, to, entry).catch(async (error) => {
+    const { codec, options } = held.queue as OpenQueue<unknown>
+    if (!options.schema || !(error instanceof SchemaError || error instanceof PayloadError)) throw error
+    // The output of a schema need not be a valid input. The stored payload is one.
+    return carryOrStore(held, to, { ...entry, payload: (await codec?.decode(held.claim.bytes)) as never })
+  })
   if (carry) return { kind: 'dead-letter', reason, carry }
   return { kind: 'ack', result: encodeResultError(`moved to queue ${describeValue(to.name)}: ${reason}`) }
 }
 
 /** Returns the message that the settlement must carry. If the other queue is on another backend, stores it there instead. */
 async function carryOrStore<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>, isCopy = false) {
-  const { target, message } = await prepareFor(to, entry, isCopy)
+  const target = openQueueOf<U>(to)
+  if (!target) {
+    queueRule(to, 'forward.to')
+    const { payload, ...options } = entry
+    await to.enqueue(payload, { ...options, id: entry.id ?? (await copyId(held)) })
+    return undefined
+  }
+  const message = await prepareFor(target, entry, isCopy)
   if (target.backend === held.queue.backend) return [{ queue: target.name, message }]
-  const copy = { ...message, id: entry.id ?? copyId(held) }
-  await target.calls.change((driver, token) => driver.enqueue([copy], token))
+  await store(target, { ...message, id: entry.id ?? (await copyId(held)) })
   return undefined
 }
 
-async function prepareFor<U>(to: ForwardTarget<U>, entry: Entry<U>, isCopy: boolean) {
-  const target = openQueueOf<U>(to)
-  if (!target) throw new InvalidOptionError('forward.to', to, 'a Queue')
+function store<U>(target: OpenQueue<U>, message: NewMessage): Promise<unknown> {
+  return target.calls.change((driver, token) => driver.enqueue([message], token))
+}
+
+async function prepareFor<U>(target: OpenQueue<U>, entry: Entry<U>, isCopy: boolean): Promise<NewMessage> {
   const message = await prepare(target, entry)
   await target.ready()
   confirmCodec(target, entry.payload)
   // The store may have deleted the queue. Only a request of its own driver makes it again with its settings.
   if (isTransient(target.name, target.settings)) await target.request((driver) => driver.sweep(1))
-  return { target, message: isCopy ? { ...message, isCopy } : message }
+  return isCopy ? { ...message, isCopy } : message
 }
 
-/** Derives the id of the copy from the message. The enqueue time is part of it, because an id can be used again. */
-function copyId({ claim, queue }: HeldClaim): string {
+/**
+ * Derives the id of the copy from the message. The enqueue time is part of it, because an id can be used again. The formula
+ * must never change: during a deploy, a worker of another release may repeat the forward.
+ *
+ * Where the end of a message frees its id at once, the next message could get the same id in the same millisecond. So a message
+ * that young waits until its millisecond is over.
+ */
+async function copyId({ claim, queue }: HeldClaim): Promise<string> {
+  const { outcomesMs, maxOutcomes } = (queue.settings ?? DEFAULT_SETTINGS).retention
+  const freesIdsSoon = outcomesMs < TICK_MS || maxOutcomes < DEFAULT_SETTINGS.retention.maxOutcomes
+  const claimedAt = claim.leaseExpiresAt - claim.leaseMs
+  if (freesIdsSoon && claimedAt < claim.enqueuedAt + 1)
+    await new Promise<void>((resolve) => queue.clock.after(TICK_MS, resolve))
   const origin = JSON.stringify([queue.name, claim.id, claim.enqueuedAt])
   return createHash('sha256').update(origin).digest('base64url')
 }

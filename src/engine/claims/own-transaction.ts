@@ -9,13 +9,13 @@ import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import type { HeldClaim } from './held-claim.js'
 
-export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<T>): Enqueued {
+export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   if (!queue.isReady) queue.adoptSettings(verbs.settings(connection, queue.proposedSettings))
   const message = prepare(queue, entry)
   if (message instanceof Promise) {
     message.catch(() => {})
-    throw new InvalidOptionError('QueueOptions.schema', queue.options.schema, 'a schema that validates at once')
+    throw notAtOnce(queue.options)
   }
   const [status = 'enqueued'] = verbs.enqueue(connection, [message])
   return { id: message.id, status }
@@ -27,6 +27,15 @@ export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | 
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = { id, token, kind: 'ack' as const, ...(result && { result }) }
   return held.settleInTransaction(() => verbs.settle(connection, command))
+}
+
+function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly codec?: unknown }): InvalidOptionError {
+  if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
+  return new InvalidOptionError(
+    'QueueOptions.schema',
+    schema,
+    `a schema that validates at once${codec ? ', as must the codec' : ''}`,
+  )
 }
 
 function verbsOf(driver: QueueDriver, backend: string, connection: object): OwnTransaction {

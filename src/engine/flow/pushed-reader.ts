@@ -4,7 +4,7 @@
 import type { Observable, Subscription } from 'rxjs'
 import { Channel } from '../async/channel.js'
 import type { Reader, Result } from '../async/reader.js'
-import { deliveriesOf } from '../claims/delivery.js'
+import { deliveriesOf, refuseOtherCopy } from '../claims/delivery.js'
 import type { Outlet, Scope } from '../consumer/scope.js'
 import { begin } from './offers.js'
 import { ScopedSubscriber, subscribeIn } from './subscribers.js'
@@ -80,8 +80,10 @@ export class PushedReader<T> implements Reader<T>, Outlet {
   }
 
   #subscribe(scope: Scope, next: (value: T) => void): Subscription {
-    const subscriber = new ScopedSubscriber<T>(scope, {
+    const subscriber: ScopedSubscriber<T> = new ScopedSubscriber<T>(scope, {
       next: (value) => {
+        const error = refuseOtherCopy(value)
+        if (error) return subscriber.error(error)
         if (deliveriesOf(value).length === 0) scope.expectSettlement()
         next(value)
       },

@@ -5,9 +5,11 @@
  *   pushed-reader.ts   lets lanes and loops read what such an operator emits
  *   subscribers.ts     finds the sink behind such an operator
  */
+
 import { ConnectableObservable, Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
+import { fromOtherCopy } from '../../contract/checks.js'
 import { defaultScheduler } from '../../contract/default-scheduler.js'
-import { CancelledError, ClosedError } from '../../contract/errors.js'
+import { CancelledError, ClosedError, PipelineError } from '../../contract/errors.js'
 import type { Flow, Operator } from '../../contract/flow.js'
 import { callable } from '../../contract/options.js'
 import { type Clock, clockOf } from '../async/clock.js'
@@ -110,5 +112,7 @@ export class DerivedFlow<T> extends BaseFlow<T> {
 /** Makes a flow of any Observable. The values that it pushes wait until a reader requests them. */
 export function asFlow<T>(observable: Observable<T>, clock: Clock = clockOf(defaultScheduler())): BaseFlow<T> {
   if (observable instanceof BaseFlow) return observable
+  if ('isHandled' in observable && 'read' in observable)
+    throw new PipelineError(fromOtherCopy('the source of this operator or sink'))
   return new DerivedFlow(clock, (scope) => new PushedReader(observable, scope), false, observable)
 }

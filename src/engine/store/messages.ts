@@ -5,26 +5,34 @@ import { bytes, type Codec, json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { LimitError, SchemaError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
+import type { AllFields } from '../../contract/options.js'
 import type { Entry } from '../../contract/queue.js'
 import type { StandardSchemaV1 } from '../../contract/schema.js'
+import { isThenable } from '../async/deferred.js'
 import type { OpenQueue } from './open-queue.js'
 
-/** Checks and encodes an entry at once, before the caller can change the payload. Only an async schema makes it a promise. */
+/** Checks and encodes an entry at once, before the caller can change the payload. Only an async schema or codec makes it a promise. */
 export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessage | Promise<NewMessage> {
   const payload = entry.payload as T
-  const encode = () => messageOf(queue, entry, (queue.codec ?? likelyCodec(payload)).encode(payload))
-  const checked = validate(queue.options.schema, entry.payload)
-  return checked instanceof Promise ? checked.then(encode) : encode()
+  const codec = queue.codec ?? likelyCodec(payload)
+  const encode = () => andThen(codec.encode(payload), (encoded) => messageOf(queue, entry, encoded))
+  return queue.options.schema ? andThen(validate(queue.options.schema, payload), encode) : encode()
 }
 
 /** Throws if the stored codec refuses a payload that was encoded before that codec was known. */
-export function confirmCodec<T>({ codec }: OpenQueue<T>, payload: unknown): void {
-  if (likelyCodec(payload).name !== codec?.name) codec?.encode(payload as T)
+export function confirmCodec<T>({ codec, options }: OpenQueue<T>, payload: unknown): void {
+  if (!options.codec && likelyCodec(payload).name !== codec?.name) void codec?.encode(payload as T)
 }
 
 /** Decodes and checks a stored payload. Throws or rejects if it does not fit the codec or the schema. */
 export function decode<T>(queue: OpenQueue<T>, stored: Uint8Array): T | Promise<T> {
-  return validate(queue.options.schema, (queue.codec ?? json<T>()).decode(stored))
+  const { schema } = queue.options
+  const input = (queue.codec ?? json<T>()).decode(stored)
+  return isThenable(input) ? Promise.resolve(input).then((value) => validate(schema, value)) : validate(schema, input)
+}
+
+function andThen<A, B>(value: A | PromiseLike<A>, next: (value: A) => B | Promise<B>): B | Promise<B> {
+  return isThenable(value) ? Promise.resolve(value).then(next) : next(value)
 }
 
 /** Guesses the codec from a payload, while the stored one is not known. */
@@ -32,7 +40,11 @@ function likelyCodec<T>(payload: T): Codec<T> {
   return (payload instanceof Uint8Array ? bytes() : json()) as Codec<T>
 }
 
-function messageOf<T>(queue: OpenQueue<T>, entry: Entry<unknown>, encoded: Uint8Array): NewMessage {
+type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'key' | 'headers' | 'ttlMs'
+type KnownEntry = AllFields<Entry<unknown>, Passed | 'payload' | 'signal'>
+type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'whenExpired' | 'isCopy'>
+
+function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Array): KnownMessage {
   const { options, settings } = queue
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes
   if (maxPayloadBytes !== undefined && encoded.byteLength > maxPayloadBytes)

@@ -8,7 +8,7 @@
  */
 
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
-import type { Codec } from '../../contract/codec.js'
+import type { AsyncCodec } from '../../contract/codec.js'
 import type { Backend, BackendOwner, Losses, QueueDriver, SharedSettings } from '../../contract/driver.js'
 import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
@@ -53,7 +53,7 @@ export class OpenQueue<T> implements Closable {
   readonly calls: CallOrder
   readonly settlements = new Settlements((verb, boundMs) => this.request(verb, boundMs))
   readonly warnings: Warnings
-  codec: Codec<T> | undefined
+  codec: AsyncCodec<T> | undefined
   /** The store has the settings of this process. Stays false after `enqueueIn`: the caller may still roll them back. */
   isReady = false
   /** The topic of a group. A new group takes the settings that its options leave out from there. */

@@ -1,7 +1,7 @@
 /**
  * Compares the options of this process with the settings that are stored with the queue.
  */
-import { bytes, type Codec, json } from '../../contract/codec.js'
+import { type AsyncCodec, bytes, json } from '../../contract/codec.js'
 import { SettingsConflictError } from '../../contract/errors.js'
 import type { SourceEvent } from '../../contract/events.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
@@ -74,9 +74,13 @@ export function differences<T>(options: QueueOptions<T>, stored: SharedSettings)
 }
 
 /** Returns the codec of the stored messages. Throws if the options of this process give another one. */
-export function storedCodec<T>(queue: string, given: Codec<T> | undefined, { codec }: SharedSettings): Codec<T> {
+export function storedCodec<T>(
+  queue: string,
+  given: AsyncCodec<T> | undefined,
+  { codec }: SharedSettings,
+): AsyncCodec<T> {
   if (given?.name === codec) return given
   if (given === undefined && codec === 'json') return json<T>()
-  if (given === undefined && codec === 'bytes') return bytes() as unknown as Codec<T>
+  if (given === undefined && codec === 'bytes') return bytes() as unknown as AsyncCodec<T>
   throw new SettingsConflictError(queue, 'codec', given?.name ?? 'json', codec)
 }

@@ -10,6 +10,7 @@
  */
 import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
+import type { AllFields } from '../../contract/options.js'
 
 export type State = 'ready' | 'delayed' | 'claimed' | 'dead' | EndState
 
@@ -96,8 +97,12 @@ export function byQueue(carried: readonly CarriedMessage[]): Map<string, NewMess
   return batches
 }
 
+type Kept = 'id' | 'priority' | 'bytes' | 'key' | 'headers' | 'ttlMs' | 'whenExpired'
+/** The enqueue acts on these, and does not store them. */
+type Used = 'delayMs' | 'ifExists' | 'isCopy'
+
 /** A message as it arrives, before it has a place. */
-export function newMessage(source: NewMessage, now: number): Message {
+export function newMessage(source: AllFields<NewMessage, Kept | Used>, now: number): Message {
   const { id, priority, bytes, key, headers, ttlMs, whenExpired = 'drop' } = source
   return {
     id,

@@ -5,6 +5,7 @@ import { isAscii } from 'node:buffer'
 import { asBuffer } from '../../contract/codec.js'
 import type { CarriedMessage, NewMessage, Renewal, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { isRequest } from '../../contract/names.js'
+import type { AllFields } from '../../contract/options.js'
 import { byQueue, cutReason, sizeOf } from '../lifecycle/message.js'
 import type { Argument } from './client.js'
 
@@ -16,7 +17,11 @@ export function batchArguments(batch: readonly NewMessage[]): Argument[] {
   return isPlain ? args.concat(textsOf(batch)) : args.concat(textsOf(batch), detailsOf(batch))
 }
 
-function isPlainMessage(message: NewMessage, usual: number): boolean {
+type Detail = 'priority' | 'delayMs' | 'ttlMs' | 'whenExpired' | 'ifExists' | 'isCopy' | 'key' | 'headers'
+/** A new field needs a place in `detailsOf`, and must make `isPlainMessage` false. Otherwise it would be lost. */
+type KnownMessage = AllFields<NewMessage, 'id' | 'bytes' | Detail>
+
+function isPlainMessage(message: KnownMessage, usual: number): boolean {
   const { id, delayMs, ttlMs, key, headers, ifExists, isCopy, priority } = message
   const isBare = key === undefined && headers === undefined && ifExists !== 'replace' && !isCopy && !isRequest(id)
   return isBare && delayMs <= 0 && ttlMs === undefined && priority === usual
@@ -31,7 +36,7 @@ function textsOf(batch: readonly NewMessage[]): Argument[] {
 }
 
 /** The details that the script reads, for each message, and then those that only clients read. */
-function detailsOf(batch: readonly NewMessage[]): Argument[] {
+function detailsOf(batch: readonly KnownMessage[]): Argument[] {
   const numbers = batch.map((message) => {
     const { bytes, priority, delayMs, ttlMs = 0, whenExpired, ifExists, isCopy } = message
     const flags = `${whenExpired === 'dead-letter' ? 1 : 0} ${ifExists === 'replace' ? 1 : 0} ${isCopy ? 1 : 0}`

@@ -1,6 +1,7 @@
 /**
  * Converts messages to rows and back. Each statement writes only the columns that the new state needs.
  */
+import type { AllFields } from '../../contract/options.js'
 import { type Ending, type Message, NEVER, NO_BYTES, NO_ERRORS, type State } from '../lifecycle/message.js'
 import type { Statements } from './database.js'
 
@@ -58,7 +59,13 @@ export function update(statements: Statements, message: StoredRow): void {
   }
 }
 
-export function insertedValues(queue: number, message: Message): Value[] {
+type Fixed = 'id' | 'priority' | 'enqueuedAt' | 'size' | 'whenExpired' | 'key' | 'headers' | 'bytes'
+type Position = 'state' | 'dueAt' | 'arrivedAt' | 'arrival' | 'rank' | 'place' | 'ttlMs'
+type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending'
+/** A new field needs a column, in `schema.ts` and in the statements here. */
+type KnownMessage = AllFields<Message, Fixed | Position | History>
+
+export function insertedValues(queue: number, message: KnownMessage): Value[] {
   const { id, priority, enqueuedAt, size, whenExpired, key = null, headers, bytes } = message
   const text = headers ? JSON.stringify(headers) : null
   return [queue, id, priority, enqueuedAt, size, whenExpired, key, text, bytes, ...waitingValues(message)]

@@ -1,0 +1,38 @@
+import { createHash } from 'node:crypto'
+import { type Delivery, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { faultyBackend, marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+
+const FORGETFUL = [{ retention: { outcomesMs: 0 } }, { retention: { maxOutcomes: 0 } }, { ephemeral: true }]
+
+describe('the copy of a message on another backend', () => {
+  it.each(FORGETFUL)('is stored for each message that uses an id again, with %j', (options) =>
+    marbles(async ({ scheduler }) => {
+      const from = new Queue<number>('from', { backend: memoryBackend({ scheduler }), ...options })
+      const to = new Queue<number>('to', { backend: memoryBackend({ scheduler }) })
+      for (let number = 0; number < 30; number += 1) {
+        await from.enqueue(number, { id: 'x' })
+        await (await from.receive())?.forward(to, number)
+      }
+      expect(await to.size()).toBe(30)
+      await from.close()
+    }),
+  )
+
+  it('is stored once when the forward is repeated, also by a worker of an earlier release', () =>
+    marbles(async ({ scheduler }) => {
+      const backend = faultyBackend(memoryBackend({ scheduler }))
+      const from = new Queue<number>('from', { backend, retention: { outcomesMs: 0 } })
+      const to = new Queue<number>('to', { backend: memoryBackend({ scheduler }) })
+      await from.enqueue(1, { id: 'x' })
+      const first = (await from.receive()) as Delivery<number>
+      backend.inject({ verb: 'settle', kind: 'fail-request', error: new Error('no') })
+      await expect(first.forward(to, 1)).rejects.toThrow('no')
+      await first.release()
+      await (await from.receive())?.forward(to, 1)
+      const earlierId = createHash('sha256').update(`["from","x",${first.enqueuedAt}]`).digest('base64url')
+      expect(await to.enqueue(1, { id: earlierId })).toMatchObject({ status: 'duplicate' })
+      expect(await to.size()).toBe(1)
+    }))
+})

@@ -13,6 +13,12 @@ const IDLE_MS = 60_000
 const SHORTEST_MS = 2_000
 /** How often a lease is checked before it ends. From a third of its time on, each check renews it until one is confirmed. */
 const CHECKS = 10
+/**
+ * Until a lease has only `HURRY_MS` left, its renewals are `RETRY_MS` apart, which is more than the deadline of a call.
+ * Calls that overlap would keep an idle process alive for the whole lease when the network is silent.
+ */
+const HURRY_MS = 8_000
+const RETRY_MS = 3_000
 /** A lease for an extension gets this much more time, so that other extensions can share it. */
 const EXTRA_MS = 1_000
 
@@ -24,6 +30,8 @@ interface KeptLease {
   /** When the lease ends, by the monotonic clock. */
   until: number
   usedAt: number
+  /** When its last renewal was sent. */
+  triedAt: number
   timer?: NodeJS.Timeout
 }
 
@@ -79,7 +87,7 @@ export class Leases {
       if (this.#hasLost) this.onState('failed')
       throw this.client().asError(error)
     })
-    const kept: KeptLease = { id, ttlMs, isKeptAlive, lease, until: sentAt + ttlMs, usedAt: sentAt }
+    const kept: KeptLease = { id, ttlMs, isKeptAlive, lease, until: sentAt + ttlMs, usedAt: sentAt, triedAt: sentAt }
     lease.on('lost', () => this.lose(id))
     kept.timer = setInterval(() => this.#check(kept), Math.min(ttlMs / CHECKS, 1_000)).unref()
     this.#live.set(id, kept)
@@ -111,13 +119,16 @@ export class Leases {
   #check(kept: KeptLease): void {
     if (!this.isLive(kept.id) || !kept.isKeptAlive) return
     const now = performance.now()
+    const leftMs = kept.until - now
+    const mayTry = leftMs <= HURRY_MS || now - kept.triedAt >= RETRY_MS
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
-    else if (kept.until - now <= (kept.ttlMs * 2) / 3) void this.#renew(kept)
+    else if (leftMs <= (kept.ttlMs * 2) / 3 && mayTry) void this.#renew(kept)
   }
 
   /** Does not wait for an earlier renewal. That one may have gone to a member that is cut off, and each goes to another. */
   async #renew(kept: KeptLease): Promise<void> {
     const sentAt = performance.now()
+    kept.triedAt = sentAt
     try {
       await this.client().renew(kept.lease)
       kept.until = Math.max(kept.until, sentAt + kept.ttlMs)

@@ -96,9 +96,9 @@ export class Store {
     })
   }
 
-  /** Whether steps wait while other processes write. */
+  /** Whether steps wait while other processes write. In an outage they wait for etcd, perhaps for ever. */
   get isCompeting(): boolean {
-    return this.#loop !== undefined && this.line.hasRivals
+    return this.#loop !== undefined && this.line.hasRivals && !this.#outage
   }
 
   /** Makes the next step look for claims of dead processes. */
@@ -124,7 +124,9 @@ export class Store {
   /** Waits for the running steps, at most `boundMs`. Then deletes the keys of this process, and revokes its leases. */
   async close(boundMs: number): Promise<void> {
     clearTimeout(this.#sweepTimer)
-    await Promise.race([this.#loop, sleep(boundMs, undefined, { ref: false })])
+    const bound = new AbortController()
+    await Promise.race([this.#loop, sleep(boundMs, undefined, { signal: bound.signal })])
+    bound.abort()
     const closing = this.#outage ? [] : [this.#deleteRecord(), this.#leaveLine()]
     this.#isClosed = true
     await Promise.allSettled([...closing, this.leases.close()])
@@ -278,8 +280,10 @@ export class Store {
     }
   }
 
+  /** Does not keep the process alive, because the caller may have given up. A caller that still waits has its own timer. */
   async #pause(failures: number, cause: BackendUnavailableError): Promise<void> {
-    await sleep(Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + Math.random() / 2))
+    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + Math.random() / 2)
+    await sleep(pauseMs, undefined, { ref: false })
     if (this.#isClosed) throw new BackendError('the queue was closed before etcd answered', { cause })
   }
 

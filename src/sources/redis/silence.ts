@@ -1,6 +1,8 @@
 /**
  * Notices that a connection has gone silent. A network can fail without closing a connection, and then a command would
  * wait for its reply for ever.
+ *
+ * The timer of this watch keeps the process alive while a reply is pending. The client does not: see `letProcessEnd`.
  */
 import type { RedisClient } from './client.js'
 
@@ -53,6 +55,7 @@ export class SilenceWatch {
   rejectAll(error: Error): void {
     const pending = [...this.#nodes.values()].flatMap((node) => [...node.pending.keys()])
     this.#nodes.clear()
+    this.#timer?.unref()
     for (const reject of pending) reject(error)
   }
 
@@ -62,9 +65,7 @@ export class SilenceWatch {
   }
 
   #add(name: string, reject: (error: Error) => void, bytes: number): void {
-    // The socket keeps the process alive only while a reply is pending. So a program can end without closing its
-    // queues.
-    if (this.#nodes.size === 0) this.clientOf()?.stream?.ref?.()
+    if (this.#nodes.size === 0) this.#timer?.ref()
     let node = this.#nodes.get(name)
     if (node === undefined) {
       node = { silentSince: performance.now(), pending: new Map() }
@@ -80,7 +81,7 @@ export class SilenceWatch {
     if (!node?.pending.delete(reject)) return
     node.silentSince = performance.now()
     if (node.pending.size === 0) this.#nodes.delete(name)
-    if (this.#nodes.size === 0) this.clientOf()?.stream?.unref?.()
+    if (this.#nodes.size === 0) this.#timer?.unref()
   }
 
   #scheduleCheck(): void {
@@ -89,7 +90,6 @@ export class SilenceWatch {
       this.#timer = undefined
       if (this.#nodes.size > 0) this.#check(performance.now() - dueAt)
     }, CHECK_MS)
-    this.#timer.unref()
   }
 
   /** `lateMs` does not count as silence: this process was busy, and has not read what came in the meantime. */

@@ -1,0 +1,78 @@
+/**
+ * A program ends when its own work has ended, whatever has happened to its connection. The programs of a test run side by
+ * side, because some wait for 5 s until their ack gives up.
+ */
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import { expect, it, onTestFinished } from 'vitest'
+import { bundled } from '../../support/bundled.js'
+import { Child } from '../../support/child.js'
+import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startCluster } from '../../support/servers/redis-cluster.js'
+import { startSentinel } from '../../support/servers/redis-sentinel.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
+
+const program = await bundled(new URL('children/leaving-late.ts', import.meta.url))
+
+const DEEDS = ['does nothing more', 'waits for a message']
+/** The driver of etcd repeats a write by itself, also after the engine has given up. */
+const WRITES = ['tries to ack', 'tries to ack, and closes']
+
+const MISHAPS: Readonly<Record<string, (proxy: TcpProxy) => unknown>> = {
+  'a cut': (proxy) => proxy.resetAll(),
+  'an outage': (proxy) => proxy.refuse().then(() => proxy.resetAll()),
+  silence: (proxy) => proxy.hold(),
+}
+
+/** Starts a program for each deed, disturbs their connections, and expects that all of them end. */
+async function expectAllToEnd(backend: string, target: string, deeds: readonly string[], disturb: () => unknown) {
+  const children = deeds.map((deed) => new Child<string>(program, [backend, target, deed]))
+  await Promise.all(children.map((child) => child.hear()))
+  await disturb()
+  for (const child of children) child.tell('disturbed')
+  await Promise.all(children.map((child) => child.hear((said) => said === 'done')))
+  await expect.poll(() => deeds.filter((_, index) => children[index]?.process.exitCode !== 0)).toEqual([])
+}
+
+it.each([
+  ['redis', 'redis', startRedis, DEEDS],
+  ['etcd', 'http', startEtcd, [...DEEDS, ...WRITES]],
+] as const)(
+  'on %s, programs end after a cut, in an outage, and on a silent network',
+  async (backend, scheme, start, deeds) => {
+    const server = await start()
+    onTestFinished(() => server.stop())
+    const runs = Object.entries(MISHAPS).map(async ([mishap, disturb]) => {
+      const proxy = await startTcpProxy(server.port)
+      onTestFinished(() => proxy.stop())
+      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, deeds, () => disturb(proxy))
+      return ended.catch((error) => `${mishap}: ${error.message}`)
+    })
+    expect((await Promise.all(runs)).filter(Boolean)).toEqual([])
+  },
+)
+
+it('on a Redis Cluster, programs end while it works, and when it is gone', async () => {
+  const cluster = await startCluster()
+  onTestFinished(() => cluster.stop())
+  const target = JSON.stringify(cluster.nodes)
+  await expectAllToEnd('cluster', target, DEEDS, () => {})
+  await expectAllToEnd('cluster', target, DEEDS, () => cluster.stop())
+})
+
+it('behind Sentinel, programs end when the sentinels and the master are gone', async () => {
+  const sentinel = await startSentinel()
+  onTestFinished(() => sentinel.stop())
+  await expectAllToEnd('sentinel', JSON.stringify(sentinel.options), DEEDS, () => sentinel.stop())
+})
+
+it('on SQLite, programs end while another process holds the lock', async () => {
+  const path = join(mkdtempSync(join(tmpdir(), 'millrace-leaving-')), 'queues.db')
+  await expectAllToEnd('sqlite', path, DEEDS, () => {
+    const database = new Database(path, { timeout: 5_000 }).exec('BEGIN IMMEDIATE')
+    onTestFinished(() => void database.close())
+  })
+})

@@ -53,7 +53,7 @@ const JSON_CODEC: Codec<unknown> = {
     }
   },
   decode(stored) {
-    return JSON.parse(asBuffer(stored).toString('utf8'))
+    return JSON.parse(asBuffer(stored).toString())
   },
 }
 

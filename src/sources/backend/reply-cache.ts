@@ -10,7 +10,7 @@ interface Attempt {
 interface Session {
   floor: number
   /** The replies to request `floor` and to those behind it. A request may have parts, each with a reply of its own. */
-  readonly replies: (Attempt | undefined)[][]
+  replies: (Attempt | undefined)[][]
 }
 
 /** Remembers replies, so that a repeated request gets the first reply and does not run again. */
@@ -44,10 +44,14 @@ export class ReplyCache {
 
   /** The session of a request, without the replies that the requester has received. */
   #sessionOf({ session: name, floor }: RequestToken): Session {
-    const session = this.#sessions.get(name) ?? { floor, replies: [] }
-    this.#sessions.set(name, session)
-    session.replies.splice(0, Math.max(0, floor - session.floor))
-    session.floor = Math.max(floor, session.floor)
+    let session = this.#sessions.get(name)
+    if (!session) {
+      session = { floor, replies: [] }
+      this.#sessions.set(name, session)
+    } else if (floor > session.floor) {
+      session.replies = session.replies.slice(floor - session.floor)
+      session.floor = floor
+    }
     return session
   }
 }

@@ -87,8 +87,8 @@ export class EtcdQueue extends QueueStore {
     return this.plan.bytes > FULL_BYTES || this.plan.writes.size > FULL_KEYS
   }
 
-  override tokenPrefix(): string {
-    return this.plan.holder
+  newToken(): string {
+    return `${this.plan.holder}.${this.numbers.fence}`
   }
 
   override leaseFor(leaseMs: number): number {

@@ -9,6 +9,9 @@ import { doWhatIsDue, expire, nextDueOf } from './upkeep.js'
 const MICROSECONDS = 1_000
 const MOST_UPKEEP_ROUNDS = 5
 
+/** A reply that gets its optional fields one by one. Each spread would cost as much as the whole object. */
+type Draft<T> = { -readonly [Field in keyof T]: T[Field] }
+
 /** Claims up to `request.max` ready messages for a consumer. */
 export function claim(queue: QueueStore, request: ClaimRequest): ClaimReply {
   const claims: Claim[] = []
@@ -21,8 +24,16 @@ export function claim(queue: QueueStore, request: ClaimRequest): ClaimReply {
     }
     if (claims.length >= request.max || doWhatIsDue(queue) === 0) break
   }
-  const reply = { claims, paused: queue.isPaused, ...(isHeldBack(queue) && { limited: true }), ...nextDueOf(queue) }
-  return isTransient(queue.name, queue.named) ? { ...reply, losses: takeLosses(queue) } : reply
+  return replyWith(queue, claims)
+}
+
+function replyWith(queue: QueueStore, claims: readonly Claim[]): ClaimReply {
+  const reply: Draft<ClaimReply> = { claims, paused: queue.isPaused }
+  if (isHeldBack(queue)) reply.limited = true
+  const { nextDueMs } = nextDueOf(queue)
+  if (nextDueMs !== undefined) reply.nextDueMs = nextDueMs
+  if (isTransient(queue.name, queue.named)) reply.losses = takeLosses(queue)
+  return reply
 }
 
 function takeLosses({ numbers }: QueueStore): Losses {
@@ -45,7 +56,7 @@ function grantClaim(queue: QueueStore, message: Message, { token, consumer, take
   // The fence rises with the time. So it is new even if the store has lost its last claims.
   numbers.fence = Math.max(numbers.fence + 1, now * MICROSECONDS)
   const claim: ClaimRecord = {
-    token: `${queue.tokenPrefix(token.session, message)}.${numbers.fence}`,
+    token: queue.newToken(token.session, message),
     fence: numbers.fence,
     claimedAt: now,
     consumer,
@@ -53,24 +64,25 @@ function grantClaim(queue: QueueStore, message: Message, { token, consumer, take
     isCancelRequested: false,
     progress: undefined,
   }
-  const granted = queue.leaseFor(leaseMs)
-  queue.claim(message, claim, granted)
-  const lostLeases = message.errors.length > 0 ? countLostLeases(message) : 0
-  return {
+  const grantedMs = queue.leaseFor(leaseMs)
+  queue.claim(message, claim, grantedMs)
+  const granted: Draft<Claim> = {
     id: message.id,
     token: claim.token,
     fence: claim.fence,
     bytes: message.bytes,
     attempt: message.attempt,
     deliveryCount: message.deliveryCount,
-    ...(lostLeases > 0 && { lostLeases }),
     priority: message.priority,
-    ...(message.key !== undefined && { key: message.key }),
-    ...(message.headers && { headers: message.headers }),
     enqueuedAt: message.enqueuedAt,
-    leaseMs: granted,
+    leaseMs: grantedMs,
     leaseExpiresAt: message.dueAt,
   }
+  if (message.key !== undefined) granted.key = message.key
+  if (message.headers) granted.headers = message.headers
+  const lostLeases = message.errors.length > 0 ? countLostLeases(message) : 0
+  if (lostLeases > 0) granted.lostLeases = lostLeases
+  return granted
 }
 
 /** Extends a claim's lease, from now. */

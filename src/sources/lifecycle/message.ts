@@ -77,10 +77,10 @@ export interface Ending {
   readonly number: number
   readonly at: number
   /** Why the message is dead. */
-  readonly reason?: string
+  readonly reason?: string | undefined
   /** How many attempts it had when it died. */
   readonly attempts?: number
-  readonly result?: Uint8Array
+  readonly result?: Uint8Array | undefined
 }
 
 /** The size of a message as `maxBytes` and `maxBatchBytes` count it: its payload and its headers. */

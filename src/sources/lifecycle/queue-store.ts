@@ -73,6 +73,8 @@ export abstract class QueueStore {
   abstract nextDue(): Message | undefined
   /** Deletes outcomes that are past their retention, about so many at most. */
   abstract forgetOutcomes(limit: number): void
+  /** The token of the claim that has just got `numbers.fence`. No other claim of the queue ever has the same. */
+  abstract newToken(session: string, message: Message): string
   /** Stores a message whose id is free. */
   protected abstract insert(message: Message): void
   /** Removes a message from the list of its state, before its fields change. */
@@ -121,11 +123,6 @@ export abstract class QueueStore {
   /** Whether the step has reached the size that the store takes. The rest of the upkeep waits for the next step. */
   get isFull(): boolean {
     return false
-  }
-
-  /** The first part of the tokens of claims. */
-  tokenPrefix(session: string, _message: Message): string {
-    return session
   }
 
   /** The lease that the store grants when a consumer requests `leaseMs`. */
@@ -248,23 +245,18 @@ export abstract class QueueStore {
   }
 
   /** Ends a message, and keeps only its outcome. */
-  end(
-    message: Message,
-    state: EndState,
-    total: Total,
-    { reason, result }: Pick<Ending, 'reason' | 'result'> = {},
-  ): void {
+  end(message: Message, state: EndState, total: Total, details?: Pick<Ending, 'reason' | 'result'>): void {
     if (!keepsOutcome(message, state)) return this.drop(message, total)
     this.#countEnd(total)
     this.numbers.ends += 1
-    const outcome = { ...(reason !== undefined && { reason: cutReason(reason) }), ...(result && { result }) }
-    this.#end(message, state, { number: this.numbers.ends, at: this.now, ...outcome })
+    const reason = details?.reason && cutReason(details.reason)
+    this.#end(message, state, { number: this.numbers.ends, at: this.now, reason, result: details?.result })
   }
 
   /** Acks a claim. Returns `false` if the claim is not live. A store may override this with one statement. */
-  ack({ id, token, result }: { readonly id: string; readonly token: string; readonly result?: Uint8Array }): boolean {
-    const message = this.findClaim(id, token)
-    if (message) this.end(message, 'done', 'acked', result ? { result } : {})
+  ack(command: { readonly id: string; readonly token: string; readonly result?: Uint8Array }): boolean {
+    const message = this.findClaim(command.id, command.token)
+    if (message) this.end(message, 'done', 'acked', command)
     return message !== undefined
   }
 
@@ -388,10 +380,13 @@ export abstract class QueueStore {
   }
 
   #count({ state, size }: Message, by: 1 | -1): void {
-    if (state !== 'ready' && state !== 'delayed' && state !== 'claimed' && state !== 'dead') return
+    // `numbers[state]` would be shorter, but V8 looks a changing name up each time.
     const { numbers } = this
-    numbers[state] += by
-    if (state !== 'dead') numbers.bytes += by * size
+    if (state === 'ready') numbers.ready += by
+    else if (state === 'claimed') numbers.claimed += by
+    else if (state === 'delayed') numbers.delayed += by
+    else if (state === 'dead') numbers.dead += by
+    if (state === 'ready' || state === 'claimed' || state === 'delayed') numbers.bytes += by * size
     if (state === 'ready') numbers.readyBytes += by * size
   }
 }

@@ -54,10 +54,9 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
     try {
       return step(queue)
     } finally {
-      const hasNews = this.#queues.touched.some(({ news }) => isNews(news))
       // A step that only shows a queue must not bring back a deleted one.
       if (queue.isBlank) queue.remove()
-      this.#publish()
+      const hasNews = this.#publish()
       if (hasNews ? this.#isTurnLong(this.#queues.time) : this.#hasReadLong()) await setImmediate()
     }
   }
@@ -120,12 +119,16 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
     return this.#queues.enter(name)
   }
 
-  /** Call it after the step, because a listener may use the queue as soon as it gets the hint. */
-  #publish(): void {
-    for (const queue of this.#queues.touched.splice(0)) {
+  /** Returns whether there was news. Call it after the step, because a listener may use the queue as soon as it gets the hint. */
+  #publish(): boolean {
+    let hasNews = false
+    for (const queue of this.#queues.endStep()) {
       const { news, now } = queue
+      if (!isNews(news)) continue
+      hasNews = true
       queue.news = noNews()
       queue.board.publish(news, now)
     }
+    return hasNews
   }
 }

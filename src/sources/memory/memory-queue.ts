@@ -1,7 +1,7 @@
 import { hasLines } from '../../contract/checks.js'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
 import { HintBoard } from '../backend/hint-board.js'
-import { type Message, NEVER, type State } from '../lifecycle/message.js'
+import { type Message, NEVER } from '../lifecycle/message.js'
 import { newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
@@ -19,6 +19,9 @@ export interface QueueHost {
   remove(queue: MemoryQueue): void
 }
 
+/** Numbers the claims of this process. To print a fence would take several times as long. */
+let claims = 0
+
 /** One queue in memory. The rules change the stored messages directly. */
 export class MemoryQueue extends QueueStore {
   readonly numbers = newNumbers()
@@ -30,11 +33,12 @@ export class MemoryQueue extends QueueStore {
   readonly #lists = {
     ready: new SortedList(byPlace),
     delayed: new SortedList(byDueAt),
-    claimed: new SortedList(byFence),
     dead: new SortedList(byEnding),
     ended: new SortedList(byEnding),
-  } satisfies Record<Listed | 'ended', SortedList<Message>>
-  /** The ready messages by arrival, whatever their priorities. */
+  } satisfies Record<Exclude<Listed, 'claimed'> | 'ended', SortedList<Message>>
+  /** The claimed messages by id. A settlement finds its message here much faster than among all of a long queue. */
+  readonly #claimed = new Map<string, Message>()
+  /** The ready messages by arrival, but for those of rank 0: they begin the list `ready`, in that order. */
   readonly #arrivals = new SortedList(byArrival)
   /** All messages with a `dueAt`. */
   readonly #due = new SortedList(byDueAt)
@@ -71,6 +75,11 @@ export class MemoryQueue extends QueueStore {
     return this.named.ephemeral?.idleMs ?? NEVER
   }
 
+  newToken(session: string): string {
+    claims += 1
+    return `${session}.${claims}`
+  }
+
   other(name: string): MemoryQueue {
     return this.host.enter(name)
   }
@@ -90,7 +99,9 @@ export class MemoryQueue extends QueueStore {
 
   list(state: Listed, limit: number, after?: readonly number[]): readonly Message[] {
     const isBehind = after && ((message: Message) => isAfter(positionIn(state, message), after))
-    return this.#lists[state].first(limit, isBehind)
+    if (state !== 'claimed') return this.#lists[state].first(limit, isBehind)
+    const claimed = [...this.#claimed.values()]
+    return (isBehind ? claimed.filter(isBehind) : claimed).sort(byFence).slice(0, limit)
   }
 
   countAhead(message: Message): number {
@@ -98,7 +109,7 @@ export class MemoryQueue extends QueueStore {
   }
 
   oldestReady(): Message | undefined {
-    return this.#arrivals.head
+    return [this.#lists.ready.head, this.#arrivals.head].filter((head) => head !== undefined).sort(byArrival)[0]
   }
 
   nextDue(): Message | undefined {
@@ -127,7 +138,7 @@ export class MemoryQueue extends QueueStore {
   }
 
   read(id: string): Message | undefined {
-    return this.#byId.get(id)
+    return this.#claimed.get(id) ?? this.#byId.get(id)
   }
 
   protected insert(message: Message): void {
@@ -140,21 +151,30 @@ export class MemoryQueue extends QueueStore {
   }
 
   protected detach(message: Message): void {
-    this.#lists[listOf(message.state)].remove(message)
+    if (message.state === 'claimed') this.#claimed.delete(message.id)
+    else this.#listOf(message).remove(message)
     if (message.state === 'ready') {
-      this.#arrivals.remove(message)
+      if (message.rank !== 0) this.#arrivals.remove(message)
       this.lines?.remove(message)
     }
     if (message.dueAt !== NEVER) this.#due.remove(message)
   }
 
   protected attach(message: Message): void {
-    this.#lists[listOf(message.state)].insert(message)
+    if (message.state === 'claimed') this.#claimed.set(message.id, message)
+    else this.#listOf(message).insert(message)
     if (message.state === 'ready') {
-      this.#arrivals.insert(message)
+      if (message.rank !== 0) this.#arrivals.insert(message)
       this.lines?.add(message)
     }
     if (message.dueAt !== NEVER) this.#due.insert(message)
+  }
+
+  #listOf({ state }: Message): SortedList<Message> {
+    const { ready, delayed, dead, ended } = this.#lists
+    if (state === 'ready') return ready
+    if (state === 'delayed') return delayed
+    return state === 'dead' ? dead : ended
   }
 }
 
@@ -177,8 +197,4 @@ function byFence(a: Message, b: Message): number {
 function isAfter(position: readonly number[], other: readonly number[]): boolean {
   const index = position.findIndex((value, at) => value !== other[at])
   return index !== -1 && (position[index] as number) > (other[index] as number)
-}
-
-function listOf(state: State): Listed | 'ended' {
-  return state === 'ready' || state === 'delayed' || state === 'claimed' || state === 'dead' ? state : 'ended'
 }

@@ -19,7 +19,7 @@ export class Queues implements QueueHost {
   /** The instant of the present step. */
   time = 0
   /** The queues that the present step may have changed. */
-  readonly touched: MemoryQueue[] = []
+  #touched: MemoryQueue[] = []
   readonly #byName = new Map<string, MemoryQueue>()
   readonly #groups = new Map<string, Set<string>>()
   readonly #checks = new SortedList<Check>((a, b) => a.at - b.at || a.number - b.number)
@@ -42,6 +42,13 @@ export class Queues implements QueueHost {
     }
   }
 
+  /** Returns the queues that the step may have changed. */
+  endStep(): readonly MemoryQueue[] {
+    const touched = this.#touched
+    this.#touched = []
+    return touched
+  }
+
   names(): Iterable<string> {
     this.beginStep()
     return this.#byName.keys()
@@ -53,7 +60,7 @@ export class Queues implements QueueHost {
 
   enter(name: string): MemoryQueue {
     const queue = this.get(name)
-    this.touched.push(queue)
+    this.#touched.push(queue)
     return queue
   }
 

@@ -10,8 +10,10 @@ const CAPACITY = 256
  * move, whatever the length of the list: the items are in sorted chunks of limited size.
  */
 export class SortedList<T> {
-  /** Only the single chunk of an empty list is empty. */
+  /** Only the single chunk of an empty list has no items. */
   readonly #chunks: T[][] = [[]]
+  /** How many places at the start of the first chunk are vacant. `shift()` would move the whole chunk for each item. */
+  #vacant = 0
   #size = 0
 
   constructor(readonly compare: Compare<T>) {}
@@ -21,7 +23,7 @@ export class SortedList<T> {
   }
 
   get head(): T | undefined {
-    return this.#chunks[0]?.[0]
+    return this.#chunks[0]?.[this.#vacant]
   }
 
   get last(): T | undefined {
@@ -35,29 +37,33 @@ export class SortedList<T> {
     const chunk = this.#chunks[index] as T[]
     if (isLast) chunk.push(item)
     else chunk.splice(this.#placeIn(chunk, item), 0, item)
-    if (chunk.length > CAPACITY) this.#chunks.splice(index + 1, 0, chunk.splice(isLast ? CAPACITY : CAPACITY / 2))
     this.#size += 1
+    if (chunk.length <= CAPACITY) return
+    if (index === 0 && this.#vacant > 0) this.#compact()
+    else this.#chunks.splice(index + 1, 0, chunk.splice(isLast ? CAPACITY : CAPACITY / 2))
   }
 
   /** Removes an item that is in the list. */
   remove(item: T): void {
-    const isHead = item === this.head
-    const index = isHead ? 0 : this.#chunkOf(item)
-    const chunk = this.#chunks[index] as T[]
-    if (isHead) chunk.shift()
-    else chunk.splice(this.#placeIn(chunk, item), 1)
     this.#size -= 1
-    if (chunk.length === 0 && this.#size > 0) this.#chunks.splice(index, 1)
+    if (item === this.head) return this.#removeHead()
+    const index = this.#chunkOf(item)
+    const chunk = this.#chunks[index] as T[]
+    chunk.splice(this.#placeIn(chunk, item), 1)
+    if (chunk.length === 0) this.#chunks.splice(index, 1)
   }
 
   /** The first items for which `isBehind` holds. It must hold for all items behind the first such item. */
-  first(limit: number, isBehind: (item: T) => boolean = () => true): T[] {
+  first(limit: number, isBehind?: (item: T) => boolean): T[] {
+    const front = this.#chunks[0] as T[]
+    if (!isBehind && this.#vacant + limit <= front.length) return front.slice(this.#vacant, this.#vacant + limit)
+    this.#compact()
     const found: T[] = []
     for (const chunk of this.#chunks) {
-      if (chunk.length === 0 || !isBehind(chunk.at(-1) as T)) continue
+      if (chunk.length === 0 || isBehind?.(chunk.at(-1) as T) === false) continue
       for (const item of chunk) {
         if (found.length >= limit) return found
-        if (found.length > 0 || isBehind(item)) found.push(item)
+        if (found.length > 0 || !isBehind || isBehind(item)) found.push(item)
       }
     }
     return found
@@ -70,8 +76,24 @@ export class SortedList<T> {
     return before + this.#placeIn(this.#chunks[index] as T[], item)
   }
 
-  /** The index of the first chunk that does not end before the item. */
+  #removeHead(): void {
+    const front: (T | undefined)[] = this.#chunks[0] as T[]
+    front[this.#vacant] = undefined
+    this.#vacant += 1
+    if (this.#vacant < front.length || this.#size === 0) return
+    this.#chunks.shift()
+    this.#vacant = 0
+  }
+
+  /** Closes the vacant places. */
+  #compact(): void {
+    if (this.#vacant > 0) this.#chunks[0]?.splice(0, this.#vacant)
+    this.#vacant = 0
+  }
+
+  /** The index of the first chunk that does not end before the item. Leaves no vacant place, so that a search can follow. */
   #chunkOf(item: T): number {
+    this.#compact()
     return countLeading(this.#chunks, (chunk) => this.compare(chunk.at(-1) as T, item) < 0)
   }
 

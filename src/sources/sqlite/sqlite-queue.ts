@@ -204,8 +204,8 @@ export class SqliteQueue extends QueueStore {
   }
 
   /** A token begins with the size of its message, so that an ack need not read the row. */
-  override tokenPrefix(session: string, { size }: Message): string {
-    return `${size}.${session}`
+  newToken(session: string, { size }: Message): string {
+    return `${size}.${session}.${this.numbers.fence}`
   }
 
   /** Does the same as `end` with one statement. Nearly all claims end here. */

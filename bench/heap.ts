@@ -1,48 +1,12 @@
 // Growth of the heap: a million messages, a million waits on one signal, many sources opened and cancelled.
-import { mergeMap, pipe, Queue, run } from 'millrace'
+import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
+import { grown, MESSAGES, MESSAGES_THROUGH_ONE_SOURCE } from './heap-growth.js'
 import { runBench } from './runner.js'
-import { type Sample, timed } from './scenario.js'
+import type { Sample } from './scenario.js'
 import { scaled } from './trial.js'
 
-const MESSAGES = scaled(1_000_000)
 const SOURCES = scaled(100_000)
-/** The share of the work before the first look at the heap. It fills outcomes and pools, which stay on purpose. */
-const WARM_UP_SHARE = 0.1
-
-/** Times `operations` steps, and prints how much the heap has grown after the first tenth. */
-async function grown(what: string, operations: number, step: (index: number) => Promise<unknown>): Promise<Sample> {
-  let before = 0
-  const sample = await timed(operations, async () => {
-    for (let index = 0; index < operations; index += 1) {
-      if (index === operations * WARM_UP_SHARE) before = heapMiB()
-      await step(index)
-    }
-  })
-  console.log(`${what}: heap ${before.toFixed(1)} MiB, then ${(heapMiB() - before).toFixed(1)} MiB more`)
-  return sample
-}
-
-function heapMiB(): number {
-  globalThis.gc?.()
-  return process.memoryUsage().heapUsed / 2 ** 20
-}
-
-async function messages(): Promise<Sample> {
-  await using queue = new Queue<number>('messages', { backend: memoryBackend() })
-  const stop = new AbortController()
-  const running = run(
-    pipe(
-      queue.source(),
-      mergeMap(() => {}, 10),
-    ),
-    { signal: stop.signal },
-  )
-  const sample = await grown('messages', MESSAGES, (index) => queue.enqueue(index))
-  stop.abort()
-  await running
-  return sample
-}
 
 async function waits(): Promise<Sample> {
   await using queue = new Queue<number>('waits', { backend: memoryBackend() })
@@ -65,7 +29,7 @@ async function sources(): Promise<Sample> {
 }
 
 const CONTENDERS = [
-  { name: `${MESSAGES} messages through one source`, run: messages },
+  MESSAGES_THROUGH_ONE_SOURCE,
   { name: `${MESSAGES} waits on one AbortSignal`, run: waits },
   { name: `${SOURCES} sources opened and cancelled`, run: sources },
 ]

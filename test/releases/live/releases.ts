@@ -1,12 +1,11 @@
 /** Builds the releases from the history of this repository, and runs `program.mjs` on them. */
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, symlinkSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { Child } from '../../support/child.js'
+import { buildRelease, ROOT } from './build-release.js'
 
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const PROGRAM = fileURLToPath(new URL('program.mjs', import.meta.url))
 
 export const OLDEST = '6f59bc4'
@@ -23,10 +22,7 @@ export function setup(): void {
   for (const release of [OLDEST, ...SAME_FORMAT]) {
     const cwd = join(tmpdir(), release)
     mkdirSync(cwd)
-    execFileSync('git', ['archive', '--output', join(cwd, 'source.tar'), release], { cwd: ROOT })
-    execFileSync('tar', ['-xf', 'source.tar'], { cwd })
-    symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction')
-    execFileSync('npm', ['run', '--silent', 'build'], { cwd, stdio: 'inherit' })
+    buildRelease(release, cwd)
   }
 }
 

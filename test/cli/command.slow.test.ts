@@ -136,6 +136,18 @@ describe.each(IS_WHOLE ? STORES : STORES.slice(0, 1))('on %s', (_, urlOf, open) 
     )
   })
 
+  it('shows that the cancel of a claimed message was requested', async () => {
+    const queue = new Queue<string>('orders', { backend: opened(open) })
+    releaseAtEnd(queue)
+    await queue.enqueue('a', { id: 'a' })
+    await queue.tryReceive()
+    await millrace('cancel', urlOf(), 'orders', 'a')
+    expect((await millrace('why', urlOf(), 'orders', 'a')).out).toMatch(
+      /its cancel was requested\. .*\nNext: wait\.\n$/,
+    )
+    expect((await millrace('peek', urlOf(), 'orders')).out).toMatch(/held by \S+ for \d+ s, cancel requested/)
+  })
+
   it('shows messages with their ids and payloads', async () => {
     const queue = new Queue<object>('orders', { backend: opened(open) })
     await queue.enqueueAll([

@@ -97,6 +97,15 @@ describe('actions', () => {
     expect((await call('extend', { token })).body).toMatchObject({ state: 'cancelled', leaseMs: 30_000 })
   })
 
+  it('show that the cancel of a claimed message was requested', async () => {
+    const { queue } = await filled('a')
+    const { call, receive } = await served(queue)
+    await receive()
+    await queue.cancel('m0')
+    expect((await call('explain?id=m0')).body).toMatchObject({ state: 'claimed', cancelRequested: true })
+    expect((await call('peek')).body).toMatchObject({ messages: [{ state: 'claimed', cancelRequested: true }] })
+  })
+
   it('list and count messages', async () => {
     const { queue } = await filled('a', 'b', 'c', 'd')
     for (const reason of ['first', 'second']) await (await queue.receive())?.deadLetter(reason)

@@ -7,6 +7,62 @@ import type { Failure } from './events.js'
 /** A stream of deliveries or results. Each subscription and each `for await` starts consumers of its own. */
 export interface Flow<T> extends Observable<T>, AsyncIterable<T> {
   [Symbol.asyncIterator](): AsyncIterator<T, undefined>
+  /** If the last operator is one of Millrace, the result can be iterated too. */
+  pipe: PipeToFlow<T> & Observable<T>['pipe']
+}
+
+type FlowOperator<In, Out> = (source: Observable<In>) => Flow<Out>
+
+interface PipeToFlow<T> {
+  <A>(ta: FlowOperator<T, A>): Flow<A>
+  <A, B>(ta: Operator<T, A>, ab: FlowOperator<A, B>): Flow<B>
+  <A, B, C>(ta: Operator<T, A>, ab: Operator<A, B>, bc: FlowOperator<B, C>): Flow<C>
+  <A, B, C, D>(ta: Operator<T, A>, ab: Operator<A, B>, bc: Operator<B, C>, cd: FlowOperator<C, D>): Flow<D>
+  <A, B, C, D, E>(
+    ta: Operator<T, A>,
+    ab: Operator<A, B>,
+    bc: Operator<B, C>,
+    cd: Operator<C, D>,
+    de: FlowOperator<D, E>,
+  ): Flow<E>
+  <A, B, C, D, E, F>(
+    ta: Operator<T, A>,
+    ab: Operator<A, B>,
+    bc: Operator<B, C>,
+    cd: Operator<C, D>,
+    de: Operator<D, E>,
+    ef: FlowOperator<E, F>,
+  ): Flow<F>
+  <A, B, C, D, E, F, G>(
+    ta: Operator<T, A>,
+    ab: Operator<A, B>,
+    bc: Operator<B, C>,
+    cd: Operator<C, D>,
+    de: Operator<D, E>,
+    ef: Operator<E, F>,
+    fg: FlowOperator<F, G>,
+  ): Flow<G>
+  <A, B, C, D, E, F, G, H>(
+    ta: Operator<T, A>,
+    ab: Operator<A, B>,
+    bc: Operator<B, C>,
+    cd: Operator<C, D>,
+    de: Operator<D, E>,
+    ef: Operator<E, F>,
+    fg: Operator<F, G>,
+    gh: FlowOperator<G, H>,
+  ): Flow<H>
+  <A, B, C, D, E, F, G, H, I>(
+    ta: Operator<T, A>,
+    ab: Operator<A, B>,
+    bc: Operator<B, C>,
+    cd: Operator<C, D>,
+    de: Operator<D, E>,
+    ef: Operator<E, F>,
+    fg: Operator<F, G>,
+    gh: Operator<G, H>,
+    hi: FlowOperator<H, I>,
+  ): Flow<I>
 }
 
 /** A function from one stream to another, as `pipe` takes it: an operator of Millrace or of RxJS. */

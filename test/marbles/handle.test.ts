@@ -1,5 +1,5 @@
 /** `handle` in the flattening operators of RxJS. */
-import { batch, type Delivery, drain, type Flow, handle, pipe, retryLater } from 'millrace'
+import { batch, type Delivery, drain, type Flow, handle, mergeMap, pipe, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
@@ -28,6 +28,33 @@ describe('handle', () => {
       const work = (delivery: Delivery<string>) => (delivery.attempt === 1 ? failsAfter(1) : takes(1))(delivery)
       const flow = pipe(testQueue('a|').source(), retryLater({ baseMs: 3, jitter: 0 }), rx.mergeMap(handle(work), 2))
       expectObservable(flow).toBe('-----(a|)')
+    }))
+
+  it.each([
+    ['handle', (source, work) => source.pipe(rx.concatMap(handle(work)))],
+    [
+      'lanes behind tap',
+      (source, work) =>
+        pipe(
+          source,
+          rx.tap(() => {}),
+          mergeMap(work, 1),
+        ),
+    ],
+  ])('counts no attempt for a message that waits behind a hung handler: %s', (name, flowOf) =>
+    marbles(async ({ testQueue }) => {
+      recordWarnings()
+      const queue = testQueue('(ab)', undefined, { leaseMs: 30, maxDeliveries: 1 })
+      const source = queue.source({ maxLeaseMs: 60, graceMs: 200, ...(name !== 'handle' && { credit: 2 }) })
+      await drain(flowOf(source, ({ id }) => (id === 'a' ? hangs() : undefined)))
+      expect(await queue.outcome('b')).toMatchObject({ state: 'done' })
+    }),
+  )
+
+  it('begins maxLeaseMs anew when the handler of a message that has waited begins', () =>
+    marbles(async ({ testQueue }) => {
+      const source = testQueue('(ab)', undefined, { leaseMs: 15 }).source({ maxLeaseMs: 100 })
+      expect(await drain(source.pipe(rx.concatMap(handle(takes(80)))))).toMatchObject({ acked: 2, lost: 0 })
     }))
 
   it('takes the options of a handler', () =>

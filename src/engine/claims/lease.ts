@@ -30,6 +30,7 @@ export class Lease {
   #keptUntil = 0
   #progress: Uint8Array | undefined
   #progressDueAt = NEVER
+  #isBehindWork: (() => boolean) | undefined
 
   constructor(terms: Terms, grant: Grant, sentAt: number) {
     this.#terms = terms
@@ -77,6 +78,22 @@ export class Lease {
     if (!progress) return
     this.#progress = progress
     this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
+  }
+
+  /** The message waits in an operator of RxJS. `isBehindWork` says whether it waits for handlers, or may have been dropped. */
+  beginWait(isBehindWork: () => boolean): void {
+    this.#isBehindWork = isBehindWork
+  }
+
+  /** The work on the message begins, and `maxLeaseMs` with it. */
+  endWait(now: number): void {
+    this.#isBehindWork = undefined
+    if (!this.#isCapped) this.#aliveAt = now
+  }
+
+  /** The message has waited for other handlers for all of `maxLeaseMs`. That is not its fault. */
+  hasWaitedOut(now: number): boolean {
+    return now >= this.capsAt && (this.#isBehindWork?.() ?? false)
   }
 
   /** Caps the lease if `maxLeaseMs` has passed since the last heartbeat. Returns true only the first time. */

@@ -105,8 +105,7 @@ export class Renewals {
     const due: HeldClaim[] = []
     for (const held of workload.claims) {
       const { lease, claim } = held
-      if (held.isOver) this.#watchHandler(held, now)
-      if (!held.isHeld || held.loseIfOverdue()) continue
+      if (!this.#isStillHeld(held, now)) continue
       if (lease.capIfSilent(now)) reporter.emit({ type: 'stuck', id: claim.id })
       if (lease.isCapped || lease.dueAt > now + 1) this.watch(held)
       else due.push(held)
@@ -114,6 +113,13 @@ export class Renewals {
     // If this renewal fails, another one must follow before the lease ends.
     for (const { lease } of due) this.#setAlarm(Math.min(lease.deadline, now + options.leaseMs / 6))
     void this.renewNow(due)
+  }
+
+  /** Ends a claim whose lease is over, or that has waited too long for a handler. */
+  #isStillHeld(held: HeldClaim, now: number): boolean {
+    if (held.isOver) this.#watchHandler(held, now)
+    else if (!held.loseIfOverdue() && held.lease.hasWaitedOut(now)) held.release()
+    return held.isHeld
   }
 
   /** A handler may hang after it has settled its message. No lease ends then, so `maxLeaseMs` and the grace bound it. */

@@ -105,6 +105,7 @@ export class Offers<T> implements Reader<T> {
   onBegan(offer: Offer): void {
     this.#hasBegun = true
     this.#waiting.delete(offer)
+    if (!this.#isEmitting) for (const { lease, queue } of offer.claims) lease.endWait(queue.clock.now())
     this.#update()
   }
 
@@ -158,6 +159,11 @@ export class Offers<T> implements Reader<T> {
     return outlet !== undefined && this.#open.size > (outlet.hasValues ? 0 : this.#waiting.size)
   }
 
+  #isBehindWork(offer: Offer): boolean {
+    const hasWork = this.#handlers > 0 || this.#open.size > this.#waiting.size || this.#outlet?.hasValues === true
+    return hasWork && this.#waiting.has(offer)
+  }
+
   #returnSource(): void {
     this.#state = 'returned'
     this.#stopWatching?.()
@@ -186,6 +192,7 @@ export class Offers<T> implements Reader<T> {
     this.#isEmitting = true
     this.#observer(value)
     this.#isEmitting = false
+    if (this.#waiting.has(offer)) for (const { lease } of claims) lease.beginWait(() => this.#isBehindWork(offer))
     void this.#watch(offer)
     this.#update()
   }

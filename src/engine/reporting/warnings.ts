@@ -52,7 +52,7 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
       return [
         'MILLRACE_STALLED',
         `message ${describeValue(event.oldestUnsettledId)} was delivered, but nobody settles it. ` +
-          'Use the mergeMap of millrace, or handle(work) in that of RxJS, or call delivery.ack(). ' +
+          'In a loop, call delivery.ack(). In a pipeline, use the mergeMap of millrace, or handle(work) in that of RxJS. ' +
           'Operators of RxJS such as filter and exhaustMap do not settle what they drop.',
       ]
     case 'stuck':

@@ -44,8 +44,8 @@ describe('handle', () => {
   ])('counts no attempt for a message that waits behind a hung handler: %s', (name, flowOf) =>
     marbles(async ({ testQueue }) => {
       recordWarnings()
-      const queue = testQueue('(ab)', undefined, { leaseMs: 30, maxDeliveries: 1 })
-      const source = queue.source({ maxLeaseMs: 60, graceMs: 200, ...(name !== 'handle' && { credit: 2 }) })
+      const queue = testQueue('(ab)', undefined, { leaseMs: 60, maxDeliveries: 1 })
+      const source = queue.source({ maxLeaseMs: 120, graceMs: 400, ...(name !== 'handle' && { credit: 2 }) })
       await drain(flowOf(source, ({ id }) => (id === 'a' ? hangs() : undefined)))
       expect(await queue.outcome('b')).toMatchObject({ state: 'done' })
     }),
@@ -53,8 +53,8 @@ describe('handle', () => {
 
   it('begins maxLeaseMs anew when the handler of a message that has waited begins', () =>
     marbles(async ({ testQueue }) => {
-      const source = testQueue('(ab)', undefined, { leaseMs: 15 }).source({ maxLeaseMs: 100 })
-      expect(await drain(source.pipe(rx.concatMap(handle(takes(80)))))).toMatchObject({ acked: 2, lost: 0 })
+      const source = testQueue('(ab)', undefined, { leaseMs: 60 }).source({ maxLeaseMs: 400 })
+      expect(await drain(source.pipe(rx.concatMap(handle(takes(320)))))).toMatchObject({ acked: 2, lost: 0 })
     }))
 
   it('takes the options of a handler', () =>

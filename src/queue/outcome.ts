@@ -36,7 +36,14 @@ export async function outcomeOf<T>(
     void watch.read(waiter)
   }
   let timer = timeoutMs === undefined ? undefined : queue.clock.after(timeoutMs, onTime)
-  const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
+  const leave = () => {
+    watch.delete(waiter)
+    timer?.stop()
+  }
+  const forgetSignal = onAbort(signal, () => {
+    leave()
+    reject(cancelled(signal))
+  })
   // Listens before it reads. Otherwise it could miss a hint in between.
   watch.add(waiter)
   // Makes the queue do what is due now. Without a consumer, nobody else would let messages expire.
@@ -45,8 +52,7 @@ export async function outcomeOf<T>(
   try {
     return await promise
   } finally {
-    watch.delete(waiter)
-    timer?.stop()
+    leave()
     forgetSignal()
   }
 }

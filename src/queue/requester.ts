@@ -50,7 +50,10 @@ export class Requester<T> implements Member {
     this.#watch.add(waiter)
     const cleanedUp = this.#track(this.#cancelAtEnd(waiter, stored, promise))
     const timer = queue.clock.after(timeoutMs, () => reject(this.#timeoutError(timeoutMs)))
-    const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
+    const forgetSignal = onAbort(signal, () => {
+      timer.stop()
+      reject(cancelled(signal))
+    })
     try {
       const outcome = await promise
       if (outcome.state === 'unknown' && queue.clock.now() >= endsAt) throw this.#timeoutError(timeoutMs)

@@ -34,7 +34,7 @@ it('a delivery names its queue, and a test can spy on its methods', async () => 
   expect([ack.mock.calls.length, vi.isMockFunction(delivery.fail)]).toEqual([1, true])
 })
 
-it.each(['receive', 'take'])('%s has no timer left when its abort returns', (method) =>
+it.each(['receive', 'take', 'outcome', 'request'])('%s has no timer left when its abort returns', (method) =>
   marbles(async ({ testQueue, scheduler }) => {
     const queue = testQueue('')
     const stop = new AbortController()
@@ -43,9 +43,11 @@ it.each(['receive', 'take'])('%s has no timer left when its abort returns', (met
     const waiting = ['receive', 'take'].includes(method) ? queue[method](options) : queue[method]('a', options)
     await frames(10)
     const timeouts = () => scheduler.actions.filter(({ delay }) => delay >= 77_777)
-    expect(timeouts()).toHaveLength(1)
+    // The store has a timer of its own, which ends the message of a request.
+    const ofStore = method === 'request' ? 1 : 0
+    expect(timeouts()).toHaveLength(ofStore + 1)
     stop.abort()
-    expect(timeouts()).toEqual([])
+    expect(timeouts()).toHaveLength(ofStore)
     await expect(waiting).rejects.toMatchObject({ name: 'AbortError' })
   }),
 )

@@ -89,7 +89,7 @@ async function prepareFor<U>(target: OpenQueue<U>, entry: Entry<U>, isCopy: bool
   const message = await prepare(target, entry)
   await target.ready()
   confirmCodec(target, entry.payload)
-  // The store may have deleted the queue. Only a request of its own driver makes it again with its settings.
+  // The store may have deleted the queue. Only a call of its own driver makes it again with its settings.
   if (isTransient(target.name, target.settings)) await target.request((driver) => driver.sweep(1))
   return isCopy ? { ...message, isCopy } : message
 }

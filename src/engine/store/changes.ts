@@ -6,7 +6,7 @@
  * While the changes flow, each is sent at once. Its token names the change before it, so that the store does not let it
  * overtake one that was lost. While they are stalled, only the first is tried. After its answer all others are sent again.
  */
-import { type CallContext, StoreCall, type Verb } from './store-call.js'
+import { type CallContext, NO_CONTEXT, StoreCall, type Verb } from './store-call.js'
 
 /** The changes that have not ended, as a list that is linked in both directions. */
 export class Changes {
@@ -27,6 +27,7 @@ export class Changes {
 }
 
 class Change<T> extends StoreCall<T> {
+  static override readonly specimen: unknown = new this(new Changes(NO_CONTEXT), async () => {}, 0)
   readonly #changes: Changes
   #before: Change<unknown> | undefined
   #behind: Change<unknown> | undefined

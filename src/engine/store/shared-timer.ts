@@ -8,12 +8,15 @@ import { Alarm, type Clock } from '../async/clock.js'
 
 interface Timed {
   readonly dueAt: number
+  /** Its index among the calls of the timer, or -1. Only the timer writes it. */
+  slot: number
   onDue(): void
   setOwnTimer(): void
 }
 
 export class SharedTimer {
-  readonly #calls = new Set<Timed>()
+  /** No set, because one that is emptied again and again builds a new table each time. */
+  readonly #calls: Timed[] = []
   readonly #clock: Clock
   readonly #alarm: Alarm
   /** The earliest instant among the calls of this turn. `undefined` before the first of them. */
@@ -26,24 +29,30 @@ export class SharedTimer {
 
   add(call: Timed): void {
     const before = this.#dueAt
-    this.#dueAt = before === undefined || this.#calls.size === 0 ? call.dueAt : Math.min(before, call.dueAt)
-    this.#calls.add(call)
+    this.#dueAt = before === undefined || this.#calls.length === 0 ? call.dueAt : Math.min(before, call.dueAt)
+    if (call.slot === -1) call.slot = this.#calls.push(call) - 1
     if (before === undefined) this.#clock.afterTurn(this.#setAlarm)
   }
 
   delete(call: Timed): void {
-    if (this.#calls.delete(call) && this.#calls.size === 0) this.#alarm.stop()
+    if (call.slot === -1) return
+    const last = this.#calls.pop() as Timed
+    if (last !== call) this.#calls[call.slot] = last
+    last.slot = call.slot
+    call.slot = -1
+    if (this.#calls.length === 0) this.#alarm.stop()
   }
 
   readonly #setAlarm = (): void => {
-    if (this.#calls.size > 0) this.#alarm.setTo(this.#dueAt as number)
+    if (this.#calls.length > 0) this.#alarm.setTo(this.#dueAt as number)
     this.#dueAt = undefined
   }
 
   #onTime(): void {
     const now = this.#clock.now()
     for (const call of [...this.#calls]) {
-      if (!this.#calls.delete(call)) continue
+      if (call.slot === -1) continue
+      this.delete(call)
       if (call.dueAt <= now) call.onDue()
       else call.setOwnTimer()
     }

@@ -5,9 +5,9 @@
  */
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
-import type { Clock, Timer } from '../async/clock.js'
+import { type Clock, clockOf, type Timer } from '../async/clock.js'
 import type { Hints } from './hints.js'
-import type { Session } from './session.js'
+import { Session } from './session.js'
 import type { SharedTimer } from './shared-timer.js'
 
 /** How long a call waits for the backend, unless it is a claim, a renewal or a settlement. */
@@ -29,10 +29,19 @@ export interface CallContext {
   readonly timer: SharedTimer
 }
 
+/** Enough for a call that is never sent. */
+export const NO_CONTEXT = { clock: clockOf(undefined), session: new Session() } as CallContext
+
 export class StoreCall<T> {
+  /**
+   * Never sent. V8 forgets the layout of a class in each full collection that finds no instance, and after a few of those a
+   * call costs four times as much.
+   */
+  static readonly specimen: unknown = new this(NO_CONTEXT, async () => {})
   readonly answer: Promise<T>
   /** When the last try was sent. */
   sentAt: number
+  slot = -1
   protected readonly token: RequestToken
   readonly #context: CallContext
   readonly #verb: Verb<T>

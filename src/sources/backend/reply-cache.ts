@@ -21,9 +21,10 @@ export class ReplyCache {
    * Runs a request, or a part of one, and returns its reply. A repeat gets the first reply, even if the request still
    * runs. Rejects with `TokenExpiredError` if the requester has already confirmed the reply.
    *
-   * `run` gets a function to call right before it changes anything. That throws if the request `token.after` was lost.
+   * With `token.after`, `run` gets a function to call right before it changes anything. That throws if the earlier request
+   * was lost.
    */
-  once<T>(token: RequestToken, run: (checkOrder: () => void) => Promise<T>, part = 0): Promise<T> {
+  once<T>(token: RequestToken, run: (checkOrder?: () => void) => Promise<T>, part = 0): Promise<T> {
     const { replies, floor } = this.#sessionOf(token)
     if (token.seq < floor) return Promise.reject(tokenExpired(token))
     const index = token.seq - floor
@@ -33,8 +34,10 @@ export class ReplyCache {
     if (known && !known.isLost) return known.reply as Promise<T>
     const attempt: Attempt = { isLost: false }
     parts[part] = attempt
-    const { after = 0 } = token
-    const reply = run(after < floor ? inOrder : checkBehind(replies[after - floor]?.[0], attempt))
+    const { after } = token
+    const reply = run(
+      after === undefined || after < floor ? undefined : checkBehind(replies[after - floor]?.[0], attempt),
+    )
     attempt.reply = reply
     reply.catch((error) => {
       if (error instanceof BackendUnavailableError) attempt.isLost = true
@@ -55,8 +58,6 @@ export class ReplyCache {
     return session
   }
 }
-
-function inOrder(): void {}
 
 function checkBehind(earlier: Attempt | undefined, attempt: Attempt): () => void {
   return () => {

@@ -177,11 +177,13 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   #once<T>(token: RequestToken, work: (queue: QueueStore) => T, part = 0): Promise<T> {
-    const run = (checkOrder: () => void) =>
-      this.#run((queue) => {
+    const run = (checkOrder?: () => void) => {
+      if (!checkOrder) return this.#run(work)
+      return this.#run((queue) => {
         checkOrder()
         return work(queue)
       })
+    }
     return this.#replies.once(token, run, part)
   }
 

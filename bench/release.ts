@@ -75,6 +75,7 @@ function withManyLanes(store: Store): Scenario {
   return {
     title: `many lanes: ${store}, ${count} messages`,
     baseline: '500 lanes',
+    rounds: 3,
     contenders: [5_000, 500].map((lanes) => contender(`${lanes} lanes`, ROOT, store, lanes, count)),
   }
 }
@@ -90,7 +91,7 @@ await runBench({
   ],
   rounds: ROUNDS,
   scenarios: chosen([
-    ...[1, 10, 100].map((lanes) => besideRelease('memory', lanes, 100_000)),
+    ...[1, 10, 100].map((lanes) => besideRelease('memory', lanes, 60_000)),
     ...(['sqlite', 'redis'] as const).flatMap((store) => [
       besideRelease(store, 1, 3_000),
       besideRelease(store, 10, 10_000),

@@ -20,6 +20,16 @@ describe('the copy of a message on another backend', () => {
     }),
   )
 
+  it('is stored for each message that uses an id again, by a real clock', async () => {
+    await using from = new Queue<number>('from', { backend: memoryBackend(), retention: { outcomesMs: 0 } })
+    await using to = new Queue<number>('to', { backend: memoryBackend() })
+    for (let number = 0; number < 300; number += 1) {
+      await from.enqueue(number, { id: 'x' })
+      await (await from.receive())?.forward(to, number)
+    }
+    expect(await to.size()).toBe(300)
+  })
+
   it('is stored once when the forward is repeated, also by a worker of an earlier release', () =>
     marbles(async ({ scheduler }) => {
       const backend = faultyBackend(memoryBackend({ scheduler }))

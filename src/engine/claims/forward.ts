@@ -104,8 +104,9 @@ async function prepareFor<U>(target: OpenQueue<U>, entry: Entry<U>, isCopy: bool
 async function copyId({ claim, queue }: HeldClaim): Promise<string> {
   const { outcomesMs, maxOutcomes } = (queue.settings ?? DEFAULT_SETTINGS).retention
   const freesIdsSoon = outcomesMs < TICK_MS || maxOutcomes < DEFAULT_SETTINGS.retention.maxOutcomes
-  const claimedAt = claim.leaseExpiresAt - claim.leaseMs
-  if (freesIdsSoon && claimedAt < claim.enqueuedAt + 1)
+  // A store may round the end of a lease up by a millisecond.
+  const claimedAt = claim.leaseExpiresAt - claim.leaseMs - 1
+  if (freesIdsSoon && claimedAt <= claim.enqueuedAt)
     await new Promise<void>((resolve) => queue.clock.after(TICK_MS, resolve))
   const origin = JSON.stringify([queue.name, claim.id, claim.enqueuedAt])
   return createHash('sha256').update(origin).digest('base64url')

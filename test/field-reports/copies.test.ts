@@ -11,9 +11,13 @@ const other = await import('millrace')
 const otherMemory = await import('millrace/memory')
 const otherHttp = await import('millrace/http')
 
-async function filled(backend = memoryBackend(), options = {}) {
-  onTestFinished(() => backend.close())
-  const queue = new one.Queue<string>('in', { backend, ...options })
+async function filled() {
+  const backend = memoryBackend()
+  const queue = new one.Queue<string>('in', { backend })
+  onTestFinished(async () => {
+    await queue.close({ graceMs: 0 })
+    await backend.close()
+  })
   await queue.enqueue('a', { id: 'a' })
   return { backend, queue, source: queue.source({ until: 'empty' }) }
 }

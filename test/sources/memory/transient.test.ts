@@ -56,7 +56,9 @@ it('the last failure in an ephemeral queue promises no dead letter, and the gap 
   await queue.enqueue('a')
   await consume(queue.source({ until: 'idle' }), () => Promise.reject(new Error('no')), { onFailure })
   expect(onFailure.mock.calls).toMatchObject([[{ next: 'none' }]])
-  expect(warn.mock.calls).toMatchObject([[expect.stringContaining('1 of its messages'), { code: 'MILLRACE_GAP' }]])
+  expect(warn.mock.calls).toMatchObject([
+    [{ message: expect.stringContaining('1 of its messages'), code: 'MILLRACE_GAP' }],
+  ])
 })
 
 const backend = faultyBackend(memoryBackend())

@@ -1,11 +1,13 @@
 /** Four processes cache prices. One publish removes a stale price from all four caches. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { consume, Topic } from 'millrace'
+import { consume, type MillraceWarning, Topic } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 
 const backend = redisBackend(process.env['REDIS_URL'] ?? 'redis://127.0.0.1:6379')
-await using stale = new Topic<string>('stale-prices', { backend, ephemeral: true })
+// This program deals with a gap itself, so it prints only the other warnings.
+const onWarning = (warning: MillraceWarning) => warning.code === 'MILLRACE_GAP' || process.emitWarning(warning)
+await using stale = new Topic<string>('stale-prices', { backend, ephemeral: true, onWarning })
 
 if (process.send) {
   // Join before the cache fills. Otherwise this process could miss a change in between.

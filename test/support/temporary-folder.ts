@@ -2,13 +2,17 @@
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 
 /** Waits for a line. The pipe closes without one when Vitest is killed, and its workers may then write for a while. */
 const REMOVE = 'read -r _ || { rm -rf "$1"; sleep 60; }; rm -rf "$1"'
 
-export function setup(): () => void {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-tests-'))
+const PREFIX = 'millrace-tests-'
+
+export function setup(): (() => void) | undefined {
+  // Each lane calls this. In nested folders the path of Chromium's socket would be too long.
+  if (basename(tmpdir()).startsWith(PREFIX)) return
+  const folder = mkdtempSync(join(tmpdir(), PREFIX))
   // Some tests run programs as another user.
   chmodSync(folder, 0o755)
   process.env['TMPDIR'] = folder

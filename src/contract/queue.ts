@@ -6,7 +6,7 @@ import type { Backend, EnqueueStatus, Ephemeral, Limits, PerKey, Rate, Retention
 import type { MillraceWarning } from './events.js'
 import type { StandardSchemaV1 } from './schema.js'
 
-/** What producers give: the input `In` of the queue's schema. Without one, or if it is `unknown`, the payload `T` itself. */
+/** The payload that producers give: the input `In` of the queue's schema. Without one, or if it is `unknown`, the payload `T` itself. */
 export type Input<T, In> = [In] extends [never]
   ? T
   : [In] extends [string | number | bigint | boolean | symbol | object | null | undefined]

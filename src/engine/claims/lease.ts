@@ -108,7 +108,7 @@ export class Lease {
     this.#keptUntil = at
   }
 
-  /** What a renewal asks for. It takes the progress along, so that is not due any more. */
+  /** Returns the terms of a renewal. It takes the progress along, so that is not due any more. */
   beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
     this.#progressDueAt = NEVER
     const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)

@@ -16,7 +16,7 @@ export interface ConsumerOptions
   readonly label: string
 }
 
-/** What the parts of one consumer share. None of it knows the consumer. */
+/** The objects that the parts of one consumer share. None of them knows the consumer. */
 export interface ClaimContext<Claim> {
   readonly queue: AnyQueue
   readonly options: ConsumerOptions

@@ -40,7 +40,7 @@ import { Claimant, type ClaimThrottle } from './throttles.js'
 import { type Ending, Until } from './until.js'
 import { Waiter } from './waiter.js'
 
-/** What the flow behind a consumer asks of it. */
+/** The settings that a consumer takes from the flow behind it. */
 export interface Downstream extends Ending {
   readonly throttles?: readonly ClaimThrottle[]
   /** How many lanes take the messages side by side, and need no order. Default 1. */

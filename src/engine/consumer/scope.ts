@@ -35,7 +35,7 @@ export interface Outlet {
   watch(onChange: () => void): () => void
 }
 
-/** What stands between the consumers of one part of a scope and its sink. */
+/** The operators between the consumers of one part of a scope and its sink. */
 interface Route {
   /** The consumers ask these before each claim. The throttle nearest to the source comes first. */
   readonly throttles: readonly ClaimThrottle[]
@@ -50,7 +50,7 @@ interface Route {
   readonly onClosed?: () => void
 }
 
-/** What all parts of a scope share. */
+/** The state that all parts of a scope share. */
 interface Shared {
   readonly consumers: Set<Pick<Consumer<never>, 'stop' | 'closed' | 'summary' | 'stalls'>>
   readonly drain: Drain | undefined

@@ -22,6 +22,8 @@ export interface Clock {
   after(delayMs: number, work: () => void): Timer
   /** Runs `work` when the promises of this turn have run, before any timer. In virtual time at once. */
   afterTurn(work: () => void): void
+  /** Fulfils in the next turn, when all work that needs no I/O is done. */
+  nextTurn(): Promise<void>
   /** As `Math.random()`. In virtual time always 0.5. */
   random(): number
 }
@@ -43,6 +45,7 @@ const REAL_CLOCK: Clock = {
   now: () => ORIGIN + performance.now(),
   after: realTimer,
   afterTurn: (work) => process.nextTick(work),
+  nextTurn: () => new Promise((resolve) => setImmediate(resolve)),
   random: Math.random,
 }
 
@@ -70,6 +73,7 @@ function virtualClock(scheduler: SchedulerLike): Clock {
       return { stop: () => action.unsubscribe() }
     },
     afterTurn: (work) => work(),
+    nextTurn: () => new Promise((resolve) => scheduler.schedule(() => resolve())),
     random: () => 0.5,
   }
 }

@@ -244,11 +244,17 @@ export class OpenQueue<T> implements Closable {
     const rest = await this.#stop([...this.hints.members], graceMs)
     // `close()` must fulfil although the backend is down.
     const started = this.hints.outage ? undefined : this.calls.whenStarted()
-    if (started !== undefined) await waitAtMost(this.clock, CLOSE_BOUND_MS, started)
+    if (started !== undefined) await this.#letCallsStart(started)
     this.#life = 'closed'
     this.hints.close()
     await waitAtMost(this.clock, CLOSE_BOUND_MS, this.driver.close())
     return addUp(released, [rest])
+  }
+
+  /** A close waits for no first connection. Without one, the earlier calls reject with `ClosedError`. */
+  async #letCallsStart(started: Promise<void>): Promise<void> {
+    if (!this.isReady) await Promise.race([started, this.clock.nextTurn()])
+    if (this.isReady) await waitAtMost(this.clock, CLOSE_BOUND_MS, started)
   }
 
   #consumers(): Member[] {

@@ -46,13 +46,13 @@ describe('closing', () => {
     await expect.poll(clients).toBe(1)
   })
 
-  it('a queue closes although a request gets no connection', async () => {
+  it('a queue does not wait for requests that have no connection yet', async () => {
     const rig = freshRig()
     const line = await rig.use(startTcpProxy(server.port))
     line.hold()
     const queue = rig.queue(rig.backend(`redis://127.0.0.1:${line.port}`))
     const enqueuing = queue.enqueue('a').catch(({ name }: Error) => name)
-    await queue.close()
+    await withoutTimers(() => queue.close())
     expect(await enqueuing).toBe('ClosedError')
   })
 

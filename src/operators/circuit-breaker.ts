@@ -74,7 +74,7 @@ class Circuit implements ClaimThrottle, CircuitPolicy {
   #state: 'closed' | 'open' | 'half-open' = 'closed'
   /** When the last attempts have failed. */
   #failedAt: number[] = []
-  /** Of the consumer whose message has opened the circuit. */
+  /** Belongs to the consumer whose message has opened the circuit. */
   #reporter: Reporter | undefined
   #halfOpensAt = 0
   #timer: Timer | undefined

@@ -24,7 +24,7 @@ export interface OldQueue {
   readonly outcomes: number
 }
 
-/** What an upgrade converts. */
+/** The formats and the queues of an upgrade. */
 export interface UpgradePlan {
   /** The number of the old format, and that of today's. */
   readonly from: number
@@ -32,7 +32,7 @@ export interface UpgradePlan {
   readonly queues: readonly OldQueue[]
 }
 
-/** What an upgrade has converted. */
+/** The result of an upgrade. */
 export interface Upgraded extends UpgradePlan {
   /** How many old messages have `~old` behind their id now, because another message of their queue had taken the id. */
   readonly renamed: number

@@ -1,5 +1,5 @@
 /**
- * What the conversion of each backend offers.
+ * The interface of each backend's conversion.
  *
  * Two kinds of names are reserved today: queues that begin with `@topic/`, and ids that begin with `@request/`. A message
  * under such a name blocks the upgrade. An outcome under such an id is left out, because no call can reach it.

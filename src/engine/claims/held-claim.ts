@@ -162,7 +162,7 @@ export class HeldClaim {
 
   /**
    * Call this right before user code gets the message. From then on the message counts as seen. Returns false when the lease
-   * is over or the consumer is stopping. The message is released then, as one that nobody has seen.
+   * is over or the consumer is stopping. It then releases the message as unseen.
    */
   tryDeliver(): boolean {
     if (!this.isHeld) return this.#isSeen && !this.#isRevoked && this.#endedAs !== 'lost'
@@ -318,7 +318,7 @@ export class HeldClaim {
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(forClaim(command, this.claim))
-      // User code has left the message, so nobody would settle it again.
+      // User code has left the message, and will not settle it again.
       if (result.state === 'refused' && this.#isRevoked) throw result.error
     } catch (error) {
       if (this.isOver) return this.#answer()

@@ -9,7 +9,7 @@
  *   ../claims/held-claim.ts   one claim, from its grant to its end
  *   ../claims/renewals.ts     renews the leases of held claims
  *   until.ts, drain.ts        end a source whose queue is empty
- *   stalls.ts                 notices messages that nobody settles
+ *   stalls.ts                 notices messages that stay unsettled
  *   stopping.ts               lets handlers finish, then releases the other messages
  *   scope.ts                  the consumers behind one sink
  */

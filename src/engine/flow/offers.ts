@@ -168,7 +168,7 @@ export class Offers<T> implements Reader<T> {
     this.#state = 'returned'
     this.#stopWatching?.()
     this.#returned.resolve(this.source.return())
-    // They wait in a buffer, where nobody would settle them during the grace.
+    // They wait in a buffer, where no handler would settle them during the grace.
     if (this.#hasBegun) for (const { claims } of [...this.#waiting].toReversed()) release(claims)
     void this.#request()
   }

@@ -107,7 +107,7 @@ export class Hints {
     if (hadFailed) this.#failing -= 1
     if (!this.outage) return
     if (isAnswered && (hadFailed || this.#failing === 0)) this.#onUp()
-    // The last call has given up. Another consumer must claim now, or nobody would notice that the backend is up again.
+    // The last call has given up. Another consumer must claim now, or no call would find the backend up again.
     else if (!isAnswered && this.#failing === 0) this.wakeNext()
   }
 

@@ -1,5 +1,5 @@
 /**
- * What a backend says when it meets the format of an older release. `src/upgrade` converts such a store.
+ * The error and the warning for the format of an older release. `src/upgrade` converts such a store.
  */
 import { describeValue, StoreVersionError } from '../../contract/errors.js'
 

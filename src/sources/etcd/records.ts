@@ -43,7 +43,7 @@ export class Keys {
   readonly line: string
   /** One key for each process, with its claims. */
   readonly holders: string
-  /** Two keys by which a queue of the old format is known. */
+  /** Two keys that mark a queue of the old format. */
   readonly oldMeta: string
   readonly oldArrivals: string
 

@@ -73,7 +73,7 @@ interface Header {
   }
 }
 
-/** What the index says about one id. A claim ends as `cancelled` or `dropped`, or else is `ready` again. */
+/** The state of one id in the index. A claim ends as `cancelled` or `dropped`, or else is `ready` again. */
 export type Listed = { readonly id: string } & (
   | { readonly state: 'ready' | 'delayed'; readonly entry: Entry; readonly arrivedAt: number }
   | { readonly state: 'dead'; readonly entry: Entry; readonly ending: Omit<Ending, 'number'> }

@@ -18,6 +18,7 @@ const SERVERS = [
 const CLIENTS = [
   { binary: 'chromium', packages: ['chromium'], brew: 'chromium', variable: 'MILLRACE_CHROMIUM' },
   { binary: 'curl', packages: ['curl'], brew: 'curl' },
+  { binary: 'promtool', packages: ['prometheus'], brew: 'prometheus' },
   { binary: 'python3', packages: ['python3'], brew: 'python' },
 ]
 const NEEDED = process.argv.includes('--all') ? [...SERVERS, ...CLIENTS] : SERVERS

@@ -22,6 +22,7 @@ import { TokenExpiredError } from './errors.js'
 import type { DriverFeatures } from './features.js'
 import type {
   Explanation,
+  InspectedMessage,
   Page,
   Paged,
   QueueStats,
@@ -296,6 +297,18 @@ export interface SweepReply {
 
 export type CancelReply = 'cancelled' | 'cancelling' | 'finished' | 'unknown'
 
+/**
+ * What a retry did. The message is ready after the first four answers.
+ *
+ * - `'ready'`: it was ready before, and nothing changed.
+ * - `'promoted'`: it was delayed, and has lost its delay.
+ * - `'requeued'`: it was a dead letter, and begins anew with attempt 1.
+ * - `'reclaimed'`: it was claimed. That claim is over, and no attempt is counted.
+ * - `'finished'`: it has ended, or ends because of a cancel.
+ * - `'unknown'`: the queue has no such message.
+ */
+export type RetryReply = 'ready' | 'promoted' | 'requeued' | 'reclaimed' | 'finished' | 'unknown'
+
 export type PurgeState = 'ready' | 'delayed' | 'claimed' | 'dead'
 
 /**
@@ -353,6 +366,12 @@ export interface QueueDriver {
   resume(key?: string): Promise<void>
   /** Also deletes the outcome of a request that has ended. */
   cancel(id: string, token: RequestToken): Promise<CancelReply>
+  /** Makes one message ready now, in one atomic step. */
+  retry?(id: string, token: RequestToken): Promise<RetryReply>
+  /** Answers a message that is waiting, claimed or dead, with all that the store keeps of it. */
+  inspect?(id: string): Promise<InspectedMessage | undefined>
+  /** Answers the newest dead letters, `limit` at most, newest first. */
+  lastDeadLetters?(limit: number): Promise<readonly StoredDeadLetter[]>
   /** Answers how a message ended, or that it has not. Never waits. With `watch`, an `outcome` hint follows its end. */
   outcome(id: string, watch: boolean): Promise<StoredOutcome>
   /** Answers where a message is, and why. Never waits. */

@@ -80,6 +80,16 @@ export interface StoredDeadLetter {
   readonly errors: readonly string[]
 }
 
+/** One message or dead letter, found by its id. */
+export type InspectedMessage =
+  | (StoredMessage & {
+      /** Why its attempts failed, oldest first. */
+      readonly errors: readonly string[]
+      /** The id of a message of its key that holds this one back: that one is claimed, or waits for its retry. */
+      readonly blockedBy?: string
+    })
+  | (StoredDeadLetter & { readonly state: 'dead' })
+
 /** How a message ended. `'pending'`: it has not ended yet. `'unknown'`: the store has no record of it. */
 export type StoredOutcome =
   | { readonly state: 'done'; readonly result?: Uint8Array }

@@ -1,0 +1,179 @@
+/**
+ * The answers of the dashboard's routes. The page compiles against these types.
+ *
+ * Instants are epoch milliseconds. Rates are messages a second. A queue has its name in the store, so that of a group begins
+ * with `@topic/`.
+ */
+import type { Explanation, QueueStats, SharedSettings } from '../../contract/driver.js'
+import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
+import type { ListedSchedule, RunStatus, RunSummary } from '../../workflow/index.js'
+
+/** `GET /queues` */
+export interface Overview {
+  /** The kind of store: `'sqlite'`, `'redis'`, … */
+  readonly store: string
+  readonly at: number
+  readonly queues: readonly QueueSummary[]
+  readonly workflows: readonly WorkflowSummary[]
+}
+
+/** A queue that cannot be read has an `error` and no numbers. */
+export type QueueSummary = { readonly name: string; readonly topic?: string; readonly group?: string } & (
+  | { readonly error: string }
+  | {
+      readonly stats: QueueStats
+      /** The gravest first. */
+      readonly findings: readonly Finding[]
+      /** False until there are enough samples for rates. Until then, no finding does not mean healthy. */
+      readonly isDiagnosed: boolean
+      /** The last rates, oldest first. */
+      readonly arrivals: readonly number[]
+      readonly finishes: readonly number[]
+    }
+)
+
+export interface WorkflowSummary {
+  readonly name: string
+  readonly findings: readonly WorkflowFinding[]
+}
+
+/** `GET /queues/NAME/history` */
+export interface QueueHistory {
+  readonly at: number
+  readonly stats: QueueStats
+  readonly findings: readonly Finding[]
+  readonly isDiagnosed: boolean
+  readonly settings: SharedSettings
+  /** The last hour in columns of one length, oldest first. `null` marks a time in which the server took no sample. */
+  readonly series: { readonly at: readonly number[] } & Readonly<
+    Record<'ready' | 'delayed' | 'claimed' | 'dead' | 'oldestMs' | 'arrivals' | 'finishes', readonly (number | null)[]>
+  >
+  /** The oldest claims, oldest first. */
+  readonly claims: readonly Pick<Message, 'id' | 'key' | 'attempt' | 'consumer' | 'claimedAt' | 'progress'>[]
+}
+
+export type MessageState = 'ready' | 'delayed' | 'claimed' | 'dead'
+
+/** Stored bytes as text, so that no number is rounded. `isCut`: `text` is only the beginning of `bytes` bytes. */
+export interface Content {
+  readonly format: 'json' | 'text' | 'base64'
+  readonly text: string
+  readonly bytes: number
+  readonly isCut: boolean
+}
+
+/** With `hidePayloads` it has no `payload`, `headers` and `progress`. */
+export interface Message {
+  readonly id: string
+  readonly state: MessageState
+  readonly attempt: number
+  readonly priority: number
+  readonly key?: string
+  readonly enqueuedAt: number
+  readonly dueAt?: number
+  readonly claimedAt?: number
+  readonly deadAt?: number
+  readonly consumer?: string
+  /** Oldest first. In a listing only the first line of the last one. */
+  readonly errors: readonly string[]
+  readonly payload?: Content
+  readonly headers?: Readonly<Record<string, string>>
+  readonly progress?: Content
+}
+
+/** `GET /queues/NAME/messages?state=&after=&limit=` */
+export interface MessagePage {
+  readonly messages: readonly Message[]
+  /** The `after` of the next page. Absent on the last. */
+  readonly next?: string
+}
+
+/** `GET /queues/NAME/search?text=&state=&error=` */
+export interface SearchResult {
+  readonly messages: readonly Message[]
+  /** The search has read so many of `total` messages. */
+  readonly searched: number
+  readonly total: number
+}
+
+/** `GET /queues/NAME/message?id=`. A message that has ended has no `message`. */
+export interface MessageDetail {
+  readonly explanation: Omit<Explanation, 'progress'>
+  readonly advice: Advice
+  readonly message?: Message
+}
+
+/** `GET /queues/NAME/dead-groups?text=` */
+export interface DeadGroups {
+  /** The largest first. */
+  readonly groups: readonly DeadGroup[]
+  /** The groups are made of the oldest `searched` of `total` dead letters. */
+  readonly searched: number
+  readonly total: number
+}
+
+export interface DeadGroup {
+  /** The first line of the error, with a mark in place of each number and id. */
+  readonly error: string
+  readonly count: number
+  readonly firstDeadAt: number
+  readonly lastDeadAt: number
+  readonly newest: Message
+}
+
+/**
+ * The body of `POST /queues/NAME/count-dead`, `requeue-dead` and `purge-dead`. It has exactly one of the first four fields.
+ *
+ * One request does one bounded step. The client goes on with `after` until `isDone`. So it can show progress, stop, and keep
+ * a rate, and the server keeps no job.
+ */
+export interface DeadSelection {
+  readonly ids?: readonly string[]
+  /** The `error` of a group. */
+  readonly error?: string
+  /** A part of the error. */
+  readonly text?: string
+  readonly all?: true
+  /** Leaves out letters that died later, so that a change meets only those that the client has counted. */
+  readonly diedUntil?: number
+  readonly after?: string
+  /** The most letters that this step changes. */
+  readonly limit?: number
+}
+
+export interface DeadStep {
+  /** How many letters this step has counted or changed. */
+  readonly count: number
+  /** When the newest of them died. */
+  readonly lastDeadAt?: number
+  readonly after?: string
+  readonly isDone: boolean
+}
+
+/** `GET /workflows/NAME/runs?state=&limit=` */
+export interface RunList {
+  readonly runs: readonly RunSummary[]
+  readonly hasMore: boolean
+}
+
+/** `GET /workflows/NAME/run?id=` */
+export interface RunDetail {
+  readonly status: RunStatus
+  readonly advice: Advice
+  /** Why each of the first open steps waits. */
+  readonly waits: readonly { readonly step: string; readonly advice: Advice }[]
+}
+
+/** `GET /schedules` */
+export interface ScheduleList {
+  /** `owner` is the name of the `Schedules`. */
+  readonly schedules: readonly (ListedSchedule & { readonly owner: string })[]
+}
+
+/** `GET /about` */
+export interface About {
+  readonly version: string
+  readonly store: string
+  readonly isReadOnly: boolean
+  readonly hidesPayloads: boolean
+}

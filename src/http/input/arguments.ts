@@ -60,7 +60,7 @@ function fromQuery(query: URLSearchParams, what: string, rules: Rules): Argument
     // Otherwise `authorize` could read one value, and the action another.
     if (seen.has(name)) throw new Refusal('INVALID_OPTION', `the query has ${name} twice`)
     seen.add(name)
-    const value = rule === nameRule ? given : parseValue(given)
+    const value = parseValue(given, rule)
     if (!rule || value === undefined) continue
     checkHidden(rule, value, `${what}.${name}`)
     args[name] = value
@@ -69,7 +69,9 @@ function fromQuery(query: URLSearchParams, what: string, rules: Rules): Argument
 }
 
 /** Reads numbers, booleans and absent values as other languages print them. */
-function parseValue(given: string): unknown {
+function parseValue(given: string, rule: Rule | undefined): unknown {
+  if (rule === nameRule) return given
+  if (rule === text) return given || undefined
   if (/^(null|None|)$/.test(given)) return undefined
   if (/^(true|false)$/i.test(given)) return given.toLowerCase() === 'true'
   return /^\d{1,15}(\.0+)?$/.test(given) ? Number(given) : given

@@ -1,0 +1,46 @@
+/**
+ * The type of a route that shows or steers a store. The server has checked the request before `run` begins: its host and
+ * origin, `authorize`, `readOnly`, and its arguments.
+ */
+import type { Backend } from '../../contract/driver.js'
+import type { Queue } from '../../queue.js'
+import type { Signature } from '../input/arguments.js'
+import type { Overview, QueueHistory } from './answers.js'
+import type { OperatingAction } from './options.js'
+
+export interface Route extends Signature {
+  /** Below `basePath`. Its one parameter is `:name`, as in `/queues/:name/pause`. */
+  readonly path: string
+  /** `authorize` sees it. No two routes have the same. */
+  readonly action: OperatingAction
+  /** One line for the OpenAPI file. */
+  readonly summary: string
+  /** The route writes to the store, so `readOnly` refuses it. A POST that only counts does not. */
+  readonly changes: boolean
+  /** Fulfils with the JSON body of a 200. An `Encoded` in it keeps its text. Throw a `Refusal` for another status. */
+  run(context: RouteContext, args: never): Promise<object>
+}
+
+export interface RouteContext {
+  readonly backend: Backend
+  readonly monitor: {
+    overview(): Promise<Overview>
+    history(queue: string): Promise<QueueHistory>
+    invalidate(queue: string): void
+  }
+  /**
+   * The decoded `:name`, or `''` if the path has none. Below `/queues` it is the name in the store, such as `orders` or
+   * `@topic/news/mail`, and never that of the records of a workflow or of schedules. The store may not have it.
+   */
+  readonly name: string
+  readonly readOnly: boolean
+  /** No payload, header, progress or result may leave, and no search may read one. */
+  readonly hidePayloads: boolean
+  /** Aborts when the client goes away, or the dashboard closes. */
+  readonly signal: AbortSignal
+  /**
+   * Opens the queue `name`, whatever its codec. Rejects with status 404 if the store does not have it, and creates none.
+   * Requests share the object, so do not close it.
+   */
+  queue(): Promise<Queue>
+}

@@ -1,10 +1,11 @@
 /** The last step of a build. Puts files that are read at run time into modules, so that bundlers can include them. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { pageFiles } from '../src/http/dashboard/page-files.js'
 import * as queue from '../src/sources/redis/source.js'
 import * as upgrade from '../src/upgrade/redis/source.js'
 
-function writeModule(path: string, comment: string, name: string, value: unknown): void {
-  const text = `/*${comment}*/\nexport const ${name} = ${JSON.stringify(value, undefined, 2)}\n`
+function writeModule(path: string, comment: string, name: string, value: unknown, wrap = (json: string) => json): void {
+  const text = `/*${comment}*/\nexport const ${name} = ${wrap(JSON.stringify(value, undefined, 2))}\n`
   writeFileSync(new URL(`../dist/${path}`, import.meta.url), text)
 }
 
@@ -19,3 +20,6 @@ const readEtcd3 = (path: string) => readFileSync(new URL(path, etcd3), 'utf8')
 const protos = readdirSync(new URL('proto', etcd3)).map((name) => [name, readEtcd3(`proto/${name}`)])
 const notice = `! The .proto files of the package etcd3.\n\n${readEtcd3('LICENSE')}`
 writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.fromEntries(protos))
+
+const page = ' The page, built from src/page. Its script begins with the licences of Preact and uPlot. '
+writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)

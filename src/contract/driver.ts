@@ -372,6 +372,8 @@ export interface QueueDriver {
   inspect?(id: string): Promise<InspectedMessage | undefined>
   /** Answers the newest dead letters, `limit` at most, newest first. */
   lastDeadLetters?(limit: number): Promise<readonly StoredDeadLetter[]>
+  /** Answers the bytes that count towards `limits.maxBytes`. */
+  usedBytes?(): Promise<number>
   /** Answers how a message ended, or that it has not. Never waits. With `watch`, an `outcome` hint follows its end. */
   outcome(id: string, watch: boolean): Promise<StoredOutcome>
   /** Answers where a message is, and why. Never waits. */

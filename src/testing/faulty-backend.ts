@@ -107,6 +107,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   retry: true,
   inspect: true,
   lastDeadLetters: true,
+  usedBytes: true,
   outcome: true,
   explain: true,
   read: true,

@@ -1,0 +1,144 @@
+/**
+ * Reads the facts for a diagnosis. Each read is bounded, and the counts decide which are needed. So an idle queue costs one
+ * read of its settings.
+ */
+import type { ClaimLimit, QueueDriver, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
+import { firstLine, groupOf } from './errors.js'
+
+/** A dead letter counts as a present trouble for so long. */
+export const LATELY_MS = 3_600_000
+const MAX_CLAIMS_KEPT = 20
+/** How many dead letters, delayed messages or ready messages one read looks at. */
+const PROBE = 25
+const MAX_KEYS_TRIED = 5
+
+export interface Sample {
+  readonly at: number
+  readonly stats: QueueStats
+}
+
+export interface Details {
+  readonly settings: SharedSettings
+  /** Absent unless `limits.maxBytes` is set. */
+  readonly usedBytes: number | undefined
+  /** The oldest claims, oldest first. */
+  readonly claims: readonly SeenClaim[]
+  /** When the middle one of the other claims began. Absent if there is no other. */
+  readonly medianClaimedAt: number | undefined
+  readonly hold: Hold | undefined
+  readonly deaths: Failures | undefined
+  readonly retries: Failures | undefined
+}
+
+export interface SeenClaim extends Pick<StoredMessage, 'id' | 'key' | 'attempt' | 'progress'> {
+  readonly consumer: string
+  readonly claimedAt: number
+  /** When it began, or when a read first showed its present progress. The store does not keep the time of a progress. */
+  readonly quietSince: number
+}
+
+/** The reason why the ready message `id` cannot start. */
+interface Hold {
+  readonly limit: ClaimLimit | 'pause'
+  readonly id: string
+  readonly key: string | undefined
+  readonly until: number | undefined
+}
+
+/** The newest dead letters, or the next retries. */
+export interface Failures {
+  readonly count: number
+  /** The read has ended at its bound, so there may be more. */
+  readonly isPartial: boolean
+  /** The last death, or the next retry. */
+  readonly at: number
+  readonly maxAttempts: number
+  /** The most frequent error: its group, one example, and the message of that example. */
+  readonly group: string
+  readonly error: string
+  readonly id: string
+}
+
+interface Failed {
+  readonly id: string
+  readonly error: string
+  readonly at: number
+  readonly attempts: number
+}
+
+/** `before` is the last answer for this queue. It shows whether the progress of a claim has changed. */
+export async function readDetails(driver: QueueDriver, { at, stats }: Sample, before?: Details): Promise<Details> {
+  const [settings, claimed, hold, deaths, retries] = await Promise.all([
+    driver.settings({}),
+    stats.claimed > 0 ? readClaims(driver) : [],
+    stats.limited > 0 && !stats.paused ? readHold(driver) : undefined,
+    stats.dead > 0 ? readDeaths(driver, at) : undefined,
+    stats.delayed > 0 ? readRetries(driver) : undefined,
+  ])
+  const usedBytes = settings.limits.maxBytes === null ? undefined : await driver.usedBytes?.()
+  const claims = claimed.slice(0, MAX_CLAIMS_KEPT).map((claim) => withQuietTime(claim, at, before))
+  const medianClaimedAt = claimed[Math.max(1, Math.floor(claimed.length / 2))]?.claimedAt
+  return { settings, usedBytes, claims, medianClaimedAt, hold, deaths, retries }
+}
+
+/** The store lists the oldest claim first. */
+async function readClaims(driver: QueueDriver): Promise<SeenClaim[]> {
+  const { items } = await driver.list('claimed', { limit: 2 * MAX_CLAIMS_KEPT })
+  return items.map(({ id, key, attempt, progress, consumer = '', claimedAt = 0 }) => {
+    // The copy lets go of the reply, which has the payloads too.
+    const optional = { ...(key !== undefined && { key }), ...(progress && { progress: Uint8Array.from(progress) }) }
+    return { id, attempt, consumer, claimedAt, quietSince: claimedAt, ...optional }
+  })
+}
+
+function withQuietTime(claim: SeenClaim, now: number, before: Details | undefined): SeenClaim {
+  const { id, claimedAt, progress } = claim
+  if (!progress) return claim
+  const seen = before?.claims.find((each) => each.id === id && each.claimedAt === claimedAt)
+  const isSame = seen?.progress !== undefined && Buffer.compare(seen.progress, progress) === 0
+  return { ...claim, quietSince: isSame ? seen.quietSince : now }
+}
+
+/** A limit may hold back only some keys, so this tries the first message of a few. */
+async function readHold(driver: QueueDriver): Promise<Hold | undefined> {
+  const { items } = await driver.list('ready', { limit: PROBE })
+  const firsts = items.filter(({ key }, index) => items.findIndex((each) => each.key === key) === index)
+  for (const { id, key } of firsts.slice(0, MAX_KEYS_TRIED)) {
+    const why = await driver.explain(id)
+    if (why.state === 'paused') return { limit: 'pause', id, key, until: undefined }
+    if (why.state === 'limited') return { limit: why.limit, id, key, until: why.until }
+  }
+  return undefined
+}
+
+async function readDeaths(driver: QueueDriver, now: number): Promise<Failures | undefined> {
+  const newest =
+    (await driver.lastDeadLetters?.(PROBE)) ?? (await driver.deadLetters({ limit: PROBE })).items.toReversed()
+  const recent = newest.filter(({ deadAt }) => deadAt > now - LATELY_MS)
+  return summarize(recent.map(({ id, reason, deadAt, attempts }) => ({ id, error: reason, at: deadAt, attempts })))
+}
+
+async function readRetries(driver: QueueDriver): Promise<Failures | undefined> {
+  const { items } = await driver.list('delayed', { limit: PROBE })
+  const all = items.map(({ id, lastError = '', dueAt = 0, attempt }) => {
+    return { id, error: lastError, at: dueAt, attempts: attempt - 1 }
+  })
+  return summarize(all.filter(({ attempts }) => attempts > 0))
+}
+
+function summarize(failed: readonly Failed[]): Failures | undefined {
+  const groups = failed.map(({ error }) => groupOf(error))
+  const sizes = groups.map((group) => groups.filter((each) => each === group).length)
+  const largest = sizes.indexOf(Math.max(...sizes))
+  const [first, example, group = ''] = [failed[0], failed[largest], groups[largest]]
+  if (!first || !example) return undefined
+  return {
+    count: failed.length,
+    isPartial: failed.length === PROBE,
+    at: first.at,
+    maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),
+    group,
+    error: firstLine(example.error),
+    id: example.id,
+  }
+}

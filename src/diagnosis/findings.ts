@@ -1,0 +1,33 @@
+/**
+ * The one diagnosis: a pure function from samples of a queue to its findings. Code, the command, the page and the metrics
+ * all call it. Its parts, in reading order:
+ *
+ *   evidence.ts   reads the facts
+ *   trend.ts      makes rates of samples
+ *   rules/        makes findings of both
+ *   sampling.ts   takes the samples for one call of `queue.diagnose()`
+ */
+import type { Finding, Severity } from '../contract/finding.js'
+import type { Details, Sample } from './evidence.js'
+import { backlog } from './rules/backlog.js'
+import type { Facts } from './rules/facts.js'
+import { failing } from './rules/failing.js'
+import { limited, nearlyFull, paused } from './rules/limits.js'
+import { stuck } from './rules/stuck.js'
+import { trendOf } from './trend.js'
+
+/** Among findings of one severity, a cause comes before its effect. */
+const RULES = [paused, stuck, failing, backlog, limited, nearlyFull]
+const SEVERITIES: readonly Severity[] = ['alarm', 'warning', 'note']
+
+/** The gravest finding comes first. `samples` come oldest first, and `details` belong to the last. */
+export function findingsOf(queue: string, samples: readonly Sample[], details: Details): Finding[] {
+  const last = samples.at(-1)
+  if (!last) return []
+  const facts: Facts = { ...details, queue, now: last.at, stats: last.stats, trend: trendOf(samples) }
+  return RULES.flatMap((rule) => rule(facts) ?? []).sort(bySeverity)
+}
+
+export function bySeverity(one: Pick<Finding, 'severity'>, other: Pick<Finding, 'severity'>): number {
+  return SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity)
+}

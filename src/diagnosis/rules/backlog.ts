@@ -1,0 +1,80 @@
+/**
+ * Messages wait: `no-consumer`, `falling-behind` and `catching-up`.
+ */
+import type { Finding } from '../../contract/finding.js'
+import type { Sample } from '../evidence.js'
+import { type Trend, trafficBetween } from '../trend.js'
+import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
+import { type Facts, FEW, WAIT_MS, waiting } from './facts.js'
+
+/** A shorter wait may be a burst, or a deploy. */
+const LONG_WAIT_MS = 10_000
+
+export function backlog(facts: Facts): Finding | undefined {
+  const { stats, trend } = facts
+  if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS) return undefined
+  if (isAbandoned(facts, trend)) return noConsumer(facts)
+  if (isHeldOnPurpose(facts, trend)) return undefined
+  const { arrived, finished, lanes } = trend
+  const noise = stats.oldestReadyAgeMs < LONG_WAIT_MS ? Math.max(FEW, arrived / 10) : 1
+  if (arrived - finished >= noise && finished + lanes > 0) return fallingBehind(facts, trend)
+  return finished - arrived >= noise ? catchingUp(facts, trend) : undefined
+}
+
+/** No sample shows a consumer or a limit, or the last such sign is long ago. */
+function isAbandoned({ now, stats }: Facts, { samples }: Trend): boolean {
+  const lastSign = samples.findLastIndex(({ stats: then }: Sample) => {
+    const isHeld = then.ready > 0 && then.limited === then.ready
+    // A failed attempt changes no total.
+    const hasFailed = then.ready > stats.ready && then.delayed < stats.delayed
+    return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
+  })
+  return lastSign === -1 || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
+}
+
+function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): boolean {
+  // A rate may let a message pass just when the details are read.
+  if (!hold) return settings.rate !== null && samples.some((each) => each.stats.limited > 0)
+  if (hold.limit === 'rate') return true
+  return stats.limited === stats.ready && (hold.limit === 'pause' || hold.limit === 'retryAfter')
+}
+
+function noConsumer({ stats }: Facts): Finding {
+  return {
+    code: 'no-consumer',
+    severity: stats.oldestReadyAgeMs < MINUTE_MS ? 'warning' : 'alarm',
+    sentence: `No worker takes messages from this queue. ${waiting(stats)}`,
+    remedy: { text: 'Start a worker for this queue, or check that yours uses this store and this name.' },
+  }
+}
+
+function fallingBehind({ stats, hold }: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
+  const busy = Math.max(1, Math.round(lanes))
+  const needed = Math.max(busy + 1, Math.ceil((Math.max(1, lanes) * arrived) / finished))
+  const outlook =
+    finished > 0
+      ? `and ${amount(finished / seconds)} finish. ${countIs(busy, 'lane')} at work, and ${amount(needed)} would keep up`
+      : `and none has finished for ${duration(1_000 * seconds)}. ${countIs(busy, 'lane')} at work`
+  const waitMs = stats.oldestReadyAgeMs
+  const isCapped = hold?.limit === 'maxClaimed'
+  return {
+    code: 'falling-behind',
+    severity: waitMs < LONG_WAIT_MS ? 'note' : waitMs < 5 * MINUTE_MS ? 'warning' : 'alarm',
+    sentence: `The queue falls behind: each second ${amount(arrived / seconds)} messages arrive, ${outlook}.`,
+    remedy: {
+      text: isCapped
+        ? 'Raise limits.maxClaimed, and then add lanes.'
+        : 'Start more workers, or raise their concurrency.',
+    },
+  }
+}
+
+function catchingUp({ stats }: Facts, { arrived, finished, seconds }: Trend): Finding {
+  const leftMs = 1_000 * Math.max(1, (stats.ready * seconds) / (finished - arrived))
+  return {
+    code: 'catching-up',
+    severity: 'note',
+    sentence: `The backlog of ${count(stats.ready, 'message')} shrinks, and will be gone in about ${duration(leftMs)}.`,
+    remedy: { text: 'Wait, or start more workers.' },
+  }
+}

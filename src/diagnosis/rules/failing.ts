@@ -1,0 +1,45 @@
+/**
+ * Messages have died lately, or wait for a retry: `failing`.
+ */
+import type { Finding } from '../../contract/finding.js'
+import { type Failures, LATELY_MS } from '../evidence.js'
+import { age, count, MINUTE_MS } from '../words.js'
+import { type Facts, FEW } from './facts.js'
+
+export function failing(facts: Facts): Finding | undefined {
+  return dying(facts) ?? retrying(facts)
+}
+
+function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined {
+  if (!deaths || stats.dead === 0 || deaths.at <= now - LATELY_MS) return undefined
+  const doMostDie = trend !== undefined && trend.died >= FEW && 2 * trend.died >= trend.finished
+  const when = `${deaths.count > 1 ? 'in the last hour, the latest ' : ''}${age(deaths.at, now)} ago`
+  return {
+    code: 'failing',
+    severity: doMostDie ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
+    sentence: `${counted(deaths)} died ${when}. ${errorOf(deaths)}`,
+    remedy: {
+      text: 'Mend the cause, and then requeue the dead letters.',
+      action: { verb: 'dead', queue, error: deaths.group },
+    },
+  }
+}
+
+/** One retry now and then is no trouble. */
+function retrying({ queue, stats, trend, retries }: Facts): Finding | undefined {
+  if (!retries || stats.delayed === 0 || Math.max(retries.count, retries.maxAttempts) < FEW) return undefined
+  return {
+    code: 'failing',
+    severity: retries.maxAttempts < FEW && (trend?.finished ?? 0) > retries.count ? 'note' : 'warning',
+    sentence: `${counted(retries)} failed, and will be tried again. ${errorOf(retries)}`,
+    remedy: { text: 'Mend the cause before the attempts run out.', action: { verb: 'why', queue, id: retries.id } },
+  }
+}
+
+function counted(failures: Failures): string {
+  return `${failures.isPartial ? 'At least ' : ''}${count(failures.count, 'message')}`
+}
+
+function errorOf(failures: Failures): string {
+  return `${failures.count > 1 ? 'Most often' : 'Cause'}: ${failures.error || 'no reason was given'}`
+}

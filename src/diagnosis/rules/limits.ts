@@ -1,0 +1,65 @@
+/**
+ * A setting or a pause has its effect: `paused`, `limited` and `nearly-full`.
+ */
+import type { Finding } from '../../contract/finding.js'
+import { describeName } from '../../contract/safe-text.js'
+import { age, count, countIs } from '../words.js'
+import { type Facts, WAIT_MS, waiting } from './facts.js'
+
+const NEARLY_FULL = 0.9
+
+export function paused({ queue, stats, hold }: Facts): Finding | undefined {
+  if (stats.paused)
+    return {
+      code: 'paused',
+      severity: stats.ready > 0 ? 'warning' : 'note',
+      sentence: `The queue is paused until you resume it.${stats.ready > 0 ? ` ${waiting(stats)}` : ''}`,
+      remedy: { text: 'Resume the queue when the reason for the pause is gone.', action: { verb: 'resume', queue } },
+    }
+  if (hold?.limit !== 'pause' || stats.limited === 0) return undefined
+  const { key = '' } = hold
+  return {
+    code: 'paused',
+    severity: 'warning',
+    sentence: `Key ${describeName(key)} is paused until you resume it. ${countIs(stats.limited, 'message')} held back.`,
+    remedy: { text: 'Resume the key when the reason for the pause is gone.', action: { verb: 'resume', queue, key } },
+  }
+}
+
+/** A rate holds messages back all the time, and on purpose. So it gives no finding. */
+export function limited({ queue, now, stats, hold, settings }: Facts): Finding | undefined {
+  if (!hold || hold.limit === 'rate' || hold.limit === 'pause' || stats.paused || stats.limited === 0) return undefined
+  const { limit, key = '', id, until } = hold
+  if (until === undefined && stats.oldestReadyAgeMs < WAIT_MS) return undefined
+  const { cause, text } = {
+    maxClaimed: { cause: `limits.maxClaimed is ${settings.limits.maxClaimed}`, text: 'Wait, or raise the limit.' },
+    perKey: {
+      cause: `perKey.concurrency is ${settings.perKey?.concurrency}, and key ${describeName(key)} is busy`,
+      text: 'Wait, or see which message blocks the key.',
+    },
+    retryAfter: { cause: 'a handler has thrown a RetryAfter', text: 'Wait. A resume ends the cooldown at once.' },
+  }[limit]
+  const end = until === undefined ? 'until another has finished' : `for ${age(now, until)} more`
+  return {
+    code: 'limited',
+    severity: 'note',
+    sentence: `${countIs(stats.limited, 'message')} held back ${end}, because ${cause}.`,
+    remedy: { text, action: { verb: 'why', queue, id } },
+  }
+}
+
+export function nearlyFull({ stats, settings: { limits }, usedBytes = 0 }: Facts): Finding | undefined {
+  const byLength = (stats.ready + stats.delayed + stats.claimed) / (limits.maxLength ?? Infinity)
+  const byBytes = usedBytes / (limits.maxBytes ?? Infinity)
+  const [name, noun, share] =
+    byBytes > byLength ? (['maxBytes', 'byte', byBytes] as const) : (['maxLength', 'message', byLength] as const)
+  if (!(share >= NEARLY_FULL)) return undefined
+  const use = `${Math.floor(100 * share)} % of limits.${name}, which is ${count(limits[name] ?? 0, noun)}`
+  const effect = limits.whenFull === 'reject' ? 'refuses new messages' : 'drops its oldest messages'
+  return {
+    code: 'nearly-full',
+    severity: share >= 1 ? 'alarm' : 'warning',
+    sentence: `The queue uses ${use}. When it is full, it ${effect}.`,
+    remedy: { text: `Start more workers, or raise limits.${name}.` },
+  }
+}

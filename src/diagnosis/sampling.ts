@@ -1,0 +1,43 @@
+/**
+ * Takes the samples for one diagnosis.
+ */
+import type { QueueDriver, QueueStats } from '../contract/driver.js'
+import type { Finding } from '../contract/finding.js'
+import { type Clock, clockOf } from '../engine/async/clock.js'
+import { readDetails, type Sample } from './evidence.js'
+import { findingsOf } from './findings.js'
+
+const SAMPLES = 5
+const STEP_MS = 500
+
+/** Runs a read on the driver of the queue. */
+export type ReadQueue = <R>(read: (driver: QueueDriver) => Promise<R>) => Promise<R>
+
+export interface Diagnosis {
+  /** The last sample. */
+  readonly stats: QueueStats
+  readonly findings: Finding[]
+}
+
+interface SamplingOptions {
+  readonly clock?: Clock
+  /** Ends the sampling before its next read. */
+  readonly signal?: AbortSignal | undefined
+}
+
+/** Watches a queue for two seconds. Answers at once if no message is ready or claimed, because rates then change nothing. */
+export async function diagnoseQueue(queue: string, read: ReadQueue, options: SamplingOptions = {}): Promise<Diagnosis> {
+  const { clock = clockOf(undefined), signal } = options
+  const samples: Sample[] = []
+  for (;;) {
+    signal?.throwIfAborted()
+    const stats = await read((driver) => driver.stats())
+    const sample = { at: clock.now(), stats }
+    samples.push(sample)
+    if (samples.length === SAMPLES || (samples.length === 1 && stats.ready + stats.claimed === 0)) {
+      const details = await read((driver) => readDetails(driver, sample))
+      return { stats, findings: findingsOf(queue, samples, details) }
+    }
+    await new Promise<void>((resolve) => clock.after(STEP_MS, resolve))
+  }
+}

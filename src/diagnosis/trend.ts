@@ -1,0 +1,60 @@
+/**
+ * Makes rates of samples.
+ */
+import type { QueueStats } from '../contract/driver.js'
+import type { Sample } from './evidence.js'
+
+/** A diagnosis looks back so far. A longer time would show a trouble long after its end. */
+const WINDOW_MS = 20_000
+/** A sample from before a longer gap says nothing of the present. */
+const MAX_GAP_MS = 300_000
+/** Samples that lie closer together give no rates. */
+const MIN_SPAN_MS = 900
+
+/** How many messages have become ready, and how many the consumers have ended. */
+interface Traffic {
+  readonly arrived: number
+  readonly finished: number
+}
+
+export interface Trend extends Traffic {
+  readonly samples: readonly Sample[]
+  readonly seconds: number
+  readonly died: number
+  /** The mean number of claims. */
+  readonly lanes: number
+}
+
+/** A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. */
+export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
+  const done = to.ackedTotal + to.forwardedTotal - from.ackedTotal - from.forwardedTotal
+  return {
+    arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed)),
+    finished: Math.max(0, done) + Math.max(0, to.dead - from.dead),
+  }
+}
+
+/** The trend of the last samples, which come oldest first. `undefined` if they are too few. */
+export function trendOf(all: readonly Sample[]): Trend | undefined {
+  const samples = recentOf(all)
+  const [first, last] = [samples[0], samples.at(-1)]
+  if (!first || !last || last.at - first.at < MIN_SPAN_MS) return undefined
+  return {
+    ...trafficBetween(first.stats, last.stats),
+    samples,
+    seconds: (last.at - first.at) / 1_000,
+    died: last.stats.dead - first.stats.dead,
+    lanes: samples.reduce((sum, { stats }) => sum + stats.claimed, 0) / samples.length,
+  }
+}
+
+/** Stops at a gap, at the beginning or the end of a pause, and where the queue was made anew. */
+function recentOf(all: readonly Sample[]): readonly Sample[] {
+  const now = all.at(-1)?.at ?? 0
+  const first = all.findLastIndex(({ at, stats }, index) => {
+    const before = all[index - 1]
+    if (!before || now - at >= WINDOW_MS || at - before.at > MAX_GAP_MS) return true
+    return before.stats.enqueuedTotal > stats.enqueuedTotal || before.stats.paused !== stats.paused
+  })
+  return all.slice(first)
+}

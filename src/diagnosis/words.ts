@@ -1,0 +1,39 @@
+/**
+ * Times and numbers in the words of a sentence. The page uses them too, so this file imports nothing.
+ */
+
+export const MINUTE_MS = 60_000
+const SECONDS = ['s', 1_000] as const
+/** `duration` takes the first unit that fits at least twice, so that rounding hides little. */
+const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', MINUTE_MS], SECONDS] as const
+
+/** `42 s`, `3 min` */
+export function duration(ms: number): string {
+  const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each) ?? SECONDS
+  return `${Math.round(ms / size)} ${unit}`
+}
+
+/** How long ago an instant was: `3 min` */
+export function age(at: number, now: number = Date.now()): string {
+  return duration(Math.max(0, now - at))
+}
+
+/** `3 min ago`, `in 42 s` */
+export function ago(at: number, now: number = Date.now()): string {
+  return now < at ? `in ${duration(at - now)}` : `${duration(now - at)} ago`
+}
+
+/** `12,500`, `2.5` */
+export function amount(value: number): string {
+  return value >= 10 ? Math.round(value).toLocaleString('en') : String(Number(value.toPrecision(2)))
+}
+
+/** `1 message`, `12,500 messages` */
+export function count(value: number, noun: string): string {
+  return `${amount(value)} ${noun}${amount(value) === '1' ? '' : 's'}`
+}
+
+/** `1 message is`, `3 messages are` */
+export function countIs(value: number, noun: string): string {
+  return `${count(value, noun)} ${value === 1 ? 'is' : 'are'}`
+}

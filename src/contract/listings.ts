@@ -30,6 +30,8 @@ export interface Page {
   /** `next` of the page before. Absent for the first page. */
   readonly after?: string
   readonly limit: number
+  /** Lets the first page of delayed messages skip those that are due before this instant. A driver may ignore it. */
+  readonly dueFrom?: number
 }
 
 export interface Paged<T> {

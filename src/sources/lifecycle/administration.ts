@@ -227,7 +227,8 @@ function shown({ id, bytes, deliveryCount, priority, key, headers, enqueuedAt }:
 
 /** Reads one message more than the page has, to know whether there is another page. */
 function pageOf<T>(queue: QueueStore, state: Listed, page: Page, show: (message: Message) => T): Paged<T> {
-  const after = page.after === undefined ? undefined : positionOf(page.after)
+  const first = state === 'delayed' && page.dueFrom !== undefined ? [page.dueFrom, 0] : undefined
+  const after = page.after === undefined ? first : positionOf(page.after)
   const messages = queue.list(state, page.limit + 1, after, PAGE_BYTES + 1)
   let bytes = 0
   const tooMuch = messages.findIndex((message, index) => {

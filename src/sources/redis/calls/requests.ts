@@ -182,8 +182,9 @@ export function settingsOf(settings: Partial<SharedSettings>, topic: string | un
 /** A fence among claims, or a score and a member among other messages. `pageIn` in `listings.ts` makes the cursors. */
 const CURSOR = /^(?:(?<fence>[0-9a-f]{14})[-!]|(?<score>\d{1,20}(?:\.\d{1,20})?(?:e\+\d{1,2})?):(?<member>.*))/s
 
-export function list(verb: string, { after = '', limit }: Page, state?: string): Encoded {
-  const position = after === '' ? {} : CURSOR.exec(after)?.groups
+export function list(verb: string, { after = '', limit, dueFrom }: Page, state?: string): Encoded {
+  const first = state === 'delayed' && dueFrom !== undefined ? { score: String(dueFrom), member: '' } : {}
+  const position = after === '' ? first : CURSOR.exec(after)?.groups
   if (!position) throw new InvalidOptionError('after', after, 'the cursor of a page of this listing')
   const { fence, score, member }: Record<string, string | undefined> = position
   return named(verb, (attach) => ({

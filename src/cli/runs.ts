@@ -3,10 +3,10 @@
  */
 import { WORKFLOW } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
+import { openQueue } from '../diagnosis/open.js'
 import type { Backend } from '../index.js'
 import { type RunState, type RunStatus, type RunSummary, type StepStatus, Workflow } from '../workflow/index.js'
 import { ago, commandLine, cut, jsonOf, type OutputOptions, print, printListing, styled } from './output.js'
-import { openQueue } from './store.js'
 import { type Advice, adviseOnMessage } from './why.js'
 
 const HEAD = ['WORKFLOW', 'ID', 'STATE', 'STARTED', 'ENDED', '']

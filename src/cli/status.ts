@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { holdsRecords, SCHEDULES, WORKFLOW } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
+import { onDriver } from '../diagnosis/open.js'
 import type { Backend, QueueStats, SharedSettings } from '../index.js'
 import { duration, type OutputOptions, print, table } from './output.js'
-import { onDriver } from './store.js'
 
 const REFRESH_MS = 1_000
 const QUEUES_AT_ONCE = 100

@@ -1,13 +1,12 @@
 /**
  * Opens the backend of a URL, and closes it whatever happens: when the work is done, when it fails, and on Ctrl-C.
  */
-import { isUtf8 } from 'node:buffer'
 import { existsSync } from 'node:fs'
 import { abortable } from 'abort-controller-x'
-import { storedJson } from '../contract/codec.js'
 import { holdsRecords, WORKFLOW } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
-import { type Backend, type Codec, Queue, type SharedSettings } from '../index.js'
+import { exists, onDriver, openQueue } from '../diagnosis/open.js'
+import type { Backend, Queue, SharedSettings } from '../index.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { etcdBackend } from '../sources/etcd/index.js'
 import { redisBackend } from '../sources/redis/index.js'
@@ -16,8 +15,6 @@ import { readPath } from '../sources/sqlite/path.js'
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const MAX_SUGGESTIONS = 20
-
-type Driver = ReturnType<Backend['open']>
 
 export const URLS = 'sqlite:FILE, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
 
@@ -84,42 +81,6 @@ async function onExistingQueue(backend: Backend, name: string, work: QueueWork):
   if (holdsRecords(name)) throw new Error(`${shellWord(name)} is no queue. The verbs runs and schedules show it`)
   const { queue, settings } = await openQueue(backend, name)
   await work(queue, settings)
-}
-
-export async function openQueue(backend: Backend, name: string): Promise<{ queue: Queue; settings: SharedSettings }> {
-  const settings = await onDriver(backend, name, (driver) => driver.settings({}))
-  return { queue: new Queue(name, { backend, codec: anyCodec(settings.codec) }), settings }
-}
-
-/** Reads a queue without its codec, and without creating it. */
-export function onDriver<T>(backend: Backend, name: string, read: (driver: Driver) => Promise<T>): Promise<T> {
-  const driver: Driver = backend.open(name, { close: () => driver.close() })
-  return read(driver).finally(() => driver.close())
-}
-
-async function isInUse(backend: Backend, name: string): Promise<boolean> {
-  const [{ enqueuedTotal, paused }] = await onDriver(backend, name, (driver) =>
-    Promise.all([driver.stats(), driver.settings({})]),
-  )
-  return enqueuedTotal > 0 || paused
-}
-
-/** On SQLite only the list decides, because any other request would upgrade an old file. */
-async function exists(backend: Backend, name: string): Promise<boolean> {
-  return (backend.name !== 'sqlite' && (await isInUse(backend, name))) || (await backend.queues()).includes(name)
-}
-
-/** A codec with the name that is stored with the queue, because the queue opens with no other. */
-function anyCodec(name: string): Codec<unknown> {
-  const encode = () => {
-    throw new Error('the command stores no payloads')
-  }
-  return { name, encode, decode: readable }
-}
-
-/** Keeps JSON digit for digit. Other text stays text, and other bytes become base64. */
-function readable(bytes: Uint8Array): unknown {
-  return storedJson(bytes) ?? Buffer.from(bytes).toString(isUtf8(bytes) ? 'utf8' : 'base64')
 }
 
 function backendOf(url: string): Backend {

@@ -15,7 +15,7 @@ import { consume } from '../sinks/consume.js'
 import { Records, type RecordsOptions, recipients } from './records.js'
 import type { Run } from './run.js'
 import type { Host } from './runs/draft.js'
-import { copyValue, isRunId, MAX_STEPS, runId, stepName, workflowName } from './runs/limits.js'
+import { copyValue, DEFAULT_KEEP_MS, isRunId, MAX_STEPS, runId, stepName, workflowName } from './runs/limits.js'
 import {
   cancelMessage,
   firstRecord,
@@ -106,7 +106,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     workflowName(name, 'workflow name')
     record(options, 'WorkflowOptions')
     checkOptions(options, 'WorkflowOptions', RULES)
-    const { keepMs = 7 * 86_400_000, checkMs = 60_000, ...shared } = options
+    const { keepMs = DEFAULT_KEEP_MS, checkMs = 60_000, ...shared } = options
     checkBackend(options.backend, WORKFLOW + name)
     const records = new Records(WORKFLOW + name, { ...shared, perKey: { concurrency: 1 } }, 'WorkflowOptions')
     records.assertSupported()

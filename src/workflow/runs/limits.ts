@@ -9,6 +9,8 @@ import { enqueueOptions } from '../../contract/rules.js'
 import { MAX_REPORTED_BYTES } from '../../engine/claims/report.js'
 import { encodeResult } from '../../engine/store/stored-result.js'
 
+/** How long a run is kept after its end. */
+export const DEFAULT_KEEP_MS = 7 * 86_400_000
 /** The most steps of a run, the most undos, and the most values that it receives. A `map` is one step. */
 export const MAX_STEPS = 1_000
 /** The most calls that one replay refuses. After a cancel it may have to refuse each step of a sound function. */

@@ -1,0 +1,169 @@
+/**
+ * Says why a message is where it is, and what to do. The command and the page show the same words.
+ */
+import { storedJson, stringify } from '../contract/codec.js'
+import type { Backend, Explanation, InspectedMessage, Retention } from '../contract/driver.js'
+import type { Advice, Remedy, RemedyAction } from '../contract/finding.js'
+import { FOLLOW_UP, followedId } from '../contract/names.js'
+import { printable, shellWord } from '../contract/safe-text.js'
+import { firstLine } from './errors.js'
+import { onDriver } from './open.js'
+import { age, ago } from './words.js'
+
+/** The most characters of a progress or a result in a sentence. */
+const MAX_QUOTED = 200
+
+export interface AdviceOptions {
+  /** The words quote no progress and no result. */
+  readonly hidesPayloads?: boolean
+}
+
+export interface MessageAdvice {
+  /** Its `progress` is `Encoded`, so that no number is rounded. */
+  readonly explanation: Explanation
+  readonly advice: Advice
+  /** Absent if the message has ended, or if the driver has no `inspect`. */
+  readonly message: InspectedMessage | undefined
+}
+
+interface Context extends AdviceOptions {
+  readonly queue: string
+  readonly id: string
+  readonly key: string | undefined
+  readonly blockedBy: string | undefined
+  readonly isPaused: boolean
+  readonly retention: Retention
+}
+
+type Claimed = Extract<Explanation, { state: 'claimed' }>
+type Limited = Extract<Explanation, { state: 'limited' }>
+
+/** A reason, the text of its remedy, and the action if Millrace can do it. */
+export type Words = readonly [reason: string, text: string, action?: RemedyAction]
+
+export function adviceOf([reason, text, action]: Words, notes: readonly string[] = []): Advice {
+  const remedy: Remedy = action ? { text, action } : { text }
+  return { reason, notes, remedy }
+}
+
+/** A value as JSON, shortened. Masks passwords first, because the cut could remove the `@` that marks one. */
+export function quoted(value: unknown): string {
+  const text = printable(stringify(value).slice(0, 100 * MAX_QUOTED))
+  return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED - 1).replace(/\p{Cs}$/u, '')}…` : text
+}
+
+/** Fulfils with where a message is, and with advice. Needs no codec, and changes nothing in the store. */
+export async function adviseOnMessage(
+  backend: Backend,
+  queue: string,
+  id: string,
+  options: AdviceOptions = {},
+): Promise<MessageAdvice> {
+  const [stored, message, { paused }, { retention }] = await onDriver(backend, queue, (driver) =>
+    Promise.all([driver.explain(id), driver.inspect?.(id), driver.stats(), driver.settings({})]),
+  )
+  const explanation =
+    stored.state === 'claimed' && stored.progress ? { ...stored, progress: storedJson(stored.progress) } : stored
+  const blockedBy = message?.state === 'ready' ? message.blockedBy : undefined
+  const context = { ...options, queue, id, key: message?.key, blockedBy, isPaused: paused, retention }
+  return { explanation, advice: adviceOf(describe(explanation, context), notesOn(explanation, context)), message }
+}
+
+function notesOn(explanation: Explanation, { key, blockedBy }: Context): string[] {
+  const blocker = blockedBy === undefined ? '' : ` The message ${shellWord(blockedBy)} holds that key.`
+  return [
+    key !== undefined && `Its key is ${shellWord(key)}.${blocker}`,
+    'lastError' in explanation && `Last error: ${firstLine(explanation.lastError ?? '')}`,
+    'hasFollowUp' in explanation &&
+      'A follow-up waits with a newer payload, and comes when this claim has ended. A cancel ends both.',
+  ].filter((note) => note !== false)
+}
+
+function describe(explanation: Explanation, context: Context): Words {
+  const { queue, id, key, isPaused, retention } = context
+  const resume = ['Resume the queue.', { verb: 'resume', queue }] as const
+  const retry = { verb: 'retry', queue, id } as const
+  switch (explanation.state) {
+    case 'paused':
+      if (isPaused) return ['is ready, but its queue is paused.', ...resume]
+      if (key === undefined) return ['is ready, but its key is paused.', 'Resume the key.']
+      return ['is ready, but its key is paused.', 'Resume the key.', { verb: 'resume', queue, key }]
+    case 'limited':
+      return describeLimit(explanation, context)
+    case 'ready':
+      return explanation.ahead === 0
+        ? ['is the next one to be delivered.', 'Start a consumer, or wait until one is free.']
+        : [`is number ${explanation.ahead + 1} in line.`, 'Wait, or let more consumers work.']
+    case 'delayed':
+      if (id.startsWith(FOLLOW_UP))
+        return [
+          `is a follow-up, and waits until the claim of ${shellWord(followedId(id))} has ended.`,
+          'Wait, or look at that claim.',
+          { verb: 'why', queue, id: followedId(id) },
+        ]
+      return isPaused
+        ? [`is delayed and due ${ago(explanation.dueAt)}, and its queue is paused.`, ...resume]
+        : [`is delayed and due ${ago(explanation.dueAt)}.`, 'Wait, or run it now.', retry]
+    case 'claimed':
+      if (explanation.cancelRequested) return [cancellingOf(explanation), 'Wait.']
+      return [holderOf(explanation, context), 'Wait. If its handler hangs, take it away and run it again.', retry]
+    case 'dead':
+      return [`died ${ago(explanation.endedAt)}: ${explanation.reason}`, 'Repair the cause, then bring it back.', retry]
+    case 'dead-elsewhere':
+      return [
+        `went to another queue as a dead letter ${ago(explanation.endedAt)}: ${explanation.reason}`,
+        `Look into the queue that deadLetter({ to }) names in your code. ${idUse(explanation.endedAt, retention)}`,
+      ]
+    case 'done':
+      return [
+        `was done ${ago(explanation.endedAt)}.`,
+        `Nothing is left to do. ${idUse(explanation.endedAt, retention)}`,
+      ]
+    case 'cancelled':
+      return [`was cancelled ${ago(explanation.endedAt)}.`, 'Enqueue it again if you need it.']
+    case 'expired':
+      return [
+        `expired ${ago(explanation.endedAt)}: no consumer claimed it in time.`,
+        'Start a consumer, and enqueue it again.',
+      ]
+    case 'unknown':
+      return ['is unknown: never enqueued, purged, or done so long ago that it is forgotten.', 'Check the id.']
+  }
+}
+
+const LIMITS: Readonly<Record<Limited['limit'], string>> = {
+  maxClaimed: 'as many messages are claimed as limits.maxClaimed allows',
+  perKey: 'its key has as many messages under way as perKey.concurrency allows',
+  rate: 'as many messages have started as the rate allows',
+  retryAfter: 'a handler has thrown a RetryAfter',
+}
+
+function describeLimit({ limit, until }: Limited, { queue, blockedBy }: Context): Words {
+  const reason = `is ready, but ${LIMITS[limit]}.${until === undefined ? '' : ` It can start ${ago(until)}.`}`
+  if (blockedBy !== undefined)
+    return [reason, 'Wait, or look at the message that holds its key.', { verb: 'why', queue, id: blockedBy }]
+  return [reason, limit === 'retryAfter' ? 'Wait.' : 'Wait, or change the limit.']
+}
+
+function holderOf({ consumer, claimedAt, leaseExpiresAt, progress }: Claimed, { hidesPayloads }: Context): string {
+  const shown = progress === undefined || hidesPayloads ? '' : ` Progress: ${quoted(progress)}.`
+  return (
+    `has been with ${consumer} for ${age(claimedAt)}.${shown} A live consumer renews the lease, for an hour by default. ` +
+    `If it is dead, the message comes back ${ago(leaseExpiresAt)}.`
+  )
+}
+
+function cancellingOf({ consumer, claimedAt, leaseExpiresAt }: Claimed): string {
+  return (
+    `has been with ${consumer} for ${age(claimedAt)}, and its cancel was requested. A live consumer gives its handler ` +
+    `graceMs to end. If it is dead, the message is cancelled ${ago(leaseExpiresAt)}.`
+  )
+}
+
+/** Says how long an enqueue with the id of a finished message is a duplicate. */
+function idUse(endedAt: number, { outcomesMs, maxOutcomes }: Retention): string {
+  return (
+    `Another enqueue with this id is a duplicate. The id is free again ${ago(endedAt + outcomesMs)}, ` +
+    `or when ${maxOutcomes} other messages have ended since.`
+  )
+}

@@ -1,0 +1,152 @@
+/**
+ * Says what a run waits for, and what to do. It follows each open step to its oldest open message or child run.
+ */
+import type { Backend, Explanation } from '../contract/driver.js'
+import type { Advice } from '../contract/finding.js'
+import { shellWord } from '../contract/safe-text.js'
+import type { RunStatus, StepStatus } from '../workflow/index.js'
+import { type AdviceOptions, adviceOf, adviseOnMessage, quoted, type Words } from './advice.js'
+import { onWorkflow } from './open.js'
+import { ago } from './words.js'
+
+/** A run may have a thousand open steps, undos or values. */
+const MAX_SHOWN = 10
+/** The most child runs that one advice reads, at all depths together. */
+const MAX_CHILDREN = 30
+
+export const START_A_WORKER = 'Start a worker of the workflow, or wait until one is free.'
+const AWAIT_THE_CHECK = 'Wait. The step fails when the run next checks its messages.'
+const OPEN_STATES: readonly Explanation['state'][] = ['ready', 'delayed', 'claimed', 'paused', 'limited']
+
+export interface RunAdvice {
+  readonly workflow: string
+  readonly id: string
+  /** `undefined` if there is no such run. */
+  readonly status: RunStatus | undefined
+  /** If the run waits for steps, the remedy is that of one of them. */
+  readonly advice: Advice
+  /** The first open steps. Empty if the run itself is the cause. */
+  readonly waits: readonly Wait[]
+}
+
+export interface Wait {
+  readonly step: string
+  /** Its reason follows the name of the step. Its notes describe `message` or `child`. */
+  readonly advice: Advice
+  readonly status: StepStatus
+  /** The oldest open message of the step. */
+  readonly message?: { readonly queue: string; readonly id: string; readonly explanation: Explanation }
+  /** The oldest open child run of the step. */
+  readonly child?: RunAdvice
+}
+
+interface Search extends AdviceOptions {
+  readonly backend: Backend
+  childrenLeft: number
+}
+
+/** Fulfils with the status of a run, and with advice. Needs no code of the workflow, and changes nothing in the store. */
+export function adviseOnRun(
+  backend: Backend,
+  workflow: string,
+  id: string,
+  options: AdviceOptions = {},
+): Promise<RunAdvice> {
+  return followRun({ ...options, backend, childrenLeft: MAX_CHILDREN }, workflow, id)
+}
+
+/** `Step ship`, `Undo refund` */
+export function titleOf({ name, isUndo }: Pick<StepStatus, 'name' | 'isUndo'>): string {
+  return `${isUndo ? 'Undo' : 'Step'} ${shellWord(name)}`
+}
+
+async function followRun(search: Search, workflow: string, id: string): Promise<RunAdvice> {
+  const status = await onWorkflow(search.backend, workflow, (opened) => opened.status(id))
+  const run = { workflow, id, status, waits: [] }
+  if (!status) {
+    const reason = 'is unknown: never started, or ended so long ago that it is forgotten.'
+    return { ...run, advice: adviceOf([reason, 'Check the id.']) }
+  }
+  const notes = notesOn(status)
+  const own = describeRun(workflow, status, search)
+  if (own) return { ...run, advice: adviceOf(own, notes) }
+  const open = status.steps.filter(({ isOver }) => !isOver)
+  const waits = await Promise.all(open.slice(0, MAX_SHOWN).map((step) => followStep(search, workflow, id, step)))
+  const { remedy } = ((waits.find(({ advice }) => advice.remedy.action) ?? waits[0]) as Wait).advice
+  const steps = open.length === 1 ? 'one step' : `${open.length} steps`
+  return { ...run, advice: { reason: `is ${status.state}, and waits for ${steps}.`, notes, remedy }, waits }
+}
+
+function notesOn({ undoReasons, unusedValues }: RunStatus): string[] {
+  const undos = Object.entries(undoReasons).slice(0, MAX_SHOWN)
+  const notes = undos.map(([name, reason]) => `Undo ${shellWord(name)} failed: ${reason}`)
+  if (unusedValues.length === 0) return notes
+  return [...notes, `It has values that it has not waited for. Check their names: ${listOf(unusedValues)}`]
+}
+
+function listOf(names: readonly string[]): string {
+  return names.slice(0, MAX_SHOWN).map(shellWord).join(', ') + (names.length > MAX_SHOWN ? ', …' : '')
+}
+
+/** `undefined` if the run waits for its steps. */
+function describeRun(workflow: string, status: RunStatus, { hidesPayloads }: Search): Words | undefined {
+  const { id, end, endedAt = 0, blocked, startedAt, steps, undoFailed } = status
+  if (end?.state === 'done') {
+    const result = hidesPayloads ? '' : ` Result: ${quoted(end.result ?? null)}`
+    return [`was done ${ago(endedAt)}.${result}`, 'Nothing is left to do.']
+  }
+  if (end) {
+    const undos = listOf(undoFailed)
+    return [
+      `${end.state === 'failed' ? 'failed' : 'was cancelled'} ${ago(endedAt)}: ${end.reason}`,
+      undos ? `Check whether the work of these undos is done: ${undos}` : 'Start it with a new id if you need it.',
+    ]
+  }
+  if (status.isCancelPending) return ['has a cancel, but no worker has seen it yet.', START_A_WORKER]
+  if (blocked) {
+    const retry =
+      blocked.retryAt > Date.now() ? `A worker tries again ${ago(blocked.retryAt)}` : 'The next free worker tries again'
+    const cancel = { verb: 'cancel-run', workflow, id } as const
+    return [`cannot go on: ${blocked.error}`, `${retry}. Repair the cause, or cancel the run.`, cancel]
+  }
+  if (startedAt === undefined) return ['has not begun.', START_A_WORKER]
+  return steps.every(({ isOver }) => isOver) ? ['is ready for its next step.', START_A_WORKER] : undefined
+}
+
+async function followStep(search: Search, workflow: string, run: string, status: StepStatus): Promise<Wait> {
+  const { name: step, kind, queue = '', openId: id, ended, total } = status
+  if (id === undefined) return { step, status, advice: adviceOf(describeStep(workflow, run, status)) }
+  const reason = `waits for ${kind} ${shellWord(queue)}${total > 1 ? `: ${ended} of ${total} have ended` : ''}.`
+  if (kind === 'queue') {
+    const { explanation, advice } = await adviseOnMessage(search.backend, queue, id, search)
+    const notes = [`Its oldest open message ${advice.reason}`, ...advice.notes]
+    const remedy = OPEN_STATES.includes(explanation.state) ? advice.remedy : { text: AWAIT_THE_CHECK }
+    return { step, status, advice: { reason, notes, remedy }, message: { queue, id, explanation } }
+  }
+  if (search.childrenLeft-- <= 0) {
+    const words: Words = [reason, 'Look at its oldest open run.', { verb: 'why-run', workflow: queue, id }]
+    return { step, status, advice: adviceOf(words) }
+  }
+  const child = await followRun(search, queue, id)
+  const cause = child.waits.find(({ advice }) => advice.remedy === child.advice.remedy)
+  const causes = cause ? [`${titleOf(cause.status)} ${cause.advice.reason}`, ...cause.advice.notes] : []
+  const notes = [`Run ${shellWord(id)} ${child.advice.reason}`, ...causes, ...child.advice.notes]
+  return { step, status, advice: { reason, notes, remedy: child.advice.remedy }, child }
+}
+
+/** For a step without an open message. */
+function describeStep(workflow: string, id: string, step: StepStatus): Words {
+  const { kind, name, queue = '', until, sent, total, isValuePending } = step
+  if (isValuePending) return ['has a value, but no worker has seen it yet.', START_A_WORKER]
+  if (until !== undefined && until <= Date.now()) return [`was over ${ago(until)}.`, START_A_WORKER]
+  if (kind === 'sleep') return [`sleeps, and ends ${ago(until ?? 0)}.`, 'Wait.']
+  if (kind === 'wait') {
+    const timeout = until === undefined ? '' : `, and times out ${ago(until)}`
+    return [`waits for a value${timeout}.`, 'Send the value.', { verb: 'send', workflow, id, name }]
+  }
+  if (sent === total) return ['has ended, but the run has not counted that yet.', START_A_WORKER]
+  return [
+    `has sent ${sent} of ${total} messages to ${shellWord(queue)}.`,
+    'Make room there, or start a worker of the workflow.',
+  ]
+}

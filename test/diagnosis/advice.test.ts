@@ -1,0 +1,67 @@
+import { bytes, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { expect, it, onTestFinished } from 'vitest'
+import { adviseOnMessage } from '../../src/diagnosis/advice.js'
+
+function open(options = {}) {
+  const backend = memoryBackend()
+  const queue = new Queue('orders', { ...options, backend, consumer: 'worker 7' })
+  onTestFinished(async () => void (await queue.close({ graceMs: 0 })))
+  const adviceOn = async (id: string, more = {}) => (await adviseOnMessage(backend, 'orders', id, more)).advice
+  return { backend, queue, adviceOn }
+}
+
+it('offers a retry for a claimed, a delayed and a dead message', async () => {
+  const { queue, adviceOn } = open()
+  await queue.enqueueAll(['dead', 'claimed'].map((id) => ({ id, payload: id })))
+  await queue.enqueue('x', { id: 'delayed', delayMs: 3_600_000 })
+  await (await queue.tryReceive())?.deadLetter('no paper')
+  await queue.tryReceive()
+  for (const id of ['dead', 'claimed', 'delayed'])
+    expect((await adviceOn(id)).remedy.action).toEqual({ verb: 'retry', queue: 'orders', id })
+  expect((await adviceOn('dead')).reason).toMatch(/^died .* ago: no paper$/)
+})
+
+it('offers no action for a message that waits its turn, has ended or is unknown', async () => {
+  const { queue, adviceOn } = open()
+  await queue.enqueueAll(['done', 'cancelled', 'first', 'second'].map((id) => ({ id, payload: id })))
+  await (await queue.tryReceive())?.ack()
+  await queue.cancel('cancelled')
+  const all = await Promise.all(['done', 'cancelled', 'first', 'second', 'typo'].map((id) => adviceOn(id)))
+  expect(all.filter(({ remedy }) => remedy.action)).toEqual([])
+  expect(all.map(({ reason }) => reason.split(' ', 3).join(' ').replace(/ \d$/, ''))).toEqual([
+    'was done',
+    'was cancelled',
+    'is the next',
+    'is number',
+    'is unknown: never',
+  ])
+})
+
+it('offers to resume a paused queue', async () => {
+  const { queue, adviceOn } = open()
+  await queue.enqueue('a', { id: 'a' })
+  await queue.pause()
+  expect((await adviceOn('a')).remedy).toEqual({
+    text: 'Resume the queue.',
+    action: { verb: 'resume', queue: 'orders' },
+  })
+})
+
+it('quotes the progress, unless it must hide payloads', async () => {
+  const { queue, adviceOn } = open()
+  await queue.enqueue('a', { id: 'a' })
+  const delivery = await queue.tryReceive()
+  delivery?.progress({ card: '4111', rest: 'x'.repeat(1_000) })
+  await delivery?.extend(60_000)
+  expect((await adviceOn('a')).reason).toMatch(/^has been with worker 7 .* Progress: {"card":"4111".{0,200}…\./)
+  expect((await adviceOn('a', { hidesPayloads: true })).reason).not.toContain('4111')
+})
+
+it('needs no codec, and creates no queue', async () => {
+  const { backend, queue, adviceOn } = open({ codec: { ...bytes(), name: 'ours' } })
+  await queue.enqueue(Buffer.of(1), { id: 'a' })
+  expect((await adviceOn('a')).reason).toBe('is the next one to be delivered.')
+  await adviseOnMessage(backend, 'oders', 'a')
+  expect(await backend.queues()).toEqual(['orders'])
+})

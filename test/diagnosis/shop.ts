@@ -1,0 +1,35 @@
+import type { Backend } from 'millrace'
+import { Task, Workflow, type WorkflowOptions } from 'millrace/workflow'
+import { onTestFinished } from 'vitest'
+
+/** A workflow whose input says what a run does. The queue `ship` has no worker. */
+export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
+  const ship = new Task<number>('ship', { backend })
+  const parcel = new Workflow<number>('parcel', { backend })
+  const order = new Workflow<string>('order', { ...options, backend })
+  const stopped = new AbortController()
+  const sink = { signal: stopped.signal, onFailure: () => {} }
+  const code = { isBroken: true }
+  const working = [
+    parcel.work((run, number) => run.step('ship', ship, number), sink),
+    order.work(async (run, kind) => {
+      if (kind === 'fail') throw new Error('no stock\nat all')
+      if (kind === 'block' && code.isBroken) await new Promise(() => {})
+      if (kind === 'sleep') await run.sleep('a day', 86_400_000)
+      if (kind === 'wait') await run.waitFor('approval')
+      if (kind === 'wait a while') await run.waitFor('approval', { timeoutMs: 3 * 86_400_000 })
+      if (kind === 'ship') await run.map('ship', ship, [1, 2])
+      if (kind === 'parcels') await run.map('parcels', parcel, [1, 2])
+      return kind
+    }, sink),
+  ]
+  async function stop() {
+    stopped.abort()
+    await Promise.all(working)
+  }
+  onTestFinished(async () => {
+    await stop()
+    await ship.close({ graceMs: 0 })
+  })
+  return { ship, order, code, stop }
+}

@@ -279,7 +279,7 @@ export type Hint =
   | { readonly kind: 'ready' }
   /** A delay, a lease, a time to live or a rest ends in so many milliseconds. */
   | { readonly kind: 'due'; readonly inMs: number }
-  /** Somebody has cancelled a claimed message. */
+  /** A claimed message was cancelled, or a retry has ended its claim. */
   | { readonly kind: 'cancel'; readonly id: string }
   /** A request has ended, or a message whose outcome was read with `watch`. `result` saves the requester a read. */
   | { readonly kind: 'outcome'; readonly id: string; readonly result?: Uint8Array }
@@ -304,7 +304,7 @@ export type CancelReply = 'cancelled' | 'cancelling' | 'finished' | 'unknown'
  * - `'promoted'`: it was delayed, and has lost its delay.
  * - `'requeued'`: it was a dead letter, and begins anew with attempt 1.
  * - `'reclaimed'`: it was claimed. That claim is over, and no attempt is counted.
- * - `'finished'`: it has ended, or ends because of a cancel.
+ * - `'finished'`: it has ended, or ends now because it was cancelled, or a consumer takes it at most once.
  * - `'unknown'`: the queue has no such message.
  */
 export type RetryReply = 'ready' | 'promoted' | 'requeued' | 'reclaimed' | 'finished' | 'unknown'
@@ -366,11 +366,11 @@ export interface QueueDriver {
   resume(key?: string): Promise<void>
   /** Also deletes the outcome of a request that has ended. */
   cancel(id: string, token: RequestToken): Promise<CancelReply>
-  /** Makes one message ready now, in one atomic step. */
+  /** Makes one message ready now, in one atomic step. A `cancel` hint follows if that ends a claim. */
   retry?(id: string, token: RequestToken): Promise<RetryReply>
   /** Answers a message that is waiting, claimed or dead, with all that the store keeps of it. */
   inspect?(id: string): Promise<InspectedMessage | undefined>
-  /** Answers the newest dead letters, `limit` at most, newest first. */
+  /** Answers the newest dead letters, newest first: `limit` at most, and no more bytes than a page has. */
   lastDeadLetters?(limit: number): Promise<readonly StoredDeadLetter[]>
   /** Answers the bytes that count towards `limits.maxBytes`. */
   usedBytes?(): Promise<number>

@@ -224,7 +224,7 @@ export class CancelledError extends MillraceError {
 
 const LEASE_LOST = {
   expired: 'it was not renewed in time',
-  taken: 'the message was purged, or another consumer claimed it',
+  taken: 'a retry took the message away, it was purged, or another consumer claimed it',
   capped: 'its handler ran for maxLeaseMs without calling delivery.progress()',
 }
 

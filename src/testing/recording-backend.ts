@@ -110,8 +110,8 @@ export class ClaimRecord {
     this.onChange?.()
   }
 
-  /** Ends the claims of purged messages, which the store does not list any more. */
-  purged(left: readonly { readonly id: string }[]): void {
+  /** Ends the claims that the store does not list any more, after a purge or a retry. */
+  keepOnly(left: readonly { readonly id: string }[]): void {
     const listed = new Set(left.map(({ id }) => id))
     for (const id of [...this.#live.keys()]) if (!listed.has(id)) this.#end(id)
     this.changed()
@@ -151,6 +151,7 @@ export function recordingBackend(
   latencies: Latencies = {},
 ): Backend {
   const made = new Map<Verb, number>()
+  const claimedIn = (queue: string) => store.inspect(queue).messages.filter(({ state }) => state === 'claimed')
   const open = (queue: string, owner: BackendOwner) => {
     const notes: Notes = {
       enqueue: () => record.changed(),
@@ -161,7 +162,8 @@ export function recordingBackend(
       renew: (results, renewals) => {
         for (const [index, renewal] of renewals.entries()) record.renewed(renewal, results[index] as RenewResult)
       },
-      purge: () => record.purged(store.inspect(queue).messages),
+      purge: () => record.keepOnly(claimedIn(queue)),
+      retry: () => record.keepOnly(claimedIn(queue)),
     }
     const call: Call = (verb, run, request) => {
       const nth = made.get(verb) ?? 0

@@ -22,6 +22,7 @@ import * as administration from '../lifecycle/administration.js'
 import { claim, renew } from '../lifecycle/claiming.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
+import { retry } from '../lifecycle/retrying.js'
 import { settle, settleAll } from '../lifecycle/settling.js'
 import { nextDueOf, runStep, UPKEEP_LIMIT } from '../lifecycle/upkeep.js'
 import { type BaseBackend, BaseDriver } from './base-backend.js'
@@ -123,6 +124,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#read((queue) => administration.listDeadLetters(queue, page))
   }
 
+  lastDeadLetters(limit: number) {
+    return this.#read((queue) => administration.lastDeadLetters(queue, limit))
+  }
+
   requeueDead(ids: readonly string[], token: RequestToken) {
     return this.#once(token, (queue) => administration.requeueDead(queue, ids))
   }
@@ -155,6 +160,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#once(token, (queue) => administration.cancel(queue, id))
   }
 
+  retry(id: string, token: RequestToken) {
+    return this.#once(token, (queue) => retry(queue, id))
+  }
+
   async outcome(id: string, watch: boolean) {
     const watched = this.runner.watchedIn(this.queue)
     // Add the id before reading the outcome. Otherwise the message could end in between, without a hint.
@@ -167,6 +176,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   explain(id: string) {
     return this.#read((queue) => administration.explain(queue, id))
+  }
+
+  inspect(id: string) {
+    return this.#read((queue) => administration.inspect(queue, id))
   }
 
   read(ids: readonly string[]) {

@@ -155,6 +155,10 @@ export class EtcdQueue extends QueueStore {
     })
   }
 
+  lastDead(limit: number): readonly Message[] {
+    return this.#messages.lastDead(Math.min(limit, this.numbers.dead), this.numbers.deaths)
+  }
+
   countAhead(message: Message): number {
     return this.#messages.countAhead(message)
   }

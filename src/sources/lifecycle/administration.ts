@@ -9,6 +9,7 @@ import { isTransient, keyWithoutLine } from '../../contract/checks.js'
 import type {
   CancelReply,
   Explanation,
+  InspectedMessage,
   Page,
   Paged,
   PurgeState,
@@ -23,7 +24,7 @@ import { isGroup, isRequest, topicOf } from '../../contract/names.js'
 import { checkRoom, dropOldest } from './enqueueing.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue } from './gate.js'
-import { changeLine, holdOnLine } from './lines.js'
+import { changeLine, holdOnLine, roleOf } from './lines.js'
 import { type ClaimRecord, type Ending, type Message, NEVER } from './message.js'
 import { TOTALS } from './numbers.js'
 import { type Listed, positionIn } from './order.js'
@@ -31,6 +32,8 @@ import type { QueueStore } from './queue-store.js'
 
 /** A page ends before this size, but has at least one message. */
 const PAGE_BYTES = 8 * 1024 * 1024
+/** No store finds claimed and delayed messages by their key. So the search for one that blocks a key ends after so many. */
+export const MAX_SEARCHED = 1_000
 
 /** Stores the settings that the queue does not have yet. */
 export function proposeSettings(queue: QueueStore, proposed: Partial<SharedSettings>): SharedSettings {
@@ -193,20 +196,50 @@ export function requeueDead(queue: QueueStore, ids: readonly string[]): boolean[
 }
 
 export function listMessages(queue: QueueStore, state: StoredMessage['state'], page: Page): Paged<StoredMessage> {
-  return pageOf(queue, state, page, (message) => ({
+  return pageOf(queue, state, page, storedMessage)
+}
+
+export function listDeadLetters(queue: QueueStore, page: Page): Paged<StoredDeadLetter> {
+  return pageOf(queue, 'dead', page, storedDeadLetter)
+}
+
+/** The newest dead letters, as many as fit into a page. */
+export function lastDeadLetters(queue: QueueStore, limit: number): StoredDeadLetter[] {
+  const letters = queue.lastDead(limit)
+  return firstPage(letters, limit).map((letter) => ({ ...storedDeadLetter(letter), bytes: queue.payloadOf(letter) }))
+}
+
+export function inspect(queue: QueueStore, id: string): InspectedMessage | undefined {
+  const message = queue.read(id)
+  if (!message || (message.ending && message.state !== 'dead')) return undefined
+  const bytes = queue.payloadOf(message)
+  if (message.state === 'dead') return { ...storedDeadLetter(message), bytes, state: 'dead' }
+  const blocker = blockerOf(queue, message)
+  return { ...storedMessage(message), bytes, errors: message.errors, ...(blocker && { blockedBy: blocker.id }) }
+}
+
+/** The oldest claim of a ready message's key, or else its next retry, if the key has no room for another message. */
+function blockerOf(queue: QueueStore, { state, key }: Message): Message | undefined {
+  const line = state === 'ready' && key !== undefined ? queue.lines?.read(key) : undefined
+  if (!line || holdOnLine(queue, line)?.limit !== 'perKey') return undefined
+  const others = queue.list(line.claimed > 0 ? 'claimed' : 'delayed', MAX_SEARCHED, undefined, 0)
+  return others.find((other) => other.key === key && roleOf(other))
+}
+
+function storedMessage(message: Message): StoredMessage {
+  const state = message.state as StoredMessage['state']
+  return {
     ...shown(message),
     state,
     ...triesOf(message),
     ...(state === 'delayed' && { dueAt: message.dueAt }),
     ...(message.claim && holderOf(message, message.claim)),
-  }))
+  }
 }
 
-export function listDeadLetters(queue: QueueStore, page: Page): Paged<StoredDeadLetter> {
-  return pageOf(queue, 'dead', page, (message) => {
-    const { reason = '', attempts = 0, at: deadAt = 0 } = message.ending ?? {}
-    return { ...shown(message), reason, attempts, deadAt, errors: message.errors }
-  })
+function storedDeadLetter(message: Message): StoredDeadLetter {
+  const { reason = '', attempts = 0, at: deadAt = 0 } = message.ending ?? {}
+  return { ...shown(message), reason, attempts, deadAt, errors: message.errors }
 }
 
 function triesOf({ attempt, errors }: Message) {
@@ -230,15 +263,19 @@ function pageOf<T>(queue: QueueStore, state: Listed, page: Page, show: (message:
   const first = state === 'delayed' && page.dueFrom !== undefined ? [page.dueFrom, 0] : undefined
   const after = page.after === undefined ? first : positionOf(page.after)
   const messages = queue.list(state, page.limit + 1, after, PAGE_BYTES + 1)
+  const items = firstPage(messages, page.limit)
+  if (items.length === messages.length) return { items: items.map(show) }
+  const last = items.at(-1) as Message
+  return { items: items.map(show), next: positionIn(state, last).join(':') }
+}
+
+function firstPage(messages: readonly Message[], limit: number): readonly Message[] {
   let bytes = 0
   const tooMuch = messages.findIndex((message, index) => {
     bytes += message.size
-    return index === page.limit || (index > 0 && bytes > PAGE_BYTES)
+    return index === limit || (index > 0 && bytes > PAGE_BYTES)
   })
-  if (tooMuch === -1) return { items: messages.map(show) }
-  const items = messages.slice(0, tooMuch)
-  const last = items.at(-1) as Message
-  return { items: items.map(show), next: positionIn(state, last).join(':') }
+  return tooMuch === -1 ? messages : messages.slice(0, tooMuch)
 }
 
 function positionOf(cursor: string): number[] {

@@ -6,7 +6,7 @@ export interface News {
   isReady: boolean
   /** The earliest `dueAt` that this step has set. */
   dueAt: number
-  /** Ids of claimed messages whose cancel was requested. */
+  /** Ids of claimed messages whose cancel was requested, or whose claim a retry has ended. */
   cancelled: string[]
   /** Ids of messages that ended or became dead letters. */
   ended: string[]

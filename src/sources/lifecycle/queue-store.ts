@@ -16,6 +16,7 @@
  *   settling.ts        acks, requeues, dead-letters and releases claimed messages
  *   upkeep.ts          ends delays, leases and times to live
  *   administration.ts  answers questions about a queue, cancels, purges, and handles dead letters
+ *   retrying.ts        makes a delayed, claimed or dead message ready now
  */
 import { checkSettings } from '../../contract/checks.js'
 import type { NewMessage, SettleCommand, SharedSettings } from '../../contract/driver.js'
@@ -71,6 +72,8 @@ export abstract class QueueStore {
    * out the payloads of those that begin at `maxBytes` or later.
    */
   abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
+  /** The newest dead letters, newest first. A store may leave out their payloads. */
+  abstract lastDead(limit: number): readonly Message[]
   /** How many ready messages come before a ready one. */
   abstract countAhead(message: Message): number
   /** The ready message that arrived first, whatever its priority. */

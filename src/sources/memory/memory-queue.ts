@@ -122,6 +122,10 @@ export class MemoryQueue extends QueueStore {
     return (isBehind ? claimed.filter(isBehind) : claimed).sort(byFence).slice(0, limit)
   }
 
+  lastDead(limit: number): readonly Message[] {
+    return this.#lists.dead.fromEnd(limit)
+  }
+
   countAhead(message: Message): number {
     return this.lines?.countAhead(message) ?? this.#lists.ready.countBefore(message)
   }

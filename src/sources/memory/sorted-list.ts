@@ -69,6 +69,15 @@ export class SortedList<T> {
     return found
   }
 
+  /** The last items, the very last one first. */
+  fromEnd(limit: number): T[] {
+    this.#compact()
+    const found: T[] = []
+    for (let index = this.#chunks.length - 1; index >= 0 && found.length < limit; index -= 1)
+      found.push(...(this.#chunks[index] as T[]).toReversed())
+    return found.slice(0, limit)
+  }
+
   /** How many items come before one that is in the list. */
   countBefore(item: T): number {
     const index = this.#chunkOf(item)

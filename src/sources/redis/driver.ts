@@ -9,6 +9,7 @@ import type {
   QueueDriver,
   Renewal,
   RequestToken,
+  RetryReply,
   SettleCommand,
   SettleResult,
   SettleState,
@@ -117,6 +118,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...requests.list('list_dead_letters', page), decode, messages: page.limit })
   }
 
+  lastDeadLetters(limit: number) {
+    const decode = (reply: Reply) => listings.pageIn(reply, listings.storedDeadLetter).items
+    return this.#request({ ...named('last_dead_letters', { limit: whole(limit) }), decode, messages: limit })
+  }
+
   requeueDead(ids: readonly string[], token: RequestToken) {
     return this.#changeDead('requeue_dead', ids, token)
   }
@@ -142,12 +148,20 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...named('cancel', { id }), decode: (reply) => textIn(reply) as CancelReply, token })
   }
 
+  retry(id: string, token: RequestToken) {
+    return this.#request({ ...named('retry', { id }), decode: (reply) => textIn(reply) as RetryReply, token })
+  }
+
   outcome(id: string, watch: boolean) {
     return this.#request({ ...named('outcome_of', { id, watch }), decode: replies.storedOutcome })
   }
 
   explain(id: string) {
     return this.#request({ ...named('explain', { id }), decode: listings.explanationIn })
+  }
+
+  inspect(id: string) {
+    return this.#request({ ...named('inspect', { id }), decode: listings.inspectedIn })
   }
 
   read(ids: readonly string[]) {

@@ -26,8 +26,10 @@ const POLL_MS = 20
 /** How many watched messages one poll reads. The next poll reads the others. */
 const MOST_CHECKED = 500
 
+/** The claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
-  WHERE queue = ? AND state = 2 AND dueAt IS NOT NULL AND isCancelRequested = 1`
+  WHERE queue = ? AND state = 2 AND dueAt IS NOT NULL AND isCancelRequested = 1
+  UNION ALL SELECT id FROM millrace_reclaims WHERE queue = ? AND cancels > ?`
 const PENDING = 'SELECT 1 FROM millrace_messages WHERE queue = ? AND id = ? AND state < 3'
 
 interface Board extends HintBoard {
@@ -128,10 +130,10 @@ export class Hints {
     const { seen } = board
     board.seen = row
     const isCancelled = row.cancels !== seen?.cancels
-    const cancelled = isCancelled ? (statements.of(CANCELLED_CLAIMS).all(row.id) as { id: string }[]) : []
+    const cancelled = isCancelled ? statements.rows(CANCELLED_CLAIMS, row.id, row.id, seen?.cancels ?? 0) : []
     if (!seen || endingsIn(row) !== endingsIn(seen)) board.unchecked = board.watched.size
     const isReady = row.wakes !== seen?.wakes || row.generation !== seen.generation
-    const news = { isReady, cancelled: cancelled.map(({ id }) => id) }
+    const news = { isReady, cancelled: cancelled.map(([id]) => id as string) }
     board.publish({ ...news, dueAt: NEVER, ended: [] }, 0)
   }
 

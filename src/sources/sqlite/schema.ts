@@ -118,6 +118,12 @@ CREATE INDEX millrace_due_lines ON millrace_lines (queue, dueAt) WHERE dueAt IS 
  */
 export const ADDITIONS: readonly string[] = [
   'ALTER TABLE millrace_queues ADD COLUMN followUpsDueAt INTEGER NOT NULL DEFAULT 0',
+  `CREATE TABLE millrace_reclaims (
+  queue INTEGER NOT NULL,
+  cancels INTEGER NOT NULL,
+  id TEXT NOT NULL,
+  PRIMARY KEY (queue, cancels, id)
+) STRICT, WITHOUT ROWID`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

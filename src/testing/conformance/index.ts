@@ -3,11 +3,13 @@ import { deadLetterChanges } from './administration/dead-letter-changes.js'
 import { deadLetters } from './administration/dead-letters.js'
 import { depths } from './administration/depths.js'
 import { explaining } from './administration/explaining.js'
+import { inspecting } from './administration/inspecting.js'
 import { listing } from './administration/listing.js'
 import { messageCancel } from './administration/message-cancel.js'
 import { outcomes } from './administration/outcomes.js'
 import { pausing } from './administration/pausing.js'
 import { purging } from './administration/purging.js'
+import { retrying } from './administration/retrying.js'
 import { settings } from './administration/settings.js'
 import { atMostOnce } from './consumers/at-most-once.js'
 import { batches } from './consumers/batches.js'
@@ -99,6 +101,7 @@ const CONCERNS: readonly Concern[] = [
   closingTogether,
   pausing,
   messageCancel,
+  retrying,
   outcomes,
   payloads,
   purging,
@@ -121,6 +124,7 @@ const CONCERNS: readonly Concern[] = [
   replies,
   listing,
   explaining,
+  inspecting,
   endings,
   composedFlows,
   handOvers,

@@ -1,11 +1,11 @@
 /**
  * How the conformance suite registers its tests, and the bench that each test gets.
  */
-import type { Backend, DriverFeatures } from '../../contract/driver.js'
+import type { Backend, DriverFeatures, QueueDriver } from '../../contract/driver.js'
 import type { QueueOptions } from '../../contract/queue.js'
 import { Queue } from '../../queue.js'
 import { Topic } from '../../topic.js'
-import { type FaultyBackend, faultyBackend, type InjectedFault } from '../faulty-backend.js'
+import { type FaultyBackend, faultyBackend, type InjectedFault, type Verb } from '../faulty-backend.js'
 
 /** The two functions of a test runner that the suite needs. Those of vitest, jest, mocha and node:test all fit. */
 export interface TestRunner {
@@ -59,11 +59,13 @@ export interface Bench {
   leftovers<T>(queue: Queue<T>): Promise<readonly string[] | undefined>
 }
 
-/** A condition on the features of a backend. */
+/** A condition on the features of a backend, or on the verbs of its driver. */
 export interface Need {
   /** Goes on from "only for a backend", as the reason of a skip. */
   readonly text: string
   isMet(features: DriverFeatures): boolean
+  /** An optional verb. Only a running test can see whether the driver has it. */
+  readonly verb?: Verb
 }
 
 export function having(flag: keyof DriverFeatures): Need {
@@ -72,6 +74,10 @@ export function having(flag: keyof DriverFeatures): Need {
 
 export function lacking(flag: keyof DriverFeatures): Need {
   return { text: `without ${flag}`, isMet: (features) => !features[flag] }
+}
+
+export function havingVerb(verb: Verb): Need {
+  return { text: `whose driver has ${verb}`, isMet: () => true, verb }
 }
 
 /** A test of the suite. */
@@ -118,7 +124,7 @@ function register(options: ConformanceOptions, entry: Scenario, needs: readonly 
   // The test declares no parameter. Otherwise jest and mocha would wait for it to call `done`.
   async function test(this: unknown): Promise<void> {
     const bench = new OpenBench(await options.backend(), options, isConcurrent)
-    const unmet = unmetBy(bench.features)
+    const unmet = unmetBy(bench.features) ?? needs.find((need) => need?.verb && !bench.hasVerb(need.verb))
     try {
       if (!unmet) return await entry.body(bench)
     } finally {
@@ -148,6 +154,7 @@ let names = 0
 class OpenBench implements Bench {
   readonly backend: FaultyBackend
   private readonly queues: Pick<Queue, 'close'>[] = []
+  private readonly drivers: QueueDriver[] = []
   private readonly others: Backend[] = []
   private readonly faults: InjectedFault[] = []
 
@@ -161,6 +168,12 @@ class OpenBench implements Bench {
 
   get features(): DriverFeatures {
     return this.inner.features
+  }
+
+  hasVerb(verb: Verb): boolean {
+    const driver = this.inner.open('conformance', { close: () => driver.close() })
+    this.drivers.push(driver)
+    return driver[verb] !== undefined
   }
 
   queue<T = string>(options: Partial<QueueOptions<T>> = {}): Queue<T> {
@@ -191,6 +204,7 @@ class OpenBench implements Bench {
       fault.release()
     }
     await Promise.all(this.queues.map((queue) => queue.close({ graceMs: 0 })))
+    for (const driver of this.drivers) await driver.close()
     for (const backend of [...this.others, this.inner]) await backend.close()
   }
 

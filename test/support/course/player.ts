@@ -96,6 +96,8 @@ export class Player {
       otherReady: pages((page) => this.#other.list('ready', page)),
       ...Object.fromEntries(IDS.map((id) => [`outcome of ${id}`, driver.outcome(id, false)])),
       ...Object.fromEntries(IDS.map((id) => [`why ${id} waits`, driver.explain(id)])),
+      ...Object.fromEntries(IDS.map((id) => [`all of ${id}`, driver.inspect?.(id)])),
+      lastDead: driver.lastDeadLetters?.(2),
       payloads: driver.read(IDS),
     }
     const seen = await Promise.all(Object.values<Promise<unknown>>(views))

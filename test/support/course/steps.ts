@@ -11,6 +11,7 @@ import {
   type SettleCommand,
   type SharedSettings,
 } from '../../../src/contract/driver.js'
+import { followUpId } from '../../../src/contract/names.js'
 import { IDS, type Player, TOPIC } from './player.js'
 
 export interface Step {
@@ -145,6 +146,9 @@ const renew = step('renew', renewal, (player, { back: from, progress }, by) => {
 const cancel = step('cancel', id, (player, chosen, by) =>
   player.change(by, (driver, token) => driver.cancel(chosen, token)),
 )
+const retry = step('retry', fc.oneof({ weight: 8, arbitrary: id }, id.map(followUpId)), (player, chosen, by) =>
+  player.change(by, async (driver, token) => driver.retry?.(chosen, token)),
+)
 const states = fc.uniqueArray(fc.constantFrom('ready', 'delayed', 'claimed', 'dead'), { minLength: 1 })
 const purge = step('purge', states, (player, chosen, by) =>
   player.change(by, (driver, token) => driver.purge(chosen, 1_000, token)),
@@ -198,6 +202,7 @@ const COMMON: fc.WeightedArbitrary<Step>[] = [
   { weight: 8, arbitrary: settle },
   { weight: 2, arbitrary: renew },
   { weight: 2, arbitrary: cancel },
+  { weight: 4, arbitrary: retry },
   { weight: 1, arbitrary: purge },
   { weight: 2, arbitrary: requeueDead },
   { weight: 1, arbitrary: purgeDead },

@@ -24,6 +24,7 @@ import {
 
 const MOST_PRIORITIES = 64
 const DUE_AT_ONCE = 200
+const DEAD_AT_ONCE = 64
 /** The first read of a long queue spans about so many rows. If they are not there, each further read spans `WIDER` times more. */
 const SPANNED_ROWS = 256
 const WIDER = 8
@@ -72,6 +73,30 @@ export class Messages {
     const rows = this.plan.range(start, end, limit, this.#whereabouts(after ? start : this.#storedFront, limit))
     if (!after && rows[0]) this.front = rows[0].key
     return this.#messagesOf(rows)
+  }
+
+  /**
+   * The newest dead letters, without separate payloads. To read a range backwards, etcd would load all of it. So this reads
+   * spans of numbers, back from the last death. A span grows across the gaps that purges have left, and shrinks where it is crowded.
+   */
+  lastDead(count: number, deaths: number): Message[] {
+    const rows: KeyValue[] = []
+    // A round number keeps the spans the same while messages die. Otherwise each conflict would need new reads.
+    let last = Math.ceil(deaths / DEAD_AT_ONCE) * DEAD_AT_ONCE
+    for (let span = DEAD_AT_ONCE; rows.length < count && last > 0; ) {
+      const before = Math.max(0, last - span)
+      // The plan knows a range by its start. So the start names the end too, and stands between two rows.
+      const start = `${this.keys.row('dead', [before])} to ${last}`
+      const found = this.plan.range(start, this.keys.row('dead', [last + 1]), DEAD_AT_ONCE + 1)
+      if (!this.plan.isComplete) return []
+      if (found.length > DEAD_AT_ONCE) span /= 2
+      else {
+        rows.push(...found.toReversed())
+        last = before
+        if (found.length <= DEAD_AT_ONCE / 2) span *= 2
+      }
+    }
+    return this.#recordsOf(rows.slice(0, count))
   }
 
   /** Lets the transaction read the next ready messages, if the plan leaves fewer than `count` known. */
@@ -191,11 +216,14 @@ export class Messages {
   }
 
   #messagesOf(rows: readonly KeyValue[]): Message[] {
+    return this.#recordsOf(rows).map((message) => this.withPayload(message))
+  }
+
+  #recordsOf(rows: readonly KeyValue[]): Message[] {
     return rows.flatMap(({ value }) => {
       const row = decodeMessage(value)
       if (isCopy(row)) this.plan.addKnown(this.keys.message(row.id), value)
-      const message = isCopy(row) ? row : this.read(row.id)
-      return message ? [this.withPayload(message)] : []
+      return isCopy(row) ? row : (this.read(row.id) ?? [])
     })
   }
 }

@@ -1,7 +1,14 @@
 /**
  * Decodes the replies of `lua/store/listings.lua`.
  */
-import type { ClaimLimit, Explanation, Paged, StoredDeadLetter, StoredMessage } from '../../../contract/driver.js'
+import type {
+  ClaimLimit,
+  Explanation,
+  InspectedMessage,
+  Paged,
+  StoredDeadLetter,
+  StoredMessage,
+} from '../../../contract/driver.js'
 import { recordIn } from './records.js'
 import { hexOf } from './tokens.js'
 import { arrayIn, bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
@@ -56,6 +63,16 @@ export function storedDeadLetter(item: Fields): StoredDeadLetter {
     deadAt: numberIn(deadAt),
     errors: arrayIn(errors).map(textIn),
   }
+}
+
+export function inspectedIn(reply: Reply): InspectedMessage | undefined {
+  const item = fieldsIn(reply)
+  const { state: text, errors, blockedBy } = item
+  const state = textIn(text) as InspectedMessage['state'] | 'unknown'
+  if (state === 'unknown') return undefined
+  if (state === 'dead') return { ...storedDeadLetter(item), state }
+  const blocker = blockedBy !== undefined && { blockedBy: textIn(blockedBy) }
+  return { ...storedMessage(item, state), errors: arrayIn(errors).map(textIn), ...blocker }
 }
 
 export function explanationIn(reply: Reply): Explanation<Uint8Array> {

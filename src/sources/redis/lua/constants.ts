@@ -6,6 +6,7 @@ import { CEILINGS } from '../../../contract/ceilings.js'
 import { ERRORS_KEPT } from '../../../contract/driver.js'
 import { FOLLOW_UP, REQUEST } from '../../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
 import { FOLLOW_UP_DUE_AT } from '../../lifecycle/message.js'
 import { AS_USUAL, FENCE_DIGITS, MAX_PER_STEP } from '../calls/protocol.js'
@@ -146,6 +147,7 @@ export const CONSTANTS = {
   /** A change of the ageing or of the turns moves at most this many messages. It blocks the server for 0.2 s. */
   MAX_ARRANGED: 20_000,
   MAX_UPKEEP_ROUNDS: 5,
+  MAX_SEARCHED,
   /** Each process that waits on a queue gets all its hints. So they carry only short results. */
   MAX_HINTED_BYTES: 1_024,
   MAX_PAGE_BYTES: 8 * 1024 * 1024,

@@ -31,7 +31,7 @@ export interface QueueRow extends Numbers {
   isPaused: number
   /** Grows when a message becomes ready, or is due earlier than before. Other processes poll this number. */
   wakes: number
-  /** Grows with each request to cancel a claimed message. */
+  /** Grows with each request to cancel a claimed message, and with each retry of one. */
   cancels: number
   /** The earliest `dueAt` of the messages, or an earlier instant. */
   nextDueAt: number
@@ -45,7 +45,9 @@ const INSERT_QUEUE = 'INSERT INTO millrace_queues (name) VALUES (?)'
 /** Takes the values in the order of `SELECT_QUEUE`. */
 const UPDATE_QUEUE = `UPDATE millrace_queues SET ${STORED.map((name) => `${name} = ?`)} WHERE id = ?`
 const DELETE_QUEUE = 'DELETE FROM millrace_queues WHERE id = ?'
-const DELETE_CONTENT = ['messages', 'lines', 'places'].map((table) => `DELETE FROM millrace_${table} WHERE queue = ?`)
+const DELETE_CONTENT = ['messages', 'lines', 'places', 'reclaims'].map(
+  (table) => `DELETE FROM millrace_${table} WHERE queue = ?`,
+)
 /** The names that begin with that of a topic and a slash. `0` is the character after the slash. */
 const GROUPS = `SELECT name FROM millrace_queues WHERE name > ? || '/' AND name < ? || '0'`
 const COUNT_GROUPS = `SELECT count(*) FROM (${GROUPS} AND settings <> '{}')`
@@ -57,6 +59,7 @@ const OLDEST_READY = [
   `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank = 0 ORDER BY place, arrival LIMIT 1`,
   `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank <> 0 ORDER BY arrivedAt, arrival LIMIT 1`,
 ]
+const LAST_DEAD = `${READ_RECORD} WHERE queue = ? AND state = 3 ORDER BY endNumber DESC LIMIT +?`
 const COUNT_AHEAD = `SELECT count(*) FROM millrace_messages
   WHERE queue = ? AND state = 0 AND (rank, place, arrival) < (?, ?, ?)`
 /** The earliest `dueAt` of the ready, the delayed and the claimed messages. Each takes one seek in an index. */
@@ -81,6 +84,11 @@ const PLACE_ALL = `UPDATE millrace_messages SET rank = iif(priority > ?, priorit
 /** The same rule as `roleOf`. */
 const COUNT_IN_LINES = `SELECT key, CASE state WHEN 0 THEN 'ready' WHEN 1 THEN 'waiting' ELSE 'claimed' END, count(*)
   FROM millrace_messages WHERE queue = ? AND (state IN (0, 2) OR (state = 1 AND deliveryCount > 0)) GROUP BY key, state`
+
+const ADD_RECLAIM = 'INSERT OR IGNORE INTO millrace_reclaims (queue, cancels, id) VALUES (?, ?, ?)'
+const FORGET_RECLAIMS = 'DELETE FROM millrace_reclaims WHERE queue = ? AND cancels <= ?'
+/** A process that misses so many transactions with cancels or retries learns of a retry at its next renewal. */
+const RECLAIMS_KEPT = 1_000
 
 /** Outcomes may pass `maxOutcomes` by this share before a `DELETE` removes them. To delete each alone would write three more pages. */
 const FORGET_SLACK = 1 / 100
@@ -228,6 +236,10 @@ export class SqliteQueue extends QueueStore {
     return messages
   }
 
+  lastDead(limit: number): readonly Message[] {
+    return this.statements.rows(LAST_DEAD, this.numbers.id, limit).map(messageOf)
+  }
+
   countAhead(message: Message): number {
     if (this.lines) return this.lines.countAhead(message)
     const { rank, place, arrival } = message
@@ -299,7 +311,7 @@ export class SqliteQueue extends QueueStore {
     this.#lines?.save()
     numbers.gate = isNewGate(gate) ? null : JSON.stringify(gate)
     if (news.isReady || news.dueAt !== NEVER) numbers.wakes = loaded.wakes + 1
-    if (news.cancelled.length > 0) numbers.cancels = loaded.cancels + 1
+    if (news.cancelled.length > 0) this.#saveCancels()
     const values = Object.values(numbers)
     const isChanged = Object.values(loaded).some((value, index) => value !== values[index])
     // A read makes no queue, and a removed group leaves none.
@@ -331,6 +343,17 @@ export class SqliteQueue extends QueueStore {
 
   protected delete(message: Message): void {
     this.statements.of(DELETE).run((message as StoredRow).seq)
+  }
+
+  /** Other processes find a cancel in the row of its claim. A retry leaves no such row, so it needs one of its own. */
+  #saveCancels(): void {
+    const { news, numbers, loaded, statements } = this
+    numbers.cancels = loaded.cancels + 1
+    for (const id of news.cancelled) {
+      if (this.read(id)?.claim?.isCancelRequested) continue
+      statements.of(ADD_RECLAIM).run(numbers.id, numbers.cancels, id)
+      statements.of(FORGET_RECLAIMS).run(numbers.id, numbers.cancels - RECLAIMS_KEPT)
+    }
   }
 
   #load(): QueueRow {

@@ -6,7 +6,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Claim, SettleState } from '../../../contract/driver.js'
-import { type Bench, type Concern, type Scenario, scenario } from '../kit.js'
+import { type Bench, type Concern, havingVerb, type Scenario, scenario } from '../kit.js'
 import { pass, shortLeaseMs, until } from '../wait.js'
 import { type End, onStage, Stage, type Where } from './lifecycle-stage.js'
 
@@ -260,6 +260,38 @@ const CANCELS = inEach(
   },
 )
 
+const RETRIES: readonly Scenario[] = [
+  inEach(
+    'a retry makes a delayed, claimed or dead message ready, and leaves the others alone',
+    {
+      ready: ['ready', 'ready'],
+      delayed: ['promoted', 'ready'],
+      claimed: ['reclaimed', 'ready'],
+      dead: ['requeued', 'ready'],
+      acked: ['finished', 'acked'],
+      forwarded: ['finished', 'forwarded'],
+      cancelled: ['finished', 'cancelled'],
+      expired: ['finished', 'expired'],
+      purged: ['unknown', 'purged'],
+    } as const,
+    async (stage, [answer, where]) => {
+      assert.equal(await stage.driver.retry?.('a', stage.token()), answer)
+      await stage.endsIn(where)
+    },
+  ),
+
+  scenario('a retry ends a claim without an attempt, ends a cancelled message, and leaves a take alone', (bench) =>
+    claimed(bench, async (stage, claim, { cancelRequested, take }) => {
+      assert.equal(await stage.driver.retry?.('a', stage.token()), take || cancelRequested ? 'finished' : 'reclaimed')
+      assert.deepEqual(await stage.settle(claim, { kind: 'ack' }), { state: take ? 'acked' : 'stale' })
+      if (take || cancelRequested) return stage.endsIn(take ? 'acked' : 'cancelled')
+      const next = await stage.one()
+      assert.deepEqual([next.attempt, next.deliveryCount, next.lostLeases], [1, 2, undefined])
+      await stage.endsIn('claimed')
+    }),
+  ),
+].map((row) => ({ ...row, needs: havingVerb('retry') }))
+
 const NO_CLAIM: Pick<Claim, 'id' | 'token'> = { id: 'a', token: 'no live claim has it' }
 const ENDS: readonly End[] = [
   { kind: 'ack' },
@@ -328,6 +360,7 @@ export const lifecycle: Concern = {
     ...ENQUEUES,
     CLAIMS,
     CANCELS,
+    ...RETRIES,
     STALE,
     ...SETTLEMENTS,
     ...FORWARDS,

@@ -216,6 +216,13 @@ function Lines.position_of(queue, message)
   return ahead, hold_on_line(queue, read_line(queue, key))
 end
 
+-- The set with the messages that fill the key of a ready message. nil if the key has room, or another hold comes first.
+function Lines.blocking_set_of(queue, message)
+  local line = read_line(queue, Message.key_of(message))
+  local hold = hold_on_line(queue, line)
+  if hold and hold.limit == 'perKey' then return line.claimed > 0 and CLAIMED_KEY or DELAYED_KEY end
+end
+
 -- Applies changed settings to all lines.
 function Lines.rearrange_lines(queue)
   for _, key in ipairs(call('HKEYS', key_for(queue, 'lines'))) do Lines.change_line(queue, key) end

@@ -32,16 +32,11 @@ local function explain_live(queue, message)
   local rank, dueAt = call('ZRANK', queue[READY_KEY], member), call('ZSCORE', queue[DELAYED_KEY], member)
   if rank then return wait_of(queue, message, rank) end
   if dueAt then return { state = 'delayed', dueAt = tonumber(dueAt) } end
-  -- Searches all claims, because claims are few and only this verb needs it.
-  local claims = call('ZRANGE', queue[CLAIMED_KEY], 0, -1, 'WITHSCORES')
-  for i = 1, #claims, 2 do
-    if ClaimName.id_of(claims[i]) == message.id then
-      local hasFollowUp = FollowUps.follow_up_of(queue, message.id) ~= nil
-      return { state = 'claimed', holder = holder_of(queue, claims[i], claims[i + 1]), hasFollowUp = hasFollowUp }
-    end
-  end
+  local claim, leaseEnd = QueueStore.claim_of(queue, message.id)
   -- The server has evicted the set of the message.
-  return { state = 'unknown' }
+  if not claim then return { state = 'unknown' } end
+  local hasFollowUp = FollowUps.follow_up_of(queue, message.id) ~= nil
+  return { state = 'claimed', holder = holder_of(queue, claim, leaseEnd), hasFollowUp = hasFollowUp }
 end
 
 function Listings.explain(queue, args)
@@ -94,13 +89,13 @@ end
 
 -- Returns the items of a page, and the position of its last entry if another page follows. The position of a claim is only
 -- its fence, because its member is a secret.
-local function page_of(queue, set, page, show)
-  local entries, items, bytes = entries_of(queue, set, page), {}, 0
+local function page_of(queue, set, entries, limit, show)
+  local items, bytes = {}, 0
   for i, entry in ipairs(entries) do
     local id = QueueStore.id_in(set, entry.member)
     local record = call('HGET', queue[MESSAGES_KEY], id)
     bytes = bytes + #(record or '')
-    if #items > 0 and (#items >= page.limit or bytes > MAX_PAGE_BYTES) then
+    if #items > 0 and (#items >= limit or bytes > MAX_PAGE_BYTES) then
       local last = entries[i - 1]
       return { items = items, last = last.fence and { fence = last.fence } or last }
     end
@@ -116,7 +111,7 @@ end
 
 function Listings.list_messages(queue, args)
   local set = QueueStore.set_of(args.state)
-  return page_of(queue, set, args, function(message, entry)
+  return page_of(queue, set, entries_of(queue, set, args), args.limit, function(message, entry)
     return {
       tries = tries_of(message),
       dueAt = set == DELAYED_KEY and tonumber(entry.score),
@@ -125,9 +120,53 @@ function Listings.list_messages(queue, args)
   end)
 end
 
+local function death_of(message)
+  local more = message.more
+  return { reason = more.reason or '', attempts = more.attempts or 0, deadAt = more.at or 0, errors = more.errors or {} }
+end
+
 function Listings.list_dead_letters(queue, args)
-  return page_of(queue, DEAD_KEY, args, function(message)
-    local more = message.more
-    return { reason = more.reason or '', attempts = more.attempts or 0, deadAt = more.at or 0, errors = more.errors or {} }
-  end)
+  return page_of(queue, DEAD_KEY, entries_of(queue, DEAD_KEY, args), args.limit, death_of)
+end
+
+function Listings.last_dead_letters(queue, args)
+  local oldestFirst, entries = args.limit > 0 and entries_in(queue[DEAD_KEY], -args.limit, -1) or {}, {}
+  for i, entry in ipairs(oldestFirst) do entries[#oldestFirst + 1 - i] = entry end
+  return page_of(queue, DEAD_KEY, entries, args.limit, death_of)
+end
+
+-- The id of the oldest claim of a ready message's key, or else of its next retry, if the key has no room for another message.
+-- Lua reads a message only with its payload. So the search also ends at the size of a page.
+local function blocker_of(queue, message)
+  local set = QueueStore.has(queue, HAS_LINES) and Lines.blocking_set_of(queue, message)
+  if not set then return nil end
+  local bytes = 0
+  for i, entry in ipairs(entries_of(queue, set, { limit = MAX_SEARCHED })) do
+    if i > MAX_SEARCHED or bytes > MAX_PAGE_BYTES then return nil end
+    local other = QueueStore.read(queue, QueueStore.id_in(set, entry.member))
+    if other and other.kind == LIVE then
+      local counts = set == CLAIMED_KEY or other.deliveries > 0
+      if counts and Message.key_of(other) == Message.key_of(message) then return other.id end
+      bytes = bytes + other.size
+    end
+  end
+end
+
+local function inspect_live(queue, message)
+  local item = explain_live(queue, message)
+  if item.state == 'unknown' then return nil end
+  -- Only a ready message has others ahead.
+  if item.ahead then item = { state = 'ready', blockedBy = blocker_of(queue, message) } end
+  item.tries, item.errors = tries_of(message), message.more.errors or {}
+  return item
+end
+
+-- One item as the listings have it, with its state.
+function Listings.inspect(queue, args)
+  local record = call('HGET', queue[MESSAGES_KEY], args.id)
+  local message = record and Message.decode(args.id, record)
+  local item = message and (message.kind == DEAD and death_of(message) or message.kind == LIVE and inspect_live(queue, message))
+  if not item then return { state = 'unknown' } end
+  item.state, item.id, item.record = item.state or 'dead', args.id, record
+  return item
 end

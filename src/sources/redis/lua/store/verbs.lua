@@ -5,10 +5,12 @@ local function module_of(verb)
   if verb == 'enqueue' then return Enqueueing end
   if verb == 'claim' or verb == 'renew' then return Claiming end
   if verb == 'settle' then return Settling end
+  if verb == 'retry' then return Retrying end
   if verb == 'sweep' then return Upkeep end
   if verb == 'groups' or verb == 'remove_group' or verb == 'begin_idle' then return Transient end
   if verb == 'read_settings' or verb == 'propose_settings' or verb == 'configure' then return Settings end
-  if verb == 'explain' or verb == 'list_messages' or verb == 'list_dead_letters' then return Listings end
+  if verb == 'explain' or verb == 'inspect' then return Listings end
+  if verb == 'list_messages' or verb == 'list_dead_letters' or verb == 'last_dead_letters' then return Listings end
   return Administration
 end
 

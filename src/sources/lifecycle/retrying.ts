@@ -1,0 +1,60 @@
+/**
+ * Makes one message ready now, whatever it waits for: a delay, a handler, or a person who requeues dead letters.
+ *
+ * A pause and the limits of the queue still hold for it.
+ */
+import type { RetryReply } from '../../contract/driver.js'
+import { FOLLOW_UP, followedId } from '../../contract/names.js'
+import { requeueDead } from './administration.js'
+import { followUpOf, promoteFollowUp } from './follow-ups.js'
+import type { Message } from './message.js'
+import type { QueueStore } from './queue-store.js'
+import { expireIfDue } from './upkeep.js'
+
+/** Throws `QueueFullError` if a dead letter finds no room. */
+export function retry(queue: QueueStore, id: string): RetryReply {
+  // A follow-up must never run beside its claim. It becomes ready only when that ends.
+  if (id.startsWith(FOLLOW_UP) && followUpOf(queue, followedId(id))) return retry(queue, followedId(id))
+  promoteFollowUp(queue, id)
+  expireIfDue(queue, id)
+  const message = queue.find(id)
+  switch (message?.state) {
+    case undefined:
+      return 'unknown'
+    case 'ready':
+      return 'ready'
+    case 'delayed':
+      endDelay(queue, message)
+      return 'promoted'
+    case 'claimed':
+      return reclaim(queue, message)
+    case 'dead':
+      requeueDead(queue, [id])
+      return 'requeued'
+    default:
+      return 'finished'
+  }
+}
+
+/** The end of a delay is an arrival, unless the message has kept its old position. */
+function endDelay(queue: QueueStore, message: Message): void {
+  if (message.arrivedAt === message.dueAt) queue.arrive(message, 0)
+  else queue.restore(message)
+  queue.news.isReady = true
+}
+
+/** Ends a claim as a release would. A hint makes the holder renew it, and so find it stale. */
+function reclaim(queue: QueueStore, message: Message): RetryReply {
+  const { id, claim } = message
+  // Its consumer may have seen it, so it must not come back.
+  if (claim?.isAtMostOnce) return 'finished'
+  if (claim?.isCancelRequested) queue.end(message, 'cancelled', 'cancelled')
+  else queue.restore(message)
+  queue.news.cancelled.push(id)
+  promoteFollowUp(queue, id)
+  const next = queue.read(id)
+  if (!next || next.ending) return 'finished'
+  if (next.state === 'delayed') endDelay(queue, next)
+  queue.news.isReady = true
+  return 'reclaimed'
+}

@@ -1,0 +1,50 @@
+-- Makes one message ready now. `lifecycle/retrying.ts` explains the rules.
+
+-- Returns whether the message was delayed. The end of a delay is an arrival, unless the message has kept its old position.
+local function end_delay(queue, message)
+  local dueAt = call('ZSCORE', queue[DELAYED_KEY], Message.member_of(message))
+  if not dueAt then return false end
+  QueueStore.detach(queue, message)
+  if math.floor(Message.arrived_at(message.arrival)) == tonumber(dueAt) then QueueStore.arrive(queue, message, 0)
+  else QueueStore.restore(queue, message) end
+  return true
+end
+
+-- Ends a claim as a release would. A hint makes the holder renew it, and so find it stale.
+local function reclaim(queue, message, claim)
+  -- Its consumer may have seen it, so it must not come back.
+  if ClaimName.is_at_most_once(claim) then return 'finished' end
+  local id = message.id
+  QueueStore.detach_claim(queue, message, claim)
+  if Notes.read(queue, id).isCancelled then QueueStore.finish(queue, message, CANCELLED, 'cancelled')
+  else
+    message.deliveries = message.deliveries + 1
+    QueueStore.write(queue, message)
+    QueueStore.restore(queue, message)
+  end
+  send_hint(queue[QUEUE_KEY], 'cancel:' .. id)
+  FollowUps.promote_follow_up(queue, id)
+  local present = QueueStore.read(queue, id)
+  if not present or present.kind ~= LIVE then return 'finished' end
+  end_delay(queue, present)
+  return 'reclaimed'
+end
+
+function Retrying.retry(queue, args)
+  local id, followedId = args.id, sub(args.id, #FOLLOW_UP_PREFIX + 1)
+  -- A follow-up must never run beside its claim. It becomes ready only when that ends.
+  if id == FOLLOW_UP_PREFIX .. followedId and FollowUps.follow_up_of(queue, followedId) then id = followedId end
+  FollowUps.promote_follow_up(queue, id)
+  Upkeep.expire_if_due(queue, id)
+  local message = QueueStore.find(queue, id)
+  if not message then return 'unknown' end
+  if message.kind == DEAD then
+    local _, refusal = Administration.requeue_dead(queue, { ids = { id } })
+    return 'requeued', refusal
+  end
+  if message.kind ~= LIVE then return 'finished' end
+  if end_delay(queue, message) then return 'promoted' end
+  if QueueStore.is_waiting(queue, message) then return 'ready' end
+  local claim = QueueStore.claim_of(queue, id)
+  return claim and reclaim(queue, message, claim) or 'unknown'
+end

@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict'
+import { onStage, type Stage } from '../driver/lifecycle-stage.js'
+import { type Concern, having, havingVerb, type Need, scenario } from '../kit.js'
+import { range } from '../wait.js'
+
+const HOUR_MS = 3_600_000
+const INSPECTS = havingVerb('inspect')
+const INSPECTS_KEYS: Need = { ...INSPECTS, ...having('claimLimits'), text: `with claimLimits ${INSPECTS.text}` }
+const LISTS_LAST = havingVerb('lastDeadLetters')
+
+/** The driver shows one message by its id, and the newest dead letters. */
+export const inspecting: Concern = {
+  name: 'inspecting messages',
+  scenarios: [
+    scenario(
+      'inspect shows a message as its listing does, with all its errors, until it has ended',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          const inspect = () => stage.driver.inspect?.('a')
+          const shows = async (state: 'ready' | 'delayed' | 'claimed', errors: readonly string[]) =>
+            assert.deepEqual(await inspect(), { ...(await stage.listed(state))[0], errors })
+          assert.equal(await inspect(), undefined)
+          // A store may keep so large a payload apart from its message.
+          await stage.put({ key: 'k', bytes: Buffer.alloc(100_000, 'x') })
+          await shows('ready', [])
+          for (const reason of ['first', 'second'])
+            await stage.settle(await stage.one(), { kind: 'requeue', delayMs: 0, countAttempt: true, reason })
+          const claim = await stage.one()
+          await stage.driver.renew([{ ...claim, progress: Buffer.from('half') }])
+          await shows('claimed', ['first', 'second'])
+          await stage.settle(claim, { kind: 'dead-letter', reason: 'third' })
+          const [letter] = (await stage.driver.deadLetters({ limit: 1 })).items
+          assert.deepEqual(await inspect(), { ...letter, state: 'dead' })
+          await stage.driver.purgeDead(['a'], stage.token())
+          await stage.put({ delayMs: HOUR_MS })
+          await shows('delayed', [])
+          await stage.driver.cancel('a', stage.token())
+          assert.equal(await inspect(), undefined)
+        }),
+      INSPECTS,
+    ),
+
+    scenario(
+      'inspect names the message that blocks a key: its claim, and then its retry',
+      (bench) =>
+        onStage(bench, { perKey: { concurrency: 1, whenFailed: 'wait' } }, async (stage) => {
+          const blockerOf = async (id: string) => {
+            const message = await stage.driver.inspect?.(id)
+            assert.ok(message && message.state !== 'dead')
+            return message.blockedBy
+          }
+          await stage.put({ id: 'other', key: 'l' }, { id: 'a', key: 'k' }, { id: 'b', key: 'k' }, { id: 'free' })
+          await stage.put({ id: 'never tried', key: 'k', delayMs: HOUR_MS })
+          assert.equal(await blockerOf('b'), undefined)
+          const claims = await stage.claim(2)
+          assert.deepEqual(await Promise.all(['a', 'b', 'free'].map(blockerOf)), [undefined, 'a', undefined])
+          for (const claim of claims)
+            await stage.settle(claim, { kind: 'requeue', delayMs: 2 * HOUR_MS, countAttempt: true })
+          assert.equal(await blockerOf('b'), 'a')
+        }),
+      INSPECTS_KEYS,
+    ),
+
+    scenario(
+      'inspect and lastDeadLetters create no queue',
+      async ({ backend }) => {
+        const driver = backend.open('never made', { close: () => driver.close() })
+        assert.equal(await driver.inspect?.('a'), undefined)
+        assert.deepEqual((await driver.lastDeadLetters?.(5)) ?? [], [])
+        await driver.close()
+        assert.ok(!(await backend.queues()).includes('never made'))
+      },
+      INSPECTS,
+    ),
+
+    scenario(
+      'lastDeadLetters answers the newest first, also behind the gap of a purge',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          const ids = range(300).map(String)
+          for (const from of [0, 100, 200]) await bury(stage, ids.slice(from, from + 100))
+          const lastIds = async (limit: number) => (await stage.driver.lastDeadLetters?.(limit))?.map(({ id }) => id)
+          assert.deepEqual(await lastIds(100), ids.slice(200).reverse())
+          for (const purged of [ids.slice(120, 210), ids.slice(210, 299)])
+            await stage.driver.purgeDead(purged, stage.token())
+          assert.deepEqual(await lastIds(3), ['299', '119', '118'])
+          const { items } = await stage.driver.deadLetters({ limit: 1_000 })
+          assert.deepEqual(await stage.driver.lastDeadLetters?.(1_000), items.toReversed())
+        }),
+      LISTS_LAST,
+    ),
+
+    scenario(
+      'lastDeadLetters answers no more bytes than a page',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          const bytes = Buffer.alloc(1_000_000)
+          for (const id of range(9)) await bury(stage, [String(id)], bytes)
+          const { items } = await stage.driver.deadLetters({ limit: 9 })
+          const sizes = (await stage.driver.lastDeadLetters?.(9))?.map((letter) => letter.bytes.byteLength)
+          assert.deepEqual(sizes, Array(items.length).fill(bytes.byteLength))
+        }),
+      LISTS_LAST,
+    ),
+  ],
+}
+
+/** Makes dead letters in the order of the ids. */
+async function bury(stage: Stage, ids: readonly string[], bytes = Buffer.from('x')): Promise<void> {
+  await stage.put(...ids.map((id) => ({ id, bytes })))
+  const claims = await stage.claim(ids.length)
+  const commands = claims.map(({ id, token }) => ({ id, token, kind: 'dead-letter', reason: `${id} failed` }) as const)
+  await stage.driver.settle(commands, stage.token())
+}

@@ -17,7 +17,15 @@ import { DecodeError, InvalidOptionError, LimitError, UnsupportedError } from '.
 import type { Released, Summary } from '../../contract/events.js'
 import type { SinkOptions } from '../../contract/flow.js'
 import { SCHEDULES, WORKFLOW } from '../../contract/names.js'
-import { callable, checkOptions, duration, has, options as nested, type Rules } from '../../contract/options.js'
+import {
+  callable,
+  checkOptions,
+  duration,
+  has,
+  integer,
+  options as nested,
+  type Rules,
+} from '../../contract/options.js'
 import type { Enqueued, ForwardTarget, QueueOptions } from '../../contract/queue.js'
 import { closeOptions, sinkOptions } from '../../contract/rules.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
@@ -129,9 +137,13 @@ export class Schedules implements AsyncDisposable {
     return removed.sort()
   }
 
-  /** Fulfils with the schedules, sorted by name. Changes nothing in the store. Warns of one that cannot be read. */
-  async list(): Promise<ListedSchedule[]> {
-    const names = await this.#store.names()
+  /**
+   * Fulfils with the schedules, sorted by name. With `limit`, only with so many: those that are due first. Changes nothing
+   * in the store. Warns of a schedule that cannot be read.
+   */
+  async list(options: { readonly limit?: number } = {}): Promise<ListedSchedule[]> {
+    checkOptions(options, 'list', { limit: integer(1) })
+    const names = await this.#store.names(options.limit)
     const listed: ListedSchedule[] = []
     for (const name of [...names.keys()].sort()) {
       const schedule = await this.#readIfWhole(name)

@@ -95,13 +95,15 @@ export class ScheduleStore {
    * Fulfils with the names of all schedules, and why the last try of each has failed. A timer may change its state between
    * two listings, but its cursor is always delayed.
    */
-  async names(): Promise<Map<string, string | undefined>> {
+  async names(limit = Number.POSITIVE_INFINITY): Promise<Map<string, string | undefined>> {
     this.records.assertSupported()
     const names = new Map<string, string | undefined>()
     for (const state of ['ready', 'claimed', 'delayed'] as const) {
       for await (const page of pages((page) => this.records.queue.request((driver) => driver.list(state, page)))) {
-        for (const { id, lastError } of page)
+        for (const { id, lastError } of page) {
           if (id !== CLOCK) names.set(nameOf(id), lastError ?? names.get(nameOf(id)))
+          if (names.size === limit) return names
+        }
       }
     }
     return names

@@ -64,7 +64,7 @@ export function recordIn(bytes: Uint8Array): RunRecord {
 }
 
 /** Only the workers know `keepMs`. The delay of an ended run shows it. */
-function keepMsOf(runs: Iterable<SampledRun>): number {
+export function keepMsOf(runs: Iterable<SampledRun>): number {
   const { endedAt, wakeAt } = [...runs].findLast(({ record }) => record.end)?.record ?? {}
   return endedAt === undefined || wakeAt === undefined ? DEFAULT_KEEP_MS : wakeAt - endedAt
 }

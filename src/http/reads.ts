@@ -19,7 +19,7 @@ import { showMessage } from './wire.js'
 const DEFAULT_LIMIT = 20
 const STATES = ['ready', 'delayed', 'claimed'] as const
 /** The payloads of one page have so many bytes at most, unless a single one has more. */
-const PAGE_BYTES = 8 * 1_048_576
+export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144
 
@@ -56,9 +56,13 @@ async function list({ open, exchange }: Context, reads: readonly ReadPage[], lim
   await exchange.write(rest)
 }
 
+/** So many messages fit into a page, however large their payloads are. */
+export function safePageSize(open: OpenQueue<unknown>): number {
+  return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
+}
+
 async function* messagesOf(open: OpenQueue<unknown>, reads: readonly ReadPage[], limit: number) {
-  const { maxPayloadBytes } = (open.settings ?? DEFAULT_SETTINGS).limits
-  const pageSize = Math.ceil(PAGE_BYTES / maxPayloadBytes)
+  const pageSize = safePageSize(open)
   let left = limit
   for (const read of reads) {
     const readSmall = (page: Page) =>

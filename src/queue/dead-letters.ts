@@ -6,7 +6,8 @@ import type { OpenQueue } from '../engine/store/open-queue.js'
 import { tryDecode } from './listing.js'
 import { pages } from './paging.js'
 
-type Verb = 'requeueDead' | 'purgeDead'
+/** @internal */
+export type DeadLetterVerb = 'requeueDead' | 'purgeDead'
 
 /**
  * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page.
@@ -32,13 +33,13 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   /** Makes a dead letter ready again, as a new arrival with attempt 1. Fulfils with false when none has this id. */
   async requeue(id: string): Promise<boolean> {
     name(id, 'id')
-    return (await this.#apply('requeueDead', [id])) === 1
+    return (await changeLetters(this.#queue, 'requeueDead', [id])) === 1
   }
 
   /** Deletes a dead letter and frees its id. Fulfils with false when none has this id. */
   async purge(id: string): Promise<boolean> {
     name(id, 'id')
-    return (await this.#apply('purgeDead', [id])) === 1
+    return (await changeLetters(this.#queue, 'purgeDead', [id])) === 1
   }
 
   /**
@@ -60,14 +61,14 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
    * Works page by page. The cursor stands behind the page, so removing letters from the page does not move the next one. New
    * dead letters come last. To leave them alone, this reads only as many letters as there were at the start.
    */
-  async #applyToAll(verb: Verb, filter: DeadLetterFilter<T> = () => true): Promise<number> {
+  async #applyToAll(verb: DeadLetterVerb, filter: DeadLetterFilter<T> = () => true): Promise<number> {
     callable(filter, 'filter')
     const { dead } = await this.#queue.call((driver) => driver.stats())
     let count = 0
     for await (const page of this.#pages(dead)) {
       const ids: string[] = []
       for (const stored of page) if (await filter(await this.#letter(stored))) ids.push(stored.id)
-      if (ids.length > 0) count += await this.#apply(verb, ids)
+      if (ids.length > 0) count += await changeLetters(this.#queue, verb, ids)
     }
     return count
   }
@@ -76,20 +77,29 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
     return pages((page) => this.#queue.call((driver) => driver.deadLetters(page)), limit)
   }
 
-  async #apply(verb: Verb, ids: readonly string[]): Promise<number> {
-    try {
-      const changed = await this.#queue.calls.change((driver, token) => driver[verb](ids, token))
-      return changed.filter(Boolean).length
-    } catch (error) {
-      if (!(error instanceof LimitError) || ids.length === 1) throw error
-      // The store cannot change so many large letters in one step, and has changed none.
-      const half = Math.ceil(ids.length / 2)
-      return (await this.#apply(verb, ids.slice(0, half))) + (await this.#apply(verb, ids.slice(half)))
-    }
-  }
-
   async #letter(stored: StoredDeadLetter): Promise<DeadLetter<T>> {
     const { key, headers = {}, ...rest } = stored
     return { ...rest, payload: await tryDecode(this.#queue, stored.bytes), key, headers }
+  }
+}
+
+/**
+ * Requeues or purges dead letters. Fulfils with how many of the ids were dead letters.
+ *
+ * @internal
+ */
+export async function changeLetters<T>(
+  queue: OpenQueue<T>,
+  verb: DeadLetterVerb,
+  ids: readonly string[],
+): Promise<number> {
+  try {
+    const changed = await queue.calls.change((driver, token) => driver[verb](ids, token))
+    return changed.filter(Boolean).length
+  } catch (error) {
+    if (!(error instanceof LimitError) || ids.length === 1) throw error
+    // The store cannot change so many large letters in one step, and has changed none.
+    const half = Math.ceil(ids.length / 2)
+    return (await changeLetters(queue, verb, ids.slice(0, half))) + (await changeLetters(queue, verb, ids.slice(half)))
   }
 }

@@ -1,6 +1,6 @@
 import type { Page, Paged } from '../contract/driver.js'
 
-const PAGE_SIZE = 100
+export const PAGE_SIZE = 100
 
 /** Reads a listing page by page. It reads the next page only when the caller wants it. */
 export async function* pages<S>(

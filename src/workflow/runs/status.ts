@@ -104,7 +104,7 @@ async function oldestOpen(records: Records, ids: Ids, step: Step): Promise<strin
   return undefined
 }
 
-function summaryOf(id: string, record: RunRecord): RunSummary {
+export function summaryOf(id: string, record: RunRecord): RunSummary {
   const { state, end, startedAt, endedAt, error, timers, undoFailed = [], undoReasons = {} } = record
   const step = record.parent === undefined ? undefined : partsOfStep(record.parent)
   const parent = step && { workflow: step.workflow, id: step.run, step: step.step }
@@ -137,7 +137,8 @@ async function* pagesWithRuns({ queue }: Records): AsyncGenerator<readonly Store
   }
 }
 
-async function runsIn(records: Records, page: readonly StoredMessage[]): Promise<[string, RunRecord][]> {
+/** The runs that a page of the queue stands for. */
+export async function runsIn(records: Records, page: readonly StoredMessage[]): Promise<[string, RunRecord][]> {
   const stored = page
     .filter(({ id, key }) => id === key)
     .map(({ id, bytes }) => [id, json<RunRecord>().decode(bytes)] as const)

@@ -1,6 +1,7 @@
 /** The last step of a build. Puts files that are read at run time into modules, so that bundlers can include them. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { pageFiles } from '../src/http/dashboard/page-files.js'
+import { VERSION } from '../src/http/dashboard/version.js'
 import * as queue from '../src/sources/redis/source.js'
 import * as upgrade from '../src/upgrade/redis/source.js'
 
@@ -23,3 +24,4 @@ writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.
 
 const page = ' The page, built from src/page. Its script begins with the licences of Preact and uPlot. '
 writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)
+writeModule('http/dashboard/version.js', ' The version of the package. ', 'VERSION', VERSION)

@@ -62,7 +62,7 @@ export interface Content {
   readonly isCut: boolean
 }
 
-/** With `hidePayloads` it has no `payload`, `headers` and `progress`. */
+/** With `hidePayloads` it has no `payload`, `headers` and `progress`. In a listing it has no `headers`. */
 export interface Message {
   readonly id: string
   readonly state: MessageState
@@ -76,6 +76,8 @@ export interface Message {
   readonly consumer?: string
   /** Oldest first. In a listing only the first line of the last one. */
   readonly errors: readonly string[]
+  /** The top of the stack of a dead letter's last error, one frame a line. A listing has none. */
+  readonly stack?: string
   readonly payload?: Content
   readonly headers?: Readonly<Record<string, string>>
   readonly progress?: Content
@@ -105,9 +107,11 @@ export interface MessageDetail {
 
 /** `GET /queues/NAME/dead-groups?text=` */
 export interface DeadGroups {
-  /** The largest first. */
+  /** The 100 largest, the largest first. */
   readonly groups: readonly DeadGroup[]
-  /** The groups are made of the oldest `searched` of `total` dead letters. */
+  /** How many letters the other groups have. Absent if there are none. */
+  readonly ungrouped?: number
+  /** The groups are made of `searched` of `total` dead letters: the oldest, and up to 100 of the newest. */
   readonly searched: number
   readonly total: number
 }
@@ -131,13 +135,13 @@ export interface DeadSelection {
   readonly ids?: readonly string[]
   /** The `error` of a group. */
   readonly error?: string
-  /** A part of the error. */
+  /** A part of the error, in any case. */
   readonly text?: string
   readonly all?: true
   /** Leaves out letters that died later, so that a change meets only those that the client has counted. */
   readonly diedUntil?: number
   readonly after?: string
-  /** The most letters that this step changes. */
+  /** The most letters that this step changes. Give at most the rest of the count, because the clocks of etcd's clients differ. */
   readonly limit?: number
 }
 
@@ -152,8 +156,11 @@ export interface DeadStep {
 
 /** `GET /workflows/NAME/runs?state=&limit=` */
 export interface RunList {
+  /** The open runs, oldest first. Then the ended ones, latest first. A listing has no results. */
   readonly runs: readonly RunSummary[]
+  /** More runs fit, or may fit: the listing has read only `searched` runs. */
   readonly hasMore: boolean
+  readonly searched?: number
 }
 
 /** `GET /workflows/NAME/run?id=` */
@@ -168,6 +175,8 @@ export interface RunDetail {
 export interface ScheduleList {
   /** `owner` is the name of the `Schedules`. */
   readonly schedules: readonly (ListedSchedule & { readonly owner: string })[]
+  /** The store has more than 1,000 schedules, or more than 100 owners. */
+  readonly hasMore?: true
 }
 
 /** `GET /about` */

@@ -1,0 +1,79 @@
+/**
+ * Reads listings for one request, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
+ */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from '../../../contract/driver.js'
+import type { OpenQueue } from '../../../engine/store/open-queue.js'
+import { PAGE_SIZE } from '../../../queue/paging.js'
+import { PAGE_BYTES, safePageSize } from '../../reads.js'
+import type { MessageState } from '../answers.js'
+
+const MAX_SCANNED_MESSAGES = 10_000
+const MAX_SCANNED_BYTES = 64 * 1_048_576
+const MAX_SCAN_MS = 2_000
+/** A scan that cannot read all dead letters also reads so many of the newest. They show the trouble of the moment. */
+const NEWEST_LETTERS = 100
+
+export type Stored = StoredMessage | StoredDeadLetter
+
+type Wanted = { readonly [Field in keyof Page]?: Page[Field] | undefined }
+
+export class Scan {
+  /** How many messages it has read. */
+  messages = 0
+  #bytes = 0
+  #largestPayload: number | undefined
+  readonly #endsAt = performance.now() + MAX_SCAN_MS
+
+  constructor(
+    readonly open: OpenQueue<unknown>,
+    readonly signal: AbortSignal,
+  ) {}
+
+  get isSpent(): boolean {
+    return (
+      this.messages >= MAX_SCANNED_MESSAGES || this.#bytes >= MAX_SCANNED_BYTES || performance.now() >= this.#endsAt
+    )
+  }
+
+  /** Counts messages that were read. Rejects if the request has aborted. */
+  async spend(page: readonly { readonly bytes?: Uint8Array }[]): Promise<void> {
+    this.messages += page.length
+    for (const { bytes } of page) this.#bytes += bytes?.byteLength ?? 0
+    // The memory backend answers without a turn of the event loop. Other requests, and the abort of this one, need a turn.
+    await nextTurn(undefined, { signal: this.signal })
+  }
+
+  /** Reads one page, which may be shorter than `limit`. */
+  async read<S extends Stored>(state: MessageState, { after, limit = PAGE_SIZE, dueFrom }: Wanted): Promise<Paged<S>> {
+    const from = after === undefined ? dueFrom !== undefined && { dueFrom } : { after }
+    const page: Page = { limit: Math.min(limit, this.#pageSize), ...from }
+    const list = (driver: QueueDriver) => (state === 'dead' ? driver.deadLetters(page) : driver.list(state, page))
+    const paged = await this.open.request<Paged<Stored>>(list)
+    this.#largestPayload = Math.max(this.#largestPayload ?? 1, ...paged.items.map(({ bytes }) => bytes.byteLength))
+    await this.spend(paged.items)
+    return paged as Paged<S>
+  }
+
+  /** Yields the messages of one state until the scan is spent. The queue has `count` of them. */
+  async *messagesIn(state: MessageState, count: number): AsyncGenerator<Stored, undefined> {
+    let after: string | undefined
+    let unread = count
+    while (!this.isSpent) {
+      const { items, next } = await this.read(state, { after })
+      yield* items
+      if (next === undefined) return
+      after = next
+      unread -= items.length
+    }
+    const limit = Math.min(unread, NEWEST_LETTERS, this.#pageSize)
+    if (state !== 'dead' || limit <= 0) return
+    yield* (await this.open.request(async (driver) => (await driver.lastDeadLetters?.(limit)) ?? [])).toReversed()
+  }
+
+  /** etcd fetches all payloads of a page, however large they are. So only small payloads get long pages. */
+  get #pageSize(): number {
+    const largest = this.#largestPayload
+    return Math.min(PAGE_SIZE, largest === undefined ? safePageSize(this.open) : Math.ceil(PAGE_BYTES / largest))
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * Lists the schedules of a store, and runs one now.
+ */
+import { describeValue, InvalidOptionError } from '../../../contract/errors.js'
+import type { Enqueued } from '../../../contract/queue.js'
+import { firstLine } from '../../../diagnosis/errors.js'
+import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
+import { Refusal } from '../../errors.js'
+import type { ScheduleList } from '../answers.js'
+import type { RouteContext } from '../route.js'
+import { readsOf } from './shared-reads.js'
+
+const MAX_SCHEDULES = 1_000
+const MAX_OWNERS = 100
+
+export function listSchedules(context: RouteContext): Promise<ScheduleList> {
+  return readsOf(context).share(context, 'schedules', async (signal) => {
+    const owners = await Schedules.names(context.backend)
+    const schedules: ScheduleList['schedules'][number][] = []
+    for (const owner of owners.slice(0, MAX_OWNERS)) {
+      const limit = MAX_SCHEDULES + 1 - schedules.length
+      const listed = limit > 0 ? await onSchedules({ ...context, signal }, owner, (each) => each.list({ limit })) : []
+      schedules.push(...listed.map((schedule) => ({ owner, ...shortened(schedule) })))
+    }
+    const hasMore = schedules.length > MAX_SCHEDULES || owners.length > MAX_OWNERS
+    return { schedules: schedules.slice(0, MAX_SCHEDULES), ...(hasMore && { hasMore }) }
+  })
+}
+
+/** As every listing, it shows no headers. */
+function shortened({ options: { headers: _, ...options }, lastError, ...schedule }: ListedSchedule): ListedSchedule {
+  return { ...schedule, options, lastError: lastError && firstLine(lastError) }
+}
+
+export async function runNow(context: RouteContext, { name }: { name: string }): Promise<Enqueued> {
+  try {
+    return await onSchedules({ backend: context.backend }, context.name, (schedules) => schedules.runNow(name))
+  } catch (error) {
+    if (!(error instanceof InvalidOptionError && /^schedules? name$/.test(error.field))) throw error
+    throw new Refusal('NOT_FOUND', `the store has no schedule ${describeValue(name)} of ${describeValue(context.name)}`)
+  }
+}
+
+/** An abort closes the object, which ends a listing at its next read. */
+async function onSchedules<R>(
+  { backend, signal }: Pick<RouteContext, 'backend'> & { readonly signal?: AbortSignal },
+  owner: string,
+  work: (schedules: Schedules) => Promise<R>,
+): Promise<R> {
+  signal?.throwIfAborted()
+  const schedules = new Schedules(owner, { backend })
+  const close = () => schedules.close()
+  signal?.addEventListener('abort', close)
+  try {
+    return await work(schedules)
+  } finally {
+    signal?.removeEventListener('abort', close)
+    await close()
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Lets requests share a costly read, so that ten tabs cost the store what one does.
+ *
+ * An answer is kept ten times as long as its read took. So one scan keeps the store busy for a tenth of the time at most.
+ */
+import { abortable } from 'abort-controller-x'
+import { Refusal } from '../../errors.js'
+import type { RouteContext } from '../route.js'
+
+/** Each running read may hold a page of payloads. */
+const MAX_RUNNING_READS = 16
+const MAX_KEPT_ANSWERS = 32
+const MIN_KEEP_MS = 1_000
+const MAX_KEEP_MS = 20_000
+
+interface Read {
+  /** The queue, workflow or schedules that it reads. */
+  readonly name: string
+  readonly answer: Promise<unknown>
+  readonly stop: AbortController
+  waiters: number
+  /** An instant of `performance.now()`. Absent while the read runs. */
+  keptUntil?: number
+}
+
+class SharedReads {
+  readonly #reads = new Map<string, Read>()
+  #running = 0
+
+  /** Fulfils with the answer of `read`, or of an earlier one with the same key. The read aborts when its last request has gone. */
+  async share<R>({ name, signal }: RouteContext, key: unknown, read: (signal: AbortSignal) => Promise<R>): Promise<R> {
+    signal.throwIfAborted()
+    this.#forgetOld()
+    const id = JSON.stringify([name, key])
+    const shared = this.#reads.get(id) ?? this.#start(id, name, read)
+    shared.waiters += 1
+    try {
+      return (await abortable(signal, shared.answer)) as R
+    } finally {
+      shared.waiters -= 1
+      if (shared.waiters === 0 && shared.keptUntil === undefined) {
+        shared.stop.abort()
+        if (this.#reads.get(id) === shared) this.#reads.delete(id)
+      }
+    }
+  }
+
+  /** Forgets the reads of one name, or all. Also the running ones, because they may have missed the change. */
+  invalidate(name?: string): void {
+    for (const [id, read] of this.#reads) if (name === undefined || read.name === name) this.#reads.delete(id)
+  }
+
+  #start(id: string, name: string, read: (signal: AbortSignal) => Promise<unknown>): Read {
+    if (this.#running >= MAX_RUNNING_READS)
+      throw new Refusal('BUSY', `${MAX_RUNNING_READS} other listings and searches are running: try again later`)
+    const stop = new AbortController()
+    const startedAt = performance.now()
+    const run = async () => {
+      const answer = await read(stop.signal)
+      const now = performance.now()
+      shared.keptUntil = now + Math.min(Math.max(10 * (now - startedAt), MIN_KEEP_MS), MAX_KEEP_MS)
+      return answer
+    }
+    this.#running += 1
+    const shared: Read = { name, stop, waiters: 0, answer: run().finally(() => this.#running--) }
+    this.#reads.set(id, shared)
+    return shared
+  }
+
+  #forgetOld(): void {
+    for (const [id, { keptUntil }] of this.#reads) {
+      if (keptUntil === undefined) continue
+      if (keptUntil <= performance.now() || this.#reads.size > MAX_KEPT_ANSWERS) this.#reads.delete(id)
+    }
+  }
+}
+
+/** Each dashboard has a monitor of its own. */
+const ofMonitor = new WeakMap<object, SharedReads>()
+
+export function readsOf({ monitor }: RouteContext): SharedReads {
+  const reads = ofMonitor.get(monitor) ?? new SharedReads()
+  ofMonitor.set(monitor, reads)
+  return reads
+}

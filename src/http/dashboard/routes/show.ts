@@ -1,0 +1,73 @@
+/**
+ * Makes the `Message` of an answer. It decodes no payload, so it needs no codec and rounds no number.
+ */
+import { isUtf8 } from 'node:buffer'
+import { StringDecoder } from 'node:string_decoder'
+import { asBuffer, storedJson } from '../../../contract/codec.js'
+import { firstLine } from '../../../diagnosis/errors.js'
+import type { Content, Message } from '../answers.js'
+import type { Stored } from './scan.js'
+
+const MAX_LISTED_BYTES = 256
+const MAX_SHOWN_BYTES = 262_144
+
+export interface View {
+  /** The queue has the codec for JSON. */
+  readonly isJson: boolean
+  readonly hidePayloads: boolean
+}
+
+/** A row of a listing. It has no headers, and only the beginnings of its payload and of its last error. */
+export function showListed(stored: Stored, view: View): Message {
+  const error = lastErrorOf(stored)
+  const errors = error === undefined ? [] : [firstLine(error)]
+  return { ...factsOf(stored), errors, ...contentsOf(stored, view, MAX_LISTED_BYTES) }
+}
+
+export function showWhole(stored: Stored, view: View): Message {
+  const headers = !view.hidePayloads && { headers: stored.headers ?? {} }
+  const stack = 'stack' in stored && typeof stored.stack === 'string' && { stack: stored.stack }
+  return {
+    ...factsOf(stored),
+    errors: errorsOf(stored),
+    ...stack,
+    ...headers,
+    ...contentsOf(stored, view, MAX_SHOWN_BYTES),
+  }
+}
+
+export function lastErrorOf(stored: Stored): string | undefined {
+  return 'reason' in stored ? stored.reason : stored.lastError
+}
+
+/** Oldest first. A letter may die of another reason than its last attempt: its time to live has ended, say. */
+export function errorsOf(stored: Stored): readonly string[] {
+  const errors = 'errors' in stored ? stored.errors : []
+  const last = lastErrorOf(stored)
+  return last === undefined || last === errors.at(-1) ? errors : [...errors, last]
+}
+
+function factsOf(stored: Stored): Omit<Message, 'errors'> {
+  const { id, priority, key, enqueuedAt } = stored
+  const facts = { id, priority, enqueuedAt, ...(key !== undefined && { key }) }
+  if ('deadAt' in stored) return { ...facts, state: 'dead', attempt: stored.attempts, deadAt: stored.deadAt }
+  const { state, attempt, dueAt, claimedAt, consumer = '' } = stored
+  const holder = claimedAt !== undefined && { claimedAt, consumer }
+  return { ...facts, state, attempt, ...(dueAt !== undefined && { dueAt }), ...holder }
+}
+
+function contentsOf(stored: Stored, view: View, maxBytes: number): Pick<Message, 'payload' | 'progress'> {
+  if (view.hidePayloads) return {}
+  const progress = 'progress' in stored && stored.progress && { progress: contentOf(stored.progress, true, maxBytes) }
+  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress }
+}
+
+export function contentOf(stored: Uint8Array, isJson: boolean, maxBytes = MAX_LISTED_BYTES): Content {
+  const head = asBuffer(stored).subarray(0, maxBytes)
+  const size = { bytes: stored.byteLength, isCut: stored.byteLength > maxBytes }
+  // The decoder keeps back a letter that the cut has split.
+  const text = new StringDecoder().write(head)
+  if (!isUtf8(stored) || /[^\P{Cc}\t\r\n\x7f-\x9f]/u.test(text))
+    return { format: 'base64', text: head.toString('base64'), ...size }
+  return { format: isJson && (size.isCut || storedJson(stored)) ? 'json' : 'text', text, ...size }
+}

@@ -1,0 +1,170 @@
+/**
+ * The routes that show and steer a store:
+ *
+ *   table.ts         each route with its arguments
+ *   messages.ts      pages, searches, groups of dead letters, one message
+ *   dead-steps.ts    counts, requeues and purges dead letters
+ *   runs.ts          the runs of a workflow
+ *   schedules.ts     the schedules
+ *   scan.ts          bounds the reads of one request
+ *   shared-reads.ts  lets requests share a scan
+ *   matching.ts      the filters
+ *   show.ts          a stored message as an answer
+ *   cursor.ts        the `after` of a listing
+ */
+import { asBuffer, type Encoded } from '../../../contract/codec.js'
+import { describeValue } from '../../../contract/errors.js'
+import { WORKFLOW } from '../../../contract/names.js'
+import { integer, name, oneOf } from '../../../contract/options.js'
+import { exists, onWorkflow } from '../../../diagnosis/open.js'
+import { Refusal } from '../../errors.js'
+import { anyJson, text } from '../../input/arguments.js'
+import { parseExactly } from '../../input/json.js'
+import type { About, QueueHistory } from '../answers.js'
+import type { Route, RouteContext } from '../route.js'
+import { VERSION } from '../version.js'
+import { SELECTION, takeStep } from './dead-steps.js'
+import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
+import { describeRun, listRuns, RUN_STATES } from './runs.js'
+import { listSchedules, runNow } from './schedules.js'
+import { readsOf } from './shared-reads.js'
+
+type Definition = Omit<Route, 'path' | 'action' | 'method' | 'changes' | 'rules'> & Partial<Route>
+type Definitions = Partial<Record<Route['action'], Definition>>
+
+const CHANGE = { method: 'POST', changes: true } as const
+const BY_ID = { rules: { id: name }, needs: ['id'] }
+const state = oneOf(...STATES)
+const limit = integer(1, MAX_ROWS)
+
+const OF_STORE: Definitions = {
+  about: { summary: 'Names the version, the store and the mode of this server', run: about },
+  queues: { summary: 'Lists all queues and workflows with their findings', run: ({ monitor }) => monitor.overview() },
+  workflows: {
+    summary: 'Lists all workflows with their findings',
+    run: async ({ monitor }) => ({ workflows: (await monitor.overview()).workflows }),
+  },
+  schedules: { summary: 'Lists the schedules with their last and next slots', run: listSchedules },
+}
+
+const OF_QUEUE: Definitions = {
+  diagnose: { summary: 'Watches the queue for two seconds, and says what is wrong', run: diagnose },
+  history: { summary: 'Shows the last hour, the settings and the oldest claims', run: history },
+  messages: { summary: 'Lists the messages in one state', rules: { state, after: text, limit }, run: listMessages },
+  search: { summary: 'Searches a bounded number of messages', rules: { text, error: text, state }, run: search },
+  message: { summary: 'Shows one message, and says why it is where it is', ...BY_ID, run: describeMessage },
+  'dead-groups': { summary: 'Groups the dead letters by their error', rules: { text }, run: groupDeadLetters },
+  'count-dead': { summary: 'Counts dead letters, in steps', method: 'POST', ...SELECTION, run: takeStep },
+  'requeue-dead': {
+    summary: 'Makes dead letters ready again, in steps',
+    ...CHANGE,
+    ...SELECTION,
+    run: (context, selection) => takeStep(context, selection, 'requeueDead'),
+  },
+  'purge-dead': {
+    summary: 'Deletes dead letters, in steps',
+    ...CHANGE,
+    ...SELECTION,
+    run: (context, selection) => takeStep(context, selection, 'purgeDead'),
+  },
+  pause: { summary: 'Pauses the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('pause') },
+  resume: { summary: 'Resumes the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('resume') },
+  cancel: { summary: 'Cancels a message', ...CHANGE, ...BY_ID, run: changeMessage('cancel') },
+}
+
+const OF_WORKFLOW: Definitions = {
+  runs: {
+    summary: 'Lists the open runs, then the latest',
+    rules: { state: oneOf(...RUN_STATES), limit },
+    run: listRuns,
+  },
+  run: { summary: 'Shows the steps of a run, and says what it waits for', ...BY_ID, run: describeRun },
+  'cancel-run': {
+    summary: 'Cancels a run',
+    ...CHANGE,
+    ...BY_ID,
+    run: async ({ backend, name }, { id }) => ({ state: await onWorkflow(backend, name, (each) => each.cancel(id)) }),
+  },
+  send: {
+    summary: 'Sends a value to a run',
+    ...CHANGE,
+    ...BY_ID,
+    rules: { id: name, name, value: anyJson },
+    run: send,
+  },
+}
+
+const OF_SCHEDULES: Definitions = {
+  'run-now': {
+    summary: 'Sends the message of a schedule now',
+    ...CHANGE,
+    rules: { name },
+    needs: ['name'],
+    run: runNow,
+  },
+}
+
+export const ROUTES: readonly Route[] = [
+  ...routesOf('', OF_STORE),
+  ...routesOf('/queues/:name', OF_QUEUE),
+  ...routesOf('/workflows/:name', OF_WORKFLOW).map(onExistingWorkflow),
+  ...routesOf('/schedules/:name', OF_SCHEDULES),
+].map(forgettingReads)
+
+function routesOf(prefix: string, definitions: Definitions): Route[] {
+  return Object.entries(definitions).map(([key, definition]) => {
+    const action = key as Route['action']
+    return { path: `${prefix}/${action}`, action, method: 'GET', changes: false, rules: {}, ...definition }
+  })
+}
+
+function onExistingWorkflow(route: Route): Route {
+  const run: Route['run'] = async (context, args) => {
+    const { backend, monitor, name } = context
+    await readsOf(context).share(context, 'workflow', async () => {
+      if (!(await exists(backend, WORKFLOW + name)))
+        throw new Refusal('NOT_FOUND', `the store has no workflow ${describeValue(name)}`)
+    })
+    return route.run(context, args).finally(() => route.changes && monitor.invalidate(WORKFLOW + name))
+  }
+  return { ...route, run }
+}
+
+/** A change that has failed may have taken effect too. Runs and schedules send messages to any queue. */
+function forgettingReads(route: Route): Route {
+  if (!route.changes) return route
+  const forget = (context: RouteContext) =>
+    readsOf(context).invalidate(route.path.startsWith('/queues') ? context.name : undefined)
+  return { ...route, run: (context, args) => route.run(context, args).finally(() => forget(context)) }
+}
+
+async function about({ backend, readOnly, hidePayloads }: RouteContext): Promise<About> {
+  return { version: VERSION, store: backend.name, isReadOnly: readOnly, hidesPayloads: hidePayloads }
+}
+
+async function diagnose(context: RouteContext) {
+  const queue = await context.queue()
+  return { findings: await readsOf(context).share(context, 'diagnose', (signal) => queue.diagnose({ signal })) }
+}
+
+async function history({ monitor, name, hidePayloads }: RouteContext): Promise<QueueHistory> {
+  const whole = await monitor.history(name)
+  return hidePayloads ? { ...whole, claims: whole.claims.map(({ progress: _, ...claim }) => claim) } : whole
+}
+
+function setPaused(verb: 'pause' | 'resume'): Route['run'] {
+  return async (context, options) => {
+    await (await context.queue())[verb](options)
+    return { paused: verb === 'pause' }
+  }
+}
+
+function changeMessage(verb: 'cancel'): Route['run'] {
+  return async (context, { id }) => ({ state: await (await context.queue())[verb](id) })
+}
+
+async function send(context: RouteContext, { id, name, value }: { id: string; name?: string; value?: Encoded }) {
+  if (name === undefined) throw new Refusal('INVALID_OPTION', 'send needs name')
+  const parsed = value && parseExactly(asBuffer(value.bytes).toString(), 'value')
+  return { state: await onWorkflow(context.backend, context.name, (workflow) => workflow.send(id, name, parsed)) }
+}

@@ -50,6 +50,12 @@ export function isGroup(queue: string): boolean {
   return (topicOf(queue) ?? queue) !== queue
 }
 
+/** The names that the program has given to the topic and the group of this queue. */
+export function partsOfGroup(queue: string): { readonly topic: string; readonly group: string } {
+  const end = queue.indexOf('/', TOPIC.length)
+  return { topic: unescapePart(queue.slice(TOPIC.length, end)), group: queue.slice(end + 1) }
+}
+
 /** Whether the messages of a queue are the records of schedules or of a workflow. No `Queue` may open it. */
 export function holdsRecords(queue: string): boolean {
   return queue.startsWith(SCHEDULES) || queue.startsWith(WORKFLOW)

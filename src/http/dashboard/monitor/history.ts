@@ -1,0 +1,124 @@
+/**
+ * The numbers of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
+ *
+ * The points lie in a ring of typed arrays. So a queue takes 13 kB from its first sample on, and never more.
+ */
+import type { Sample } from '../../../diagnosis/evidence.js'
+import { trafficBetween } from '../../../diagnosis/trend.js'
+import type { QueueHistory } from '../answers.js'
+
+const HOUR_MS = 3_600_000
+const POINT_MS = 10_000
+const MAX_POINTS = HOUR_MS / POINT_MS + 1
+const MAX_SAMPLES = 30
+/** A rate over a shorter time would make a spike of one message. */
+const MIN_STEP_MS = 1_000
+/** A scrape each minute leaves no gap. */
+const MAX_STEP_MS = 75_000
+
+const COLUMNS = ['ready', 'delayed', 'claimed', 'dead', 'oldestMs', 'arrivals', 'finishes'] as const
+const ARRIVALS = COLUMNS.indexOf('arrivals')
+
+interface Point {
+  readonly at: number
+  /** In the order of `COLUMNS`. The first point after a gap has `NaN` for its rates. */
+  readonly values: ArrayLike<number>
+}
+
+export class History {
+  #samples: Sample[] = []
+  readonly #instants = new Float64Array(MAX_POINTS)
+  readonly #values = new Float32Array(MAX_POINTS * COLUMNS.length)
+  #pointsAdded = 0
+  #lastPoint: Sample | undefined
+
+  /** The last samples since the last gap, oldest first. */
+  get samples(): readonly Sample[] {
+    return this.#samples
+  }
+
+  add(sample: Sample): void {
+    const stepMs = sample.at - (this.#samples.at(-1)?.at ?? sample.at)
+    if (stepMs < 0 || stepMs > MAX_STEP_MS) this.addGap()
+    // The clock was set back.
+    if (sample.at < this.#lastInstant) this.#pointsAdded = 0
+    const samples = this.#samples
+    // Each change through the page adds a sample. Many of them must not push out the samples that give the trend.
+    if ((samples.at(-1)?.at ?? 0) - (samples.at(-2)?.at ?? -Infinity) < MIN_STEP_MS) samples.pop()
+    if (samples.push(sample) > MAX_SAMPLES) samples.shift()
+    if (sample.at - (this.#lastPoint?.at ?? -Infinity) >= POINT_MS) this.#addPoint(sample)
+  }
+
+  /** No rate and no line will join the next sample to the earlier ones. */
+  addGap(): void {
+    this.#samples = []
+    this.#lastPoint = undefined
+  }
+
+  /** The rates between the last samples. */
+  rates(): { arrivals: number[]; finishes: number[] } {
+    const rates = this.#samples.slice(1).map((sample, index) => ratesBetween(this.#samples[index] as Sample, sample))
+    return { arrivals: rates.map(([rate]) => rounded(rate)), finishes: rates.map(([, rate]) => rounded(rate)) }
+  }
+
+  /** The hour before the last sample. Its end has every sample, so that a chart moves with each of them. */
+  series(): QueueHistory['series'] {
+    const [first, ...others] = this.#samples
+    const from = (this.#samples.at(-1)?.at ?? 0) - HOUR_MS
+    const coarse = this.#points().filter(({ at }) => at >= from && at <= (first?.at ?? Infinity))
+    const fine = others.map((sample, index) => ({ at: sample.at, values: valuesOf(sample, this.#samples[index]) }))
+    const points = [...withGaps(coarse), ...fine]
+    const columnAt = (column: number) =>
+      points.map(({ values }) => values[column] ?? NaN).map((value) => (Number.isNaN(value) ? null : rounded(value)))
+    const columns = Object.fromEntries(COLUMNS.map((name, column) => [name, columnAt(column)]))
+    return { at: points.map(({ at }) => at), ...(columns as Record<(typeof COLUMNS)[number], (number | null)[]>) }
+  }
+
+  get #lastInstant(): number {
+    return this.#instants[(this.#pointsAdded - 1) % MAX_POINTS] ?? -Infinity
+  }
+
+  #addPoint(sample: Sample): void {
+    const slot = this.#pointsAdded % MAX_POINTS
+    this.#instants[slot] = sample.at
+    this.#values.set(valuesOf(sample, this.#lastPoint), slot * COLUMNS.length)
+    this.#pointsAdded += 1
+    this.#lastPoint = sample
+  }
+
+  /** Oldest first. */
+  #points(): Point[] {
+    const length = Math.min(this.#pointsAdded, MAX_POINTS)
+    return Array.from({ length }, (_, index) => {
+      const slot = (this.#pointsAdded - length + index) % MAX_POINTS
+      const values = this.#values.subarray(slot * COLUMNS.length, (slot + 1) * COLUMNS.length)
+      return { at: this.#instants[slot] as number, values }
+    })
+  }
+}
+
+function valuesOf(sample: Sample, before: Sample | undefined): number[] {
+  const { ready, delayed, claimed, dead, oldestReadyAgeMs } = sample.stats
+  const rates = before ? ratesBetween(before, sample) : [NaN, NaN]
+  return [ready, delayed, claimed, dead, Math.round(oldestReadyAgeMs), ...rates]
+}
+
+function ratesBetween(from: Sample, to: Sample): [arrivals: number, finishes: number] {
+  const { arrived, finished } = trafficBetween(from.stats, to.stats)
+  const seconds = Math.max(MIN_STEP_MS, to.at - from.at) / 1_000
+  return [arrived / seconds, finished / seconds]
+}
+
+/** Puts a point without values into each gap. */
+function withGaps(points: readonly Point[]): Point[] {
+  return points.flatMap((point, index) => {
+    const before = points[index - 1]
+    if (!before || !Number.isNaN(point.values[ARRIVALS])) return point
+    return [{ at: Math.floor((before.at + point.at) / 2), values: [] }, point]
+  })
+}
+
+/** More digits would only lengthen the answer. */
+function rounded(value: number): number {
+  return Math.round(value * 100) / 100
+}

@@ -1,0 +1,87 @@
+/**
+ * The answer of `/metrics`. The rules in the folder `prometheus` use these names.
+ *
+ * Each scrape fills a new registry. So the series of a deleted queue vanish, and the program's own metrics stay apart.
+ */
+import { Counter, Gauge, Registry } from 'prom-client'
+import type { QueueStats } from '../../../contract/driver.js'
+import { escaped } from '../../../contract/safe-text.js'
+import type { Monitor, Scrape } from './monitor.js'
+import { OUTCOMES, type Totals } from './totals.js'
+
+/** The label of all ephemeral queues. Their names are often random, and each would begin new series. */
+const EPHEMERAL = '(ephemeral)'
+const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
+
+type Metrics = ReturnType<typeof declareMetrics>
+
+/** Fulfils also while the store is down: then with `millrace_store_up` 0, and with no other series. */
+export async function metricsOf(monitor: Monitor): Promise<{ contentType: string; text: string }> {
+  const registry = new Registry()
+  const scrape = await monitor.scrape().catch(() => undefined)
+  const help = 'Whether the store has answered. While it is down, there are no other series.'
+  const up = new Gauge({ name: 'millrace_store_up', help, labelNames: ['store'], registers: [registry] })
+  up.set({ store: monitor.store }, scrape ? 1 : 0)
+  if (scrape) record(declareMetrics(registry), scrape)
+  return { contentType: registry.contentType, text: await registry.metrics() }
+}
+
+function declareMetrics(registry: Registry) {
+  const optionsOf = (name: string, help: string, labelNames = ['queue']) => {
+    return { name: `millrace_${name}`, help, labelNames, registers: [registry] }
+  }
+  const gauge = (...args: Parameters<typeof optionsOf>) => new Gauge(optionsOf(...args))
+  const counter = (...args: Parameters<typeof optionsOf>) => new Counter(optionsOf(...args))
+  return {
+    up: gauge('queue_up', 'Whether the queue can be read. If not, it has no other series.'),
+    messages: gauge('queue_messages', 'Messages in the queue, by state.', ['queue', 'state']),
+    limited: gauge('queue_limited_messages', 'Ready messages that a limit, a cooldown or a paused key holds back.'),
+    paused: gauge('queue_paused', 'Whether the queue is paused.'),
+    age: gauge('queue_oldest_ready_age_seconds', 'How long the oldest ready message has waited. 0 without one.'),
+    enqueued: counter('queue_enqueued_total', 'Messages that the queue has taken.'),
+    ended: counter('queue_ended_total', 'Messages that have left the queue, by outcome.', ['queue', 'outcome']),
+    findings: gauge('queue_findings', 'The present findings of the diagnosis.', ['queue', 'code', 'severity']),
+    workflowFindings: gauge('workflow_findings', 'The present findings of a workflow.', [
+      'workflow',
+      'code',
+      'severity',
+    ]),
+  }
+}
+
+function record(metrics: Metrics, { queues, workflows, ephemeralTotals }: Scrape): void {
+  const byLabel = new Map<string, Scrape['queues'][number][]>()
+  for (const queue of queues) {
+    const label = queue.isEphemeral ? EPHEMERAL : escaped(queue.name)
+    byLabel.get(label)?.push(queue) ?? byLabel.set(label, [queue])
+  }
+  for (const [queue, members] of byLabel) recordQueues(metrics, queue, members)
+  if (byLabel.has(EPHEMERAL) || ephemeralTotals.enqueuedTotal > 0) recordTotals(metrics, EPHEMERAL, ephemeralTotals)
+  for (const { name, findings } of workflows)
+    for (const { code, severity } of findings) metrics.workflowFindings.inc({ workflow: escaped(name), code, severity })
+}
+
+/** Records the queues that share one label. */
+function recordQueues(metrics: Metrics, queue: string, members: Scrape['queues']): void {
+  const readings = members.flatMap(({ reading }) => reading ?? [])
+  metrics.up.set({ queue }, readings.length === members.length ? 1 : 0)
+  if (readings.length === 0) return
+  const maxOf = (of: (stats: QueueStats) => number) => readings.reduce((max, { stats }) => Math.max(max, of(stats)), 0)
+  metrics.age.set({ queue }, Math.round(maxOf(({ oldestReadyAgeMs }) => oldestReadyAgeMs)) / 1_000)
+  metrics.paused.set(
+    { queue },
+    maxOf(({ paused }) => Number(paused)),
+  )
+  for (const { stats, findings, isEphemeral } of readings) {
+    for (const state of STATES) metrics.messages.inc({ queue, state }, stats[state])
+    metrics.limited.inc({ queue }, stats.limited)
+    for (const { code, severity } of findings) metrics.findings.inc({ queue, code, severity })
+    // A sum of the living ephemeral queues would fall when one goes.
+    if (!isEphemeral) recordTotals(metrics, queue, stats)
+  }
+}
+
+function recordTotals({ enqueued, ended }: Metrics, queue: string, totals: Totals): void {
+  enqueued.inc({ queue }, totals.enqueuedTotal)
+  for (const outcome of OUTCOMES) ended.inc({ queue, outcome }, totals[`${outcome}Total`])
+}

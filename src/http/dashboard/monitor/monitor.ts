@@ -1,0 +1,151 @@
+/**
+ * Watches a store for all tabs and scrapes together. A request starts a round if the last one is old, and all requests share it.
+ * So the monitor has no timer, and a store that has no visitor gets no load. Its parts, in reading order:
+ *
+ *   monitor.ts           decides when to read, and makes the answers
+ *   sampler.ts           one round over all queues and workflows
+ *   queue-list.ts        their names
+ *   watched-queue.ts     the sample and the findings of one queue
+ *   watched-workflow.ts  the findings of one workflow
+ *   history.ts           the last hour of one queue
+ *   totals.ts            the numbers that only rise
+ *   watchdog.ts          ends a round when the store is silent
+ *   metrics.ts           the same in the text format of Prometheus
+ */
+import type { Backend } from '../../../contract/driver.js'
+import { ClosedError } from '../../../contract/errors.js'
+import { isGroup, partsOfGroup } from '../../../contract/names.js'
+import { describeName } from '../../../contract/safe-text.js'
+import { type Clock, clockOf } from '../../../engine/async/clock.js'
+import { describeSafely, Refusal } from '../../errors.js'
+import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
+import { contentOf } from '../routes/show.js'
+import { Sampler } from './sampler.js'
+import type { Totals } from './totals.js'
+import type { Reading, WatchedQueue } from './watched-queue.js'
+
+const ROUND_MS = 2_000
+/** However long a round takes, the store rests for so long after it. */
+const MIN_PAUSE_MS = 1_000
+/** The view of one queue shows the progress of its claims, so its details are never older than this. */
+const VIEWED_DETAILS_MS = 1_500
+const MAX_CHANGED = 1_000
+
+/** The input of the metrics. */
+export interface Scrape {
+  /** A queue that cannot be read has no `reading`. */
+  readonly queues: readonly { readonly name: string; readonly isEphemeral: boolean; readonly reading?: Reading }[]
+  readonly workflows: readonly WorkflowSummary[]
+  readonly ephemeralTotals: Totals
+}
+
+/** Each method rejects with the store's error while that is down, after a few seconds at most. */
+export class Monitor {
+  /** The kind of store. */
+  readonly store: string
+  readonly #clock: Clock
+  readonly #sampler: Sampler
+  #changed = new Set<string>()
+  /** Never rejects. */
+  #updating: Promise<void> | undefined
+  #dueAt = -Infinity
+  #sampledAt = 0
+  #outage: Error | undefined
+  #isClosed = false
+
+  constructor(backend: Backend) {
+    this.store = backend.name
+    this.#clock = clockOf(backend.scheduler)
+    this.#sampler = new Sampler(backend, this.#clock)
+  }
+
+  async overview(): Promise<Overview> {
+    await this.#refresh()
+    const queues = this.#queues.map(summaryOf)
+    return { store: this.store, at: this.#sampledAt, queues, workflows: this.#workflows }
+  }
+
+  /** Rejects with the code `NOT_FOUND` if the store has no such queue, and with the queue's error if it cannot be read. */
+  async history(name: string): Promise<QueueHistory> {
+    await this.#updating
+    const known = this.#sampler.queues.get(name)
+    const detailsMs = this.#sampler.now() - (known?.reading?.detailed.at ?? -Infinity)
+    if (!known?.error && detailsMs >= VIEWED_DETAILS_MS) this.invalidate(name)
+    await this.#refresh()
+    const queue = this.#sampler.queues.get(name)
+    if (queue?.error) throw queue.error
+    if (!queue?.reading) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
+    const { at, stats, findings, isDiagnosed, details } = queue.reading
+    const claims = details.claims.map(({ quietSince: _, progress, ...claim }) => ({
+      ...claim,
+      ...(progress && { progress: contentOf(progress, true) }),
+    }))
+    return { at, stats, findings, isDiagnosed, settings: details.settings, series: queue.history.series(), claims }
+  }
+
+  /** Waits for a second round if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */
+  async scrape(): Promise<Scrape> {
+    await this.#refresh()
+    if (this.#queues.some(({ reading, error }) => !error && !reading?.isDiagnosed)) {
+      // A timer may fire a little early.
+      await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
+      await this.#refresh()
+    }
+    const queues = this.#queues.map(({ name, reading, error }) => {
+      return { name, isEphemeral: reading?.isEphemeral ?? false, ...(reading && !error && { reading }) }
+    })
+    return { queues, workflows: this.#workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
+  }
+
+  /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */
+  invalidate(name: string): void {
+    // Changes pile up while no tab is open. The next round reads the counts of the others too.
+    if (this.#changed.size < MAX_CHANGED) this.#changed.add(name)
+  }
+
+  /** Closes the monitor's drivers. The backend stays open. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.#updating
+    await this.#sampler.close()
+  }
+
+  /** A name from the end of a round has its first sample in the next. */
+  get #queues(): WatchedQueue[] {
+    return [...this.#sampler.queues.values()].filter(({ reading, error }) => reading ?? error)
+  }
+
+  get #workflows(): WorkflowSummary[] {
+    return [...this.#sampler.workflows.values()].flatMap(({ summary }) => summary ?? [])
+  }
+
+  async #refresh(): Promise<void> {
+    // A running update may have begun before the last change.
+    await this.#updating
+    if (this.#isClosed) throw new ClosedError('the dashboard')
+    const isDue = this.#clock.now() >= this.#dueAt
+    if (isDue || (this.#changed.size > 0 && !this.#outage)) this.#updating ??= this.#update(isDue)
+    await this.#updating
+    if (this.#outage) throw this.#outage
+  }
+
+  async #update(isWhole: boolean): Promise<void> {
+    const changed = this.#changed
+    this.#changed = new Set()
+    if (isWhole) this.#sampledAt = this.#sampler.now()
+    this.#outage = await this.#sampler.update(changed, isWhole).then(
+      () => undefined,
+      (error: Error) => error,
+    )
+    // Counted from the last due time. Otherwise a tab that polls a little early would get every second round only.
+    if (isWhole) this.#dueAt = Math.max(this.#dueAt + ROUND_MS, this.#clock.now() + MIN_PAUSE_MS)
+    this.#updating = undefined
+  }
+}
+
+function summaryOf({ name, reading, error, history }: WatchedQueue): QueueSummary {
+  const names = { name, ...(isGroup(name) && partsOfGroup(name)) }
+  if (error || !reading) return { ...names, error: describeSafely(error?.message, undefined) }
+  const { stats, findings, isDiagnosed } = reading
+  return { ...names, stats, findings, isDiagnosed, ...history.rates() }
+}

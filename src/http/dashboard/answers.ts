@@ -100,7 +100,7 @@ export interface SearchResult {
 
 /** `GET /queues/NAME/message?id=`. A message that has ended has no `message`. */
 export interface MessageDetail {
-  readonly explanation: Omit<Explanation, 'progress'>
+  readonly explanation: Explanation<never>
   readonly advice: Advice
   readonly message?: Message
 }

@@ -97,7 +97,11 @@ export async function describeMessage(context: RouteContext, { id }: { id: strin
   const view = await viewOf(context)
   const { explanation, advice, message } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads })
   const { progress: _, ...shown } = { progress: undefined, ...explanation }
-  return { explanation: shown, advice, ...(message && { message: showWhole(message, view) }) }
+  return {
+    explanation: shown as MessageDetail['explanation'],
+    advice,
+    ...(message && { message: showWhole(message, view) }),
+  }
 }
 
 async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {

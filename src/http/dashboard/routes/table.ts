@@ -70,6 +70,7 @@ const OF_QUEUE: Definitions = {
   pause: { summary: 'Pauses the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('pause') },
   resume: { summary: 'Resumes the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('resume') },
   cancel: { summary: 'Cancels a message', ...CHANGE, ...BY_ID, run: changeMessage('cancel') },
+  retry: { summary: 'Makes a message ready now', ...CHANGE, ...BY_ID, run: changeMessage('retry') },
 }
 
 const OF_WORKFLOW: Definitions = {
@@ -159,7 +160,7 @@ function setPaused(verb: 'pause' | 'resume'): Route['run'] {
   }
 }
 
-function changeMessage(verb: 'cancel'): Route['run'] {
+function changeMessage(verb: 'cancel' | 'retry'): Route['run'] {
   return async (context, { id }) => ({ state: await (await context.queue())[verb](id) })
 }
 

@@ -89,11 +89,13 @@ export interface QueueOptions<T, In = never> {
 }
 
 /** The shared settings, as `queue.configure()` changes them. */
-export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries' | 'limits' | 'retention' | 'codec'> {
+export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries' | 'retention' | 'codec'> {
+  /** `null` lifts `maxLength`, `maxBytes` or `maxClaimed`. */
+  readonly limits?: Partial<Limits>
   /** `null` turns ageing off. */
   readonly ageing?: QueueOptions<T>['ageing'] | null
-  /** `null`: keys do not matter any more. That also forgets which keys were paused. */
-  readonly perKey?: QueueOptions<T>['perKey'] | null
+  /** `null`: keys do not matter any more. That also forgets which keys were paused. `concurrency: null` only lifts the limit. */
+  readonly perKey?: Partial<PerKey> | null
   /** `null` turns the rate off. */
   readonly rate?: QueueOptions<T>['rate'] | null
 }

@@ -56,13 +56,15 @@ const schema: Rule = (value, field) => {
   if (typeof standard?.validate !== 'function') throw new InvalidOptionError(field, value, 'a Standard Schema')
 }
 
-const limits = options({
+const limitRules = {
   maxLength: integer(1),
   maxBytes: integer(1),
   maxPayloadBytes: integer(1),
   whenFull: oneOf('reject', 'dropOldest'),
   maxClaimed: integer(1),
-} satisfies Rules<Options['limits']>)
+} satisfies Rules<Options['limits']>
+
+const limits = options(limitRules)
 
 const retention = options({ outcomesMs: duration(0), maxOutcomes: integer(0) } satisfies Rules<Options['retention']>)
 
@@ -71,9 +73,9 @@ const ageing = withGiven(
   'stepMs',
 )
 
-const perKey = options({ concurrency: integer(1), whenFailed: oneOf('wait', 'pass') } satisfies Rules<
-  Options['perKey']
->)
+const perKeyRules = { concurrency: integer(1), whenFailed: oneOf('wait', 'pass') } satisfies Rules<Options['perKey']>
+
+const perKey = options(perKeyRules)
 
 /** The store remembers this many starts, for the queue or for each key. */
 const MAX_STARTS = 10_000
@@ -128,8 +130,14 @@ export const queueOptions: Rule = (value, field) => {
 
 export const sharedSettings = {
   ...shared,
+  limits: options({
+    ...limitRules,
+    maxLength: orNull(limitRules.maxLength),
+    maxBytes: orNull(limitRules.maxBytes),
+    maxClaimed: orNull(limitRules.maxClaimed),
+  }),
   ageing: orNull(ageing),
-  perKey: orNull(perKey),
+  perKey: orNull(options({ ...perKeyRules, concurrency: orNull(perKeyRules.concurrency) })),
   rate: orNull(rate),
 } satisfies Rules<SettingChanges<unknown>>
 

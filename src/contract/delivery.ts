@@ -3,7 +3,7 @@
  */
 // TypeScript knows `AsyncDisposable` only with this library, and the projects of users may not name it.
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { EnqueueOptions, ForwardTarget } from './queue.js'
+import type { EnqueueOptions, ForwardTarget } from './entry.js'
 
 /**
  * How a settlement ended.

@@ -2,9 +2,13 @@
  * The options and results of a queue's methods.
  */
 import type { AsyncCodec, Codec } from './codec.js'
-import type { Backend, EnqueueStatus, Ephemeral, Limits, PerKey, Rate, Retention } from './driver.js'
+import type { Backend, Ephemeral, Limits, PerKey, Rate, Retention } from './driver.js'
+import type { EnqueueOptions } from './entry.js'
 import type { MillraceWarning } from './events.js'
+import type { Middleware } from './middleware.js'
 import type { StandardSchemaV1 } from './schema.js'
+
+export type { Enqueued, EnqueueOptions, Entry, ForwardTarget } from './entry.js'
 
 /** The payload that producers give: the input `In` of the queue's schema. Without one, or if it is `unknown`, the payload `T` itself. */
 export type Input<T, In> = [In] extends [never]
@@ -86,6 +90,8 @@ export interface QueueOptions<T, In = never> {
   readonly consumer?: string
   /** Takes the warnings of this queue object, for a logger. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: MillraceWarning) => unknown
+  /** Wraps the enqueues and the handlers of this object. The first is the outermost. Default: none. */
+  readonly middleware?: readonly Middleware[]
 }
 
 /** The shared settings, as `queue.configure()` changes them. */
@@ -106,37 +112,6 @@ export type GroupOptions = Pick<
   'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate'
 >
 
-export interface EnqueueOptions {
-  /**
-   * Stores a message once, however often you enqueue it. Default: a new unique id.
-   *
-   * The queue answers `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
-   * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (10 000)
-   * messages have ended since. A message that was cancelled or purged, or has expired, frees its id at once.
-   */
-  readonly id?: string
-  /**
-   * Decides between this message and one that has its id. Default `'keep'`: the old one stays.
-   *
-   * - `'replace'`: the new message takes the place of one that still waits, with its own payload, delay and priority.
-   * - `'again'`: it also takes the place of one that is done or dead. Beside a claimed one it waits until the claim has ended.
-   *   So the last change is always handled, and never beside an earlier one.
-   */
-  readonly ifExists?: 'keep' | 'replace' | 'again'
-  /** From 0 to 65 535. Lower numbers come first. Default 0. */
-  readonly priority?: number
-  /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
-  readonly delayMs?: number
-  /** A text such as a customer's number. Deliveries and listings carry it. `QueueOptions.perKey` gives each key its turn. */
-  readonly key?: string
-  /** Texts for your own use, such as a trace id. Deliveries and listings carry them. */
-  readonly headers?: Readonly<Record<string, string>>
-  /** As `QueueOptions.ttlMs`, for this message. Default: the queue's. */
-  readonly ttlMs?: number
-  /** Stops waiting for the answer: `enqueue` rejects with an `AbortError`. The message may be stored or not. */
-  readonly signal?: AbortSignal
-}
-
 /** `enqueueIn` returns at once, so it takes no signal. */
 export type EnqueueInOptions = Omit<EnqueueOptions, 'signal'>
 
@@ -145,15 +120,6 @@ export interface RequestOptions extends Pick<EnqueueOptions, 'priority' | 'key' 
   readonly timeoutMs?: number
   /** Cancels the request. `request` then rejects with an `AbortError`. */
   readonly signal?: AbortSignal
-}
-
-export interface Entry<T> extends EnqueueOptions {
-  readonly payload: T
-}
-
-export interface Enqueued {
-  readonly id: string
-  readonly status: EnqueueStatus
 }
 
 export interface SourceOptions {
@@ -262,9 +228,3 @@ export interface DeadLetter<T> {
 
 /** Selects dead letters: return `true` for those to requeue or purge. May be async. */
 export type DeadLetterFilter<T> = (letter: DeadLetter<T>) => boolean | PromiseLike<boolean>
-
-/** A `Queue` that messages are forwarded to. */
-export interface ForwardTarget<in T> {
-  readonly name: string
-  enqueue(payload: T, options?: EnqueueOptions): Promise<Enqueued>
-}

@@ -103,6 +103,16 @@ export const queueName: Rule = (value, field) => {
     throw new InvalidOptionError(field, value, `a name that begins with neither ${SCHEDULES} nor ${WORKFLOW}`)
 }
 
+export const middleware: Rule = (value, field) => {
+  if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
+  for (const [index, item] of value.entries()) {
+    const kinds = ['enqueue', 'work'].filter((kind) => item?.[kind] !== undefined)
+    if (kinds.length === 0)
+      throw new InvalidOptionError(`${field}[${index}]`, item, 'an object with the function enqueue, work, or both')
+    for (const kind of kinds) callable(item[kind], `${field}[${index}].${kind}`)
+  }
+}
+
 const shared = { codec, maxDeliveries: integer(1, 1_000), limits, retention }
 
 const queueRules = {
@@ -118,6 +128,7 @@ const queueRules = {
   consumer: name,
   onWarning: callable,
   ephemeral,
+  middleware,
 } satisfies Rules<Options>
 
 /** The options of a queue or a topic. */

@@ -4,6 +4,7 @@
 import { asBuffer, Encoded, json } from '../contract/codec.js'
 import { PayloadError } from '../contract/errors.js'
 import type { Enqueued, EnqueueOptions } from '../contract/queue.js'
+import { Decoded } from '../engine/store/enqueue-hooks.js'
 import { prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import type { Queue } from '../queue.js'
@@ -40,8 +41,7 @@ async function payloadOf(open: OpenQueue<unknown>, { payload, payloadBase64 = ''
   const bytes = Buffer.from(payloadBase64, 'base64')
   try {
     if (isJson) return new Encoded(compact(UTF8.decode(bytes), 'payload'))
-    await codec.decode(bytes)
-    return new Encoded(bytes)
+    return new Decoded(bytes, await codec.decode(bytes))
   } catch (cause) {
     if (cause instanceof PayloadError) throw cause
     throw new PayloadError('payloadBase64', payloadBase64, `does not fit the codec ${codec.name}`, { cause })

@@ -1,9 +1,14 @@
 import type { NewMessage } from '../contract/driver.js'
 import { CancelledError } from '../contract/errors.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
+import { deferred } from '../engine/async/deferred.js'
 import { onAbort } from '../engine/async/signals.js'
+import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { CALL_BOUND_MS } from '../engine/store/store-call.js'
+
+type Entries = readonly Entry<unknown>[]
 
 interface Conditions {
   readonly signal?: AbortSignal | undefined
@@ -14,10 +19,45 @@ interface Conditions {
 }
 
 /** Stores all entries in this order, or none. Sends nothing if one of them is not valid. */
-export async function enqueue<T>(
+export function enqueue<T>(queue: OpenQueue<T>, entries: Entries, conditions: Conditions = {}): Promise<Enqueued[]> {
+  const isHooked = queue.hooks.enqueue && entries.length > 0 && !conditions.signal?.aborted
+  return isHooked ? storeThroughHooks(queue, [...entries], conditions) : store(queue, entries, conditions)
+}
+
+/**
+ * While a middleware waits before `next()`, the call keeps its place before later calls. It gives the place up after
+ * `CALL_BOUND_MS`, because the middleware may hang, or wait for one of those calls.
+ */
+function storeThroughHooks<T>(queue: OpenQueue<T>, entries: Entries, conditions: Conditions): Promise<Enqueued[]> {
+  const late = deferred<Entries>()
+  let isPassed = false
+  let inPlace: Promise<Enqueued[]> | undefined
+  const passing = passEnqueue(queue, { entries }, (passed) => {
+    isPassed = true
+    late.resolve(passed)
+    const withNewHeaders = (entry: Entry<unknown>, index: number) => ({ ...entry, headers: passed[index]?.headers })
+    return inPlace ?? store(queue, entries.map(withNewHeaders) as Entries, conditions)
+  })
+  if (!isPassed) {
+    inPlace = store(queue, entries, conditions, late.promise)
+    inPlace.catch(() => {})
+    const timer = queue.clock.after(CALL_BOUND_MS, () => {
+      inPlace = undefined
+      late.reject(undefined)
+    })
+    const stopTimer = () => timer.stop()
+    late.promise.then(stopTimer, stopTimer)
+    untilAbort(passing, conditions.signal).catch(late.reject)
+  }
+  return untilAbort(passing, conditions.signal)
+}
+
+/** With `passed`, waits for these entries, and stores their headers. */
+async function store<T>(
   queue: OpenQueue<T>,
-  entries: readonly Entry<unknown>[],
-  { signal, after, isWithdrawn }: Conditions = {},
+  entries: Entries,
+  { signal, after, isWithdrawn }: Conditions,
+  passed?: Promise<Entries>,
 ): Promise<Enqueued[]> {
   if (signal?.aborted) throw cancelled(signal)
   if (entries.length === 0) return []
@@ -25,9 +65,10 @@ export async function enqueue<T>(
   const prepared = entries.map((entry) => prepare(queue, entry))
   let messages = prepared as NewMessage[]
   const complete = async () => {
-    ;[messages] = await Promise.all([Promise.all(prepared), after])
+    const [encoded, changed] = await Promise.all([Promise.all(prepared), passed, after])
+    messages = changed ? withHeaders(encoded, changed) : encoded
   }
-  const mustWait = after !== undefined || prepared.some((message) => message instanceof Promise)
+  const mustWait = (after ?? passed) !== undefined || prepared.some((message) => message instanceof Promise)
   const storing = queue.calls.change((driver, token) => driver.enqueue(isWithdrawn?.() ? [] : messages, token), {
     before: mustWait ? untilAbort(complete(), signal) : undefined,
     check() {

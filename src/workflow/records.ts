@@ -5,13 +5,15 @@
 import { asBuffer, json } from '../contract/codec.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Backend, CarriedMessage, EnqueueStatus, NewMessage, QueueDriver } from '../contract/driver.js'
-import { InvalidOptionError, UnsupportedError } from '../contract/errors.js'
+import { InvalidOptionError, LeaseLostError, UnsupportedError } from '../contract/errors.js'
 import type { Entry, QueueOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import type { QueueSource } from '../contract/source.js'
+import { deferred } from '../engine/async/deferred.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import { REPORT_PRIORITY } from '../engine/claims/report.js'
 import { Source } from '../engine/flow/source.js'
+import { type HookedQueue, Hooks } from '../engine/store/hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import { OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 
@@ -32,11 +34,14 @@ const SETTINGS = {
 const LAST_COUNTED_ATTEMPT = 100
 const UNCOUNTED_RETRY_MS = 60_000
 
-export type RecordsOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning'>
+export type RecordsOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
 
 /** One queue of records. The constructor does no I/O. */
-export class Records {
+export class Records implements HookedQueue {
   readonly queue: OpenQueue<unknown>
+  readonly isEphemeral = false
+  /** The queue itself has no middleware. Otherwise one that skips a handler would ack a record, and so delete it. */
+  readonly hooks: Hooks
 
   /** `what` names the options in error messages. */
   constructor(
@@ -46,7 +51,8 @@ export class Records {
   ) {
     rules.name(name, 'name, with its prefix,')
     rules.queueOptions(options, what)
-    this.queue = new OpenQueue(name, { ...options, ...SETTINGS }, this)
+    this.queue = new OpenQueue(name, { ...options, ...SETTINGS, middleware: [] }, this)
+    this.hooks = new Hooks(options.middleware, this.queue.warnings)
   }
 
   /** Makes the message that stores a record, for `store` or `commit`. It replaces a version that no worker holds. */
@@ -95,12 +101,25 @@ export class Records {
   }
 }
 
-/** Acks a delivery, and stores the messages of `turn` in the same atomic step. A failure never makes it a dead letter. */
-export async function commit(delivery: Delivery<unknown>, turn: () => Promise<readonly CarriedMessage[]>) {
-  const { held } = delivery as DeliveryHandle<unknown>
+/**
+ * Acks a delivery, and stores the messages of `turn` in the same atomic step. A failure never makes it a dead letter.
+ *
+ * `turn` gets a promise for middleware. It fulfils when the store has these messages, and rejects if it will not get them.
+ */
+export async function commit(
+  delivery: Delivery<unknown>,
+  turn: (stored: Promise<void>) => Promise<readonly CarriedMessage[]>,
+) {
+  const { held, id } = delivery as DeliveryHandle<unknown>
+  const stored = deferred()
+  stored.promise.catch(() => {})
   try {
-    return await held.settle({ kind: 'ack', carry: await turn() })
+    const settlement = await held.settle({ kind: 'ack', carry: await turn(stored.promise) })
+    if (settlement === 'settled') stored.resolve()
+    else stored.reject(held.abortReason ?? new LeaseLostError(id, 'taken'))
+    return settlement
   } catch (error) {
+    stored.reject(error)
     if (delivery.attempt < LAST_COUNTED_ATTEMPT) throw error
     held.reporter.onError(error)
     return delivery.requeue({ delayMs: UNCOUNTED_RETRY_MS, countAttempt: false, reason: error })
@@ -121,6 +140,8 @@ export function unpack(packed: Packed): NewMessage {
 /** The receiving end of a step or a slot. */
 export interface Recipient {
   readonly queue: OpenQueue<unknown>
+  /** The owner of the middleware. */
+  readonly hooked: HookedQueue
   /** Checks and encodes a payload. Stores nothing. */
   messageFor(entry: Entry<unknown>): Promise<NewMessage>
 }
@@ -143,6 +164,7 @@ function queueRecipient(to: unknown, field: string): Recipient {
   if (!queue) throw new InvalidOptionError(field, to, 'a Queue, a Task or a Workflow of this copy of Millrace')
   return {
     queue,
+    hooked: queue,
     async messageFor(entry) {
       // Encodes before it stores the settings. Otherwise a bad payload would create the queue.
       const message = await prepare(queue, entry)

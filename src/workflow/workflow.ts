@@ -2,7 +2,7 @@
  * A workflow: an async function whose steps are messages in ordinary queues. Read `runs/turn.ts` next.
  */
 import type { Delivery } from '../contract/delivery.js'
-import type { Backend } from '../contract/driver.js'
+import type { Backend, EnqueueStatus } from '../contract/driver.js'
 import { LimitError, UnsupportedError } from '../contract/errors.js'
 import type { Released, Summary } from '../contract/events.js'
 import type { SinkOptions } from '../contract/flow.js'
@@ -10,6 +10,7 @@ import { WORKFLOW } from '../contract/names.js'
 import { callable, checkOptions, duration, has, integer, oneOf, type Rules, record } from '../contract/options.js'
 import type { ReceiveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
+import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
 import { consume } from '../sinks/consume.js'
 import { Records, type RecordsOptions, recipients } from './records.js'
@@ -56,6 +57,7 @@ const RULES = {
   backend: checkedByRecords,
   leaseMs: checkedByRecords,
   onWarning: checkedByRecords,
+  middleware: checkedByRecords,
   keepMs: duration(0),
   checkMs: duration(1),
 } satisfies Rules<WorkflowOptions>
@@ -116,6 +118,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     this.#watch = new RunWatch(records, (id) => this.#read(id))
     recipients.set(this, {
       queue: records.queue,
+      hooked: records,
       async messageFor({ id = '', payload }) {
         const message = turnMessage(id, id, firstRecord(payload))
         await records.queue.ready()
@@ -135,7 +138,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     const { id = this.#records.queue.session.nextId() } = options
     const first = firstRecord(input)
     for (;;) {
-      const [status] = await this.#records.store([turnMessage(id, id, first)])
+      const status = await this.#storeRun(id, first)
       if (status === 'enqueued') return { id, status }
       // The run may have been forgotten just now. Then the id is free.
       const present = await this.#read(id)
@@ -236,6 +239,17 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close()
+  }
+
+  async #storeRun(id: string, first: RunRecord): Promise<EnqueueStatus | undefined> {
+    const records = this.#records
+    const messages = [turnMessage(id, id, first)]
+    if (!records.hooks.enqueue) return (await records.store(messages))[0]
+    const [stored] = await passEnqueue(records, { entries: [{ id, payload: first.input }] }, async (passed) => {
+      const [status = 'enqueued'] = await records.store(withHeaders(messages, passed))
+      return [{ id, status }]
+    })
+    return stored?.status
   }
 
   async *#list(

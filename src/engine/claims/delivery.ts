@@ -113,7 +113,7 @@ export class DeliveryHandle<T> implements Delivery<T> {
 
   forward = async <U>(to: ForwardTarget<U>, payload: U, options?: EnqueueOptions): Promise<Settlement> => {
     checkOptions(options, 'forward', enqueueOptions)
-    return this.held.settleAfter(() => forwardCommand(this.held, to, { ...options, payload }))
+    return this.held.settleAfter(() => forwardCommand(this, to, { ...options, payload }))
   }
 
   extend = async (ms: number): Promise<'extended' | 'stale' | 'capped'> => {
@@ -150,9 +150,17 @@ export class DeliveryHandle<T> implements Delivery<T> {
   tryDeliver(): boolean {
     const { failure } = this.passage
     if (!failure && this.isHeldBack) this.held.release()
-    if (!failure) return this.held.tryDeliver()
+    if (!failure) return this.#deliver()
     fail(this, failure.error).catch((error) => this.held.reporter.onError(error))
     return false
+  }
+
+  #deliver(): boolean {
+    const { held } = this
+    const watchers = held.isSeen || held.options.leavesProcess ? undefined : held.queue.hooks.watchers
+    if (!held.tryDeliver()) return false
+    if (watchers) for (const watcher of watchers) watcher.onDelivered(this)
+    return true
   }
 
   /** Makes a delivery of the same claim with another payload, and with what another operator has added. */

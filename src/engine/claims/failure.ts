@@ -124,6 +124,7 @@ export function report(delivery: FailedDelivery, error: unknown, decision: Decis
   if (decision.kind === 'release') return
   const next = held.isHeld ? nextAfter(delivery, decision) : 'none'
   const delayMs = next === 'retry' && 'delayMs' in decision ? decision.delayMs : 0
+  for (const watcher of held.queue.hooks.watchers ?? []) watcher.onFailed(delivery, error)
   held.reporter.onFailed({ id, attempt, error, next, delayMs })
 }
 
@@ -146,5 +147,5 @@ async function commandFor(delivery: FailedDelivery, error: unknown, decision: De
   const reason = describeReason(error)
   if (decision.kind === 'release') return releaseCommand(delivery, decision.restMs)
   if (decision.kind !== 'dead-letter') return { kind: 'requeue', delayMs: decision.delayMs, countAttempt: true, reason }
-  return decision.to ? moveCommand(delivery.held, decision.to, reason) : { kind: 'dead-letter', reason }
+  return decision.to ? moveCommand(delivery, decision.to, reason) : { kind: 'dead-letter', reason }
 }

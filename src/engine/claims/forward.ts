@@ -9,11 +9,13 @@ import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { isTransient } from '../../contract/checks.js'
 import { Encoded } from '../../contract/codec.js'
+import type { Delivery } from '../../contract/delivery.js'
 import type { NewMessage } from '../../contract/driver.js'
-import { describeValue, PayloadError, SchemaError } from '../../contract/errors.js'
+import { describeValue, LeaseLostError, PayloadError, SchemaError } from '../../contract/errors.js'
 import type { Entry, ForwardTarget } from '../../contract/queue.js'
 import { queue as queueRule } from '../../contract/rules.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
+import { passAhead, passEnqueue, withHeaders } from '../store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../store/messages.js'
 import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
 import { encodeResultError } from '../store/stored-result.js'
@@ -23,27 +25,31 @@ import type { HeldClaim } from './held-claim.js'
 /** After this the store's clock shows another millisecond, although a timer may fire one too early. */
 const TICK_MS = 2
 
+/** The delivery that is being settled. */
+type Cause = Delivery<unknown> & { readonly held: HeldClaim }
+
 /** Makes the settlement that acks a claim and stores an entry in another queue. */
-export async function forwardCommand<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>): Promise<Command> {
-  const carry = await carryOrStore(held, to, entry)
+export async function forwardCommand<U>(cause: Cause, to: ForwardTarget<U>, entry: Entry<U>): Promise<Command> {
+  const carry = await carryOrStore(cause, to, entry)
   return carry ? { kind: 'ack', carry } : ACK
 }
 
 /** Makes the settlement that acks a claim and stores a copy of a payload in each of several queues. */
-export async function fanOutCommand<U>(held: HeldClaim, to: readonly ForwardTarget<U>[], payload: U): Promise<Command> {
-  const carried = await Promise.all(to.map((queue) => carryOrStore(held, queue, { payload }, true)))
+export async function fanOutCommand<U>(cause: Cause, to: readonly ForwardTarget<U>[], payload: U): Promise<Command> {
+  const carried = await Promise.all(to.map((queue) => carryOrStore(cause, queue, { payload }, true)))
   return { kind: 'ack', carry: carried.flatMap((carry) => carry ?? []) }
 }
 
 /** Stores a copy of a payload in a queue, after its message was acked. */
-export async function storeCopy<U>(to: ForwardTarget<U>, payload: U): Promise<void> {
+export async function storeCopy<U>(cause: Cause, to: ForwardTarget<U>, payload: U): Promise<void> {
   const target = openQueueOf<U>(to)
-  if (target) await store(target, await prepareFor(target, { payload }, true))
+  if (target) await store(cause, target, { payload }, await prepareFor(target, { payload }, true))
   else await to.enqueue(payload)
 }
 
 /** Makes the settlement that moves a message to another queue. Headers say why, and where it comes from. */
-export async function moveCommand(held: HeldClaim, to: ForwardTarget<never>, reason: string): Promise<Command> {
+export async function moveCommand(cause: Cause, to: ForwardTarget<never>, reason: string): Promise<Command> {
+  const { held } = cause
   const { id, priority, key, headers, attempt } = held.claim
   const origin = {
     'millrace-reason': reason,
@@ -58,11 +64,11 @@ export async function moveCommand(held: HeldClaim, to: ForwardTarget<never>, rea
     headers: { ...headers, ...origin },
     ...(key !== undefined && { key }),
   }
-  const carry = await carryOrStore(held, to, entry).catch(async (error) => {
+  const carry = await carryOrStore(cause, to, entry).catch(async (error) => {
     const { codec, options } = held.queue as OpenQueue<unknown>
     if (!options.schema || !(error instanceof SchemaError || error instanceof PayloadError)) throw error
     // The output of a schema need not be a valid input. The stored payload is one.
-    return carryOrStore(held, to, { ...entry, payload: (await codec?.decode(held.claim.bytes)) as never })
+    return carryOrStore(cause, to, { ...entry, payload: (await codec?.decode(held.claim.bytes)) as never })
   })
   if (carry) return { kind: 'dead-letter', reason, carry }
   return { kind: 'ack', result: encodeResultError(`moved to queue ${describeValue(to.name)}: ${reason}`) }
@@ -79,7 +85,8 @@ async function payloadToMove({ queue, claim, payload }: HeldClaim, to: ForwardTa
 }
 
 /** Returns the message that the settlement must carry. If the other queue is on another backend, stores it there instead. */
-async function carryOrStore<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Entry<U>, isCopy = false) {
+async function carryOrStore<U>(cause: Cause, to: ForwardTarget<U>, entry: Entry<U>, isCopy = false) {
+  const { held } = cause
   const target = openQueueOf<U>(to)
   if (!target) {
     queueRule(to, 'forward.to')
@@ -88,13 +95,26 @@ async function carryOrStore<U>(held: HeldClaim, to: ForwardTarget<U>, entry: Ent
     return undefined
   }
   const message = await prepareFor(target, entry, isCopy)
-  if (target.backend === held.queue.backend) return [{ queue: target.name, message }]
-  await store(target, { ...message, id: entry.id ?? (await copyId(held)) })
-  return undefined
+  if (target.backend !== held.queue.backend) {
+    await store(cause, target, entry, { ...message, id: entry.id ?? (await copyId(held)) })
+    return undefined
+  }
+  const { settling } = held
+  const whenStored = async () => {
+    if ((await settling) !== 'settled') throw held.abortReason ?? new LeaseLostError(held.claim.id, 'taken')
+    return [message.id]
+  }
+  const passed = await passAhead(target, { entries: [entry], cause }, [message], whenStored)
+  return passed.map((each) => ({ queue: target.name, message: each }))
 }
 
-function store<U>(target: OpenQueue<U>, message: NewMessage): Promise<unknown> {
-  return target.calls.change((driver, token) => driver.enqueue([message], token))
+function store<U>(cause: Cause, target: OpenQueue<U>, entry: Entry<U>, message: NewMessage): Promise<unknown> {
+  const send = async (messages: NewMessage[]) => {
+    const [status = 'enqueued'] = await target.calls.change((driver, token) => driver.enqueue(messages, token))
+    return [{ id: message.id, status }]
+  }
+  if (!target.hooks.enqueue) return send([message])
+  return passEnqueue(target, { entries: [entry], cause }, (passed) => send(withHeaders([message], passed)))
 }
 
 async function prepareFor<U>(target: OpenQueue<U>, entry: Entry<U>, isCopy: boolean): Promise<NewMessage> {

@@ -2,9 +2,10 @@
  * Enqueues and acks inside the caller's own transaction.
  */
 import type { Settlement } from '../../contract/delivery.js'
-import type { OwnTransaction, QueueDriver } from '../../contract/driver.js'
+import type { NewMessage, OwnTransaction, QueueDriver } from '../../contract/driver.js'
 import { InvalidOptionError, UnsupportedError } from '../../contract/errors.js'
 import type { Enqueued, Entry } from '../../contract/queue.js'
+import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
 import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { forClaim } from './commands.js'
@@ -18,8 +19,12 @@ export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Ent
     message.catch(() => {})
     throw notAtOnce(queue.options)
   }
-  const [status = 'enqueued'] = verbs.enqueue(connection, [message])
-  return { id: message.id, status }
+  const store = (messages: NewMessage[]): Enqueued => {
+    const [status = 'enqueued'] = verbs.enqueue(connection, messages)
+    return { id: message.id, status }
+  }
+  if (!queue.hooks.enqueue) return store([message])
+  return passAtOnce(queue, entry, (passed) => store(withHeaders([message], passed)))
 }
 
 export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | undefined): Settlement {

@@ -68,7 +68,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
       // The backend has not answered yet. It may still be connecting, or be busy, which is no outage.
       return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })
     }
-    if (!value.held.tryDeliver()) {
+    if (!value.tryDeliver()) {
       if (signal?.aborted) throw new CancelledError('claiming', { cause: signal.reason })
       // The message was purged, or its lease has ended, before the caller could get it. Waits for the next one.
       return await receiveOne(queue, wait)

@@ -9,6 +9,7 @@ import type { StopBounds } from '../../contract/source.js'
 import { consumerOptions } from '../claims/context.js'
 import type { EventSink } from '../reporting/events.js'
 import { addUp, NOTHING_DONE } from '../reporting/reporter.js'
+import type { HookedQueue } from '../store/hooks.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'
 import { Drain } from './drain.js'
@@ -41,6 +42,8 @@ interface Route {
   readonly throttles: readonly ClaimThrottle[]
   /** How many lanes take the messages side by side, and need no order. Absent if no handler of Millrace follows. */
   readonly lanes?: number | undefined
+  /** How many lanes the handler behind the consumers has, also if they keep an order. */
+  readonly concurrency?: number | undefined
   /** The messages reach a loop, and no lanes before it. */
   readonly loop?: LoopCredit | undefined
   readonly outlet?: Outlet | undefined
@@ -102,6 +105,7 @@ export class Scope {
     })
     const consumer = new Consumer(queue, options, events, { throttles, lanes, onFailure, drain, isStopped })
     consumers.add(consumer)
+    this.#reportLanes(queue, consumer.closed)
     return consumer
   }
 
@@ -124,5 +128,14 @@ export class Scope {
   get summary(): Summary {
     const accounts = [...this.#shared.consumers].map(({ summary }) => summary)
     return addUp(NOTHING_DONE, accounts)
+  }
+
+  #reportLanes(queue: HookedQueue, closed: Promise<unknown>): void {
+    const { concurrency } = this.route
+    if (concurrency === undefined) return
+    for (const watcher of queue.hooks.watchers ?? []) {
+      watcher.onLanes(queue, concurrency)
+      void closed.then(() => watcher.onLanes(queue, -concurrency))
+    }
   }
 }

@@ -5,6 +5,7 @@
  * batch, it runs again for each member alone, so that only the message at fault counts an attempt.
  */
 import { abortable } from 'abort-controller-x'
+import { CancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
@@ -17,6 +18,7 @@ import { describeReason } from '../reporting/describe.js'
 import { encodeResult, encodeResultError } from '../store/stored-result.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { TimeLimit } from './time-limit.js'
+import { hasWorkHooks, passWork } from './work-hooks.js'
 
 /** How a delivery has ended, and what its handler returned or threw. */
 export type End<R> = [delivery: DeliveryHandle<unknown>, as: SettledAs, value: R | undefined, error: unknown]
@@ -47,6 +49,8 @@ export class Work<V, R> {
   #retryAfter: unknown
   /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
   #isBatch = false
+  /** How many runs of the handler inside middleware have not ended. */
+  #running = 0
 
   constructor(
     readonly handler: Handler<V, R>,
@@ -80,6 +84,8 @@ export class Work<V, R> {
   #end(): void {
     if (this.#hasEnded) return
     this.#hasEnded = true
+    // A middleware has thrown, and left its handler at work on a message that is settled by now.
+    if (this.#running > 0) for (const { held } of this.deliveries) held.abort(new CancelledError('handling'))
     for (const { held } of this.deliveries) held.endWork()
   }
 
@@ -108,16 +114,13 @@ export class Work<V, R> {
     const limit = first && timeoutMs !== undefined ? new TimeLimit(timeoutMs, first) : undefined
     try {
       const input = limit ? mapDeliveries(value, (delivery) => limit.apply(delivery)) : value
+      if (hasWorkHooks(deliveries)) return void (await this.#attemptInHooks(input, deliveries, limit))
       const result = this.handler(input, this.index)
       const stream = streamOf(result)
-      if (stream) return await this.#takeStream(stream, deliveries, first && signalOf(deliveriesOf(input)), limit)
-      const only = (await (limit ? limit.bound(result) : result)) as R
-      // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
-      if (this.#isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return
-      // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
-      const acking = this.#ack(deliveries, only)
-      this.observer.onValue(only)
-      await acking
+      if (stream) {
+        const { isComplete, last } = await this.#takeStream(stream, first && signalOf(deliveriesOf(input)), limit)
+        await (isComplete ? this.#ack(deliveries, last) : this.#release(deliveries, last))
+      } else await this.#ackAndEmit(deliveries, (await (limit ? limit.bound(result) : result)) as R)
     } catch (error) {
       await this.#onFailure(value, deliveries, error, run)
     } finally {
@@ -125,7 +128,48 @@ export class Work<V, R> {
     }
   }
 
-  async #takeStream(stream: Stream<R>, deliveries: Deliveries, signal = this.observer.ended, limit?: TimeLimit) {
+  /** Runs the handler inside middleware, whose time counts towards the limit too. */
+  async #attemptInHooks(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Promise<unknown> {
+    /** How the handler has ended. `'none'`: it has not run, or has failed. `'cut'`: a cancel has ended its stream. */
+    let end = 'none' as 'none' | 'value' | 'stream' | 'cut'
+    let last: R | undefined
+    const call = async (left: Deliveries) => {
+      const result = this.handler(withOnly(input, left), this.index)
+      const stream = streamOf(result)
+      if (!stream) {
+        const only = await (limit ? limit.bound(result) : result)
+        end = 'value'
+        return only
+      }
+      const signal = signalOf(left)
+      const taken = await this.#takeStream(stream, signal, limit)
+      last = taken.last
+      end = taken.isComplete ? 'stream' : 'cut'
+      if (!taken.isComplete) throw signal.reason
+      return last
+    }
+    const passing = passWork(deliveriesOf(input), (left) => {
+      this.#running += 1
+      return call(left).finally(() => this.#running--)
+    })
+    const result = (await (limit ? limit.bound(passing) : passing).catch((error) => {
+      if (end !== 'cut') throw error
+    })) as R
+    if (end === 'cut') return this.#release(deliveries, last)
+    const hasValue = end === 'value' || (end === 'none' && result !== undefined)
+    return hasValue ? this.#ackAndEmit(deliveries, result) : this.#ack(deliveries, result)
+  }
+
+  #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
+    // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
+    if (this.#isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
+    // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
+    const acking = this.#ack(deliveries, value)
+    this.observer.onValue(value)
+    return acking
+  }
+
+  async #takeStream(stream: Stream<R>, signal = this.observer.ended, limit?: TimeLimit) {
     let last: R | undefined
     const taking = takeValues(stream, signal, (value) => {
       last = value
@@ -133,7 +177,7 @@ export class Work<V, R> {
     })
     const isComplete = await (limit ? limit.bound(taking) : taking)
     if (limit?.error && !isComplete) throw limit.error
-    await (isComplete ? this.#ack(deliveries, last) : this.#release(deliveries, last))
+    return { isComplete, last }
   }
 
   async #onFailure(value: V, deliveries: Deliveries, error: unknown, run: number): Promise<void> {

@@ -147,7 +147,7 @@ export function handlerOperator<V, R, O>(
   checkOptions(options, name, RULES)
   return (source) => {
     const flow = asFlow(source)
-    const read = (scope: Scope) => flow.read(scope.feeding(options.ordered ? 1 : lanes))
+    const read = (scope: Scope) => flow.read(scope.feeding(options.ordered ? 1 : lanes).with({ concurrency: lanes }))
     return new DerivedFlow(flow.clock, (scope) => new Lanes(read(scope), handler, lanes, options, emissions), true)
   }
 }

@@ -13,6 +13,8 @@ export class TimeLimit {
   readonly #graceIsOver = deferred<never>()
   readonly #controllers: AbortController[] = []
   #timer: Timer
+  /** With middleware a failure passes `bound` twice. */
+  #thrown: HandlerTimeoutError | undefined
 
   constructor(
     readonly timeoutMs: number,
@@ -42,8 +44,9 @@ export class TimeLimit {
     try {
       return await Promise.race([run, this.#graceIsOver.promise])
     } catch (cause) {
-      if (this.error === undefined || cause === this.error) throw cause
-      throw new HandlerTimeoutError(this.timeoutMs, { cause })
+      if (this.error === undefined || cause === this.error || cause === this.#thrown) throw cause
+      this.#thrown = new HandlerTimeoutError(this.timeoutMs, { cause })
+      throw this.#thrown
     }
   }
 

@@ -20,6 +20,7 @@ import { Warnings } from '../reporting/warnings.js'
 import { CallOrder } from './call-order.js'
 import { type Closable, register, stopConsumersOn } from './closing.js'
 import { Hints, type Member } from './hints.js'
+import { Hooks } from './hooks.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
 import { Settlements } from './settlements.js'
@@ -53,6 +54,7 @@ export class OpenQueue<T> implements Closable {
   readonly calls: CallOrder
   readonly settlements = new Settlements((verb, boundMs) => this.request(verb, boundMs))
   readonly warnings: Warnings
+  readonly hooks: Hooks
   codec: AsyncCodec<T> | undefined
   /** The store has the settings of this process. Stays false after `enqueueIn`: the caller may still roll them back. */
   isReady = false
@@ -79,6 +81,7 @@ export class OpenQueue<T> implements Closable {
     this.codec = options.codec
     this.clock = clockOf(this.backend.scheduler)
     this.warnings = new Warnings(name, this.clock, options.onWarning)
+    this.hooks = new Hooks(options.middleware, this.warnings)
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     const { backend, driver, clock, session } = this
@@ -113,6 +116,10 @@ export class OpenQueue<T> implements Closable {
   /** The store's last answer. `undefined` before the first one. */
   get settings(): SharedSettings | undefined {
     return this.#settings
+  }
+
+  get isEphemeral(): boolean {
+    return Boolean(this.options.ephemeral || this.#settings?.ephemeral)
   }
 
   get isClosed(): boolean {

@@ -10,10 +10,11 @@ import { describeValue } from '../../contract/errors.js'
 import { type End, endOfAck, failure, reportOf } from '../../engine/claims/report.js'
 import { describeReason } from '../../engine/reporting/describe.js'
 import { encodeResult } from '../../engine/store/stored-result.js'
+import { StepError } from '../run.js'
 import { STOPPED, stopStep } from './checks.js'
 import type { Draft } from './draft.js'
 import { MAX_MAP_BYTES, MAX_UNDO_REASON } from './limits.js'
-import { CANCEL, hasMessages, isOver, type Step } from './record.js'
+import { CANCEL, hasMessages, isOver, type Step, series } from './record.js'
 import { type Answer, CANCELLED, type Call, Replay, type WorkflowFunction } from './replay.js'
 import { answersOf, endWait } from './results.js'
 import { sendStep } from './sending.js'
@@ -99,8 +100,12 @@ async function beginSteps(draft: Draft, { calls, begun }: Replay): Promise<void>
 
 async function begin(draft: Draft, { inputs, ms, ...named }: Call): Promise<void> {
   const { record } = draft
-  const messages = await inputs?.messages()
   const step: Step = { ...named, queue: inputs?.queue.name ?? '', sent: 0, ended: 0 }
+  const messages = await inputs?.messages(draft.turn.delivery, async () => {
+    await draft.turn.stored
+    if (step.sent === 0 && !step.feeds) throw new StepError(step.name, 0, 'failed', 'its messages could not be stored')
+    return series(draft.ids.messagePrefix(step), 0, step.total)
+  })
   record.steps.push(step)
   if (inputs && messages) sendStep(draft, step, inputs.queue, messages)
   else if (step.kind === 'wait' && record.received?.includes(step.name)) endWait(draft, step)
@@ -148,6 +153,7 @@ export function finish(draft: Draft, end: End): void {
   record.endedAt = draft.now
   // The record stays for `keepMs`, but no replay needs these any more.
   delete record.input
+  delete record.headers
   record.journal.length = 0
   for (const step of record.steps) delete step.end
 }

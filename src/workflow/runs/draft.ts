@@ -1,6 +1,7 @@
 /**
  * The changes of one turn: the record in its next version, and the messages that the ack will store with it.
  */
+import type { Delivery } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { End } from '../../engine/claims/report.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
@@ -14,6 +15,14 @@ export interface Host {
   readonly keepMs: number
   /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
   queueNamed(name: string): OpenQueue<unknown>
+}
+
+/** A turn as middleware sees it. */
+export interface Turn {
+  /** Has the id and the headers of the run. */
+  readonly delivery: Delivery<unknown>
+  /** Fulfils when the store has the changes of the turn. */
+  readonly stored: Promise<void>
 }
 
 export class Draft {
@@ -39,6 +48,7 @@ export class Draft {
     readonly fullQueues: readonly string[],
     /** Reports an error at once, also after the turn. */
     readonly report: (error: unknown) => void,
+    readonly turn: Turn,
   ) {
     this.ids = new Ids(host.records.name, run, record)
   }

@@ -1,12 +1,15 @@
 /**
  * Makes the messages of a step of its inputs.
  */
+import type { Delivery } from '../../contract/delivery.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { InvalidOptionError, LimitError } from '../../contract/errors.js'
 import { STEP } from '../../contract/names.js'
 import { MAX_REPORTED_BYTES } from '../../engine/claims/report.js'
+import { passAhead } from '../../engine/store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../../engine/store/messages.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
+import type { Recipient } from '../records.js'
 import type { StepOptions } from '../run.js'
 import { BYTES_OF_CHILD, MAX_MAP_BYTES } from './limits.js'
 import { firstRecord, type Step, turnMessage } from './record.js'
@@ -18,16 +21,19 @@ export interface Refusal {
 }
 
 export class Inputs {
+  readonly queue: OpenQueue<unknown>
   readonly #messages: (NewMessage | Promise<NewMessage>)[] = []
   #refusal: Refusal | undefined
 
   /** Encodes at once, before the function can change an input. The messages get their ids when they are sent. */
   constructor(
-    readonly queue: OpenQueue<unknown>,
+    readonly recipient: Recipient,
     readonly kind: Step['kind'],
     readonly payloads: readonly unknown[],
-    options: StepOptions | undefined,
+    readonly options: StepOptions | undefined,
   ) {
+    const { queue } = recipient
+    this.queue = queue
     let total = 0
     try {
       for (const payload of payloads) {
@@ -41,8 +47,11 @@ export class Inputs {
     }
   }
 
-  /** Checks the messages against the stored settings of their queue. Rejects only if it cannot open that. */
-  async messages(): Promise<NewMessage[] | Refusal> {
+  /**
+   * Checks the messages against the stored settings of their queue, and passes them through its middleware. Rejects only if it
+   * cannot open that queue. `whenStored` fulfils with their ids.
+   */
+  async messages(cause: Delivery<unknown>, whenStored: () => Promise<string[]>): Promise<NewMessage[] | Refusal> {
     if (this.#refusal) return this.#refusal
     await this.queue.ready()
     await this.queue.refreshSettings()
@@ -55,10 +64,13 @@ export class Inputs {
         total = addTo(total, message)
         messages.push(message)
       }
-      return messages
     } catch (error) {
       return { index: messages.length, error }
     }
+    const { hooked } = this.recipient
+    if (!hooked.hooks.enqueue) return messages
+    const entries = this.payloads.map((payload) => ({ ...this.options, payload }))
+    return passAhead(hooked, { entries, cause }, messages, whenStored).catch((error) => ({ index: 0, error }))
   }
 
   #check({ bytes }: NewMessage, payload: unknown): void {

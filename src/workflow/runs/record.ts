@@ -29,6 +29,8 @@ export interface RunRecord {
   readonly digest: string
   /** Tells this run from an earlier one with the same id. Absent until the first turn. */
   tag?: string
+  /** The headers of the message that has started the run. Middleware sees them at each replay. */
+  headers?: Readonly<Record<string, string>>
   /** The id of the step that waits for this run. */
   readonly parent?: string
   readonly steps: Step[]

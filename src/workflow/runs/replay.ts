@@ -147,13 +147,14 @@ export class Replay {
 
   #sending(name: string, to: object, inputs: readonly unknown[], options: StepOptions | undefined): Call {
     const field = this.#checkName(name)
-    const { queue } = recipientOf(to, this.backend, `${field}.to`)
+    const recipient = recipientOf(to, this.backend, `${field}.to`)
+    const { queue } = recipient
     if (topicOf(queue.name)) throw new InvalidOptionError(`${field}.to`, queue.name, 'neither a topic nor a group')
     if (!Array.isArray(inputs)) throw new InvalidOptionError(`${field}.inputs`, inputs, 'an array')
     const kind = recipients.has(to) ? 'workflow' : 'queue'
     checkOptions(options, field, kind === 'workflow' ? { delayMs } : STEP_RULES)
     const call = { name, kind, total: inputs.length } as const
-    return this.begun.has(name) ? call : { ...call, inputs: new Inputs(queue, kind, inputs, options) }
+    return this.begun.has(name) ? call : { ...call, inputs: new Inputs(recipient, kind, inputs, options) }
   }
 
   #sleeping(name: string, ms: number): Call {

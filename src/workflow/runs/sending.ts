@@ -15,6 +15,7 @@ import { PORTION } from '../records.js'
 import { postponeCheck } from './checks.js'
 import { type Draft, mustFeed } from './draft.js'
 import type { Refusal } from './inputs.js'
+import { MAX_MAP_BYTES } from './limits.js'
 import { type RunRecord, type Step, turnMessage } from './record.js'
 
 const PORTION_BYTES = 512 * 1024
@@ -25,14 +26,19 @@ const MAX_PAUSE_MS = 5_000
 /** The fields that all messages of a step share. */
 type Envelope = Omit<NewMessage, 'id' | 'bytes'>
 
+/** By the index of a payload: the headers that middleware has given it, where they differ from those of the envelope. */
+type OwnHeaders = Record<number, Readonly<Record<string, string>>>
+
 interface Feed {
   readonly envelope: Envelope
   /** As base64. */
   readonly payloads: readonly string[]
+  readonly headers?: OwnHeaders | undefined
 }
 
 interface Portion {
   readonly payloads: Uint8Array[]
+  headers?: OwnHeaders | undefined
   bytes: number
 }
 
@@ -61,9 +67,13 @@ export async function sendFeeds(draft: Draft): Promise<void> {
   for (const step of draft.openSteps.filter(mustFeed)) {
     if (draft.fullQueues.includes(step.queue) || draft.sentTo.has(step.queue)) continue
     const [feed] = await draft.read<Feed>([draft.ids.feedPrefix(step) + (step.fed ?? 0)])
-    const { envelope, payloads } = feed as Feed
+    const { envelope, payloads, headers } = feed as Feed
     step.fed = (step.fed ?? 0) + 1
-    send(draft, step, envelope, { payloads: payloads.map((each) => Buffer.from(each, 'base64')), bytes: PORTION_BYTES })
+    send(draft, step, envelope, {
+      payloads: payloads.map((each) => Buffer.from(each, 'base64')),
+      headers,
+      bytes: PORTION_BYTES,
+    })
   }
   timers.feed = draft.sentTo.size > 0 ? draft.timerIn(0) : draft.backOff(timers.feed, FIRST_PAUSE_MS, MAX_PAUSE_MS)
 }
@@ -87,18 +97,30 @@ type Room = ReturnType<typeof roomIn>
 
 function portionsOf(messages: readonly NewMessage[], headerBytes: number, room: Room): Portion[] {
   const portions: Portion[] = []
-  for (const { bytes: payload } of messages) {
-    const bytes = payload.byteLength + headerBytes
+  const shared = JSON.stringify(messages[0]?.headers)
+  let ownBytes = 0
+  for (const { bytes: payload, headers } of messages) {
+    const isOwn = JSON.stringify(headers) !== shared
+    const moreBytes = isOwn ? Buffer.byteLength(JSON.stringify(headers ?? {})) : 0
+    const bytes = payload.byteLength + headerBytes + moreBytes
+    ownBytes += moreBytes
+    if (ownBytes > MAX_MAP_BYTES) throw new LimitError('maxMapBytes', MAX_MAP_BYTES, ownBytes)
     if (bytes > room.maxBytes) throw new LimitError('maxBytes', room.maxBytes, bytes)
     let last = portions.at(-1)
     if (!last || last.payloads.length === room.length || last.bytes + bytes > room.bytes) {
       last = { payloads: [], bytes: 0 }
       portions.push(last)
     }
+    if (isOwn) keepHeaders(last, headers)
     last.payloads.push(payload)
     last.bytes += bytes
   }
   return portions
+}
+
+function keepHeaders(portion: Portion, headers: NewMessage['headers'] = {}): void {
+  portion.headers ??= {}
+  portion.headers[portion.payloads.length] = headers
 }
 
 function fitsIntoTurn(draft: Draft, { queue }: Step, { payloads, bytes }: Portion, room: Room): boolean {
@@ -107,10 +129,11 @@ function fitsIntoTurn(draft: Draft, { queue }: Step, { payloads, bytes }: Portio
   return !sent || (sent.length + payloads.length <= room.length && sent.bytes + bytes <= room.bytes)
 }
 
-function send(draft: Draft, step: Step, envelope: Envelope, { payloads, bytes }: Portion): void {
+function send(draft: Draft, step: Step, shared: Envelope, { payloads, headers, bytes }: Portion): void {
   const { queue, kind } = step
   const [messagePrefix, reportPrefix] = [draft.ids.messagePrefix(step), draft.ids.reportPrefix(step)]
-  for (const payload of payloads) {
+  for (const [at, payload] of payloads.entries()) {
+    const envelope = headers?.[at] ? { ...shared, headers: { ...headers[at], [RUN_HEADER]: draft.run } } : shared
     const index = step.sent++
     const id = messagePrefix + index
     const message =
@@ -122,14 +145,16 @@ function send(draft: Draft, step: Step, envelope: Envelope, { payloads, bytes }:
   postponeCheck(draft)
 }
 
-function withParent(id: string, parent: string, firstRecord: Uint8Array, { delayMs }: Envelope): NewMessage {
-  return { ...turnMessage(id, id, { ...json<RunRecord>().decode(firstRecord), parent }), delayMs }
+function withParent(id: string, parent: string, firstRecord: Uint8Array, envelope: Envelope): NewMessage {
+  const { [RUN_HEADER]: _, ...headers } = envelope.headers ?? {}
+  const message = turnMessage(id, id, { ...json<RunRecord>().decode(firstRecord), parent })
+  return { ...message, delayMs: envelope.delayMs, ...(Object.keys(headers).length > 0 && { headers }) }
 }
 
 function keepFeeds(draft: Draft, step: Step, envelope: Envelope, portions: readonly Portion[]): void {
   const prefix = draft.ids.feedPrefix(step)
-  for (const [index, { payloads }] of portions.entries()) {
-    const feed: Feed = { envelope, payloads: payloads.map((payload) => asBuffer(payload).toString('base64')) }
+  for (const [index, { payloads, headers }] of portions.entries()) {
+    const feed: Feed = { envelope, payloads: payloads.map((payload) => asBuffer(payload).toString('base64')), headers }
     draft.keep(prefix + index, feed)
   }
   step.feeds = portions.length

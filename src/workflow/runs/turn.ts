@@ -8,6 +8,7 @@
  *   results.ts  counts reports, and keeps results
  *   replay.ts   runs the function again
  *   advance.ts  begins, stops and undoes steps, as the replay says
+ *   hooks.ts    lets middleware wrap that
  *   inputs.ts   makes the messages of steps
  *   sending.ts  sends them
  *   checks.ts   cancels them, and finds those that have ended without a report
@@ -21,9 +22,10 @@ import { newSecret } from '../../contract/secret.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { type End, failure } from '../../engine/claims/report.js'
 import { commit } from '../records.js'
-import { advance, finish } from './advance.js'
+import { finish } from './advance.js'
 import { cancelMessages, checkSteps } from './checks.js'
 import { Draft, type Host } from './draft.js'
+import { advanceInHooks, RunDelivery } from './hooks.js'
 import { MAX_INLINE_BYTES, MAX_STEPS } from './limits.js'
 import { CANCEL, CANCELS, isOver, openMark, type RunRecord, SENT, SWEEPS } from './record.js'
 import { CANCELLED, type WorkflowFunction } from './replay.js'
@@ -52,13 +54,17 @@ async function tryTurn(
   const report = (error: unknown) => held.reporter.onFailed({ id: run, attempt, error, next: 'none', delayMs: 0 })
   let draft: Draft | undefined
   try {
-    await commit(delivery, async () => {
+    await commit(delivery, async (stored) => {
       // The first try has changed the payload.
       const isAtHand = id === run && fullQueues.length === 0
       const [record] = isAtHand ? [payload as RunRecord] : await host.records.read<RunRecord>([run])
       // The ack of a record that has ended forgets the run.
       if (!record || record.end) return []
-      draft = new Draft(host, run, record, now, fullQueues, report)
+      if (id === run && record.tag === undefined && held.claim.headers) record.headers = held.claim.headers
+      draft = new Draft(host, run, record, now, fullQueues, report, {
+        delivery: new RunDelivery(delivery, record),
+        stored,
+      })
       await play(draft, work, delivery)
       return draft.toCarry()
     })
@@ -91,7 +97,7 @@ async function play(draft: Draft, work: WorkflowFunction, { id, payload, enqueue
   if (id.startsWith(STEP)) await onReport(draft, id, payload as End)
   else if (id.startsWith(SENT)) onValue(draft, id, payload as SentValue)
   else if (id.startsWith(CANCELS) && !record.journal.includes(CANCEL)) record.journal.push(CANCEL)
-  if (isNew || record.journal.length > known || draft.isDue(record.timers.replay)) await advance(draft, work)
+  if (isNew || record.journal.length > known || draft.isDue(record.timers.replay)) await advanceInHooks(draft, work)
 }
 
 function open(draft: Draft, startedAt: number): void {

@@ -27,18 +27,19 @@ import {
   type Rules,
 } from '../../contract/options.js'
 import type { Enqueued, ForwardTarget, QueueOptions } from '../../contract/queue.js'
-import { closeOptions, sinkOptions } from '../../contract/rules.js'
+import { closeOptions, middleware, sinkOptions } from '../../contract/rules.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { EventStream } from '../../engine/reporting/events.js'
+import { passEnqueue, withHeaders } from '../../engine/store/enqueue-hooks.js'
 import { consume } from '../../sinks/consume.js'
 import { pack, recipientOf } from '../records.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import { type Definition, type Schedule, ScheduleStore } from './store.js'
-import { callTarget, messageOf, slotId } from './target.js'
+import { callOf, callTarget, messageOf, slotId } from './target.js'
 import { type ScheduleEvent, tick } from './tick.js'
 import { Timetable } from './timetable.js'
 
-export type SchedulesOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning'>
+export type SchedulesOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
 
 /** A `Queue`, a `Task`, a `Topic` or a `Workflow` that takes payloads of type `I`. */
 export type ScheduleTarget<I> =
@@ -61,7 +62,12 @@ export interface ListedSchedule {
 }
 
 const backendRule = has('a backend', 'open', 'queues')
-const RULES = { backend: backendRule, leaseMs: duration(0), onWarning: callable } satisfies Rules<SchedulesOptions>
+const RULES = {
+  backend: backendRule,
+  leaseMs: duration(0),
+  onWarning: callable,
+  middleware,
+} satisfies Rules<SchedulesOptions>
 
 const WORKING = { concurrency: 16, retry: { baseMs: 100, maxMs: 10_000 } }
 /** Room in an ack for the cursor, the timetable and the ids. */
@@ -168,7 +174,12 @@ export class Schedules implements AsyncDisposable {
     const { backend, session } = this.#store.records.queue
     const slotAt = await this.#store.now()
     const sent = { queue: definition.queue, id: `${slotId(this.name, name, slotAt)}/${session.nextId()}`, slotAt }
-    await callTarget(backend, sent.queue, (driver, token) => driver.enqueue([messageOf(definition, sent)], token))
+    const message = messageOf(definition, sent)
+    const { target, call } = callOf(this.#store.records, sent.queue, message)
+    await passEnqueue(target, call, async (passed) => {
+      await callTarget(backend, sent.queue, (driver, token) => driver.enqueue(withHeaders([message], passed), token))
+      return [{ id: sent.id, status: 'enqueued' }]
+    })
     await this.#store.writeManual(name, sent)
     return { id: sent.id, status: 'enqueued' }
   }

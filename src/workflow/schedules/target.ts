@@ -1,8 +1,10 @@
 /**
  * The messages of a schedule, and the calls to their queue. A worker knows that queue by its name alone.
  */
+import { json } from '../../contract/codec.js'
 import type { Backend, NewMessage } from '../../contract/driver.js'
 import { WORKFLOW } from '../../contract/names.js'
+import type { HookedQueue } from '../../engine/store/hooks.js'
 import { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Verb } from '../../engine/store/store-call.js'
 import { unpack } from '../records.js'
@@ -17,6 +19,17 @@ export function messageOf({ queue, message }: Definition, { id, slotAt }: Sent):
   const headers = { ...message.headers, 'millrace-slot': String(slotAt) }
   // The key of a run is its id.
   return { ...unpack(message), id, headers, ...(queue.startsWith(WORKFLOW) && { key: id }) }
+}
+
+/** The message of a slot for the middleware of a `Schedules`. A worker has no codec, so a payload that is no JSON stays bytes. */
+export function callOf({ hooks }: HookedQueue, queue: string, message: NewMessage) {
+  const { bytes, whenExpired: _, isCopy: __, ...options } = message
+  let payload: unknown = bytes
+  try {
+    payload = json().decode(bytes)
+    if (queue.startsWith(WORKFLOW)) payload = (payload as { readonly input?: unknown }).input
+  } catch {}
+  return { target: { name: queue, isEphemeral: false, hooks }, call: { entries: [{ ...options, payload }] } }
 }
 
 /** Whether a message or a run has not ended. A run that has ended is still a record. */

@@ -5,10 +5,11 @@
 import type { CarriedMessage } from '../../contract/driver.js'
 import { LimitError, QueueFullError } from '../../contract/errors.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
-import { commit } from '../records.js'
+import { passAhead } from '../../engine/store/enqueue-hooks.js'
+import { commit, type Records } from '../records.js'
 import { dueOf, type Skipped } from './due.js'
 import { nameOf, type Schedule, type ScheduleStore, type Sent } from './store.js'
-import { isUnderWay, messageOf, slotId } from './target.js'
+import { callOf, isUnderWay, messageOf, slotId } from './target.js'
 
 /** A worker emits these when the store has confirmed them. `name` is that of the schedule. */
 export type ScheduleEvent =
@@ -36,10 +37,10 @@ export async function tick(schedules: string, store: ScheduleStore, timer: Deliv
   for (let maxSlots = MAX_SLOTS; ; ) {
     let plan = NOTHING
     try {
-      const settlement = await commit(timer, async () => {
+      const settlement = await commit(timer, async (stored) => {
         const schedule = await store.read(nameOf(timer.id))
         if (schedule) plan = await planOf(schedules, store, schedule, now, timer.attempt > 1 ? 1 : maxSlots)
-        return plan.carry
+        return store.records.hooks.enqueue ? passSlots(store.records, plan.carry, stored) : plan.carry
       })
       return settlement === 'settled' && timer.held.endedAs === 'acked' ? plan.events : []
     } catch (error) {
@@ -48,6 +49,17 @@ export async function tick(schedules: string, store: ScheduleStore, timer: Deliv
       if (maxSlots === 0 || !(error instanceof QueueFullError || error instanceof LimitError)) throw error
     }
   }
+}
+
+/** Each slot is a call of its own, so that it begins a trace of its own. */
+async function passSlots(records: Records, carry: readonly CarriedMessage[], stored: Promise<void>) {
+  const passing = carry.map(async ({ queue, message }) => {
+    if (queue === records.name) return { queue, message }
+    const { target, call } = callOf(records, queue, message)
+    const [passed = message] = await passAhead(target, call, [message], () => stored.then(() => [message.id]))
+    return { queue, message: passed }
+  })
+  return Promise.all(passing)
 }
 
 async function planOf(schedules: string, store: ScheduleStore, schedule: Schedule, now: number, maxSlots: number) {

@@ -1,0 +1,79 @@
+/**
+ * Runs a handler inside the `work` functions of its queue's middleware.
+ *
+ * A batch may hold messages of several queues. The middleware of each queue then wraps the one run, and decides only on its
+ * own messages.
+ */
+import { AsyncResource } from 'node:async_hooks'
+import type { HandlerRun } from '../../contract/middleware.js'
+import { around } from '../async/around.js'
+import type { DeliveryHandle } from '../claims/delivery.js'
+import type { Hooks } from '../store/hooks.js'
+
+type Deliveries = readonly DeliveryHandle<unknown>[]
+
+export function hasWorkHooks(deliveries: Deliveries): boolean {
+  for (const { held } of deliveries) if (held.queue.hooks.work) return true
+  return false
+}
+
+/**
+ * Calls `handler` with the deliveries that no middleware has handled by itself, if any are left. Fulfils with the result, and
+ * rejects with the failure, as they leave the outermost middleware.
+ */
+export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => Promise<unknown>): Promise<unknown> {
+  const queues = [...new Set(deliveries.map(({ held }) => held.queue))].filter(({ hooks }) => hooks.work)
+  const pass = async (index: number, left: Deliveries): Promise<unknown> => {
+    const queue = queues[index]
+    if (!queue) {
+      // A middleware has waited, and the message may be with another consumer by now.
+      if (left.every(abortReasonOf)) throw abortReasonOf(left[0] as DeliveryHandle<unknown>)
+      return handler(left)
+    }
+    const own = left.filter(({ held }) => held.queue === queue)
+    let isPassed = false
+    const inner = () => {
+      isPassed = true
+      return pass(index + 1, left)
+    }
+    // A caught error must ack neither the messages of another queue, nor one whose handler a cancel has ended.
+    const mayCatch = () => own.length === deliveries.length && !own.some(({ held }) => held.abortReason)
+    const result = await runHooks(queue.hooks, { queue: queue.name, deliveries: own }, inner, mayCatch)
+    if (isPassed || own.length === left.length) return result
+    return pass(
+      index + 1,
+      left.filter(({ held }) => held.queue !== queue),
+    )
+  }
+  return pass(0, deliveries)
+}
+
+/** Calls `handler` inside the middleware of one queue. An error that a middleware catches still counts unless `mayCatch`. */
+export function runHooks(
+  { work: hooks = [], warn }: Hooks,
+  run: HandlerRun,
+  handler: () => Promise<unknown>,
+  mayCatch: () => boolean,
+): Promise<unknown> {
+  const pass = async (index: number): Promise<unknown> => {
+    const hook = hooks[index]
+    if (!hook) return handler()
+    const { returned, inner, hasCaught } = await around<void, unknown>(
+      hook.name,
+      (next) => hook.call(run, next),
+      () => pass(index + 1),
+      warn,
+    )
+    if (!inner || (hasCaught && mayCatch())) return returned
+    const result = await inner
+    return returned === undefined ? result : returned
+  }
+  // Otherwise `AsyncLocalStorage.enterWith` would change the context of the lane, and so of its next message.
+  return new AsyncResource('millrace.work').runInAsyncScope(pass, undefined, 0)
+}
+
+/** With `autoAck` the handler must still run, because the message will not come back. */
+function abortReasonOf({ held, passage }: DeliveryHandle<unknown>): unknown {
+  held.loseIfOverdue()
+  return held.options.autoAck ? undefined : (held.abortReason ?? passage.runSignal?.reason)
+}

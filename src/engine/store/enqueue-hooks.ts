@@ -1,0 +1,164 @@
+/**
+ * Passes entries through the `enqueue` functions of a queue's middleware.
+ *
+ * Middleware changes only headers. So each way to store encodes its payloads as it does without middleware, and adds the headers.
+ */
+import { Encoded, json } from '../../contract/codec.js'
+import type { NewMessage } from '../../contract/driver.js'
+import type { Enqueued, Entry } from '../../contract/entry.js'
+import { type EnqueueCall, MiddlewareError } from '../../contract/middleware.js'
+import { headers as headersRule } from '../../contract/options.js'
+import { around } from '../async/around.js'
+import { deferred } from '../async/deferred.js'
+import type { HookedQueue } from './hooks.js'
+
+type Entries = readonly Entry<unknown>[]
+type Call = Pick<EnqueueCall, 'entries' | 'cause'>
+/** Gets the entries as they leave the last middleware. Only their headers count. */
+type Store = (passed: Entries) => Promise<Enqueued[]>
+
+/** The stored form of a payload whose codec is not JSON, with its value for middleware. */
+export class Decoded extends Encoded {
+  constructor(
+    bytes: Uint8Array,
+    readonly value: unknown,
+  ) {
+    super(bytes)
+  }
+}
+
+/**
+ * Calls `store` inside the middleware. Fulfils with its answer. Rejects with its error, or with that of a middleware.
+ *
+ * `onThrow` gets an error that a middleware throws synchronously, in the same turn.
+ */
+export async function passEnqueue(
+  queue: HookedQueue,
+  { entries, cause }: Call,
+  store: Store,
+  onThrow?: (error: unknown) => void,
+): Promise<Enqueued[]> {
+  const { enqueue: hooks = [], warn } = queue.hooks
+  const given = entries.map(withValue)
+  const noting = <R>(step: () => R): R => {
+    try {
+      return step()
+    } catch (error) {
+      onThrow?.(error)
+      throw error
+    }
+  }
+  const pass = async (index: number, passed: Entries): Promise<Enqueued[]> => {
+    if (index > 0) noting(() => checkPassed(`${hooks[index - 1]?.name}`, given, passed))
+    const hook = hooks[index]
+    if (!hook) return store(passed)
+    const call: EnqueueCall = {
+      queue: queue.name,
+      entries: passed,
+      get ephemeral() {
+        return queue.isEphemeral
+      },
+      cause,
+    }
+    const { inner } = await around<Entries, Enqueued[]>(
+      hook.name,
+      (next) => noting(() => hook.call(call, next)),
+      (changed) => pass(index + 1, changed),
+      warn,
+    )
+    // Otherwise a `forward` would ack a message that is stored nowhere.
+    if (!inner) throw new MiddlewareError(`${hook.name} ended without calling next(). To refuse messages, throw`)
+    return inner
+  }
+  // Middleware gets copies, so that a change in place neither reaches the caller nor escapes the check.
+  return pass(0, given.map(copyOf))
+}
+
+/**
+ * For messages that a settlement will carry. Fulfils with them, and their new headers, as soon as the middleware has passed them.
+ * Rejects if it refuses them. Its `next()` settles later, as `whenStored` does with the ids of the messages.
+ */
+export function passAhead(
+  queue: HookedQueue,
+  call: Call,
+  messages: NewMessage[],
+  whenStored: () => Promise<readonly string[]>,
+): Promise<NewMessage[]> {
+  if (!queue.hooks.enqueue) return Promise.resolve(messages)
+  const { promise, resolve, reject } = deferred<NewMessage[]>()
+  let isPassed = false
+  let storeError: unknown
+  const store: Store = async (passed) => {
+    isPassed = true
+    resolve(withHeaders(messages, passed))
+    const ids = await whenStored().catch((error) => {
+      storeError = error
+      throw error
+    })
+    return ids.map((id) => ({ id, status: 'enqueued' }))
+  }
+  passEnqueue(queue, call, store).catch((error) => {
+    if (!isPassed) reject(error)
+    else if (error !== storeError) queue.hooks.warn(error)
+  })
+  return promise
+}
+
+/** For a call that returns at once. Throws, and stores nothing, unless every middleware calls `next()` in this turn. */
+export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (passed: Entries) => Enqueued): Enqueued {
+  const tooLate = () =>
+    new MiddlewareError('enqueueIn() returns at once, but an async middleware has refused the message, or still waits')
+  let stored: Enqueued | undefined
+  let thrown: { readonly error: unknown } | undefined
+  const storeAtOnce: Store = async (passed) => {
+    try {
+      if (thrown) throw thrown.error
+      stored = store(passed)
+      return [stored]
+    } catch (error) {
+      thrown = { error }
+      throw error
+    }
+  }
+  const onThrow = (error: unknown) => {
+    thrown ??= { error }
+  }
+  passEnqueue(queue, { entries: [entry] }, storeAtOnce, onThrow).catch((error) => {
+    if (error !== thrown?.error) queue.hooks.warn(error)
+  })
+  if (stored && !thrown) return stored
+  thrown ??= { error: tooLate() }
+  throw thrown.error
+}
+
+/** Gives each message the headers of the entry at its index. */
+export function withHeaders(messages: readonly NewMessage[], passed: Entries): NewMessage[] {
+  return messages.map(({ headers: _, ...message }, index) => {
+    const headers = passed[index]?.headers
+    return headers === undefined ? message : { ...message, headers: Object.freeze({ ...headers }) }
+  })
+}
+
+function withValue(entry: Entry<unknown>): Entry<unknown> {
+  const { payload } = entry
+  if (!(payload instanceof Encoded)) return entry
+  return { ...entry, payload: payload instanceof Decoded ? payload.value : json().decode(payload.bytes) }
+}
+
+function copyOf(entry: Entry<unknown>): Entry<unknown> {
+  return entry.headers ? { ...entry, headers: { ...entry.headers } } : { ...entry }
+}
+
+function checkPassed(name: string, given: Entries, passed: unknown): void {
+  if (!Array.isArray(passed) || passed.length !== given.length) {
+    const what = Array.isArray(passed) ? passed.length : 'no array'
+    throw new MiddlewareError(`${name} must pass all entries to next(): it got ${given.length}, and passed ${what}`)
+  }
+  for (const [index, entry] of (passed as Entries).entries()) {
+    const before = given[index] as Entry<unknown>
+    const fields = Object.keys({ ...before, ...entry }) as (keyof Entry<unknown>)[]
+    const changed = fields.find((field) => field !== 'headers' && !Object.is(before[field], entry?.[field]))
+    if (changed) throw new MiddlewareError(`${name} changed entries[${index}].${changed}. It may change only headers`)
+    if (entry.headers !== undefined) headersRule(entry.headers, `${name}: entries[${index}].headers`)
+  }
+}

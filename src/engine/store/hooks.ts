@@ -1,0 +1,65 @@
+/**
+ * The middleware of one queue object, sorted by what it wraps.
+ *
+ *   enqueue-hooks.ts        passes entries through `enqueue`
+ *   ../flow/work-hooks.ts   runs a handler inside `work`
+ *   ../async/around.ts      guards `next` for both
+ *
+ * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
+ */
+import type { Delivery } from '../../contract/delivery.js'
+import type { Middleware } from '../../contract/middleware.js'
+import type { Warnings } from '../reporting/warnings.js'
+
+export interface Hook<K extends keyof Middleware> {
+  /** For error messages. */
+  readonly name: string
+  readonly call: NonNullable<Middleware[K]>
+}
+
+/** A queue as its middleware knows it. */
+export interface HookedQueue {
+  readonly name: string
+  readonly isEphemeral: boolean
+  readonly hooks: Hooks
+}
+
+/** The key under which a middleware of Millrace itself has a `Watcher`. */
+export const WATCHER = Symbol('millrace.watcher')
+
+/** Sees the events that no function of a middleware can wrap. Its methods must not throw. */
+export interface Watcher {
+  /** User code gets a message: a handler, a loop, a subscriber, or the caller of `receive`. */
+  onDelivered(delivery: Delivery<unknown>): void
+  onFailed(delivery: Delivery<unknown>, error: unknown): void
+  /** So many lanes begin to work on a queue, or end if the number is negative. */
+  onLanes(queue: HookedQueue, change: number): void
+}
+
+export class Hooks {
+  readonly enqueue: readonly Hook<'enqueue'>[] | undefined
+  readonly work: readonly Hook<'work'>[] | undefined
+  readonly watchers: readonly Watcher[] | undefined
+  /** Takes the errors that no caller can get any more. */
+  readonly warn: (error: unknown) => void
+
+  constructor(middleware: readonly (Middleware & { readonly [WATCHER]?: Watcher })[] | undefined, warnings: Warnings) {
+    const all = middleware ?? []
+    this.enqueue = hooksOf(all, 'enqueue')
+    this.work = hooksOf(all, 'work')
+    this.watchers = orAbsent(all.flatMap((each) => each[WATCHER] ?? []))
+    this.warn = (error) => warnings.warn({ type: 'error', error })
+  }
+}
+
+function hooksOf<K extends keyof Middleware>(middleware: readonly Middleware[], kind: K): Hook<K>[] | undefined {
+  const hooks = middleware.map((each, index) => ({
+    name: `middleware[${index}].${kind}`,
+    call: each[kind]?.bind(each),
+  }))
+  return orAbsent(hooks.filter(({ call }) => call !== undefined) as Hook<K>[])
+}
+
+function orAbsent<T>(list: T[]): T[] | undefined {
+  return list.length > 0 ? list : undefined
+}

@@ -1,0 +1,111 @@
+# Alerts for the /metrics of `millrace serve` and `dashboard()`.
+#
+# The server makes the findings with the same diagnosis as the page and the command, so these rules set no thresholds. They only
+# say how long a finding must last. `max_over_time` bridges a scrape without it, which would start that time anew.
+#
+# Each trouble gives a warning. One that the diagnosis calls an alarm also gives MillraceQueueAlarm, which is critical.
+# The codes `catching-up`, `limited` and `waiting` are notes, and give no alert.
+#
+# Give each store a job of its own. Several servers of one job then raise one alert.
+groups:
+  - name: millrace-alerts
+    rules:
+      - alert: MillraceMetricsMissing
+        expr: absent(millrace_store_up)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Prometheus gets no metrics from Millrace.
+          description: Check that the server runs, and that the scrape has its key.
+
+      - alert: MillraceStoreDown
+        expr: max by (job) (millrace_store_up) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The store of job {{ $labels.job }} cannot be read.
+          description: The page and millrace status show the error.
+
+      - alert: MillraceQueueUnreadable
+        expr: max by (job, queue) (millrace_queue_up) == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Queue {{ $labels.queue }} cannot be read.
+          description: The page shows the error.
+
+      - alert: MillraceQueueAlarm
+        expr: max by (job, queue, code) (max_over_time(millrace_queue_findings{severity="alarm"}[2m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Queue {{ $labels.queue }} has the alarm {{ $labels.code }}.
+          description: The page and millrace status say what is wrong, and how to mend it.
+
+      - alert: MillraceNoConsumer
+        expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="no-consumer", severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: No worker takes messages from queue {{ $labels.queue }}.
+          description: Start a worker, or check that yours uses this store and this name.
+
+      - alert: MillraceFallingBehind
+        expr: |
+          max by (job, queue) (max_over_time(millrace_queue_findings{code="falling-behind", severity!="note"}[2m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Queue {{ $labels.queue }} falls behind.
+          description: The page and millrace status say how many lanes would keep up.
+
+      - alert: MillraceStuck
+        expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="stuck", severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A message of queue {{ $labels.queue }} is stuck in its handler.
+          description: The page and millrace status name the message and its consumer.
+
+      - alert: MillraceFailing
+        expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="failing", severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Messages of queue {{ $labels.queue }} fail.
+          description: The page and millrace status name the most frequent error.
+
+      - alert: MillraceNearlyFull
+        expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="nearly-full", severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Queue {{ $labels.queue }} uses 90 % of a limit, or more.
+          description: Start more workers, or raise the limit.
+
+      - alert: MillracePaused
+        expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="paused", severity!="note"}[2m]))
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: Messages of queue {{ $labels.queue }} wait behind a pause.
+          description: Resume the queue or the key when the reason for the pause is gone.
+
+      - alert: MillraceWorkflowInTrouble
+        expr: max by (job, workflow, code) (max_over_time(millrace_workflow_findings{severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Workflow {{ $labels.workflow }} has the finding {{ $labels.code }}.
+          description: The page and millrace status name the run.

@@ -1,0 +1,18 @@
+# Scales the workers of the queue "orders" with KEDA, by the rules of scaling.yml.
+apiVersion: keda.sh/v1alpha1
+kind: ScaledObject
+metadata:
+  name: orders-worker
+spec:
+  scaleTargetRef:
+    name: orders-worker
+  maxReplicaCount: 20
+  triggers:
+    - type: prometheus
+      metadata:
+        serverAddress: http://prometheus:9090
+        query: queue:millrace_wanted_lanes:max{job="millrace", queue="orders"}
+        # The `concurrency` of one worker.
+        threshold: "10"
+        # By default a missing value counts as 0, and an outage of the store would end all workers.
+        ignoreNullValues: "false"

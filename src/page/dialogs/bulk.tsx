@@ -1,0 +1,186 @@
+/**
+ * Requeues or purges all dead letters that match:
+ *
+ *   counting ──▶ counted ──confirm──▶ working ──▶ done, stopped or failed
+ *       └──▶ failed
+ */
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
+import { Button } from '../parts/controls.js'
+import { Text } from '../parts/text.js'
+import { post, type RequestError } from '../state/api.js'
+import { changeLetters, countLetters } from '../state/bulk.js'
+import { readAgain } from '../state/live.js'
+import { closeDialog, dialog, notify } from '../state/overlays.js'
+import { urlOf } from '../text/address.js'
+import { count, counted, duration, sentence } from '../text/format.js'
+import type { Label } from '../text/labels.js'
+import { queueTitle, quoted } from '../text/names.js'
+import { Dialog } from './dialog.js'
+
+const VERBS = {
+  requeue: {
+    name: 'Requeue',
+    doing: 'Requeueing',
+    done: 'Requeued',
+    look: 'primary',
+    effect: 'Each begins anew with attempt 1. Mend the cause first, or they die again.',
+  },
+  purge: {
+    name: 'Purge',
+    doing: 'Purging',
+    done: 'Purged',
+    look: 'danger',
+    effect: 'The store deletes them, with their payloads. This cannot be undone.',
+  },
+}
+
+interface Job {
+  queue: string
+  verb: keyof typeof VERBS
+  selection: DeadSelection
+}
+
+type Phase =
+  | { name: 'counting' }
+  | { name: 'failed'; error: RequestError }
+  | { name: 'counted' | 'working'; total: number; selection: DeadSelection }
+
+export function confirmBulk(job: Job): void {
+  dialog.value = <BulkDialog {...job} />
+}
+
+function useJob({ queue, verb, selection }: Job) {
+  const [phase, setPhase] = useState<Phase>({ name: 'counting' })
+  const [progress, setProgress] = useState(0)
+  const [closed] = useState(() => new AbortController())
+  const sender = (action: string) => (step: DeadSelection) => post<DeadStep>(urlOf(['queues', queue, action]), step)
+
+  useLayoutEffect(() => {
+    countLetters({ selection, send: sender('count-dead'), signal: closed.signal, onProgress: setProgress }).then(
+      (found) => setPhase({ name: 'counted', ...found }),
+      (error: RequestError) => setPhase({ name: 'failed', error }),
+    )
+    return () => closed.abort()
+  }, [])
+
+  const start = async (perSecond: number | undefined) => {
+    if (phase.name !== 'counted') return
+    let changed = 0
+    const onProgress = (total: number) => {
+      changed = total
+      setProgress(total)
+    }
+    onProgress(0)
+    setPhase({ ...phase, name: 'working' })
+    const bulk = { selection: phase.selection, send: sender(`${verb}-dead`), signal: closed.signal, onProgress }
+    const end = await changeLetters(bulk, phase.total, perSecond).catch((error: RequestError) => error)
+    if (!closed.signal.aborted) closeDialog()
+    notify(describeEnd(VERBS[verb].done, changed, phase.total, end))
+    readAgain()
+  }
+  return { phase, progress, start }
+}
+
+function describeEnd(done: string, changed: number, total: number, end: boolean | RequestError): Label {
+  const part = `${done} ${count(changed)} of ${counted(total, 'dead letter')}.`
+  if (end === false) return [`Stopped. ${part}`, 'note']
+  if (end !== true) {
+    const doubt = end.isOutage ? ' The last step is not confirmed, and may have taken effect.' : ''
+    return [`${sentence(end.message)} ${part}${doubt}`, 'alarm']
+  }
+  if (changed < total) return [`${part} The others were gone already.`, 'warning']
+  return [`${done} ${counted(changed, 'dead letter')}.`, 'good']
+}
+
+function BulkDialog(job: Job) {
+  const { phase, progress, start } = useJob(job)
+  const [perSecond, setPerSecond] = useState<number>()
+  const { name, look, effect } = VERBS[job.verb]
+  const total = 'total' in phase ? phase.total : 0
+  const isAsking = phase.name === 'counted' && total > 0
+  const buttons = (
+    <>
+      <Button onClick={closeDialog}>{phase.name === 'working' ? 'Stop' : 'Close'}</Button>
+      {isAsking && (
+        <button type="submit" class={`button ${look}`}>
+          {name} {counted(total, 'dead letter')}
+        </button>
+      )}
+    </>
+  )
+  return (
+    <Dialog title={titleOf(job, phase)} buttons={buttons} onSubmit={() => start(perSecond)}>
+      <Scope {...job} />
+      {phase.name === 'counting' && <p class="hint">{count(progress)} so far.</p>}
+      {phase.name === 'failed' && (
+        <p class="invalid" role="alert">
+          <Text>{sentence(phase.error.message)}</Text> Nothing changed.
+        </p>
+      )}
+      {isAsking && <p>{effect}</p>}
+      {isAsking && job.verb === 'requeue' && total > 1 && <RateField {...{ total, perSecond, setPerSecond }} />}
+      {phase.name === 'working' && (
+        <div class="field">
+          <progress max={total} value={progress} aria-label="Progress" />
+          <p class="hint">
+            {count(progress)} of {count(total)}. Keep this tab open: the work stops when it closes.
+          </p>
+        </div>
+      )}
+    </Dialog>
+  )
+}
+
+function titleOf({ verb }: Job, phase: Phase): string {
+  if (phase.name === 'counting') return 'Counting dead letters…'
+  if (phase.name === 'failed') return 'The count has failed'
+  const letters = counted(phase.total, 'dead letter')
+  if (phase.name === 'working') return `${VERBS[verb].doing} ${letters}…`
+  return phase.total === 0 ? 'No dead letter matches' : `${VERBS[verb].name} ${letters}?`
+}
+
+function Scope({ queue, selection: { error, text } }: Job) {
+  const which = error === undefined ? ' whose error contains:' : ' with this error:'
+  const pattern = error ?? text
+  return (
+    <>
+      <p>
+        <Text>{`All dead letters of ${quoted(queueTitle(queue))}${pattern === undefined ? '.' : which}`}</Text>
+      </p>
+      {pattern !== undefined && (
+        <p class="quote">
+          <Text>{pattern}</Text>
+        </p>
+      )}
+    </>
+  )
+}
+
+interface RateProps {
+  total: number
+  perSecond: number | undefined
+  setPerSecond: (perSecond: number | undefined) => void
+}
+
+function RateField({ total, perSecond = 0, setPerSecond }: RateProps) {
+  return (
+    <div class="field">
+      <label for="rate">Rate, in messages a second</label>
+      <input
+        id="rate"
+        type="number"
+        min="0.01"
+        step="any"
+        placeholder="No limit"
+        aria-describedby="rate-hint"
+        onInput={({ currentTarget }) => setPerSecond(currentTarget.valueAsNumber || undefined)}
+      />
+      <p id="rate-hint" class="hint">
+        {perSecond > 0
+          ? `This takes about ${duration((total / perSecond) * 1000)}.`
+          : 'A rate spares a service that has just come back.'}
+      </p>
+    </div>
+  )
+}

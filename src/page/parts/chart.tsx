@@ -1,0 +1,142 @@
+/** A chart over time. uPlot draws on a canvas, so the legend is ours: it is text, and it holds the colours of the theme. */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import UPlot from 'uplot'
+import { useCell } from '../state/cell.js'
+import { isDark } from '../state/theme.js'
+import { timeOfDay } from '../text/format.js'
+import { Card } from './layout.js'
+
+const HEIGHT = 148
+/** The least time that a chart spans. */
+const MIN_SPAN_MS = 60_000
+const TIME_STEPS = [15, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000)
+
+export interface Line {
+  readonly title: string
+  /** The class that gives it its colour. */
+  readonly look: string
+  readonly values: readonly (number | null)[]
+  readonly isDashed?: boolean
+}
+
+export interface Scale {
+  readonly format: (value: number) => string
+  readonly formatTick: (value: number) => string
+  /** The distances that two ticks may have. The first is also the least height of the scale. */
+  readonly steps: readonly number[]
+}
+
+interface ChartProps {
+  title: string
+  at: readonly number[]
+  lines: readonly Line[]
+  scale: Scale
+}
+
+export function Chart({ title, at, lines, scale }: ChartProps) {
+  const frame = useRef<HTMLDivElement>(null)
+  const plot = useRef<UPlot>()
+  const [pointed, setPointed] = useState<number>()
+  const theme = useCell(isDark)
+
+  // The lines and the scale of a chart never change, only their values.
+  useLayoutEffect(() => {
+    const figure = frame.current as HTMLElement
+    const canvas = figure.querySelector('.chart-canvas') as HTMLElement
+    const chart = new UPlot(optionsOf(figure, lines, scale, setPointed), [[]], canvas)
+    const resizes = new ResizeObserver(() => chart.setSize({ width: canvas.clientWidth, height: HEIGHT }))
+    resizes.observe(canvas)
+    plot.current = chart
+    return () => {
+      resizes.disconnect()
+      chart.destroy()
+    }
+  }, [theme])
+  useLayoutEffect(() => plot.current?.setData([[...at], ...lines.map(({ values }) => [...values])]), [at, theme])
+
+  const pointedAt = pointed === undefined ? undefined : at[pointed]
+  const shownOf = ({ values }: Line) => values.at(pointed ?? -1) ?? undefined
+  return (
+    <Card
+      title={title}
+      tools={pointedAt !== undefined && <span class="hint">{timeOfDay(pointedAt)}</span>}
+      class="chart"
+    >
+      <div ref={frame}>
+        <ul class="legend">
+          {lines.map((line) => (
+            <li key={line.title}>
+              <i class={`swatch ${line.look}`} />
+              {line.title} <b>{shownOf(line) === undefined ? '–' : scale.format(shownOf(line) ?? 0)}</b>
+            </li>
+          ))}
+        </ul>
+        <div class="chart-canvas" role="img" aria-label={describe(lines, scale)} />
+      </div>
+    </Card>
+  )
+}
+
+function describe(lines: readonly Line[], { format }: Scale): string {
+  const peakOf = ({ values }: Line) => values.reduce<number>((peak, value) => Math.max(peak, value ?? 0), 0)
+  return `Chart. ${lines.map((line) => `${line.title}: at most ${format(peakOf(line))}.`).join(' ')}`
+}
+
+function optionsOf(
+  figure: HTMLElement,
+  lines: readonly Line[],
+  { formatTick, steps }: Scale,
+  onPoint: (index: number | undefined) => void,
+): UPlot.Options {
+  const canvas = figure.querySelector('.chart-canvas') as HTMLElement
+  const { color, outlineColor, fontFamily } = getComputedStyle(canvas)
+  const colours = [...figure.querySelectorAll('.swatch')].map((swatch) => getComputedStyle(swatch).color)
+  const axis = { stroke: color, font: `11px ${fontFamily}`, ticks: { show: false } }
+  const formatTime = (at: number, stepMs: number) => timeOfDay(at).slice(0, stepMs < 60_000 ? 8 : 5)
+  return {
+    width: canvas.clientWidth,
+    height: HEIGHT,
+    ms: 1,
+    padding: [8, 20, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false, y: false }, points: { size: 7 } },
+    hooks: { setCursor: [({ cursor }) => onPoint(cursor.idx ?? undefined)] },
+    scales: {
+      x: { range: ({ data: [at] }) => [Math.min(at[0] ?? 0, lastOf(at) - MIN_SPAN_MS), lastOf(at)] },
+      y: { range: (_, __, max) => [0, Math.max((max ?? 0) * 1.1, steps[0] ?? 1)] },
+    },
+    axes: [
+      {
+        ...axis,
+        size: 26,
+        space: 70,
+        incrs: TIME_STEPS,
+        grid: { show: false },
+        values: (_, ticks, __, ___, stepMs) => ticks.map((at) => formatTime(at, stepMs)),
+      },
+      {
+        ...axis,
+        size: 52,
+        space: 28,
+        incrs: [...steps],
+        grid: { stroke: outlineColor, width: 1 },
+        values: (_, ticks) => ticks.map((value) => (value === 0 ? '0' : formatTick(value))),
+      },
+    ],
+    series: [{}, ...lines.map((line, index) => seriesOf(line, colours[index] ?? color, index === 0))],
+  }
+}
+
+function seriesOf({ isDashed }: Line, colour: string, isFilled: boolean): UPlot.Series {
+  return {
+    stroke: colour,
+    width: 1.5,
+    points: { show: false },
+    ...(isDashed && { dash: [4 * devicePixelRatio, 3 * devicePixelRatio] }),
+    ...(isFilled && { fill: colour.replace(')', ', 0.1)') }),
+  }
+}
+
+function lastOf(at: ArrayLike<number>): number {
+  return at[at.length - 1] ?? Date.now()
+}

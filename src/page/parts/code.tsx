@@ -1,0 +1,37 @@
+/** Payloads, results and stacks. */
+import { useMemo } from 'preact/hooks'
+import type { Content } from '../../http/dashboard/answers.js'
+import { size } from '../text/format.js'
+import { layOut } from '../text/json.js'
+import { withLines } from './text.js'
+
+/** Each coloured token is an element. A longer text stays plain, so the view stays quick. */
+const MAX_COLOURED_TOKENS = 5000
+
+export function Code({ text, isJson }: { text: string; isJson?: boolean }) {
+  const content = useMemo(() => (isJson ? coloured(text) : withLines(text)), [text, isJson])
+  return <pre class="code">{content}</pre>
+}
+
+function coloured(json: string) {
+  const tokens = layOut(json)
+  if (tokens.length > MAX_COLOURED_TOKENS) return withLines(tokens.map(({ text }) => text).join(''))
+  return tokens.map(({ kind, text }, index) => (
+    <span key={index} class={`json-${kind}`}>
+      {withLines(text)}
+    </span>
+  ))
+}
+
+export function Stored({ content: { format, text, bytes, isCut } }: { content: Content }) {
+  return (
+    <>
+      <Code text={text} isJson={format === 'json'} />
+      {isCut && <p class="card-note">This is only the beginning of {size(bytes)}.</p>}
+    </>
+  )
+}
+
+export function describeContent({ format, bytes }: Content): string {
+  return `${{ json: 'JSON', text: 'Text', base64: 'Bytes in Base64' }[format]} · ${size(bytes)}`
+}

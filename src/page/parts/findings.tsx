@@ -1,0 +1,125 @@
+/** The sentence that says what is wrong, and the step that mends it. */
+import type { ComponentChildren } from 'preact'
+import type { Advice, Remedy, RemedyAction } from '../../contract/finding.js'
+import { confirmCancel, confirmCancelRun } from '../dialogs/confirm.js'
+import { askForValue } from '../dialogs/send.js'
+import { resume, retry } from '../state/actions.js'
+import { useCell } from '../state/cell.js'
+import { address } from '../state/navigation.js'
+import { hrefOf, links } from '../text/address.js'
+import { type AnyFinding, FINDINGS, type Label, type Tone } from '../text/labels.js'
+import { Action, LinkButton } from './controls.js'
+import { Icon } from './icon.js'
+import { Text } from './text.js'
+
+export function labelOf({ code, severity }: AnyFinding): Label {
+  return [FINDINGS[code] ?? code, severity]
+}
+
+/** The findings of one queue or workflow, at the top of its view. */
+export function Findings({ findings }: { findings: readonly AnyFinding[] }) {
+  return (
+    <ul class="findings" aria-label="Findings">
+      {findings.map(({ code, severity, sentence, remedy }, index) => (
+        <li key={`${code} ${index}`} class={`callout ${severity}`}>
+          <Icon name={severity} />
+          <Statement sentence={sentence} remedy={remedy} prefix={severity} />
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface AdviceProps {
+  subject: string
+  advice: Advice
+  tone: Tone
+  /** The view has buttons of its own for these verbs. */
+  except?: readonly RemedyAction['verb'][]
+}
+
+/** Says why a message or a run is where it is. */
+export function Why({ subject, advice: { reason, notes, remedy }, tone, except = [] }: AdviceProps) {
+  const shown = remedy.action && except.includes(remedy.action.verb) ? { text: remedy.text } : remedy
+  return (
+    <div class={`callout ${tone}`}>
+      <Icon name={tone} />
+      <Statement sentence={`${subject} ${reason}`} remedy={shown} notes={notes} />
+    </div>
+  )
+}
+
+/** Takes the place of the findings when there is none, so the view does not jump. */
+export function AllClear({ tone, title, children }: { tone: Tone; title: string; children: ComponentChildren }) {
+  return (
+    <div class={`callout plain ${tone}`}>
+      <Icon name={tone} />
+      <div>
+        <p class="sentence">{title}</p>
+        <p class="remedy">{children}</p>
+      </div>
+    </div>
+  )
+}
+
+interface StatementProps {
+  sentence: string
+  remedy?: Remedy | undefined
+  notes?: readonly string[]
+  /** Only a screen reader says it. */
+  prefix?: string
+}
+
+export function Statement({ sentence, remedy, notes = [], prefix }: StatementProps) {
+  return (
+    <>
+      <div>
+        {prefix && <span class="unseen">{prefix}: </span>}
+        <p class="sentence">
+          <Text>{sentence}</Text>
+        </p>
+        {[...notes, remedy?.text ?? ''].filter(Boolean).map((line, index) => (
+          <p key={index} class="remedy">
+            <Text>{line}</Text>
+          </p>
+        ))}
+      </div>
+      {remedy?.action && <RemedyButton action={remedy.action} />}
+    </>
+  )
+}
+
+function RemedyButton({ action }: { action: RemedyAction }) {
+  const here = hrefOf(useCell(address).path)
+  const link = (title: string, href: string) => (href === here ? null : <LinkButton href={href}>{title}</LinkButton>)
+  switch (action.verb) {
+    case 'resume':
+      return (
+        <Action icon="play" look="primary" onClick={() => resume(action.queue, action.key)}>
+          {action.key === undefined ? 'Resume queue' : 'Resume key'}
+        </Action>
+      )
+    case 'retry':
+      return (
+        <Action icon="retry" look="primary" onClick={() => retry(action.queue, action.id)}>
+          Retry message
+        </Action>
+      )
+    case 'cancel':
+      return <Action onClick={() => confirmCancel(action.queue, action.id)}>Cancel message</Action>
+    case 'cancel-run':
+      return <Action onClick={() => confirmCancelRun(action.workflow, action.id)}>Cancel run</Action>
+    case 'send':
+      return (
+        <Action icon="send" look="primary" onClick={() => askForValue(action.workflow, action.id, action.name)}>
+          Send value
+        </Action>
+      )
+    case 'why':
+      return link('Show message', links.message(action.queue, action.id))
+    case 'why-run':
+      return link('Show run', links.run(action.workflow, action.id))
+    case 'dead':
+      return link('Show dead letters', links.deadLetters(action.queue, { error: action.error }))
+  }
+}

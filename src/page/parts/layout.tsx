@@ -1,0 +1,87 @@
+/** The frame of a view: its heading, its cards, and lists of facts. */
+import type { ComponentChildren } from 'preact'
+import { useId, useLayoutEffect } from 'preact/hooks'
+import { escaped } from '../../contract/safe-text.js'
+import { Text } from './text.js'
+
+interface HeadingProps {
+  title: string
+  /** The views above this one, the highest first. */
+  trail?: readonly (readonly [title: string, href: string])[]
+  badge?: ComponentChildren
+  summary?: ComponentChildren
+  children?: ComponentChildren
+}
+
+export function Heading({ title, trail, badge, summary, children }: HeadingProps) {
+  useLayoutEffect(() => {
+    document.title = `${escaped(title)} · Millrace`
+  }, [title])
+  return (
+    <div class="heading">
+      <div class="heading-text">
+        {trail && (
+          <nav class="trail" aria-label="Breadcrumb">
+            {trail.map(([name, href]) => (
+              <a key={href} href={href}>
+                <Text>{name}</Text>
+              </a>
+            ))}
+          </nav>
+        )}
+        <div class="row">
+          <h1 tabIndex={-1}>
+            <Text>{title}</Text>
+          </h1>
+          {badge}
+        </div>
+        {summary && <p class="summary">{summary}</p>}
+      </div>
+      <div class="row heading-tools">{children}</div>
+    </div>
+  )
+}
+
+interface CardProps {
+  title: string
+  hint?: ComponentChildren
+  tools?: ComponentChildren
+  class?: string
+  children: ComponentChildren
+}
+
+export function Card({ title, hint, tools, class: look = '', children }: CardProps) {
+  const id = useId()
+  return (
+    <section class={`card ${look}`} aria-labelledby={id}>
+      <div class="card-head">
+        <div class="card-title">
+          <h2 id={id}>{title}</h2>
+          {hint && <span class="hint">{hint}</span>}
+        </div>
+        {tools}
+      </div>
+      {children}
+    </section>
+  )
+}
+
+export type Fact = readonly [name: string, value: ComponentChildren]
+
+/** Leaves out the facts that have no value. */
+export function Facts({ facts }: { facts: readonly Fact[] }) {
+  return (
+    <dl class="facts">
+      {facts
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <div key={name}>
+            <dt>
+              <Text>{name}</Text>
+            </dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+    </dl>
+  )
+}

@@ -1,0 +1,117 @@
+/** The states of a view without fresh data: loading, empty, not found, refused, and down. */
+import type { ComponentChildren } from 'preact'
+import type { RequestError } from '../state/api.js'
+import { readAgain } from '../state/live.js'
+import { forgetKey, key } from '../state/navigation.js'
+import type { Answer } from '../state/use-answer.js'
+import { links } from '../text/address.js'
+import { sentence, timeOfDay } from '../text/format.js'
+import type { Tone } from '../text/labels.js'
+import { Button, LinkButton } from './controls.js'
+import { Icon, type IconName } from './icon.js'
+import { Text } from './text.js'
+
+interface EmptyProps {
+  icon: IconName
+  tone?: Tone
+  title: string
+  action?: ComponentChildren
+  children?: ComponentChildren
+}
+
+export function Empty({ icon, tone = 'idle', title, action, children }: EmptyProps) {
+  return (
+    <div class="empty">
+      <span class={`empty-icon ${tone}`}>
+        <Icon name={icon} />
+      </span>
+      <p class="empty-title">{title}</p>
+      {children && <p>{children}</p>}
+      {action}
+    </div>
+  )
+}
+
+interface LoadedProps<T> {
+  answer: Answer<T>
+  /** The answer fills a card of a view whose own answer reports an outage. */
+  isPart?: boolean
+  children: (data: T, steady: T) => ComponentChildren
+}
+
+/** Shows an answer, or why there is none. During an outage it keeps the last answer, and marks it as old. */
+export function Loaded<T>({ answer: { data, steady, at, error }, isPart, children }: LoadedProps<T>) {
+  if (data === undefined) {
+    return <div class={isPart ? undefined : 'card'}>{error ? <Problem error={error} /> : <Loading />}</div>
+  }
+  return (
+    <>
+      {error && <OldData error={error} at={at ?? 0} isPart={isPart === true} />}
+      <div key="data" class={`${isPart ? 'part' : 'stack'} ${error ? 'old' : ''}`}>
+        {children(data, steady ?? data)}
+      </div>
+    </>
+  )
+}
+
+function Loading() {
+  return (
+    <div class="loading" role="status">
+      <span class="unseen">Loading…</span>
+      <i />
+      <i />
+      <i />
+    </div>
+  )
+}
+
+function OldData({ error, at, isPart }: { error: RequestError; at: number; isPart: boolean }) {
+  if (isPart) return <p class="card-note">This list is old: it is from {timeOfDay(at)}.</p>
+  return (
+    <div class="callout alarm" role="alert">
+      <Icon name="alarm" />
+      <div>
+        <p class="sentence">
+          {titleOf(error)}. The numbers below are old: they are from {timeOfDay(at)}.
+        </p>
+        <p class="remedy">
+          <Text>{sentence(error.message)}</Text>
+        </p>
+      </div>
+      <TryAgain />
+    </div>
+  )
+}
+
+export function Problem({ error }: { error: RequestError }) {
+  const { icon, action } = wayOn(error)
+  return (
+    <div role="alert">
+      <Empty icon={icon} tone={error.isOutage ? 'alarm' : 'idle'} title={titleOf(error)} action={action}>
+        <Text>{sentence(error.message)}</Text>
+      </Empty>
+    </div>
+  )
+}
+
+function wayOn({ isOutage, isRefusal }: RequestError): { icon: IconName; action: ComponentChildren } {
+  if (isOutage) return { icon: 'store', action: <TryAgain /> }
+  if (isRefusal && key.value) return { icon: 'lock', action: <Button onClick={forgetKey}>Use another key</Button> }
+  return { icon: isRefusal ? 'lock' : 'search', action: <LinkButton href={links.queues()}>Show all queues</LinkButton> }
+}
+
+function TryAgain() {
+  return (
+    <Button icon="retry" onClick={readAgain}>
+      Try again
+    </Button>
+  )
+}
+
+function titleOf({ status, isRefusal }: RequestError): string {
+  if (isRefusal) return 'You may not see this'
+  if (status === 404) return 'Not found'
+  if (status === 503) return 'The store cannot be reached'
+  if ([0, 502, 504].includes(status)) return 'The server cannot be reached'
+  return status >= 500 ? 'The server has failed' : 'The server has refused the request'
+}

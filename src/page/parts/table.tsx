@@ -1,0 +1,52 @@
+import type { ComponentChildren } from 'preact'
+
+export interface Column<Row> {
+  title: string
+  /** Columns have fixed widths, so new values move nothing. The columns without a width share the rest. */
+  width?: 'narrow' | 'medium' | 'wide'
+  look?: 'number' | 'actions'
+  cell: (row: Row) => ComponentChildren
+}
+
+interface TableProps<Row> {
+  label: string
+  /** The first names the row. */
+  columns: readonly (Column<Row> | false)[]
+  rows: readonly Row[]
+  keyOf: (row: Row) => string
+}
+
+/** On a phone each row becomes a block, and each cell shows the title of its column. */
+export function Table<Row>({ label, columns, rows, keyOf }: TableProps<Row>) {
+  const shown = columns.filter((column) => column !== false)
+  return (
+    <table class="table" aria-label={label}>
+      <thead>
+        <tr>
+          {shown.map(({ title, width = '', look = '' }) => (
+            <th key={title} scope="col" class={`${width} ${look}`}>
+              <span class={look === 'actions' ? 'unseen' : undefined}>{title}</span>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={keyOf(row)}>
+            {shown.map(({ title, width = 'fluid', look = '', cell }, index) =>
+              index === 0 ? (
+                <th key={title} scope="row">
+                  {cell(row)}
+                </th>
+              ) : (
+                <td key={title} class={`${width} ${look}`} data-title={title}>
+                  {cell(row)}
+                </td>
+              ),
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

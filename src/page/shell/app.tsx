@@ -1,0 +1,95 @@
+import type { ComponentChildren } from 'preact'
+import { useErrorBoundary, useLayoutEffect, useRef } from 'preact/hooks'
+import type { About } from '../../http/dashboard/answers.js'
+import { Button, IconButton } from '../parts/controls.js'
+import { Icon } from '../parts/icon.js'
+import { Heading } from '../parts/layout.js'
+import { Empty, Loaded } from '../parts/states.js'
+import { Text } from '../parts/text.js'
+import { AboutContext } from '../state/about.js'
+import { useCell } from '../state/cell.js'
+import { refusals } from '../state/live.js'
+import { address } from '../state/navigation.js'
+import { dialog, dismiss, notices } from '../state/overlays.js'
+import { useAnswer } from '../state/use-answer.js'
+import { hrefOf } from '../text/address.js'
+import { KeyForm } from './key-form.js'
+import { viewAt } from './routes.js'
+import { TopBar } from './top-bar.js'
+
+export function App() {
+  // A refusal of one queue may be the host's own rule. Only a refusal of `about` means that the key is wrong.
+  const about = useAnswer<About>('about', 'once', useCell(refusals))
+  const current = useCell(address)
+  const { section, view } = viewAt(current)
+  const isLocked = about.error?.isRefusal === true
+  const place = hrefOf(current.path)
+  useFocusOnHeading(place)
+  return (
+    <>
+      <button type="button" class="button skip" onClick={focusHeading}>
+        Skip to content
+      </button>
+      <TopBar section={section} about={about.data} />
+      <main class="stack">
+        {isLocked && <KeyForm refusedKey={about.error?.key} />}
+        {about.error && !isLocked && !about.data && <Heading title="Dashboard" />}
+        {!isLocked && !about.data && <Loaded answer={about}>{() => null}</Loaded>}
+        {about.data && (
+          <AboutContext.Provider value={about.data}>
+            <Boundary key={place}>{view}</Boundary>
+          </AboutContext.Provider>
+        )}
+      </main>
+      <Overlays />
+    </>
+  )
+}
+
+/** A screen reader then says where a link has led, and the Tab key goes on from there. */
+function useFocusOnHeading(place: string): void {
+  const shown = useRef(place)
+  useLayoutEffect(() => {
+    if (shown.current === place) return
+    shown.current = place
+    scrollTo(0, 0)
+    focusHeading()
+  }, [place])
+}
+
+function focusHeading(): void {
+  document.querySelector('h1')?.focus({ preventScroll: true })
+}
+
+/** A view that throws must not leave its last numbers on the screen, where they would look live. */
+function Boundary({ children }: { children: ComponentChildren }) {
+  const [error] = useErrorBoundary((thrown) => reportError(thrown))
+  if (!error) return children
+  const reload = <Button onClick={() => location.reload()}>Reload</Button>
+  return (
+    <div class="card" role="alert">
+      <Empty icon="alarm" tone="alarm" title="This view has failed" action={reload}>
+        <Text>{String(error)}</Text>
+      </Empty>
+    </div>
+  )
+}
+
+function Overlays() {
+  return (
+    <>
+      {useCell(dialog)}
+      <div class="notices" role="status" aria-atomic="false">
+        {useCell(notices).map((notice) => (
+          <div key={notice} class={`notice ${notice[1]}`}>
+            <Icon name={notice[1]} />
+            <p>
+              <Text>{notice[0]}</Text>
+            </p>
+            <IconButton icon="close" label="Dismiss" onClick={() => dismiss(notice)} />
+          </div>
+        ))}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,47 @@
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { submitting } from '../parts/controls.js'
+import { Icon } from '../parts/icon.js'
+import { useCell } from '../state/cell.js'
+import { readAgain } from '../state/live.js'
+import { key } from '../state/navigation.js'
+import { keyIn } from '../text/address.js'
+
+/** Asks for the key. The address stays, so the view that the user wanted follows. */
+export function KeyForm({ refusedKey }: { refusedKey: string | undefined }) {
+  const field = useRef<HTMLInputElement>(null)
+  const isWrong = useCell(key) !== '' && key.value === refusedKey
+  useLayoutEffect(() => {
+    document.title = 'Enter the key · Millrace'
+    field.current?.focus()
+  }, [])
+  const onSubmit = () => {
+    const text = field.current?.value.trim() ?? ''
+    // People paste the whole address that the command has printed.
+    key.value = keyIn(text.replace(/^[^#]*/, '')) ?? text
+    readAgain()
+  }
+  return (
+    <form class="card key-form" onSubmit={submitting(onSubmit)}>
+      <span class="empty-icon idle">
+        <Icon name="lock" />
+      </span>
+      <h1 tabIndex={-1}>Enter the key</h1>
+      <p>
+        <code>millrace serve</code> prints it when it starts, or takes it from <code>MILLRACE_KEY</code>. If this page
+        is part of an application, sign in there and reload.
+      </p>
+      <label class="field">
+        Key
+        <input ref={field} type="password" required autocomplete="current-password" aria-invalid={isWrong} />
+      </label>
+      {isWrong && (
+        <p class="hint invalid" role="alert">
+          The server has refused the key. It may have started again with a new one.
+        </p>
+      )}
+      <button type="submit" class="button primary">
+        Open the dashboard
+      </button>
+    </form>
+  )
+}

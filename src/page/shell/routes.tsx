@@ -1,0 +1,57 @@
+/** The view for each address. `links` in text/address.ts writes the same addresses. */
+import type { ComponentChildren } from 'preact'
+import { LinkButton } from '../parts/controls.js'
+import { Heading } from '../parts/layout.js'
+import { Empty } from '../parts/states.js'
+import { type Address, links } from '../text/address.js'
+import { DeadLettersView } from '../views/dead/dead-letters.js'
+import { DeadQueuesView } from '../views/dead/dead-queues.js'
+import { MessageView } from '../views/messages/message.js'
+import { OverviewView } from '../views/overview/overview.js'
+import { QueueView } from '../views/queue/queue.js'
+import { SchedulesView } from '../views/schedules.js'
+import { RunView } from '../views/workflows/run.js'
+import { WorkflowView } from '../views/workflows/workflow.js'
+import { WorkflowsView } from '../views/workflows/workflows.js'
+import type { Section } from './top-bar.js'
+
+export function viewAt({ path, query }: Address): { section?: Section; view: ComponentChildren } {
+  const [, name = '', , id = ''] = path
+  switch (path.map((part, index) => (index % 2 === 1 ? '*' : part)).join('/')) {
+    case '':
+    case 'queues':
+      return { section: 'queues', view: <OverviewView query={query} /> }
+    case 'queues/*':
+      return { section: 'queues', view: <QueueView queue={name} query={query} /> }
+    case 'queues/*/messages/*':
+      return { section: 'queues', view: <MessageView queue={name} id={id} /> }
+    case 'queues/*/dead':
+      return { section: 'dead', view: <DeadLettersView queue={name} query={query} /> }
+    case 'dead':
+      return { section: 'dead', view: <DeadQueuesView /> }
+    case 'workflows':
+      return { section: 'workflows', view: <WorkflowsView /> }
+    case 'workflows/*':
+      return { section: 'workflows', view: <WorkflowView workflow={name} query={query} /> }
+    case 'workflows/*/runs/*':
+      return { section: 'workflows', view: <RunView workflow={name} id={id} /> }
+    case 'schedules':
+      return { section: 'schedules', view: <SchedulesView query={query} /> }
+    default:
+      return { view: <NoView /> }
+  }
+}
+
+function NoView() {
+  const home = <LinkButton href={links.queues()}>Show all queues</LinkButton>
+  return (
+    <>
+      <Heading title="Not found" />
+      <div class="card">
+        <Empty icon="search" title="No view has this address" action={home}>
+          The link may have been cut short.
+        </Empty>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,78 @@
+import type { About } from '../../http/dashboard/answers.js'
+import { IconButton } from '../parts/controls.js'
+import { Icon } from '../parts/icon.js'
+import { useCell } from '../state/cell.js'
+import { isPaused, outages, pausedAt, togglePause } from '../state/live.js'
+import { forgetKey, key } from '../state/navigation.js'
+import { isDark, toggleTheme } from '../state/theme.js'
+import { links } from '../text/address.js'
+import { timeOfDay } from '../text/format.js'
+
+const SECTIONS = {
+  queues: ['Queues', links.queues()],
+  dead: ['Dead letters', links.deadQueues()],
+  workflows: ['Workflows', links.workflows()],
+  schedules: ['Schedules', links.schedules()],
+} as const
+const STORES: Readonly<Record<string, string>> = { sqlite: 'SQLite', redis: 'Redis', memory: 'Memory' }
+const LOGO = new URL('icon.svg', import.meta.url).href
+
+export type Section = keyof typeof SECTIONS
+
+/** Until the server has answered `about`, the bar has only the name and the theme. */
+export function TopBar({ section, about }: { section: Section | undefined; about: About | undefined }) {
+  const [theme, icon] = useCell(isDark) ? (['light', 'sun'] as const) : (['dark', 'moon'] as const)
+  const hasKey = useCell(key) !== ''
+  return (
+    <header class="top-bar">
+      <a class="brand" href={links.queues()} title={about && `Millrace ${about.version}`}>
+        <img src={LOGO} alt="" width="24" height="24" />
+        Millrace
+      </a>
+      {about && (
+        <nav aria-label="Sections">
+          {Object.entries(SECTIONS).map(([name, [title, href]]) => (
+            <a key={name} href={href} aria-current={name === section ? 'page' : undefined}>
+              {title}
+            </a>
+          ))}
+        </nav>
+      )}
+      <div class="top-tools">
+        {about && <Store {...about} />}
+        {about && <LiveSwitch />}
+        <IconButton icon={icon} label={`Switch to the ${theme} theme`} onClick={toggleTheme} />
+        {about && hasKey && <IconButton icon="lock" label="Forget the key" onClick={forgetKey} />}
+      </div>
+    </header>
+  )
+}
+
+function Store({ store, isReadOnly }: About) {
+  return (
+    <>
+      {isReadOnly && <span class="badge idle">Read-only</span>}
+      <span class="store">
+        <Icon name="store" />
+        {STORES[store] ?? store}
+      </span>
+    </>
+  )
+}
+
+function LiveSwitch() {
+  const paused = useCell(isPaused)
+  const [tone, word] = useCell(outages) > 0 ? ['alarm', 'Offline'] : ['good', 'Live']
+  const action = paused ? 'Resume live updates' : 'Pause live updates'
+  return (
+    <button type="button" class={`button live ${paused ? 'warning' : tone}`} title={action} onClick={togglePause}>
+      <i />
+      <span>
+        {paused ? 'Paused' : word}
+        {paused && <span class="wide-only"> at {timeOfDay(pausedAt.value)}</span>}
+        <span class="unseen">: {action}</span>
+      </span>
+      <Icon name={paused ? 'play' : 'pause'} />
+    </button>
+  )
+}

@@ -1,0 +1,73 @@
+/** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
+import type { DeadStep } from '../../http/dashboard/answers.js'
+import { urlOf } from '../text/address.js'
+import { sentence } from '../text/format.js'
+import type { Label } from '../text/labels.js'
+import { queueTitle, quoted } from '../text/names.js'
+import * as results from '../text/results.js'
+import { post, type RequestError } from './api.js'
+import { readAgain } from './live.js'
+import { notify } from './overlays.js'
+
+export function pause(queue: string): Promise<void> {
+  const done = `${subjectOf(queue)} is paused. Messages still arrive, and running handlers finish.`
+  return change(['queues', queue, 'pause'], {}, () => [done, 'good'])
+}
+
+export function resume(queue: string, key?: string): Promise<void> {
+  return change(['queues', queue, 'resume'], { key }, () => [`${subjectOf(queue, key)} is resumed.`, 'good'])
+}
+
+export function retry(queue: string, id: string): Promise<void> {
+  return change(['queues', queue, 'retry'], { id }, byState(results.retried(`Message ${quoted(id)}`)))
+}
+
+export function cancel(queue: string, id: string): Promise<void> {
+  return change(['queues', queue, 'cancel'], { id }, byState(results.cancelled(`Message ${quoted(id)}`)))
+}
+
+export function purge(queue: string, id: string): Promise<void> {
+  return change<DeadStep>(['queues', queue, 'purge-dead'], { ids: [id] }, ({ count }) =>
+    count > 0
+      ? [`Dead letter ${quoted(id)} is purged.`, 'good']
+      : [`Message ${quoted(id)} is no dead letter any more. Nothing changed.`, 'warning'],
+  )
+}
+
+export function cancelRun(workflow: string, id: string): Promise<void> {
+  return change(['workflows', workflow, 'cancel-run'], { id }, byState(results.runCancelled(`Run ${quoted(id)}`)))
+}
+
+export function retryStep(workflow: string, id: string, step: string): Promise<void> {
+  return change(['workflows', workflow, 'retry-step'], { id, step }, byState(results.retried(`Step ${quoted(step)}`)))
+}
+
+/** `json` goes into the body as the user has typed it. An empty one sends no value. */
+export function send(workflow: string, id: string, name: string, json: string): Promise<void> {
+  const body = `${JSON.stringify({ id, name }).slice(0, -1)}${json ? `,"value":${json}` : ''}}`
+  return change(['workflows', workflow, 'send'], body, byState(results.sent(`Run ${quoted(id)}`)))
+}
+
+export function runNow(owner: string, name: string): Promise<void> {
+  const done = `Schedule ${quoted(name)} has sent its message. Its next run stays as it is.`
+  return change(['schedules', owner, 'run-now'], { name }, () => [done, 'good'])
+}
+
+async function change<T>(path: string[], body: object | string, describe: (reply: T) => Label): Promise<void> {
+  notify(await post<T>(urlOf(path), body).then(describe, describeFailure))
+  readAgain()
+}
+
+function describeFailure({ isOutage, message }: RequestError): Label {
+  const result = isOutage ? 'The change is not confirmed, and may have taken effect.' : 'Nothing changed.'
+  return [`${sentence(message)} ${result}`, 'alarm']
+}
+
+function byState(labels: Record<string, Label>): (reply: { state: string }) => Label {
+  return ({ state }) => labels[state] ?? [`The server has answered ${quoted(state)}.`, 'warning']
+}
+
+function subjectOf(queue: string, key?: string): string {
+  const name = quoted(queueTitle(queue))
+  return key === undefined ? `Queue ${name}` : `Key ${quoted(key)} of queue ${name}`
+}

@@ -1,0 +1,77 @@
+/** Requests to the server. Their URLs are relative to this script, so the page works under any path. */
+import { key } from './navigation.js'
+
+/** A server that says nothing for so long counts as down. */
+export const QUICK_MS = 10_000
+export const SLOW_MS = 60_000
+/** The header `Date` counts whole seconds, so a smaller difference between the clocks means nothing. */
+const MIN_SKEW_MS = 3000
+
+let skewMs = 0
+
+/** The time of the server. The clock of a phone may differ by minutes. */
+export function serverNow(): number {
+  return Date.now() + skewMs
+}
+
+/** `status` is 0 if no answer came. */
+export class RequestError extends Error {
+  readonly status: number
+  /** The key that the page had when the request failed. */
+  readonly key = key.value
+
+  constructor(status: number, message: string) {
+    super(message)
+    this.status = status
+  }
+
+  get isRefusal(): boolean {
+    return this.status === 401 || this.status === 403
+  }
+
+  /** The same request may succeed later. If it was a change, it may have taken effect. */
+  get isOutage(): boolean {
+    return this.status === 0 || this.status >= 500
+  }
+}
+
+export function get<T>(url: string, signal: AbortSignal, timeoutMs: number): Promise<T> {
+  return request(url, { signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) })
+}
+
+/** A body that is a string is JSON already. */
+export function post<T>(url: string, body: object | string): Promise<T> {
+  const text = typeof body === 'string' ? body : JSON.stringify(body)
+  const headers = { 'content-type': 'application/json' }
+  return request(url, { method: 'POST', body: text, headers, signal: AbortSignal.timeout(SLOW_MS) })
+}
+
+async function request<T>(url: string, init: RequestInit): Promise<T> {
+  const headers = new Headers(init.headers)
+  if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key has only ASCII characters')
+  if (key.value) headers.set('authorization', `Bearer ${key.value}`)
+  const response = await fetch(new URL(url, import.meta.url), { ...init, headers, cache: 'no-store' }).catch(noAnswer)
+  const text = await response.text().catch(noAnswer)
+  const skew = Date.parse(response.headers.get('date') ?? '') + 500 - Date.now()
+  skewMs = Math.abs(skew) > MIN_SKEW_MS ? skew : 0
+  const body = parse(text)
+  if (response.ok && body) return body as T
+  // A host application answers with its login page when its session is over.
+  if (response.ok) throw new RequestError(401, 'the server has answered with a page, so you may have to sign in again')
+  throw new RequestError(
+    response.status,
+    String(body?.message ?? `the server has answered with status ${response.status}`),
+  )
+}
+
+function noAnswer({ name }: Error): never {
+  throw new RequestError(0, name === 'TimeoutError' ? 'no answer came in time' : 'the connection has failed')
+}
+
+function parse(text: string): { readonly message?: unknown } | undefined {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

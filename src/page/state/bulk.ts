@@ -1,0 +1,74 @@
+/**
+ * Counts, requeues or purges many dead letters, one bounded step after the other. The server keeps no job, so the work ends
+ * with the page's last request.
+ */
+import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
+
+/** At a rate, a second has so many steps. One step a second would arrive as a burst. */
+const STEPS_PER_SECOND = 4
+/** The most letters of one step that changes them. A stop waits for the step that is under way. */
+const MAX_STEP = 200
+
+export interface Bulk {
+  readonly selection: DeadSelection
+  readonly send: (selection: DeadSelection) => Promise<DeadStep>
+  /** Ends the work after the step that is under way, so the total stays true. */
+  readonly signal: AbortSignal
+  readonly onProgress: (total: number) => void
+}
+
+/** Fulfils with the count, and with a selection that leaves out the letters that die from now on. */
+export async function countLetters(bulk: Bulk): Promise<{ total: number; selection: DeadSelection }> {
+  let diedUntil = 0
+  let total = 0
+  for await (const { count, lastDeadAt = 0 } of steps(bulk)) {
+    total += count
+    diedUntil = Math.max(diedUntil, lastDeadAt)
+    bulk.onProgress(total)
+  }
+  return { total, selection: { ...bulk.selection, diedUntil } }
+}
+
+/** Changes `counted` letters at most. Fulfils with false if the signal has stopped it early. */
+export async function changeLetters(
+  bulk: Bulk,
+  counted: number,
+  perSecond = Number.POSITIVE_INFINITY,
+): Promise<boolean> {
+  const most = Math.max(1, Math.min(MAX_STEP, Math.floor(perSecond / STEPS_PER_SECOND)))
+  let total = 0
+  let stepAt = performance.now()
+  const send = (step: DeadSelection) => bulk.send({ ...step, limit: Math.min(most, counted - total) })
+  for await (const { count, isDone } of steps({ ...bulk, send })) {
+    total += count
+    bulk.onProgress(total)
+    if (isDone || total >= counted) return true
+    // Each wait counts from its own step. Otherwise a tab that has slept would catch up in a burst.
+    await sleep(stepAt + (count / perSecond) * 1000 - performance.now(), bulk.signal)
+    stepAt = performance.now()
+  }
+  return false
+}
+
+async function* steps({ selection, send, signal }: Bulk): AsyncGenerator<DeadStep> {
+  let after: string | undefined
+  while (!signal.aborted) {
+    const step = await send(after === undefined ? selection : { ...selection, after })
+    yield step
+    if (step.isDone) return
+    after = step.after
+  }
+}
+
+function sleep(ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (ms <= 0 || signal.aborted) return resolve()
+    const wake = () => {
+      clearTimeout(timer)
+      signal.removeEventListener('abort', wake)
+      resolve()
+    }
+    const timer = setTimeout(wake, ms)
+    signal.addEventListener('abort', wake)
+  })
+}

@@ -1,0 +1,48 @@
+/** Decides when the page reads again, and when it may move rows. */
+import { serverNow } from './api.js'
+import { Cell } from './cell.js'
+
+export const POLL_MS = 2000
+/** A pointer that rests for so long aims at nothing. */
+const AIM_MS = 6000
+
+export const isPaused = new Cell(false)
+export const isHidden = new Cell(document.hidden)
+/** Counts the changes that this tab has made. After each, all views read again, also while updates are paused. */
+export const changes = new Cell(0)
+/** Counts the refusals of the server. After each, the page checks its key. */
+export const refusals = new Cell(0)
+/** How many of the answers on the screen have failed to load. */
+export const outages = new Cell(0)
+/** True while the user is about to press a row, a link or a button. */
+export const isAiming = new Cell(false)
+/** Ticks while updates are live, so that `3 s ago` stays true. */
+export const ticks = new Cell(0)
+export const pausedAt = new Cell(0)
+
+export function togglePause(): void {
+  pausedAt.value = serverNow()
+  isPaused.value = !isPaused.value
+}
+
+export function readAgain(): void {
+  isAiming.value = false
+  changes.value++
+}
+
+let aimTimer: number | undefined
+
+function aimAt(target: EventTarget | null): void {
+  clearTimeout(aimTimer)
+  isAiming.value = target instanceof Element && target.closest('main :is(tbody, li, a, button)') !== null
+  if (isAiming.value) aimTimer = window.setTimeout(() => aimAt(null), AIM_MS)
+}
+
+addEventListener('pointermove', ({ target }) => aimAt(target))
+addEventListener('keyup', ({ key, target }) => key === 'Tab' && aimAt(target))
+addEventListener('hashchange', () => aimAt(null))
+document.documentElement.addEventListener('pointerleave', () => aimAt(null))
+document.addEventListener('visibilitychange', () => {
+  isHidden.value = document.hidden
+})
+setInterval(() => isPaused.value || isHidden.value || ticks.value++, 1000)

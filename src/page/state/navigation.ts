@@ -1,0 +1,35 @@
+/** The address of the tab, and the key that arrives in it. */
+import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.js'
+import { Cell, storedCell } from './cell.js'
+
+export const key = storedCell('key')
+export const address = new Cell(readAddress())
+
+addEventListener('hashchange', () => {
+  address.value = readAddress()
+})
+
+/** Moves a key out of the address. Otherwise a copied link or a shared screen would show it. */
+function readAddress() {
+  const found = keyIn(location.hash)
+  if (found !== undefined) {
+    key.value = found
+    history.replaceState(null, '', '#/')
+  }
+  return parseAddress(location.hash)
+}
+
+export function forgetKey(): void {
+  key.value = ''
+}
+
+export function goTo(href: string): void {
+  location.hash = href
+}
+
+/** Changes filters without a new entry in the history, so that Back does not undo each letter. */
+export function setFilters(changes: Query): void {
+  const { path, query } = address.value
+  history.replaceState(null, '', hrefOf(path, { ...query, ...changes }))
+  address.value = readAddress()
+}

@@ -1,0 +1,26 @@
+/** The dialog and the notices, which lie above the view. */
+import type { VNode } from 'preact'
+import type { Label } from '../text/labels.js'
+import { Cell } from './cell.js'
+
+const NOTICE_MS = 10_000
+const MAX_NOTICES = 3
+
+export const dialog = new Cell<VNode | undefined>(undefined)
+export const notices = new Cell<readonly Label[]>([])
+
+/** Good news leaves by itself. All other notices stay until the user dismisses them. */
+export function notify(notice: Label): void {
+  notices.value = [...notices.value, notice].slice(-MAX_NOTICES)
+  if (notice[1] === 'good') setTimeout(() => dismiss(notice), NOTICE_MS)
+}
+
+export function dismiss(notice: Label): void {
+  notices.value = notices.value.filter((other) => other !== notice)
+}
+
+export function closeDialog(): void {
+  dialog.value = undefined
+}
+
+addEventListener('hashchange', closeDialog)

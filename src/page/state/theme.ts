@@ -1,0 +1,23 @@
+/** Light or dark. The page follows the system until the user chooses the other one. */
+import { Cell, storedCell } from './cell.js'
+
+const system = matchMedia('(prefers-color-scheme: dark)')
+const chosen = storedCell('theme')
+
+export const isDark = new Cell(false)
+
+export function toggleTheme(): void {
+  const wantsDark = !isDark.value
+  const theme = wantsDark ? 'dark' : 'light'
+  chosen.value = wantsDark === system.matches ? '' : theme
+}
+
+function applyTheme(): void {
+  // The charts read their colours when the cell changes, so the document comes first.
+  document.documentElement.dataset['theme'] = chosen.value
+  isDark.value = chosen.value ? chosen.value === 'dark' : system.matches
+}
+
+chosen.subscribe(applyTheme)
+system.addEventListener('change', applyTheme)
+applyTheme()

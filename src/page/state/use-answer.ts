@@ -1,0 +1,93 @@
+/**
+ * Reads one URL for a view, and keeps it fresh.
+ *
+ * The next request begins only after the last has ended, so requests never pile up. An answer carries its URL, and a view
+ * that leaves aborts its request, so a late answer never shows under another view.
+ */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
+import { useCell } from './cell.js'
+import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, refusals } from './live.js'
+import { key } from './navigation.js'
+
+export interface Answer<T> {
+  /** After an outage this is the last good answer, from the instant `at`. */
+  readonly data?: T
+  /** As `data`, but it stays the same while the user aims at a row. Take the order of rows from it. */
+  readonly steady?: T
+  readonly at?: number
+  readonly error?: RequestError
+}
+
+interface Reading<T> extends Omit<Answer<T>, 'steady'> {
+  readonly url: string
+  /** The count of changes when the request began. */
+  readonly change?: number
+}
+
+/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or with a new `round`. */
+export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round = 0): Answer<T> {
+  const [last, setLast] = useState<Reading<T>>({ url })
+  const change = useCell(changes)
+  const currentKey = useCell(key)
+
+  useLayoutEffect(() => {
+    const left = new AbortController()
+    const read = async () => {
+      const reading = await get<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS).then(
+        (data): Reading<T> => ({ url, change, data, at: serverNow() }),
+        (error: RequestError): Reading<T> => ({ url, change, error }),
+      )
+      if (left.signal.aborted) return
+      const isOutage = reading.error?.isOutage
+      setLast((before) => (isOutage && before.url === url ? { ...before, ...reading } : reading))
+      if (reading.error?.isRefusal && url !== 'about') refusals.value++
+      if (mode === 'live' || isOutage) afterInterval(() => void read(), left.signal)
+    }
+    void read()
+    return () => left.abort()
+  }, [url, mode, change, currentKey, round])
+
+  const reading = last.url === url ? last : { url }
+  useOutage(reading.error?.isOutage === true)
+  const { data: steady } = useSteady(reading)
+  return steady === undefined ? reading : { ...reading, steady }
+}
+
+/** Calls back after the interval, and not while updates are paused or the tab is hidden. */
+function afterInterval(callback: () => void, signal: AbortSignal): void {
+  let isDue = false
+  const check = () => {
+    if (!isDue || isPaused.value || isHidden.value) return
+    stop()
+    callback()
+  }
+  const timer = setTimeout(() => {
+    isDue = true
+    check()
+  }, POLL_MS)
+  const subscriptions = [isPaused.subscribe(check), isHidden.subscribe(check)]
+  const stop = () => {
+    clearTimeout(timer)
+    signal.removeEventListener('abort', stop)
+    for (const unsubscribe of subscriptions) unsubscribe()
+  }
+  signal.addEventListener('abort', stop)
+}
+
+/** The first answer for a URL and the first after a change always pass: the user has asked for them. */
+function useSteady<T>(reading: Reading<T>): Reading<T> {
+  const held = useRef(reading)
+  const { url, change, data } = held.current
+  const mayHold = url === reading.url && change === reading.change && data !== undefined
+  if (!(useCell(isAiming) && mayHold)) held.current = reading
+  return held.current
+}
+
+function useOutage(isOut: boolean): void {
+  useLayoutEffect(() => {
+    if (!isOut) return
+    outages.value++
+    return () => void outages.value--
+  }, [isOut])
+}

@@ -1,0 +1,51 @@
+/**
+ * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the page works under any path and the
+ * server needs no route for a view.
+ */
+export type Query = Readonly<Record<string, string | undefined>>
+
+export interface Address {
+  readonly path: readonly string[]
+  readonly query: Query
+}
+
+export const links = {
+  queues: (query?: Query) => hrefOf([], query),
+  queue: (queue: string, query?: Query) => hrefOf(['queues', queue], query),
+  message: (queue: string, id: string) => hrefOf(['queues', queue, 'messages', id]),
+  deadLetters: (queue: string, query?: Query) => hrefOf(['queues', queue, 'dead'], query),
+  deadQueues: () => hrefOf(['dead']),
+  workflows: () => hrefOf(['workflows']),
+  workflow: (workflow: string, query?: Query) => hrefOf(['workflows', workflow], query),
+  run: (workflow: string, id: string) => hrefOf(['workflows', workflow, 'runs', id]),
+  schedules: () => hrefOf(['schedules']),
+}
+
+export function hrefOf(path: readonly string[], query?: Query): string {
+  return `#/${urlOf(path, query)}`
+}
+
+/** Makes a relative URL. It leaves out the parameters that have no value. */
+export function urlOf(path: readonly string[], query: Query = {}): string {
+  const search = new URLSearchParams(Object.entries(query).filter((pair): pair is [string, string] => !!pair[1]))
+  return path.map(encodeURIComponent).join('/') + (search.size > 0 ? `?${search}` : '')
+}
+
+export function parseAddress(hash: string): Address {
+  const [, path = '', search] = /^#?([^?]*)\??(.*)$/s.exec(hash) ?? []
+  return { path: path.split('/').filter(Boolean).map(decode), query: Object.fromEntries(new URLSearchParams(search)) }
+}
+
+/** Reads the key of `#key=KEY`. A plus stays a plus, because Base64 has them. */
+export function keyIn(hash: string): string | undefined {
+  return hash.startsWith('#key=') ? decode(hash.slice('#key='.length)) : undefined
+}
+
+/** A person may type `50%` into the address. Such a part counts as it stands. */
+function decode(part: string): string {
+  try {
+    return decodeURIComponent(part)
+  } catch {
+    return part
+  }
+}

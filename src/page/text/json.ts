@@ -1,0 +1,28 @@
+/** Lays JSON out from its text. `JSON.parse` would round long numbers, and would fail on a payload that was cut. */
+
+export interface Token {
+  readonly kind: 'name' | 'string' | 'literal' | 'mark'
+  readonly text: string
+}
+
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/gs
+/** Deeper levels get no more indentation. Otherwise a payload of only brackets would grow by its square. */
+const MAX_DEPTH = 20
+
+/** The texts of the tokens, joined, are the same JSON with two spaces for each level. */
+export function layOut(json: string): Token[] {
+  const parts = json.match(TOKEN) ?? []
+  let depth = 0
+  const newLine = () => `\n${'  '.repeat(Math.max(0, Math.min(depth, MAX_DEPTH)))}`
+  const spaced = (mark: string) => {
+    if (mark === '{' || mark === '[') depth++
+    if (mark === '}' || mark === ']') depth--
+    if (mark.length > 1) return mark.replace(/\s/g, '')
+    if (mark === ':') return ': '
+    return '}]'.includes(mark) ? newLine() + mark : mark + newLine()
+  }
+  return parts.map((text, index): Token => {
+    if (text.startsWith('"')) return { kind: parts[index + 1] === ':' ? 'name' : 'string', text }
+    return /^[{}[\],:]/.test(text) ? { kind: 'mark', text: spaced(text) } : { kind: 'literal', text }
+  })
+}

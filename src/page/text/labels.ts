@@ -1,0 +1,43 @@
+/** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
+import type { Explanation } from '../../contract/driver.js'
+import type { Finding, Severity, WorkflowFinding } from '../../contract/finding.js'
+import type { RunState } from '../../workflow/index.js'
+
+export type Tone = Severity | 'good' | 'busy' | 'idle'
+export type Label = readonly [text: string, tone: Tone]
+export type AnyFinding = Finding | WorkflowFinding
+
+export const FINDINGS: Record<AnyFinding['code'], string> = {
+  'no-consumer': 'No worker',
+  'falling-behind': 'Falling behind',
+  'catching-up': 'Catching up',
+  stuck: 'Stuck',
+  failing: 'Failing',
+  paused: 'Paused',
+  limited: 'Limited',
+  'nearly-full': 'Nearly full',
+  waiting: 'Waiting',
+}
+
+export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
+  ready: ['Ready', 'idle'],
+  paused: ['Paused', 'note'],
+  limited: ['Limited', 'note'],
+  delayed: ['Delayed', 'idle'],
+  claimed: ['At work', 'busy'],
+  dead: ['Dead', 'alarm'],
+  'dead-elsewhere': ['Dead, and moved', 'warning'],
+  done: ['Done', 'good'],
+  cancelled: ['Cancelled', 'note'],
+  expired: ['Expired', 'note'],
+  unknown: ['Unknown', 'note'],
+}
+
+export const RUN_STATES: Record<RunState, Label> = {
+  running: ['Running', 'busy'],
+  stopping: ['Stopping', 'warning'],
+  undoing: ['Undoing', 'warning'],
+  done: ['Done', 'good'],
+  failed: ['Failed', 'alarm'],
+  cancelled: ['Cancelled', 'note'],
+}

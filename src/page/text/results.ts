@@ -1,0 +1,39 @@
+/** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
+import type { CancelReply, RetryReply } from '../../contract/driver.js'
+import type { Workflow } from '../../workflow/index.js'
+import type { Label } from './labels.js'
+
+type ReplyOf<Verb extends 'send' | 'cancel'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
+
+export const retried = (subject: string): Record<RetryReply, Label> => ({
+  ready: [`${subject} was ready already, and waits for a worker. Nothing changed.`, 'warning'],
+  promoted: [`${subject} has lost its delay, and is ready now.`, 'good'],
+  requeued: [`${subject} is requeued, and begins anew with attempt 1.`, 'good'],
+  reclaimed: [`${subject} was taken from its handler, and is ready again. No attempt was counted.`, 'good'],
+  ...missing(subject),
+})
+
+export const cancelled = (subject: string): Record<CancelReply, Label> => ({
+  cancelled: [`${subject} is cancelled.`, 'good'],
+  cancelling: [`${subject} is being cancelled. It ends when its handler stops.`, 'good'],
+  ...missing(subject),
+})
+
+export const runCancelled = (subject: string): Record<ReplyOf<'cancel'>, Label> => ({
+  cancelling: [`${subject} is being cancelled. A worker stops its steps and runs its undos.`, 'good'],
+  ...missing(subject),
+})
+
+export const sent = (subject: string): Record<ReplyOf<'send'>, Label> => ({
+  sent: [`${subject} has got the value.`, 'good'],
+  duplicate: [`${subject} has such a value already, and the first one counts. Nothing changed.`, 'warning'],
+  finished: [`${subject} does not wait for this value any more. Nothing changed.`, 'warning'],
+  unknown: missing(subject).unknown,
+})
+
+function missing(subject: string): Record<'finished' | 'unknown', Label> {
+  return {
+    finished: [`${subject} has ended already. Nothing changed.`, 'warning'],
+    unknown: [`${subject} is not in the store. Nothing changed.`, 'warning'],
+  }
+}

@@ -1,0 +1,64 @@
+/** The queues that have dead letters. */
+import type { Overview } from '../../../http/dashboard/answers.js'
+import { Heading } from '../../parts/layout.js'
+import { Empty, Loaded } from '../../parts/states.js'
+import { Table } from '../../parts/table.js'
+import { Count, None, Text } from '../../parts/text.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links } from '../../text/address.js'
+import { counted } from '../../text/format.js'
+import { queueTitle } from '../../text/names.js'
+
+export function DeadQueuesView() {
+  const answer = useAnswer<Overview>('queues')
+  return (
+    <>
+      <Heading
+        title="Dead letters"
+        summary="Messages that have no attempt left. They stay until you requeue or purge them."
+      />
+      <Loaded answer={answer}>{(_, steady) => <DeadQueues {...steady} />}</Loaded>
+    </>
+  )
+}
+
+function DeadQueues({ queues }: Overview) {
+  const readable = queues.filter((queue) => 'stats' in queue)
+  const rows = readable.filter(({ stats }) => stats.dead > 0).sort((one, other) => other.stats.dead - one.stats.dead)
+  const unreadable = queues.length - readable.length
+  return (
+    <div class="card">
+      {unreadable > 0 && <p class="card-note">This list lacks {counted(unreadable, 'queue')} that cannot be read.</p>}
+      {rows.length === 0 ? (
+        <Empty icon="good" tone="good" title="No dead letters">
+          A message that fails its last attempt appears here.
+        </Empty>
+      ) : (
+        <Table
+          label="Queues with dead letters"
+          rows={rows}
+          keyOf={({ name }) => name}
+          columns={[
+            {
+              title: 'Queue',
+              width: 'wide',
+              cell: ({ name }) => (
+                <a href={links.deadLetters(name)} title={name}>
+                  <Text>{queueTitle(name)}</Text>
+                </a>
+              ),
+            },
+            {
+              title: 'Lately',
+              cell: ({ findings }) => {
+                const failing = findings.find(({ code }) => code === 'failing')
+                return failing ? <Text>{failing.sentence}</Text> : <None />
+              },
+            },
+            { title: 'Dead', width: 'medium', look: 'number', cell: ({ stats }) => <Count value={stats.dead} /> },
+          ]}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,65 @@
+import type { DeadGroup, DeadSelection } from '../../../http/dashboard/answers.js'
+import { confirmBulk } from '../../dialogs/bulk.js'
+import { Code } from '../../parts/code.js'
+import { Action } from '../../parts/controls.js'
+import { Text, When } from '../../parts/text.js'
+import { links } from '../../text/address.js'
+import { count } from '../../text/format.js'
+import { MessageLink } from '../messages/table.js'
+
+/** The dead letters with one error: how many, since when, and the newest as an example. */
+export function Group({ queue, group, isOpen }: { queue: string; group: DeadGroup; isOpen?: boolean }) {
+  const { error, firstDeadAt, lastDeadAt, newest } = group
+  const title = <Text>{error}</Text>
+  return (
+    <li>
+      <p class="group-count">
+        {count(group.count)} <span class="hint block">{group.count === 1 ? 'letter' : 'letters'}</span>
+      </p>
+      <div class="group-text">
+        <p class="group-error">{isOpen ? title : <a href={links.deadLetters(queue, { error })}>{title}</a>}</p>
+        <p class="group-facts">
+          {group.count > 1 && (
+            <span>
+              First died <When at={firstDeadAt} />
+            </span>
+          )}
+          <span>
+            {group.count > 1 ? 'Last died' : 'Died'} <When at={lastDeadAt} />
+          </span>
+          <span>
+            {group.count > 1 ? 'Newest' : 'Message'} <MessageLink queue={queue} id={newest.id} />
+          </span>
+          {newest.key !== undefined && (
+            <span>
+              Key <Text>{newest.key}</Text>
+            </span>
+          )}
+        </p>
+        {newest.stack && <Code text={newest.stack} />}
+      </div>
+      {error !== '' && <BulkButtons queue={queue} selection={{ error }} />}
+    </li>
+  )
+}
+
+export function BulkButtons({
+  queue,
+  selection,
+  suffix = '',
+}: {
+  queue: string
+  selection: DeadSelection
+  suffix?: string
+}) {
+  return (
+    <div class="row">
+      <Action icon="trash" onClick={() => confirmBulk({ queue, selection, verb: 'purge' })}>
+        Purge{suffix}
+      </Action>
+      <Action icon="retry" look="primary" onClick={() => confirmBulk({ queue, selection, verb: 'requeue' })}>
+        Requeue{suffix}
+      </Action>
+    </div>
+  )
+}

@@ -1,0 +1,144 @@
+/** One message: why it is where it is, its errors, its payload and its headers. */
+import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
+import { confirmCancel, confirmPurge } from '../../dialogs/confirm.js'
+import { Code, describeContent, Stored } from '../../parts/code.js'
+import { Action } from '../../parts/controls.js'
+import { Why } from '../../parts/findings.js'
+import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
+import { Empty, Loaded } from '../../parts/states.js'
+import { Badge, Text, When } from '../../parts/text.js'
+import { retry } from '../../state/actions.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, urlOf } from '../../text/address.js'
+import { count, dateAndTime } from '../../text/format.js'
+import { MESSAGE_STATES } from '../../text/labels.js'
+import { queueTitle } from '../../text/names.js'
+
+const RETRY_VERBS = { ready: undefined, delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
+
+export function MessageView({ queue, id }: { queue: string; id: string }) {
+  const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id }))
+  const fresh = answer.error ? undefined : answer.steady
+  const trail = [
+    ['Queues', links.queues()],
+    [queueTitle(queue), links.queue(queue)],
+  ] as const
+  return (
+    <>
+      <Heading title={id} trail={trail} badge={fresh && <Badge label={MESSAGE_STATES[fresh.explanation.state]} />}>
+        {fresh?.message && <Actions queue={queue} message={fresh.message} />}
+      </Heading>
+      <Loaded answer={answer}>
+        {(_, { explanation, advice, message }) => (
+          <>
+            <Why
+              subject="This message"
+              advice={advice}
+              tone={MESSAGE_STATES[explanation.state][1]}
+              except={['retry', 'cancel']}
+            />
+            {message && <Body message={message} />}
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+function Actions({ queue, message: { id, state } }: { queue: string; message: Message }) {
+  return (
+    <>
+      {state === 'dead' ? (
+        <Action icon="trash" onClick={() => confirmPurge(queue, id)}>
+          Purge
+        </Action>
+      ) : (
+        <Action icon="close" onClick={() => confirmCancel(queue, id)}>
+          Cancel
+        </Action>
+      )}
+      {RETRY_VERBS[state] && (
+        <Action icon={state === 'delayed' ? 'play' : 'retry'} look="primary" onClick={() => retry(queue, id)}>
+          {RETRY_VERBS[state]}
+        </Action>
+      )}
+    </>
+  )
+}
+
+function Body({ message }: { message: Message }) {
+  const { errors, payload, progress, headers = {} } = message
+  const headerFacts = Object.entries(headers).map(([name, value]): Fact => [name, <Text key={name}>{value}</Text>])
+  return (
+    <div class="columns top">
+      <div class="stack">
+        {errors.length > 0 && <Errors {...message} />}
+        <Card title="Payload" hint={payload && describeContent(payload)}>
+          {payload ? (
+            <Stored content={payload} />
+          ) : (
+            <Empty icon="lock" title="This server hides payloads and headers" />
+          )}
+        </Card>
+        {progress && (
+          <Card title="Progress">
+            <Stored content={progress} />
+          </Card>
+        )}
+      </div>
+      <div class="stack">
+        <Card title="Details">
+          <Facts facts={factsOf(message)} />
+        </Card>
+        {payload && (
+          <Card title="Headers" class="headers">
+            {headerFacts.length > 0 ? (
+              <Facts facts={headerFacts} />
+            ) : (
+              <p class="card-note">This message has no headers.</p>
+            )}
+          </Card>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function factsOf({ state, attempt, priority, key, consumer, ...instants }: Message): Fact[] {
+  const text = (value: string | undefined) => (value === undefined ? undefined : <Text>{value}</Text>)
+  const instant = (at: number | undefined) =>
+    at === undefined ? undefined : (
+      <>
+        <When at={at} />
+        <span class="hint block">{dateAndTime(at)}</span>
+      </>
+    )
+  return [
+    [state === 'dead' ? 'Attempts' : 'Attempt', count(attempt)],
+    ['Priority', count(priority)],
+    ['Key', text(key)],
+    ['Consumer', text(consumer)],
+    ['Enqueued', instant(instants.enqueuedAt)],
+    ['Due', instant(instants.dueAt)],
+    ['Claimed', instant(instants.claimedAt)],
+    ['Died', instant(instants.deadAt)],
+  ]
+}
+
+/** The last error stands open. The earlier ones open on demand, because they mostly repeat it. */
+function Errors({ errors, stack }: Message) {
+  const [last = '', ...earlier] = errors.toReversed()
+  return (
+    <Card title="Errors" hint={errors.length > 1 && 'The latest first'} class="errors">
+      <Code text={stack && !last.includes('\n') ? `${last}\n${stack.replace(/^/gm, '    ')}` : last} />
+      {earlier.map((error, index) => (
+        <details key={errors.length - index}>
+          <summary class="mono">
+            <Text>{error.split('\n', 1).join('')}</Text>
+          </summary>
+          <Code text={error} />
+        </details>
+      ))}
+    </Card>
+  )
+}

@@ -1,0 +1,75 @@
+/** A list of messages. */
+import type { Message, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
+import { Table } from '../../parts/table.js'
+import { Badge, None, Text, When } from '../../parts/text.js'
+import { useAbout } from '../../state/about.js'
+import { links } from '../../text/address.js'
+import { count, counted } from '../../text/format.js'
+import { MESSAGE_STATES } from '../../text/labels.js'
+
+const INSTANTS = {
+  ready: ['Enqueued', 'enqueuedAt'],
+  delayed: ['Due', 'dueAt'],
+  claimed: ['Since', 'claimedAt'],
+  dead: ['Died', 'deadAt'],
+} as const
+
+interface MessageTableProps {
+  queue: string
+  messages: readonly Message[]
+  /** Absent if the messages may have any state. */
+  state?: MessageState | undefined
+}
+
+export function MessageTable({ queue, messages, state }: MessageTableProps) {
+  const { hidesPayloads } = useAbout()
+  const [title, instant] = INSTANTS[state ?? 'ready']
+  const hasKeys = messages.some(({ key }) => key !== undefined)
+  const hasErrors = hidesPayloads || messages.some(({ errors }) => errors.length > 0)
+  return (
+    <Table
+      label="Messages"
+      rows={messages}
+      keyOf={({ id, state }) => `${state} ${id}`}
+      columns={[
+        { title: 'Id', width: 'wide', cell: ({ id }) => <MessageLink queue={queue} id={id} /> },
+        !state && { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} /> },
+        hasKeys && { title: 'Key', width: 'medium', cell: ({ key }) => <Snippet text={key} /> },
+        !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
+        state === 'claimed' && {
+          title: 'Consumer',
+          width: 'wide',
+          cell: ({ consumer }) => <Snippet text={consumer} />,
+        },
+        hasErrors && { title: 'Last error', cell: ({ errors }) => <Snippet text={errors.at(-1)} /> },
+        { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
+        { title, width: 'medium', look: 'number', cell: (message) => <When at={message[instant]} /> },
+      ]}
+    />
+  )
+}
+
+export function MessageLink({ queue, id }: { queue: string; id: string }) {
+  return (
+    <a class="mono" href={links.message(queue, id)} title={id}>
+      <Text>{id}</Text>
+    </a>
+  )
+}
+
+/** One line of users' text. Its cell cuts it. */
+export function Snippet({ text }: { text: string | undefined }) {
+  if (text === undefined) return <None />
+  return (
+    <span class="mono soft" title={text}>
+      <Text>{text}</Text>
+    </span>
+  )
+}
+
+/** A search is bounded, so it says how far it has read. */
+export function describeSearch({ messages, searched, total }: SearchResult): string {
+  const read =
+    searched < total ? `${count(searched)} of ${counted(total, 'message')}` : `all ${counted(total, 'message')}`
+  return `Searched ${read}, and found ${messages.length === 0 ? 'none' : count(messages.length)}.`
+}

@@ -1,0 +1,57 @@
+/** Puts the queues and workflows of the overview in order: the gravest first, and each group under its topic. */
+import type { Overview, QueueSummary } from '../../../http/dashboard/answers.js'
+import type { AnyFinding } from '../../text/labels.js'
+
+export interface Entry {
+  readonly kind: 'queue' | 'workflow'
+  /** The name in the store. */
+  readonly name: string
+  readonly title: string
+  readonly topic?: string | undefined
+  readonly findings: readonly AnyFinding[]
+  readonly error?: string
+}
+
+const RANKS = { alarm: 0, warning: 1, note: 2 }
+const UNTROUBLED = 3
+const { compare } = new Intl.Collator('en', { numeric: true })
+
+export function isTroubled(entry: Entry): boolean {
+  return rankOf(entry) < UNTROUBLED
+}
+
+/** A workflow is an entry only while it has findings. `filter` is a part of a name, in any case. */
+export function entriesOf({ queues, workflows }: Pick<Overview, 'queues' | 'workflows'>, filter = ''): Entry[] {
+  const text = filter.trim().toLowerCase()
+  const entries = [
+    ...queues.map(entryOf),
+    ...workflows
+      .filter(({ findings }) => findings.length > 0)
+      .map(({ name, findings }): Entry => ({ kind: 'workflow', name, title: name, findings })),
+  ].filter(({ name, title, topic = '' }) => [name, title, topic].some((part) => part.toLowerCase().includes(text)))
+
+  // The troubled groups of a topic stay together, at the rank of the gravest.
+  const topicRanks = new Map<string | undefined, number>()
+  for (const entry of entries)
+    topicRanks.set(entry.topic, Math.min(rankOf(entry), topicRanks.get(entry.topic) ?? UNTROUBLED))
+  const placeOf = (entry: Entry) =>
+    entry.topic !== undefined && isTroubled(entry) ? (topicRanks.get(entry.topic) as number) : rankOf(entry)
+  return entries.sort(
+    (one, other) =>
+      placeOf(one) - placeOf(other) ||
+      compare(one.topic ?? '', other.topic ?? '') ||
+      rankOf(one) - rankOf(other) ||
+      compare(one.title, other.title),
+  )
+}
+
+function entryOf(queue: QueueSummary): Entry {
+  const { name, topic, group } = queue
+  const trouble = 'error' in queue ? { findings: [], error: queue.error } : { findings: queue.findings }
+  return { kind: 'queue', name, title: group ?? topic ?? name, topic, ...trouble }
+}
+
+function rankOf({ findings: [gravest], error }: Entry): number {
+  if (error !== undefined) return RANKS.alarm
+  return gravest ? RANKS[gravest.severity] : UNTROUBLED
+}

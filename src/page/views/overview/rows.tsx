@@ -1,0 +1,126 @@
+/** The rows of the overview. Each has its numbers on the first line, and its findings below. */
+import { Fragment } from 'preact'
+import type { QueueSummary } from '../../../http/dashboard/answers.js'
+import { labelOf, Statement } from '../../parts/findings.js'
+import { Icon } from '../../parts/icon.js'
+import { Sparkline } from '../../parts/sparkline.js'
+import { Age, Count, Text } from '../../parts/text.js'
+import { links } from '../../text/address.js'
+import { sentence } from '../../text/format.js'
+import type { Label } from '../../text/labels.js'
+import { type Entry, isTroubled } from './order.js'
+
+const NUMBERS = ['Ready', 'Oldest', 'At work', 'Delayed', 'Dead']
+
+interface TableProps {
+  label: string
+  /** Their order and their findings stay while the user aims at a row. */
+  entries: readonly Entry[]
+  /** These are always the newest. */
+  numbers: ReadonlyMap<string, QueueSummary>
+}
+
+export function QueueTable({ label, entries, numbers }: TableProps) {
+  return (
+    <table class="queues" aria-label={label}>
+      <thead>
+        <tr>
+          <th scope="col">Name</th>
+          {NUMBERS.map((title) => (
+            <th key={title} scope="col" class="number">
+              {title}
+            </th>
+          ))}
+          <th scope="col" class="traffic">
+            <i class="swatch arrivals" /> In <i class="swatch finishes" /> Out
+          </th>
+          <th scope="col" class="unseen">
+            Findings
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {entries.map((entry, index) => (
+          <Fragment key={`${entry.kind} ${entry.name}`}>
+            {entry.topic !== undefined && entry.topic !== entries[index - 1]?.topic && <TopicRow topic={entry.topic} />}
+            <Row entry={entry} queue={entry.kind === 'queue' ? numbers.get(entry.name) : undefined} />
+          </Fragment>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function TopicRow({ topic }: { topic: string }) {
+  return (
+    <tr class="topic">
+      <th scope="row" colSpan={8} class="name">
+        <Icon name="topic" />
+        <Text>{topic}</Text>
+        <span class="kind">Topic</span>
+      </th>
+    </tr>
+  )
+}
+
+function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }) {
+  const { kind, name, title, topic, findings, error } = entry
+  const [word, tone] = stateOf(entry, queue)
+  const isWordShown = tone !== 'good' && tone !== 'idle'
+  return (
+    <tr class={`${tone} ${topic === undefined ? '' : 'group'} ${isTroubled(entry) ? 'troubled' : ''}`}>
+      <th scope="row" class="name">
+        <Icon name={tone} />
+        <a href={kind === 'queue' ? links.queue(name) : links.workflow(name)} title={title}>
+          <Text>{title}</Text>
+        </a>
+        <span class={isWordShown ? 'badge' : 'unseen'}>{word}</span>
+        {kind === 'workflow' && <span class="kind">Workflow</span>}
+      </th>
+      {queue && 'stats' in queue ? <Numbers {...queue} /> : <td colSpan={6} class="blank" />}
+      <td class="statements">
+        {error !== undefined && (
+          <div>
+            <Statement sentence={`This queue cannot be read. ${sentence(error)}`} />
+          </div>
+        )}
+        {findings.map(({ code, severity, sentence, remedy }, index) => (
+          <div key={`${code} ${index}`}>
+            <Statement sentence={sentence} remedy={remedy} prefix={severity} />
+          </div>
+        ))}
+      </td>
+    </tr>
+  )
+}
+
+/** A held row shows a new trouble at once by its badge, which needs no room. */
+function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): Label {
+  if (error !== undefined || (queue && 'error' in queue)) return ['Unreadable', 'alarm']
+  const gravest = findings[0] ?? queue?.findings[0]
+  if (gravest) return labelOf(gravest)
+  return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
+}
+
+function Numbers({ name, stats, arrivals, finishes }: Extract<QueueSummary, { stats: object }>) {
+  const dead = <Count value={stats.dead} />
+  const values = [
+    <Count key="ready" value={stats.ready} />,
+    <Age key="oldest" ms={stats.oldestReadyAgeMs} />,
+    <Count key="claimed" value={stats.claimed} />,
+    <Count key="delayed" value={stats.delayed} />,
+    stats.dead === 0 ? dead : <a href={links.deadLetters(name)}>{dead}</a>,
+  ]
+  return (
+    <>
+      {NUMBERS.map((title, index) => (
+        <td key={title} class="number" data-title={title}>
+          {values[index]}
+        </td>
+      ))}
+      <td class="traffic">
+        <Sparkline arrivals={arrivals} finishes={finishes} />
+      </td>
+    </>
+  )
+}

@@ -1,0 +1,35 @@
+import type { QueueHistory } from '../../../http/dashboard/answers.js'
+import { Chart, type Scale } from '../../parts/chart.js'
+import { count, duration, exactDuration, rate, shortCount } from '../../text/format.js'
+
+const ROUND_NUMBERS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat()
+const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 43_200]
+
+const COUNTS: Scale = { format: count, formatTick: shortCount, steps: ROUND_NUMBERS }
+const RATES: Scale = { format: rate, formatTick: shortCount, steps: [0.5, ...ROUND_NUMBERS] }
+const AGES: Scale = {
+  format: duration,
+  formatTick: exactDuration,
+  steps: [...ROUND_SECONDS, ...ROUND_NUMBERS.map((days) => days * 86_400)].map((seconds) => seconds * 1000),
+}
+
+/** The last hour, or the time since the server began to take samples. */
+export function Charts({ series }: Pick<QueueHistory, 'series'>) {
+  const depth = [
+    { title: 'Ready', look: 'ready', values: series.ready },
+    { title: 'Delayed', look: 'delayed', values: series.delayed, isDashed: true },
+    { title: 'Dead', look: 'dead', values: series.dead },
+  ]
+  const age = [{ title: 'Oldest ready message', look: 'ready', values: series.oldestMs }]
+  const rates = [
+    { title: 'Finishes', look: 'finishes', values: series.finishes },
+    { title: 'Arrivals', look: 'arrivals', values: series.arrivals, isDashed: true },
+  ]
+  return (
+    <div class="charts">
+      <Chart title="Depth" at={series.at} lines={depth} scale={COUNTS} />
+      <Chart title="Age" at={series.at} lines={age} scale={AGES} />
+      <Chart title="Rates" at={series.at} lines={rates} scale={RATES} />
+    </div>
+  )
+}

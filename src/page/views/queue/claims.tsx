@@ -1,0 +1,38 @@
+import type { QueueHistory } from '../../../http/dashboard/answers.js'
+import { Card } from '../../parts/layout.js'
+import { Empty } from '../../parts/states.js'
+import { Table } from '../../parts/table.js'
+import { When } from '../../parts/text.js'
+import { useAbout } from '../../state/about.js'
+import { count } from '../../text/format.js'
+import { MessageLink, Snippet } from '../messages/table.js'
+
+/** The card has room for so many rows, and keeps its height. The list of messages has the others. */
+const ROWS = 5
+
+/** Shows which consumer holds which message. */
+export function Claims({ queue, claims, total }: { queue: string; claims: QueueHistory['claims']; total: number }) {
+  const { hidesPayloads } = useAbout()
+  const rows = claims.slice(0, ROWS)
+  const hint = total > rows.length && rows.length > 0 && `The oldest ${rows.length} of ${count(total)}`
+  return (
+    <Card title="At work" hint={hint} class="claims">
+      {rows.length === 0 ? (
+        <Empty icon="idle" title={total === 0 ? 'No worker holds a message now' : 'The claims have just ended'} />
+      ) : (
+        <Table
+          label="Claims"
+          rows={rows}
+          keyOf={({ id }) => id}
+          columns={[
+            { title: 'Message', cell: ({ id }) => <MessageLink queue={queue} id={id} /> },
+            { title: 'Consumer', cell: ({ consumer }) => <Snippet text={consumer} /> },
+            !hidesPayloads && { title: 'Progress', cell: ({ progress }) => <Snippet text={progress?.text} /> },
+            { title: 'Attempt', width: 'narrow', look: 'number', cell: ({ attempt }) => attempt },
+            { title: 'Since', width: 'medium', look: 'number', cell: ({ claimedAt }) => <When at={claimedAt} /> },
+          ]}
+        />
+      )}
+    </Card>
+  )
+}

@@ -1,0 +1,90 @@
+/** One queue: its findings, numbers, charts, claims, settings and messages. */
+import type { QueueHistory } from '../../../http/dashboard/answers.js'
+import { Action, SearchField } from '../../parts/controls.js'
+import { AllClear, Findings, labelOf } from '../../parts/findings.js'
+import { Heading } from '../../parts/layout.js'
+import { Loaded } from '../../parts/states.js'
+import { Age, Badge, Count } from '../../parts/text.js'
+import { pause, resume } from '../../state/actions.js'
+import { goTo } from '../../state/navigation.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, type Query, urlOf } from '../../text/address.js'
+import { queueTitle } from '../../text/names.js'
+import { QueueMessages } from '../messages/messages.js'
+import { Charts } from './charts.js'
+import { Claims } from './claims.js'
+import { Settings } from './settings.js'
+
+export function QueueView({ queue, query }: { queue: string; query: Query }) {
+  const answer = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']))
+  const fresh = answer.error ? undefined : answer.steady
+  const [gravest] = fresh?.findings ?? []
+  const isPaused = fresh?.stats.paused
+  return (
+    <>
+      <Heading
+        title={queueTitle(queue)}
+        trail={[['Queues', links.queues()]]}
+        badge={gravest && <Badge label={labelOf(gravest)} />}
+      >
+        {answer.data && (
+          <SearchField label="Find by id" button="Find" onSearch={(id) => id && goTo(links.message(queue, id))} />
+        )}
+        {fresh && (
+          <Action icon={isPaused ? 'play' : 'pause'} onClick={() => (isPaused ? resume(queue) : pause(queue))}>
+            {isPaused ? 'Resume' : 'Pause'}
+          </Action>
+        )}
+      </Heading>
+      <Loaded answer={answer}>
+        {(history, steady) => (
+          <>
+            {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
+            <Numbers queue={queue} stats={history.stats} />
+            <Charts series={history.series} />
+            <div class="columns">
+              <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
+              <Settings settings={history.settings} />
+            </div>
+            <QueueMessages queue={queue} stats={history.stats} query={query} />
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
+  if (findings.length > 0) return <Findings findings={findings} />
+  return isDiagnosed ? (
+    <AllClear tone="good" title="This queue is healthy.">
+      The diagnosis finds nothing that needs you.
+    </AllClear>
+  ) : (
+    <AllClear tone="idle" title="Checking this queue…">
+      The diagnosis needs a few seconds of samples.
+    </AllClear>
+  )
+}
+
+function Numbers({ queue, stats }: { queue: string; stats: QueueHistory['stats'] }) {
+  const dead = <Count value={stats.dead} />
+  const numbers = Object.entries({
+    Ready: <Count value={stats.ready} />,
+    Oldest: <Age ms={stats.oldestReadyAgeMs} />,
+    'At work': <Count value={stats.claimed} />,
+    Delayed: <Count value={stats.delayed} />,
+    Dead: stats.dead === 0 ? dead : <a href={links.deadLetters(queue)}>{dead}</a>,
+    'Done in all': <Count value={stats.ackedTotal + stats.forwardedTotal} />,
+  })
+  return (
+    <dl class="card numbers">
+      {numbers.map(([title, value]) => (
+        <div key={title}>
+          <dt>{title}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

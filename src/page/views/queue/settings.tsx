@@ -1,0 +1,42 @@
+import type { SharedSettings } from '../../../contract/driver.js'
+import { Card, Facts } from '../../parts/layout.js'
+import { Text } from '../../parts/text.js'
+import { count, counted, exactDuration, size } from '../../text/format.js'
+
+/** The settings that all processes of a queue share. The rare ones show only if they are set. */
+export function Settings({ settings }: { settings: SharedSettings }) {
+  const { codec, maxDeliveries, ageing, limits, retention, perKey, rate, ephemeral } = settings
+  const { maxLength, maxBytes, maxClaimed, maxPayloadBytes, whenFull } = limits
+  const room = [maxLength !== null && counted(maxLength, 'message'), maxBytes !== null && size(maxBytes)].filter(
+    Boolean,
+  )
+  const noLimit = <span class="zero">No limit</span>
+  return (
+    <Card title="Settings">
+      <Facts
+        facts={[
+          ['Attempts', count(maxDeliveries)],
+          ['Room', room.join(', ') || noLimit],
+          ['When full', room.length > 0 ? { reject: 'Rejects', dropOldest: 'Drops the oldest' }[whenFull] : undefined],
+          ['At work', maxClaimed == null ? noLimit : `${count(maxClaimed)} at most`],
+          [
+            'Rate',
+            rate
+              ? `${count(rate.limit)} in ${exactDuration(rate.perMs)}${rate.perKey ? ' for each key' : ''}`
+              : noLimit,
+          ],
+          ['Keys', perKey ? describeKeys(perKey) : undefined],
+          ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
+          ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
+          ['Outcomes', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
+          ['Ephemeral', ephemeral ? `Deleted after ${exactDuration(ephemeral.idleMs)} without use` : undefined],
+        ]}
+      />
+    </Card>
+  )
+}
+
+function describeKeys({ concurrency, whenFailed }: NonNullable<SharedSettings['perKey']>): string {
+  if (concurrency === null) return 'Take turns'
+  return `${count(concurrency)} at once; others ${whenFailed === 'wait' ? 'wait for' : 'pass'} a retry`
+}

@@ -1,0 +1,118 @@
+/** The schedules of the store, with their last and next run. */
+import { isTopic, WORKFLOW } from '../../contract/names.js'
+import type { ScheduleList } from '../../http/dashboard/answers.js'
+import { Action, Refresh, SearchField } from '../parts/controls.js'
+import { Heading } from '../parts/layout.js'
+import { Empty, Loaded } from '../parts/states.js'
+import { Table } from '../parts/table.js'
+import { Badge, Text, When } from '../parts/text.js'
+import { useAbout } from '../state/about.js'
+import { runNow } from '../state/actions.js'
+import { setFilters } from '../state/navigation.js'
+import { useAnswer } from '../state/use-answer.js'
+import { links, type Query } from '../text/address.js'
+import { counted, dateAndTime, exactDuration } from '../text/format.js'
+import { queueTitle } from '../text/names.js'
+
+/** A slot that is later than this has met no worker. */
+const OVERDUE_MS = 10_000
+
+type Schedule = ScheduleList['schedules'][number]
+
+export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
+  const answer = useAnswer<ScheduleList>('schedules', 'once')
+  const matches = ({ name, owner }: Schedule) => `${owner} ${name}`.toLowerCase().includes(filter.toLowerCase())
+  return (
+    <>
+      <Heading title="Schedules" summary="Messages and runs that begin by the clock.">
+        <Refresh at={answer.at} />
+        <SearchField label="Filter by name" value={filter} onSearch={(filter) => setFilters({ filter })} />
+      </Heading>
+      <Loaded answer={answer}>
+        {({ schedules, hasMore }) => (
+          <div class="card">
+            {hasMore && <p class="card-note">The store has more than these {counted(schedules.length, 'schedule')}.</p>}
+            {schedules.some(matches) && <Schedules rows={schedules.filter(matches)} now={answer.at ?? 0} />}
+            {schedules.length > 0 && !schedules.some(matches) && <Empty icon="search" title="No schedule matches" />}
+            {schedules.length === 0 && (
+              <Empty icon="calendar" title="No schedules yet">
+                A schedule appears here when a program calls <code>schedules.set()</code>.
+              </Empty>
+            )}
+          </div>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+/** The list is not polled. So its times count from `now`, when it was read: otherwise each next run would soon look overdue. */
+function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
+  const instant = (at: number | undefined) => (
+    <>
+      {at === undefined ? <span class="zero">Never</span> : <When at={at} from={now} />}
+      {at !== undefined && <span class="hint block">{dateAndTime(at)}</span>}
+    </>
+  )
+  return (
+    <Table
+      label="Schedules"
+      rows={rows}
+      keyOf={({ owner, name }) => JSON.stringify([owner, name])}
+      columns={[
+        { title: 'Schedule', cell: (schedule) => <Name schedule={schedule} now={now} /> },
+        { title: 'When', width: 'wide', cell: ({ options }) => <Timing {...options} /> },
+        { title: 'Sends to', width: 'wide', cell: ({ queue }) => <Target queue={queue} /> },
+        { title: 'Last run', width: 'wide', cell: ({ lastAt }) => instant(lastAt) },
+        { title: 'Next run', width: 'wide', cell: ({ nextAt }) => instant(nextAt) },
+        !useAbout().isReadOnly && {
+          title: 'Actions',
+          width: 'medium',
+          look: 'actions',
+          cell: ({ owner, name }) => (
+            <Action icon="play" onClick={() => runNow(owner, name)}>
+              Run now
+            </Action>
+          ),
+        },
+      ]}
+    />
+  )
+}
+
+function Name({ schedule: { name, owner, nextAt, lastError }, now }: { schedule: Schedule; now: number }) {
+  const isOverdue = nextAt < now - OVERDUE_MS
+  const trouble = lastError ?? (isOverdue ? 'No worker has sent it. Start a worker of these schedules.' : undefined)
+  return (
+    <span class="wraps">
+      <Text>{name}</Text> {trouble && <Badge label={lastError ? ['Failing', 'alarm'] : ['Overdue', 'warning']} />}
+      <span class="hint block">
+        <Text>{trouble ? `${owner} · ${trouble}` : owner}</Text>
+      </span>
+    </span>
+  )
+}
+
+function Timing({ cron, timeZone = 'UTC', everyMs }: Schedule['options']) {
+  if (everyMs !== undefined) return <>Every {exactDuration(everyMs)}</>
+  return (
+    <>
+      <span class="mono">{cron}</span>
+      <span class="hint block">{timeZone}</span>
+    </>
+  )
+}
+
+function Target({ queue }: { queue: string }) {
+  const workflow = queue.startsWith(WORKFLOW) ? queue.slice(WORKFLOW.length) : undefined
+  const title = workflow ?? queueTitle(queue)
+  const [kind, href] = isTopic(queue) ? ['Topic', links.queues({ filter: title })] : ['Queue', links.queue(queue)]
+  return (
+    <>
+      <a href={workflow ? links.workflow(workflow) : href}>
+        <Text>{title}</Text>
+      </a>
+      <span class="hint block">{workflow ? 'Workflow' : kind}</span>
+    </>
+  )
+}

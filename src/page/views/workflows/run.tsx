@@ -1,0 +1,82 @@
+/** One run of a workflow. */
+import type { RunDetail } from '../../../http/dashboard/answers.js'
+import type { RunStatus } from '../../../workflow/index.js'
+import { confirmCancelRun } from '../../dialogs/confirm.js'
+import { Code } from '../../parts/code.js'
+import { Action } from '../../parts/controls.js'
+import { Why } from '../../parts/findings.js'
+import { Card, Facts, Heading } from '../../parts/layout.js'
+import { Loaded } from '../../parts/states.js'
+import { Badge, Text, When } from '../../parts/text.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, urlOf } from '../../text/address.js'
+import { RUN_STATES } from '../../text/labels.js'
+import { Steps } from './steps.js'
+import { timeTaken } from './workflow.js'
+
+export function RunView({ workflow, id }: { workflow: string; id: string }) {
+  const answer = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
+  const fresh = answer.error ? undefined : answer.steady?.status
+  const trail = [
+    ['Workflows', links.workflows()],
+    [workflow, links.workflow(workflow)],
+  ] as const
+  return (
+    <>
+      <Heading title={id} trail={trail} badge={fresh && <Badge label={RUN_STATES[fresh.state]} />}>
+        {fresh?.state === 'running' && !fresh.isCancelPending && (
+          <Action icon="close" onClick={() => confirmCancelRun(workflow, id)}>
+            Cancel run
+          </Action>
+        )}
+      </Heading>
+      <Loaded answer={answer}>{(_, steady) => <Run workflow={workflow} {...steady} />}</Loaded>
+    </>
+  )
+}
+
+function Run({ workflow, status, advice, waits }: RunDetail & { workflow: string }) {
+  // The remedy of a run that waits is that of a step, and that step has the button.
+  const shown = waits.length > 0 ? { ...advice, remedy: { text: advice.remedy.text } } : advice
+  const tone = status.blocked ? 'alarm' : RUN_STATES[status.state][1]
+  return (
+    <>
+      <Why subject="This run" advice={shown} tone={tone} except={['cancel-run']} />
+      <div class="columns top">
+        <Card title="Steps" hint="In the order in which they began">
+          <Steps workflow={workflow} status={status} waits={waits} />
+        </Card>
+        <div class="stack">
+          <Details {...status} />
+          {status.end?.state === 'done' && status.end.result !== undefined && (
+            <Card title="Result">
+              <Code text={JSON.stringify(status.end.result)} isJson />
+            </Card>
+          )}
+        </div>
+      </div>
+    </>
+  )
+}
+
+function Details(status: RunStatus) {
+  const { startedAt, endedAt, parent, steps } = status
+  const parentLink = parent && (
+    <a href={links.run(parent.workflow, parent.id)}>
+      <Text>{`${parent.workflow} › ${parent.id}`}</Text>
+    </a>
+  )
+  return (
+    <Card title="Details">
+      <Facts
+        facts={[
+          ['Started', startedAt === undefined ? 'Not yet' : <When at={startedAt} />],
+          ['Ended', endedAt && <When at={endedAt} />],
+          ['Took', timeTaken(status)],
+          ['Steps', `${steps.filter(({ isOver }) => isOver).length} of ${steps.length} have ended`],
+          ['Started by', parentLink],
+        ]}
+      />
+    </Card>
+  )
+}

@@ -1,0 +1,164 @@
+/** The steps of a run as a picture: one node for each, on a line from the start to the end. */
+import type { ComponentChildren } from 'preact'
+import type { Advice } from '../../../contract/finding.js'
+import type { RunDetail } from '../../../http/dashboard/answers.js'
+import type { RunStatus, StepStatus } from '../../../workflow/index.js'
+import { askForValue } from '../../dialogs/send.js'
+import { Action, LinkButton } from '../../parts/controls.js'
+import { Statement } from '../../parts/findings.js'
+import { Icon, type IconName } from '../../parts/icon.js'
+import { Text, When } from '../../parts/text.js'
+import { retryStep } from '../../state/actions.js'
+import { links } from '../../text/address.js'
+import { count } from '../../text/format.js'
+import { RUN_STATES, type Tone } from '../../text/labels.js'
+import { queueTitle } from '../../text/names.js'
+
+type Look = readonly [word: string, tone: Tone, icon: IconName]
+
+const OPEN: Record<StepStatus['kind'], Look> = {
+  queue: ['Open', 'busy', 'play'],
+  workflow: ['Open', 'busy', 'workflow'],
+  sleep: ['Sleeping', 'note', 'moon'],
+  wait: ['Waiting', 'warning', 'pause'],
+}
+
+export function Steps({ workflow, status, waits }: Omit<RunDetail, 'advice'> & { workflow: string }) {
+  const { startedAt, endedAt, state, steps, end } = status
+  const [word, tone] = RUN_STATES[state]
+  return (
+    <ol class="steps">
+      <Node
+        look={['', 'idle', 'flag']}
+        title={startedAt === undefined ? 'Not started' : 'Started'}
+        aside={<When at={startedAt} />}
+      />
+      {steps.map((step) => (
+        <Step
+          key={`${step.isUndo} ${step.name}`}
+          {...{ workflow, status, step }}
+          advice={step.isOver ? undefined : waits.find((wait) => wait.step === step.name)?.advice}
+        />
+      ))}
+      {end ? (
+        <Node
+          look={['', tone, state === 'done' ? 'check' : 'close']}
+          title={word}
+          aside={<When at={endedAt} />}
+          isLast
+        />
+      ) : (
+        <li class="ahead">
+          <span class="node" />
+          <p>Later steps appear when they begin.</p>
+        </li>
+      )}
+    </ol>
+  )
+}
+
+interface NodeProps {
+  look: Look
+  title: ComponentChildren
+  aside?: ComponentChildren
+  isOpen?: boolean
+  isLast?: boolean
+  children?: ComponentChildren
+}
+
+function Node({ look: [word, tone, icon], title, aside, isOpen, isLast, children }: NodeProps) {
+  return (
+    <li class={`${tone} ${isOpen ? 'open' : ''} ${isLast ? 'last' : ''}`}>
+      <span class="node">
+        <Icon name={icon} />
+      </span>
+      <div class={word ? 'step boxed' : 'step'}>
+        <div class="row apart">
+          <p class="row">
+            <b>{title}</b>
+            {word && <span class="badge">{word}</span>}
+          </p>
+          <span class="hint">{aside}</span>
+        </div>
+        {children}
+      </div>
+    </li>
+  )
+}
+
+interface StepProps {
+  workflow: string
+  status: RunStatus
+  step: StepStatus
+  advice: Advice | undefined
+}
+
+function Step({ workflow, status, step, advice }: StepProps) {
+  const { name, isUndo, isOver, ended, total } = step
+  const action = advice?.remedy.action
+  // The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's.
+  const remedy = advice && (action?.verb === 'resume' ? advice.remedy : { text: advice.remedy.text })
+  const title = <Text>{isUndo ? `Undo ${name}` : name}</Text>
+  return (
+    <Node look={lookOf(step, status)} title={title} aside={<Target {...step} />} isOpen={!isOver}>
+      {total > 1 && (
+        <div class="step-progress">
+          <progress max={total} value={ended} aria-label="Inputs that have ended" />
+          <span class="hint">
+            {count(ended)} of {count(total)}
+          </span>
+        </div>
+      )}
+      {advice && (
+        <div class="row apart">
+          <Statement sentence={`It ${advice.reason}`} notes={advice.notes} remedy={remedy} />
+        </div>
+      )}
+      {!isOver && <StepButtons workflow={workflow} id={status.id} step={step} />}
+    </Node>
+  )
+}
+
+/** The store keeps that a step has ended, but not how. So only a step of a run that went well gets a tick. */
+function lookOf({ name, kind, isOver, isUndo, ended, total }: StepStatus, { state, undoFailed }: RunStatus): Look {
+  if (!isOver) return OPEN[kind]
+  if (isUndo && undoFailed.includes(name)) return ['Failed', 'alarm', 'close']
+  if (ended < total) return ['Stopped', 'idle', 'close']
+  return isUndo || state === 'running' || state === 'done' ? ['Ended', 'good', 'check'] : ['Ended', 'idle', 'minus']
+}
+
+function Target({ kind, queue = '' }: StepStatus) {
+  if (kind === 'sleep' || kind === 'wait') return <>{kind === 'sleep' ? 'Sleep' : 'Wait for a value'}</>
+  return (
+    <>
+      {kind === 'queue' ? 'Queue ' : 'Workflow '}
+      <a href={kind === 'queue' ? links.queue(queue) : links.workflow(queue)}>
+        <Text>{queueTitle(queue)}</Text>
+      </a>
+    </>
+  )
+}
+
+function StepButtons({ workflow, id, step }: { workflow: string; id: string; step: StepStatus }) {
+  const { name, kind, queue = '', openId, isValuePending } = step
+  return (
+    <div class="row step-buttons">
+      {kind === 'wait' && !isValuePending && (
+        <Action icon="send" look="primary" onClick={() => askForValue(workflow, id, name)}>
+          Send value
+        </Action>
+      )}
+      {kind === 'queue' && openId !== undefined && (
+        <>
+          <Action icon="retry" onClick={() => retryStep(workflow, id, name)}>
+            Retry step
+          </Action>
+          <LinkButton href={links.message(queue, openId)}>Show message</LinkButton>
+        </>
+      )}
+      {kind === 'workflow' && openId !== undefined && (
+        <LinkButton href={links.run(queue, openId)}>Show child run</LinkButton>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,108 @@
+/** One workflow: its findings, and its runs by state. */
+import type { RunList } from '../../../http/dashboard/answers.js'
+import type { RunState, RunSummary } from '../../../workflow/index.js'
+import { Refresh, SearchField, Tabs } from '../../parts/controls.js'
+import { Findings } from '../../parts/findings.js'
+import { Card, Heading } from '../../parts/layout.js'
+import { Empty, Loaded, Problem } from '../../parts/states.js'
+import { Table } from '../../parts/table.js'
+import { Badge, None, Text, When } from '../../parts/text.js'
+import { RequestError } from '../../state/api.js'
+import { goTo } from '../../state/navigation.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, type Query, urlOf } from '../../text/address.js'
+import { counted, duration } from '../../text/format.js'
+import { RUN_STATES } from '../../text/labels.js'
+import { quoted } from '../../text/names.js'
+import { Snippet } from '../messages/table.js'
+import { useWorkflows } from './workflows.js'
+
+const STATES = Object.keys(RUN_STATES) as RunState[]
+/** The most that the server lists. */
+const ROWS = 100
+
+export function WorkflowView({ workflow, query }: { workflow: string; query: Query }) {
+  const answer = useWorkflows()
+  const state = STATES.find((each) => each === query['state'])
+  return (
+    <>
+      <Heading title={workflow} trail={[['Workflows', links.workflows()]]}>
+        <SearchField label="Find a run by id" button="Find" onSearch={(id) => id && goTo(links.run(workflow, id))} />
+      </Heading>
+      <Loaded answer={answer}>
+        {(_, { workflows }) => {
+          const { findings } = workflows.find(({ name }) => name === workflow) ?? {}
+          return findings ? (
+            <>
+              {findings.length > 0 && <Findings findings={findings} />}
+              <Runs workflow={workflow} state={state} />
+            </>
+          ) : (
+            <div class="card">
+              <Problem error={new RequestError(404, `the store has no workflow ${quoted(workflow)}`)} />
+            </div>
+          )
+        }}
+      </Loaded>
+    </>
+  )
+}
+
+function Runs({ workflow, state }: { workflow: string; state: RunState | undefined }) {
+  const answer = useAnswer<RunList>(urlOf(['workflows', workflow, 'runs'], { state, limit: String(ROWS) }), 'once')
+  const tabs = [undefined, ...STATES].map((each) => ({
+    href: links.workflow(workflow, { state: each }),
+    isCurrent: each === state,
+    title: each ? RUN_STATES[each][0] : 'All',
+  }))
+  return (
+    <Card title="Runs" tools={<Refresh at={answer.at} />}>
+      <Tabs label="States" tabs={tabs} />
+      <Loaded answer={answer} isPart>
+        {({ runs, hasMore, searched = runs.length }) => (
+          <>
+            {runs.length > 0 ? (
+              <RunTable workflow={workflow} runs={runs} />
+            ) : (
+              <Empty icon="workflow" title={state ? `No ${state} runs${hasMore ? ' found' : ''}` : 'No runs'} />
+            )}
+            {hasMore && (
+              <p class="card-note">
+                The listing has stopped after {counted(searched, 'run')}. Find any other by its id.
+              </p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Card>
+  )
+}
+
+function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSummary[] }) {
+  const link = ({ id }: RunSummary) => (
+    <a class="mono" href={links.run(workflow, id)} title={id}>
+      <Text>{id}</Text>
+    </a>
+  )
+  return (
+    <Table
+      label="Runs"
+      rows={runs}
+      keyOf={({ id }) => id}
+      columns={[
+        { title: 'Run', width: 'wide', cell: link },
+        { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={RUN_STATES[state]} /> },
+        {
+          title: 'Reason',
+          cell: ({ end, blocked }) => <Snippet text={end && 'reason' in end ? end.reason : blocked?.error} />,
+        },
+        { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
+        { title: 'Took', width: 'narrow', look: 'number', cell: (run) => timeTaken(run) ?? <None /> },
+      ]}
+    />
+  )
+}
+
+export function timeTaken({ startedAt, endedAt }: RunSummary): string | undefined {
+  return startedAt === undefined || endedAt === undefined ? undefined : duration(endedAt - startedAt)
+}

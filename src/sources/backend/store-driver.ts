@@ -116,6 +116,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#read(administration.statsOf)
   }
 
+  usedBytes() {
+    return this.#read(({ numbers }) => numbers.bytes)
+  }
+
   list(state: StoredMessage['state'], page: Page) {
     return this.#read((queue) => administration.listMessages(queue, state, page))
   }

@@ -52,6 +52,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   readonly #batcher: Batcher
   /** The last settings from the server, without the defaults. */
   #explicit: Partial<SharedSettings> = {}
+  /** Whether this driver has sent settings. One that only looks at the queue must not decide when that expires. */
+  #isUser = false
 
   constructor(queue: string, host: RedisHost) {
     super(queue, host)
@@ -106,6 +108,10 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
 
   stats() {
     return this.#request({ ...named('stats_of'), decode: replies.statsIn })
+  }
+
+  usedBytes() {
+    return this.#request({ ...named('used_bytes'), decode: (reply) => numberIn(fieldIn(reply, 'bytes')) })
   }
 
   async list(state: StoredMessage['state'], page: Page) {
@@ -181,7 +187,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
 
   /** Lets the server delete the queue later if it has no messages. Waits a moment for the replies that are on their way. */
   override async close(): Promise<void> {
-    const mayExpire = this.#batcher.isOpened && !this.#batcher.isTransient
+    const mayExpire = this.#isUser && this.#batcher.isOpened && !this.#batcher.isTransient
     if (mayExpire) this.#request({ ...named('begin_idle'), decode: () => {} }).catch(() => {})
     await this.#batcher.sent()
     if (this.#host.isConnected) await this.#batcher.answered(CLOSE_MS)
@@ -216,6 +222,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
       batcher.isTransient = isTransient(this.queue, this.#explicit)
       return { ...DEFAULT_SETTINGS, ...this.#explicit, ...(generation && { generation }) }
     }
+    this.#isUser ||= verb !== 'read_settings'
     const wasOpened = batcher.isOpened
     const stored = await this.#request({ ...named(verb, requests.settingsOf(settings, batcher.queue.topic)), decode })
     if (batcher.isOpened && !wasOpened) await this.#host.names.add(this.queue)

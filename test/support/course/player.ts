@@ -98,6 +98,7 @@ export class Player {
       ...Object.fromEntries(IDS.map((id) => [`why ${id} waits`, driver.explain(id)])),
       ...Object.fromEntries(IDS.map((id) => [`all of ${id}`, driver.inspect?.(id)])),
       lastDead: driver.lastDeadLetters?.(2),
+      usedBytes: driver.usedBytes?.(),
       payloads: driver.read(IDS),
     }
     const seen = await Promise.all(Object.values<Promise<unknown>>(views))

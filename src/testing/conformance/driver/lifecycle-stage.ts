@@ -141,6 +141,7 @@ export class Stage {
 
   /** Checks that the queue charges for exactly `count` messages and their bytes. */
   async #holds(count: number): Promise<void> {
+    if (this.driver.usedBytes) assert.equal(await this.driver.usedBytes(), count * SIZE)
     await this.limit({ maxLength: count + 1 })
     await refusesAt('maxLength', this.put(probe('first', 0), probe('second', 0)))
     assert.deepEqual(await this.put(probe('first', 0)), ['enqueued'])

@@ -35,6 +35,8 @@ function Administration.stats_of(queue)
   return stats
 end
 
+function Administration.used_bytes(queue) return { bytes = queue[BYTES] } end
+
 -- With `args.watch`, the end of a live message sends a hint.
 function Administration.outcome_of(queue, args)
   local message = QueueStore.find(queue, args.id)

@@ -53,7 +53,7 @@ end
 function Verbs.only_show()
   for _, verb in ipairs((Verbs.of_call())) do
     local shows = module_of(verb) == Listings or verb == 'stats_of' or verb == 'read_payloads' or verb == 'groups' or
-      verb == 'read_settings'
+      verb == 'read_settings' or verb == 'used_bytes'
     if not shows then return false end
   end
   return true

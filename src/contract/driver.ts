@@ -214,6 +214,8 @@ export type SettleCommand = { readonly id: string; readonly token: string } & (
       readonly delayMs: number
       readonly countAttempt: boolean
       readonly reason?: string
+      /** As that of `dead-letter`. It counts only if the message dies in this step. */
+      readonly stack?: string
     }
   | {
       /**
@@ -231,6 +233,8 @@ export type SettleCommand = { readonly id: string; readonly token: string } & (
   | {
       readonly kind: 'dead-letter'
       readonly reason: string
+      /** Where the error was thrown. A driver with `inspect` keeps it with the dead letter. */
+      readonly stack?: string
       /** Messages to store in other queues, instead of a dead letter in this one. */
       readonly carry?: readonly CarriedMessage[]
     }

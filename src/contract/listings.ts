@@ -90,7 +90,11 @@ export type InspectedMessage =
       /** The id of a message of its key that holds this one back: that one is claimed, or waits for its retry. */
       readonly blockedBy?: string
     })
-  | (StoredDeadLetter & { readonly state: 'dead' })
+  | (StoredDeadLetter & {
+      readonly state: 'dead'
+      /** The first frames of the error in `reason`, one in each line. Absent if no error with a stack was the cause. */
+      readonly stack?: string
+    })
 
 /** How a message ended. `'pending'`: it has not ended yet. `'unknown'`: the store has no record of it. */
 export type StoredOutcome =

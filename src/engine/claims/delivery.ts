@@ -10,7 +10,7 @@ import { enqueueOptions } from '../../contract/rules.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResult } from '../store/stored-result.js'
 import { ACK, RELEASE } from './commands.js'
-import { fail, type Policies } from './failure.js'
+import { fail, type Policies, withStack } from './failure.js'
 import { forwardCommand } from './forward.js'
 import type { HeldClaim } from './held-claim.js'
 import { ackIn } from './own-transaction.js'
@@ -95,16 +95,13 @@ export class DeliveryHandle<T> implements Delivery<T> {
   requeue = async (options: RequeueOptions = {}): Promise<Settlement> => {
     checkOptions(options, 'requeue', REQUEUE_RULES)
     const { delayMs = 0, reason, countAttempt = true } = options
-    return this.held.settle({
-      kind: 'requeue',
-      delayMs: Math.max(0, delayMs),
-      countAttempt,
-      ...(reason !== undefined && { reason: describeReason(reason) }),
-    })
+    const described = reason !== undefined && { reason: describeReason(reason) }
+    const command = { kind: 'requeue', delayMs: Math.max(0, delayMs), countAttempt, ...described } as const
+    return this.held.settle(withStack(this, command, reason))
   }
 
   deadLetter = async (reason: unknown): Promise<Settlement> => {
-    return this.held.settle({ kind: 'dead-letter', reason: describeReason(reason) })
+    return this.held.settle(withStack(this, { kind: 'dead-letter', reason: describeReason(reason) }, reason))
   }
 
   release = async (): Promise<Settlement> => {

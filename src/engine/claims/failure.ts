@@ -13,7 +13,7 @@ import type { Failure } from '../../contract/events.js'
 import type { Backoff, RetryDelay } from '../../contract/handler.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
 import type { ForwardTarget } from '../../contract/queue.js'
-import { describeReason } from '../reporting/describe.js'
+import { describeReason, topOfStack } from '../reporting/describe.js'
 import { type Command, RELEASE } from './commands.js'
 import { moveCommand } from './forward.js'
 import type { HeldClaim } from './held-claim.js'
@@ -64,7 +64,17 @@ export function backoffMs(backoff: Backoff, attempt: number, random: number): nu
 
 /** Reports a failure and settles the message as `decision` says. Default: as the policies decide now. */
 export function fail(delivery: FailedDelivery, error: unknown, decision?: Decision): Promise<Settlement> {
-  return delivery.held.settleAfter(async () => commandFor(delivery, error, decision ?? (await decide(delivery, error))))
+  return delivery.held.settleAfter(async () => {
+    const command = await commandFor(delivery, error, decision ?? (await decide(delivery, error)))
+    return withStack(delivery, command, error)
+  })
+}
+
+/** Adds the top of the error's stack to a command that makes a dead letter. V8 formats a stack only when it is read. */
+export function withStack(delivery: FailedDelivery, command: Command, error: unknown): Command {
+  if (command.kind === 'ack' || command.kind === 'release') return command
+  const stack = command.kind === 'dead-letter' || isLastAttempt(delivery) ? topOfStack(error) : ''
+  return stack ? { ...command, stack } : command
 }
 
 /** Lets the policies decide. `run` counts the runs of the handler under this claim. Without it, no handler can run again. */

@@ -1,5 +1,7 @@
 /** An error may be its own cause. */
 const MOST_CAUSES = 5
+const MAX_FRAMES = 5
+const MAX_FRAME_LENGTH = 300
 
 /**
  * Describes anything that user code may throw in one text, for the store and for people. The text names the causes too,
@@ -19,5 +21,18 @@ export function describeReason(reason: unknown, causes = MOST_CAUSES): string {
     return JSON.stringify(reason) ?? String(reason)
   } catch {
     return 'an error that cannot be read'
+  }
+}
+
+/** The first frames of an error's stack, one in each line. Empty for anything without frames. */
+export function topOfStack(error: unknown): string {
+  try {
+    const { stack, message } = error as Error
+    // The stack begins with the message, which may quote the frames of another error.
+    const lines = (stack as string).replace(message, '').split('\n')
+    const frames = lines.filter((line) => line.startsWith('    at ')).slice(0, MAX_FRAMES)
+    return frames.map((frame) => frame.trim().slice(0, MAX_FRAME_LENGTH)).join('\n')
+  } catch {
+    return ''
   }
 }

@@ -213,7 +213,8 @@ export function inspect(queue: QueueStore, id: string): InspectedMessage | undef
   const message = queue.read(id)
   if (!message || (message.ending && message.state !== 'dead')) return undefined
   const bytes = queue.payloadOf(message)
-  if (message.state === 'dead') return { ...storedDeadLetter(message), bytes, state: 'dead' }
+  const stack = message.ending?.stack
+  if (message.state === 'dead') return { ...storedDeadLetter(message), bytes, state: 'dead', ...(stack && { stack }) }
   const blocker = blockerOf(queue, message)
   return { ...storedMessage(message), bytes, errors: message.errors, ...(blocker && { blockedBy: blocker.id }) }
 }

@@ -81,6 +81,8 @@ export interface Ending {
   readonly at: number
   /** Why the message is dead. */
   readonly reason?: string | undefined
+  /** Where the error of `reason` was thrown. */
+  readonly stack?: string | undefined
   /** How many attempts it had when it died. */
   readonly attempts?: number
   readonly result?: Uint8Array | undefined

@@ -255,11 +255,12 @@ export abstract class QueueStore {
   }
 
   /** Makes a message a dead letter. A request passes the reason to its requester instead, and an ephemeral queue keeps none. */
-  deadLetter(message: Message, reason: string, attempts: number): void {
+  deadLetter(message: Message, reason: string, attempts: number, stack?: string): void {
     if (isRequest(message.id)) return this.end(message, 'dead-elsewhere', 'forwarded', { reason })
     if (this.named.ephemeral) return this.drop(message, 'dropped')
     this.numbers.deaths += 1
-    this.#end(message, 'dead', { number: this.numbers.deaths, at: this.now, reason: cutReason(reason), attempts })
+    const cause = { reason: cutReason(reason), stack }
+    this.#end(message, 'dead', { number: this.numbers.deaths, at: this.now, ...cause, attempts })
   }
 
   /** Ends a message, and keeps only its outcome. */

@@ -49,11 +49,12 @@ function endClaim(
       return 'ready'
     case 'requeue': {
       const { countAttempt, delayMs, reason = `attempt ${message.attempt} failed` } = command
-      return countAttempt ? failAttempt(queue, message, reason, delayMs) : returnUncounted(queue, message, delayMs)
+      if (!countAttempt) return returnUncounted(queue, message, delayMs)
+      return failAttempt(queue, message, reason, delayMs, command.stack)
     }
     case 'dead-letter':
       addError(message, command.reason)
-      queue.deadLetter(message, command.reason, message.attempt)
+      queue.deadLetter(message, command.reason, message.attempt, command.stack)
       return 'dead'
   }
 }

@@ -77,10 +77,16 @@ export function expire(queue: QueueStore, message: Message): void {
 }
 
 /** Counts a failed attempt. The message returns to the queue, or becomes a dead letter after the last attempt. */
-export function failAttempt(queue: QueueStore, message: Message, reason: string, delayMs = 0): SettleState {
+export function failAttempt(
+  queue: QueueStore,
+  message: Message,
+  reason: string,
+  delayMs = 0,
+  stack?: string,
+): SettleState {
   addError(message, reason)
   if (message.attempt >= queue.settings.maxDeliveries) {
-    queue.deadLetter(message, reason, message.attempt)
+    queue.deadLetter(message, reason, message.attempt, stack)
     return 'dead'
   }
   message.attempt += 1

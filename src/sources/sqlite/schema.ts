@@ -124,6 +124,7 @@ export const ADDITIONS: readonly string[] = [
   id TEXT NOT NULL,
   PRIMARY KEY (queue, cancels, id)
 ) STRICT, WITHOUT ROWID`,
+  'ALTER TABLE millrace_messages ADD COLUMN stack TEXT',
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

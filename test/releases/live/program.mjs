@@ -2,6 +2,7 @@
  * A user's program that runs on any release: `node program.mjs DIST URL`. The test sends the name of a task and its
  * arguments, and gets the result or the error.
  */
+import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 
@@ -173,6 +174,16 @@ const tasks = {
     const { serve } = await load('http/index.js')
     return (await serve({ queues: [queue(name, { leaseMs: 600_000 })], authorize: () => true })).url
   },
+
+  /** Holds a message, and returns when its signal has aborted. */
+  async holdUntilAborted(name, leaseMs) {
+    held.push(await queue(name, { leaseMs }).receive())
+    await once(held.at(-1).signal, 'abort')
+    return held.at(-1).signal.reason.code
+  },
+
+  /** Makes the next message a dead letter, by an error with a stack. */
+  bury: async (name) => (await queue(name).tryReceive()).deadLetter(new Error('broken')),
 
   settle: (method) => held.shift()[method](),
 

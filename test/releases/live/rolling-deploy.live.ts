@@ -63,6 +63,31 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(await old.ask('call', 'q', 'stats')).toMatchObject({ ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 })
   })
 
+  it.each([...SAME_FORMAT, TODAY])('a retry takes a message from a worker of %s', async (release) => {
+    const store = empty(kind)
+    const [worker, today] = [new Process(release, store), new Process(TODAY, store)]
+    await today.ask('add', 'q', [['hung']])
+    // An old worker on SQLite gets no hint, and needs a renewal.
+    const aborted = worker.ask('holdUntilAborted', 'q', kind === 'sqlite' && release !== TODAY ? 3_000 : 3_600_000)
+    await expect.poll(() => today.ask('call', 'q', 'stats')).toMatchObject({ claimed: 1 })
+    expect(await today.ask('call', 'q', 'retry', 'hung')).toBe('reclaimed')
+    expect(await aborted).toBe('ERR_MILLRACE_LEASE_LOST')
+    expect(await worker.ask('settle', 'ack')).toBe('stale')
+    expect(await worker.ask('call', 'q', 'explain', 'hung')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
+  })
+
+  it.each(SAME_FORMAT)('a message that dies again under %s does not show its earlier stack', async (release) => {
+    const store = empty(kind)
+    const [old, today] = [new Process(release, store), new Process(TODAY, store)]
+    await today.ask('add', 'q', [['bad']])
+    await today.ask('bury', 'q')
+    expect((await today.ask('drive', 'q', 'inspect', 'bad')).stack).toMatch(/^at .*bury/)
+    expect(await old.ask('drive', 'q', 'requeueDead', ['bad'])).toEqual([true])
+    await old.ask('bury', 'q')
+    const { state, stack } = await today.ask('drive', 'q', 'inspect', 'bad')
+    expect([state, stack]).toEqual(['dead', undefined])
+  })
+
   it.each(DIRECTIONS)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
     const [foreign, own] = await Promise.all(
       [writer, reader].map(async (release) => {

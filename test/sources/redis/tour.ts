@@ -22,6 +22,10 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   pause: ({ driver }) => driver.pause(),
   resume: ({ driver }) => driver.resume(),
   cancel: ({ driver }, token) => driver.cancel('new', token),
+  retry: async ({ driver }, token) => driver.retry?.('new', token),
+  inspect: async ({ driver }) => driver.inspect?.('new'),
+  lastDeadLetters: async ({ driver }) => driver.lastDeadLetters?.(1),
+  usedBytes: async ({ driver }) => driver.usedBytes?.(),
   outcome: ({ driver }) => driver.outcome('new', true),
 }
 

@@ -103,9 +103,10 @@ const end = fc.oneof(
     delayMs,
     countAttempt: fc.boolean(),
     reason: maybe('no', 'x'.repeat(3_000)),
+    stack: maybe('at requeue'),
   }),
   fc.record({ kind: fc.constant('release' as const), delivered: fc.boolean() }),
-  fc.record({ kind: fc.constant('dead-letter' as const), reason: fc.constant('bad'), carry }),
+  fc.record({ kind: fc.constant('dead-letter' as const), reason: fc.constant('bad'), stack: maybe('at bad'), carry }),
 )
 
 const settle = settleBy(end)

@@ -67,10 +67,10 @@ export function storedDeadLetter(item: Fields): StoredDeadLetter {
 
 export function inspectedIn(reply: Reply): InspectedMessage | undefined {
   const item = fieldsIn(reply)
-  const { state: text, errors, blockedBy } = item
+  const { state: text, errors, blockedBy, stack } = item
   const state = textIn(text) as InspectedMessage['state'] | 'unknown'
   if (state === 'unknown') return undefined
-  if (state === 'dead') return { ...storedDeadLetter(item), state }
+  if (state === 'dead') return { ...storedDeadLetter(item), state, ...(stack && { stack: textIn(stack) }) }
   const blocker = blockedBy !== undefined && { blockedBy: textIn(blockedBy) }
   return { ...storedMessage(item, state), errors: arrayIn(errors).map(textIn), ...blocker }
 }

@@ -155,11 +155,12 @@ function commandOf(command: SettleCommand, keysAt: (queue: string) => number, at
     case 'release':
       return { kind, claim, delivered: command.delivered, restMs: command.restMs ? whole(command.restMs) : undefined }
     case 'requeue': {
-      const { countAttempt, delayMs, reason } = command
-      return { kind, claim, countAttempt, delayMs: whole(Math.max(0, delayMs)), reason: reason && cutReason(reason) }
+      const { countAttempt, delayMs, reason, stack } = command
+      const cause = { reason: reason && cutReason(reason), stack }
+      return { kind, claim, countAttempt, delayMs: whole(Math.max(0, delayMs)), ...cause }
     }
     case 'dead-letter':
-      return { kind, claim, reason: cutReason(command.reason), carry }
+      return { kind, claim, reason: cutReason(command.reason), stack: command.stack, carry }
   }
 }
 

@@ -33,11 +33,11 @@ export const INSERT = `INSERT INTO millrace_messages (${INSERTED}) VALUES (${INS
 
 /** Makes a message ready or delayed. */
 const WAIT = `UPDATE millrace_messages SET state = ?, dueAt = ?, arrivedAt = ?, arrival = ?, rank = ?, place = ?,
-  ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, progress = NULL WHERE seq = ?`
+  ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, progress = NULL, stack = NULL WHERE seq = ?`
 const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount = ?, token = ?, fence = ?, claimedAt = ?,
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 const DIE = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
-  errors = ?, progress = NULL WHERE seq = ?`
+  errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
   headers = NULL, bytes = NULL`
 const SET_OUTCOME = `UPDATE millrace_messages SET state = ?, endNumber = ?, endedAt = ?, reason = ?, result = ?,
@@ -54,7 +54,7 @@ export function update(statements: Statements, message: StoredRow): void {
     statements.of(CLAIM).run(instant(dueAt), deliveryCount, token, fence, claimedAt, consumer, ...flags, progress, seq)
   } else if (ending) {
     const { number, at, reason = null, attempts = 0, result = null } = ending
-    if (state === 'dead') statements.of(DIE).run(number, at, reason, attempts, errorsOf(message), seq)
+    if (state === 'dead') statements.of(DIE).run(number, at, reason, attempts, errorsOf(message), stackOf(ending), seq)
     else statements.of(END).run(STATES.indexOf(state), number, at, reason, result, seq)
   } else {
     statements.of(WAIT).run(...waitingValues(message), seq)
@@ -88,11 +88,16 @@ function errorsOf({ errors }: Message): string | null {
   return errors.length > 0 ? JSON.stringify(errors) : null
 }
 
+/** Begins with the number of the death, because release 57a0385 leaves the column alone when the message dies again. */
+function stackOf({ number, stack }: Ending): string | null {
+  return stack ? `${number} ${stack}` : null
+}
+
 /** The columns of a waiting message. One JSON text reaches JavaScript faster than so many values. */
 const WAITING = `json_array(seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt,
   arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors)`
 const OTHERS = `token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress,
-  endNumber, endedAt, reason, attempts, result`
+  endNumber, endedAt, reason, attempts, result, stack`
 export const READ_WAITING = `SELECT ${WAITING}, bytes FROM millrace_messages`
 export const READ_ANY = `SELECT ${WAITING}, bytes, ${OTHERS} FROM millrace_messages`
 /** Without the payload, which only claims and listings need. */
@@ -112,6 +117,7 @@ type Others = [
   ...[token: string, fence: number, claimedAt: number, consumer: string],
   ...[isAtMostOnce: number, isCancelRequested: number, progress: Uint8Array | null],
   ...[endNumber: number, endedAt: number, reason: Text, attempts: number | null, result: Uint8Array | null],
+  stack: Text,
 ]
 
 export function messageOf(row: readonly unknown[]): StoredRow {
@@ -153,12 +159,13 @@ function claimOf([token, fence, claimedAt, consumer, isAtMostOnce, isCancelReque
   return { token, fence, claimedAt, consumer, ...flags, progress: progress ?? undefined }
 }
 
-function endingOf([, , , , , , , number, at, reason, attempts, result]: Others): Ending {
+function endingOf([, , , , , , , number, at, reason, attempts, result, stack]: Others): Ending {
   return {
     number,
     at,
     ...(reason !== null && { reason }),
     ...(attempts !== null && { attempts }),
     ...(result && { result }),
+    ...(stack?.startsWith(`${number} `) && { stack: stack.slice(`${number} `.length) }),
   }
 }

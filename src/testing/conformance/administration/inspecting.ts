@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
+import type { Delivery } from '../../../contract/delivery.js'
 import { onStage, type Stage } from '../driver/lifecycle-stage.js'
 import { type Concern, having, havingVerb, type Need, scenario } from '../kit.js'
+import { nextNow } from '../steps.js'
 import { range } from '../wait.js'
 
 const HOUR_MS = 3_600_000
@@ -37,6 +39,33 @@ export const inspecting: Concern = {
           await stage.driver.cancel('a', stage.token())
           assert.equal(await inspect(), undefined)
         }),
+      INSPECTS,
+    ),
+
+    scenario(
+      'inspect shows the stack of the error that has made a dead letter, and none of an earlier death',
+      async (bench) => {
+        const queue = bench.queue({ maxDeliveries: 1 })
+        const driver = bench.backend.open(queue.name, { close: () => driver.close() })
+        const error = Object.assign(new Error('no'), {
+          stack: 'Error: no\n    at ship (ü.js:1:2)\n    at run (b.js:3:4)',
+        })
+        const deaths: readonly ((delivery: Delivery<string>, reason: unknown) => Promise<unknown>)[] = [
+          (delivery, reason) => delivery.fail(reason),
+          (delivery, reason) => delivery.deadLetter(reason),
+          (delivery, reason) => delivery.requeue({ reason }),
+        ]
+        await queue.enqueue('a', { id: 'a' })
+        for (const die of deaths) {
+          for (const [reason, stack] of [[error, 'at ship (ü.js:1:2)\nat run (b.js:3:4)'], ['Error: no']]) {
+            await die(await nextNow(queue), reason)
+            const letter = await driver.inspect?.('a')
+            assert.ok(letter?.state === 'dead')
+            assert.deepEqual([letter.reason, letter.errors, letter.stack], ['Error: no', ['Error: no'], stack])
+            await queue.deadLetters.requeue('a')
+          }
+        }
+      },
       INSPECTS,
     ),
 

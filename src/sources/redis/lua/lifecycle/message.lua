@@ -5,7 +5,7 @@
 --   diesOnExpiry   whether it becomes a dead letter when its time to live ends
 --   arrival        its position among the messages of its priority, packed so that Redis sorts it
 --   meta           its key and headers as JSON, or empty
---   more           the fields that few messages have: ttl, errors, returns, and of a dead letter reason, attempts, at
+--   more           the fields that few messages have: ttl, errors, returns, and of a dead letter reason, stack, attempts, at
 --   leftSet        the set that it has just left; not stored
 --
 -- The outcome of a message has only its id, its kind, `endedAt`, and the `detail`: a result or a reason.

@@ -265,11 +265,12 @@ function QueueStore.drop(queue, message, total)
 end
 
 -- Makes a detached message a dead letter. A request fails to its requester instead, and an ephemeral queue keeps none.
-function QueueStore.dead_letter(queue, message, reason, attempts)
+function QueueStore.dead_letter(queue, message, reason, attempts, stack)
   if Message.timeout_of(message.id) then return QueueStore.finish(queue, message, DEAD_ELSEWHERE, 'forwarded', reason) end
   if has(queue, IS_EPHEMERAL) then return QueueStore.drop(queue, message, 'dropped') end
   queue[BYTES] = queue[BYTES] - message.size
   message.kind, message.more.reason, message.more.attempts, message.more.at = DEAD, reason, attempts, now
+  message.more.stack = stack
   QueueStore.write(queue, message)
   call('ZADD', queue[DEAD_KEY], call('HINCRBY', queue[QUEUE_KEY], 'deaths', 1), message.id)
   update_line(queue, message)
@@ -280,6 +281,6 @@ function QueueStore.revive_dead_letter(queue, message)
   call('ZREM', queue[DEAD_KEY], message.id)
   message.kind, message.attempt, message.deliveries = LIVE, 1, 0
   -- Other keys belong to a later release, and stay.
-  for _, name in ipairs({ 'ttl', 'errors', 'returns', 'reason', 'attempts', 'at' }) do message.more[name] = nil end
+  for _, name in ipairs({ 'ttl', 'errors', 'returns', 'reason', 'stack', 'attempts', 'at' }) do message.more[name] = nil end
   QueueStore.add(queue, message, 0)
 end

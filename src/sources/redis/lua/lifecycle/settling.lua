@@ -15,11 +15,12 @@ local function end_claim(queue, message, command)
     return QueueStore.restore(queue, message)
   elseif kind == 'requeue' then
     if not command.countAttempt then return Upkeep.return_uncounted(queue, message, command.delayMs) end
-    return Upkeep.fail_attempt(queue, message, command.reason or 'attempt ' .. message.attempt .. ' failed', command.delayMs)
+    local reason = command.reason or 'attempt ' .. message.attempt .. ' failed'
+    return Upkeep.fail_attempt(queue, message, reason, command.delayMs, command.stack)
   end
   message.deliveries = message.deliveries + 1
   Upkeep.add_error(message, command.reason)
-  QueueStore.dead_letter(queue, message, command.reason, message.attempt)
+  QueueStore.dead_letter(queue, message, command.reason, message.attempt, command.stack)
   return 'dead'
 end
 

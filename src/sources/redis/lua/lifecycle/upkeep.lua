@@ -18,11 +18,11 @@ local function put_back(queue, message, delayMs)
 end
 
 -- Counts a failed attempt. The message returns to the queue, or becomes a dead letter after the last attempt.
-function Upkeep.fail_attempt(queue, message, reason, delayMs)
+function Upkeep.fail_attempt(queue, message, reason, delayMs, stack)
   message.deliveries = message.deliveries + 1
   Upkeep.add_error(message, reason)
   if message.attempt >= QueueStore.settings(queue).maxDeliveries then
-    QueueStore.dead_letter(queue, message, reason, message.attempt)
+    QueueStore.dead_letter(queue, message, reason, message.attempt, stack)
     return 'dead'
   end
   message.attempt, message.more.returns = message.attempt + 1, nil

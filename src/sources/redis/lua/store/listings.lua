@@ -167,6 +167,6 @@ function Listings.inspect(queue, args)
   local message = record and Message.decode(args.id, record)
   local item = message and (message.kind == DEAD and death_of(message) or message.kind == LIVE and inspect_live(queue, message))
   if not item then return { state = 'unknown' } end
-  item.state, item.id, item.record = item.state or 'dead', args.id, record
+  item.state, item.id, item.record, item.stack = item.state or 'dead', args.id, record, message.more.stack
   return item
 end

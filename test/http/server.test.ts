@@ -55,6 +55,15 @@ describe('actions', () => {
     expect((await call(`outcome?id=${encodeURIComponent(id)}`)).body).toEqual({ state: 'done' })
   })
 
+  it('refuse the token of a claim that a retry has ended', async () => {
+    const { queue } = await filled('a')
+    const { call, receive } = await served(queue)
+    const { id, token } = await receive()
+    expect(await queue.retry(id)).toBe('reclaimed')
+    for (const action of ['extend', 'ack']) expect(await call(action, { token })).toMatchObject({ status: 409 })
+    expect(await receive()).toMatchObject({ id, attempt: 1 })
+  })
+
   it('take ifExists: again', async () => {
     const { call, receive } = await served((await filled('a')).queue)
     await call('ack', { token: (await receive()).token })

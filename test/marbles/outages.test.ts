@@ -59,6 +59,7 @@ const CALLS: Readonly<Record<string, (queue: TestQueue<string>) => Promise<unkno
   'cancel()': (queue) => queue.cancel('a'),
   'outcome()': (queue) => queue.outcome('a', { timeoutMs: 0 }),
   'purge()': (queue) => queue.purge(),
+  'retry()': (queue) => queue.retry('a'),
   'pause()': (queue) => queue.pause(),
 }
 

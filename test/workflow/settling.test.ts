@@ -39,6 +39,15 @@ async function endOf(world: World, way: Way): Promise<End | undefined> {
 describe('the run learns the end of a step', () => {
   const ways: Record<string, [Way, object]> = {
     consume: [(queue) => consume(once(queue), ({ payload }) => payload + 1), done(2)],
+    'a second handler, after a retry has taken the step from the first': [
+      async (queue) => {
+        const first = (await queue.receive()) as Delivery<number>
+        await queue.retry(first.id)
+        await first.ack('first')
+        await (await queue.receive())?.ack('second')
+      },
+      done('second'),
+    ],
     'a loop': [
       async (queue) => {
         for await (const delivery of once(queue)) await delivery.ack('looped')

@@ -167,6 +167,20 @@ describe('a queue of ten thousand messages', () => {
     expect(Math.max(...walked)).toBeLessThan(MANY / 2)
   })
 
+  it('shows its last dead letters without a walk over the others', async () => {
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const filler = rig.queue(rig.backend(server.url), { ttlMs: 1, whenExpired: 'dead-letter' })
+    await fill(filler, 2_000)
+    await until('all are dead', async () => (await filler.stats()).dead === 2_000)
+    const keys = await server.gateway.keys(`millrace/${filler.name}/x/`)
+    const driver = rig.backend(proxy.url).open(filler.name, { close: () => driver.close() })
+    expect(await driver.lastDeadLetters?.(20)).toHaveLength(20)
+    const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
+    expect(Math.max(...walked)).toBeGreaterThan(0)
+    expect(Math.max(...walked)).toBeLessThan(WINDOW)
+    expect(keysIn(proxy)).toBeLessThan(WINDOW)
+  })
+
   it('delivers in order although its first messages came long before the others', async () => {
     const queue = rig.queue(rig.backend(server.url))
     await queue.enqueue('urgent', { priority: 0 })

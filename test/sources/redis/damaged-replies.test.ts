@@ -21,6 +21,8 @@ const VERBS: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
   claimed: ({ driver }) => driver.list('claimed', page),
   dead: ({ driver }) => driver.deadLetters(page),
   explain: ({ driver }) => Promise.all(['ready', 'claimed', 'dead'].map((id) => driver.explain(id))),
+  inspect: ({ driver }) => Promise.all(['ready', 'claimed', 'dead'].map((id) => driver.inspect?.(id))),
+  lastDead: async ({ driver }) => driver.lastDeadLetters?.(2),
   outcome: ({ driver }) => driver.outcome('dead', false),
   renew: ({ driver }) => driver.renew([{ id: 'claimed', token: 'stale', leaseMs: 1_000 }]),
   settle: (client) => client.driver.settle([{ kind: 'ack', id: 'claimed', token: 'stale' }], client.token()),

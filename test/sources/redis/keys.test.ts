@@ -160,6 +160,16 @@ describe('the keys on the server', () => {
     expect(await Promise.all(keys.map((key) => redis.pttl(key)))).toEqual(keys.map(() => -1))
   })
 
+  it('get no expiry from the close of a driver that has only read the queue', async () => {
+    const server = await freshServer()
+    const backend = backendOn(server.url)
+    await new Client(backend, 'q').driver.settings({ codec: 'json' })
+    const reader = new Client(backend, 'q').driver
+    await reader.settings({})
+    await reader.close()
+    expect(await inspect(server).pttl('millrace:{q}:queue')).toBe(-1)
+  })
+
   it('are only the totals and the outcomes when everything is done, purged and closed', async () => {
     const server = await freshServer()
     const redis = inspect(server)

@@ -41,6 +41,8 @@ async function useEverything(path: string): Promise<void> {
   }
   await driver.deadLetters({ limit: 1 })
   await driver.deadLetters({ limit: 1, after: '0' })
+  await driver.lastDeadLetters?.(1)
+  await driver.retry?.('later', client.token())
   await driver.outcome('a', true)
   await driver.explain('old')
   await driver.cancel('e', client.token())
@@ -64,6 +66,9 @@ async function useLines(client: Client): Promise<void> {
   await driver.configure({ ageing: null, perKey: { concurrency: 1, whenFailed: 'wait' } })
   await client.enqueue({ id: 'k1', key: 'k' }, { id: 'k2', key: 'k' })
   await driver.explain('k2')
+  await client.claim(9)
+  await driver.inspect?.('k2')
+  await driver.retry?.('k1', client.token())
   for (const claim of await client.claim(9)) await client.ack(claim)
   await driver.configure({ perKey: null })
 }

@@ -153,6 +153,21 @@ export const retrying: Concern = {
       having('claimLimits'),
     ),
 
+    scenario(
+      'a retry in one group leaves the copy in another group alone',
+      async (bench) => {
+        const topic = bench.topic({ leaseMs: HOUR_MS })
+        const [mail, push] = [await topic.group('mail'), await topic.group('push')]
+        await topic.publish('a', { id: 'a' })
+        const [mailed, pushed] = [await nextNow(mail), await nextNow(push)]
+        assert.equal(await mail.retry('a'), 'reclaimed')
+        await soon('the signal aborts', aborted(mailed.signal))
+        assert.equal(await pushed.ack(), 'settled')
+        assert.deepEqual(await drainPayloads(mail), ['a'])
+      },
+      having('topics'),
+    ),
+
     ...['a', followUpId('a')].map((id) =>
       scenario(
         `a retry of ${id} ends the claim of a, and its follow-up takes the place at once`,

@@ -9,7 +9,7 @@ import type { Context, Exchange } from './exchange.js'
 import { anyJson, base64, type Signature, text } from './input/arguments.js'
 import type { HttpAction } from './options.js'
 import { checkPush, push } from './push.js'
-import { deadLetters, outcome, peek } from './reads.js'
+import { deadLetters, explain, outcome, peek } from './reads.js'
 import { openForStream, stream } from './stream.js'
 import { decodeToken } from './wire.js'
 
@@ -56,6 +56,6 @@ export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   stats: { method: 'GET', rules: {}, run: ({ queue }) => queue.stats() },
   peek: { method: 'GET', rules: { ...peekOptions, limit: count }, run: peek },
   'dead-letters': { method: 'GET', rules: { limit: count }, run: deadLetters },
-  explain: { method: 'GET', rules: { id: name }, needs: ['id'], run: ({ queue }, { id }) => queue.explain(id) },
+  explain: { method: 'GET', rules: { id: name }, needs: ['id'], run: explain },
   outcome: { method: 'GET', rules: { id: name, timeoutMs }, needs: ['id'], waits: true, run: outcome },
 }

@@ -52,7 +52,7 @@ async function tryDeliver({ open, exchange }: Context, handover: Handover): Prom
   const bytes = handover.format({ ...showMessage(open, claim), token: encodeToken(tokenOf(claim)) })
   const hasRoom = exchange.tryHold(bytes.length)
   if (hasRoom && !exchange.signal.aborted) {
-    if (!exchange.response.headersSent) exchange.beginJson(200, bytes)
+    if (!exchange.transport.hasBegun) exchange.beginJson(200, bytes)
     if (await exchange.write(bytes)) return { ...tokenOf(claim), claimedAt: claim.leaseExpiresAt - claim.leaseMs }
   }
   await open.settlements.settle({ kind: 'release', delivered: false, id, token })
@@ -61,14 +61,14 @@ async function tryDeliver({ open, exchange }: Context, handover: Handover): Prom
 
 export async function receive(context: Context, { timeoutMs = RECEIVE_MS }): Promise<undefined> {
   const { open, exchange } = context
-  const { signal, response } = exchange
+  const { signal, transport } = exchange
   const endsAt = performance.now() + timeoutMs
   const claim = async () => {
     const leftMs = Math.max(0, Math.ceil(endsAt - performance.now()))
     return (await receiveOne(open, { signal, timeoutMs: leftMs, take: false, leavesProcess: true }))?.held.handOver()
   }
   await deliverNext(context, { claim, format: formatJson, endsAt })
-  if (!response.headersSent) response.writeHead(204)
+  if (!transport.hasBegun) transport.begin(204)
 }
 
 export function ack(context: Context, { token, result }: { token: string; result?: Encoded }): Promise<object> {

@@ -1,12 +1,13 @@
 /**
  * Errors as clients and logs see them. Neither sees the key of a request, or the password of a store.
  */
-import { type IncomingMessage, STATUS_CODES } from 'node:http'
+import { STATUS_CODES } from 'node:http'
 import { unescape as percentDecode } from 'node:querystring'
 import { MillraceError } from '../contract/errors.js'
 import { printable } from '../contract/safe-text.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import type { Warnings } from '../engine/reporting/warnings.js'
+import type { Head } from './transport/transport.js'
 
 /** The status of each code, without its prefix. All other errors are faults of the server. */
 const STATUSES = {
@@ -64,7 +65,7 @@ export interface Failure {
 }
 
 /** Makes the reply for an error. A fault of the server becomes a warning, because its text is not for clients. */
-export function reportError(error: unknown, request?: IncomingMessage, warnings?: Warnings): Failure {
+export function reportError(error: unknown, request?: Head, warnings?: Warnings): Failure {
   const code = error instanceof MillraceError ? error.code : `${PREFIX}INTERNAL`
   const status = (STATUSES as Record<string, number>)[code.slice(PREFIX.length)]
   if (status) return { status, body: { code, message: describeSafely((error as Error).message, request) } }
@@ -83,14 +84,14 @@ export function rawAnswerTo({ code = '', reason }: Error & { code?: string; reas
 }
 
 /** The functions of the program may quote a key or the whole URL in their errors. */
-export function describeSafely(error: unknown, request: IncomingMessage | undefined): string {
+export function describeSafely(error: unknown, request: Head | undefined): string {
   const keys = request ? keysOf(request) : []
   const text = printable(keys.reduce((text, key) => text.replaceAll(key, 'KEY'), describeReason(error)))
   return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}...` : text
 }
 
 /** Returns the keys of a request in each form in which a program may have them, the longest first. */
-function keysOf({ url = '', headers }: IncomingMessage): string[] {
+function keysOf({ url, headers }: Head): string[] {
   const query = [...url.matchAll(/[?&]([^?&=]*)=([^&]*)/g)].map(([, name = '', value]) => [name, value] as const)
   const values = [...query, ...Object.entries(headers)].filter(([name]) => KEY_NAME.test(name))
   const forms = values.flatMap(([, value]) => String(value).split(/; ?/)).flatMap(formsOf)

@@ -1,10 +1,9 @@
 /**
- * One request and its response. It writes to Node's own response, because only that says when the socket has the bytes.
+ * One request and its response.
  *
  * All text becomes a buffer before it waits for the client. So a slow client holds no part of the heap.
  */
 import type { EventEmitter } from 'node:events'
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isAbortError } from 'abort-controller-x'
 import { stringify } from '../contract/codec.js'
@@ -16,14 +15,18 @@ import type { OpenQueue } from '../engine/store/open-queue.js'
 import type { Queue } from '../queue.js'
 import { type Budget, SMALL_BYTES } from './budget.js'
 import { busyError, reportError } from './errors.js'
-import type { HttpOptions } from './options.js'
+import type { HttpLimits } from './options.js'
+import type { HeaderValues, Transport } from './transport/transport.js'
 
 const RETRY_AFTER_SECONDS = 1
 const ROOM_POLL_MS = 50
+const HEARTBEAT = Buffer.from(':\n\n')
 
 /** The objects that all requests to one server share. */
 export interface Shared {
-  readonly options: Required<HttpOptions>
+  readonly options: Required<HttpLimits>
+  /** No payload, header, progress or result may leave. */
+  readonly hidePayloads: boolean
   readonly incoming: Budget
   readonly outgoing: Budget
   /** Emits the encoded token of each claim that this server has settled. */
@@ -49,35 +52,60 @@ export function formatEvent(type: string, data: object): Buffer {
 export class Exchange {
   /** The warnings of the request's queue, once the server knows it. */
   warnings: Warnings | undefined
+  readonly #finished = deferred()
   /** Runs while the response is an event stream. */
   #heartbeat: NodeJS.Timeout | undefined
 
   constructor(
-    readonly request: IncomingMessage,
-    readonly response: ServerResponse,
+    readonly transport: Transport,
     /** Aborts when the client goes away, or the server closes. */
     readonly signal: AbortSignal,
     readonly shared: Shared,
   ) {
     // With `no-transform`, a proxy does not collect events in order to compress them.
-    response.setHeader('cache-control', 'no-store, no-transform')
+    transport.setHeader('cache-control', 'no-store, no-transform')
   }
 
-  /** Writes the head of a JSON response, and returns its body. */
-  beginJson(status: number, body: object | Buffer): Buffer {
-    const bytes = body instanceof Buffer ? body : formatJson(body)
+  /** Fulfils when the request has its answer. */
+  get finished(): Promise<void> {
+    return this.#finished.promise
+  }
+
+  /** Answers with the body that `work` gives, or with its error. Then frees all that the request holds. */
+  async run(work: (exchange: Exchange) => Promise<object | undefined>): Promise<void> {
+    try {
+      this.signal.throwIfAborted()
+      const body = await work(this)
+      await this.#end(body && (this.transport.hasBegun ? (body as Buffer) : this.beginJson(200, body)))
+    } catch (error) {
+      this.#fail(error)
+    } finally {
+      clearInterval(this.#heartbeat)
+      this.shared.incoming.free(this)
+      this.free()
+      this.#finished.resolve()
+    }
+  }
+
+  /** Writes the head of a response, and returns its body. */
+  begin(status: number, bytes: Buffer, headers: HeaderValues): Buffer {
     if (!this.tryHold(bytes.length)) throw busyError(this.shared.outgoing.maxBytes)
-    this.response.writeHead(status, { 'content-type': 'application/json', 'content-length': bytes.length })
+    this.transport.begin(status, { ...headers, 'content-length': bytes.length })
     return bytes
+  }
+
+  beginJson(status: number, body: object | Buffer): Buffer {
+    return this.begin(status, body instanceof Buffer ? body : formatJson(body), { 'content-type': 'application/json' })
   }
 
   /** Writes the head of an event stream, unless it has begun. */
   beginEvents(): void {
-    const { response } = this
-    if (response.headersSent) return
+    const { transport } = this
+    if (transport.hasBegun) return
     // Without the second header, nginx holds events back.
-    response.writeHead(200, { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' }).flushHeaders()
-    const beat = () => response.writableLength === 0 && response.write(':\n\n')
+    transport.begin(200, { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' })
+    transport.flush()
+    const beat = () => transport.isFull || transport.send(HEARTBEAT)
     this.#heartbeat = setInterval(beat, this.shared.options.heartbeatMs)
   }
 
@@ -98,58 +126,46 @@ export class Exchange {
     this.shared.outgoing.free(this)
   }
 
-  /** Fulfils with true when the operating system has all the bytes. After false, the connection is cut. */
+  /** Fulfils with true when the bytes have left for the client. After false, the response is cut. */
   async write(bytes: Buffer): Promise<boolean> {
-    const { socket } = this.request
     const written = deferred<boolean>()
     const forget = onAbort(this.signal, () => written.resolve(false))
-    // Node cuts the connection when no byte has moved for so long. Otherwise the client could keep its room for ever.
-    const isLarge = bytes.length > SMALL_BYTES
-    if (isLarge) socket.setTimeout(this.shared.options.bodyTimeoutMs)
-    // Node may report no error for a write that the end of the socket has cut short.
-    this.response.write(bytes, (error) => written.resolve(!error && !socket.destroyed))
+    // Without a deadline, the client could keep its room for ever.
+    if (!this.signal.aborted) void this.transport.write(bytes, this.shared.options.bodyTimeoutMs).then(written.resolve)
     const isWritten = await written.promise
     forget()
-    if (isLarge) socket.setTimeout(0)
-    if (!isWritten) socket.destroy()
+    if (!isWritten) this.transport.cut()
     return isWritten
   }
 
-  /** Ends the response. A small body goes out although the server closes, because it may confirm a change. */
-  async end(body?: Buffer): Promise<void> {
+  /** A small body goes out although the server closes, because it may confirm a change. */
+  async #end(body: Buffer | undefined): Promise<void> {
     const isLarge = body !== undefined && body.length > SMALL_BYTES
     if (isLarge) await this.write(body)
-    this.response.end(isLarge ? undefined : body)
+    this.transport.end(isLarge ? undefined : body)
   }
 
   /** Ends the response with an error, in the form that the client can still read. */
-  fail(error: unknown): void {
-    const { request, response } = this
+  #fail(error: unknown): void {
+    const { transport } = this
     const cause = this.signal.aborted && isAbortError(error) ? new ClosedError('the server') : error
-    const { status, body } = reportError(cause, request, this.warnings)
+    const { status, body } = reportError(cause, transport, this.warnings)
     const isPassing = status === 429 || status === 503
-    if (this.#heartbeat) response.end(formatEvent('end', body))
+    if (this.#heartbeat) transport.end(formatEvent('end', body))
     // A listing has begun. The client must not take its first part for the whole.
-    else if (response.headersSent) response.destroy()
+    else if (transport.hasBegun) transport.cut()
     else if (isPassing && this.#isEventSource) {
       // An `EventSource` connects again after the end of a stream, but never after another status than 200.
       this.beginEvents()
-      response.end(`retry: ${RETRY_AFTER_SECONDS * 1_000}\n${formatEvent('reconnecting', body)}`)
+      transport.end(Buffer.from(`retry: ${RETRY_AFTER_SECONDS * 1_000}\n${formatEvent('reconnecting', body)}`))
     } else {
-      if (isPassing) response.setHeader('retry-after', RETRY_AFTER_SECONDS)
-      response.end(this.beginJson(status, body))
+      if (isPassing) transport.setHeader('retry-after', RETRY_AFTER_SECONDS)
+      transport.end(this.beginJson(status, body))
     }
   }
 
-  /** Frees all that the request holds. */
-  finish(): void {
-    clearInterval(this.#heartbeat)
-    this.shared.incoming.free(this)
-    this.free()
-  }
-
   get #isEventSource(): boolean {
-    const { url = '', headers } = this.request
-    return /^[^?]*\/stream\/?(\?|$)/.test(url) && Boolean(headers.accept?.includes('text/event-stream'))
+    const { url, headers } = this.transport
+    return /^[^?]*\/stream\/?(\?|$)/.test(url) && Boolean(headers['accept']?.includes('text/event-stream'))
   }
 }

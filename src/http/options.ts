@@ -70,6 +70,9 @@ export interface HttpOptions {
   readonly heartbeatMs?: number
 }
 
+/** The options that `dashboard()` shares with `serve()`. */
+export type HttpLimits = Omit<HttpOptions, 'queues' | 'authorize' | 'host' | 'port' | 'keepAliveMs'>
+
 export interface HttpServer extends AsyncDisposable {
   /** Where the server listens, such as `http://127.0.0.1:8080`. */
   readonly url: string

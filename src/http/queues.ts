@@ -42,8 +42,6 @@ export class QueueFinder {
   readonly #returned = new Map<string, WeakRef<OpenQueue<unknown>>>()
   /** The function may return one object for many names. */
   readonly #counted = new WeakSet<Queue | Topic>()
-  /** Each new queue object costs requests to the store. */
-  readonly #groups = new WeakMap<Topic, Map<string, Queue>>()
 
   constructor(readonly options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>) {}
 
@@ -65,21 +63,6 @@ export class QueueFinder {
     return found
   }
 
-  /** Makes a new group only with `makes`. Otherwise a mistyped name in a read would collect messages for ever. */
-  async findGroup(topic: Topic, name: string, makes: boolean): Promise<Queue> {
-    // Reads the store each time, because another process may have removed the group.
-    if (!makes && !(await hasGroup(topic, name)))
-      throw new Refusal('NOT_FOUND', `topic ${describeValue(topic.name)} has no such group`)
-    const groups = this.#groups.get(topic) ?? new Map<string, Queue>()
-    this.#groups.set(topic, groups)
-    const kept = groups.get(name)
-    if (kept && !insideOf(kept).isClosed) return kept
-    const queue = await topic.group(name)
-    const [oldest = ''] = groups.set(name, queue).keys()
-    if (groups.size > MAX_KEPT_GROUPS) groups.delete(oldest)
-    return queue
-  }
-
   /** Throws for a name that the function must not get. */
   #admit(name: string): void {
     // The function may tidy a name up, and so make a reserved one of it.
@@ -91,6 +74,26 @@ export class QueueFinder {
     for (const [each, queue] of returned) if (queue.deref()?.isClosed ?? true) returned.delete(each)
     if (returned.size >= maxQueues)
       throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and so many queues are open`)
+  }
+}
+
+export class GroupFinder {
+  /** Each new queue object costs requests to the store. */
+  readonly #groups = new WeakMap<Topic, Map<string, Queue>>()
+
+  /** Makes a new group only with `makes`. Otherwise a mistyped name in a read would collect messages for ever. */
+  async find(topic: Topic, name: string, makes: boolean): Promise<Queue> {
+    // Reads the store each time, because another process may have removed the group.
+    if (!makes && !(await hasGroup(topic, name)))
+      throw new Refusal('NOT_FOUND', `topic ${describeValue(topic.name)} has no such group`)
+    const groups = this.#groups.get(topic) ?? new Map<string, Queue>()
+    this.#groups.set(topic, groups)
+    const kept = groups.get(name)
+    if (kept && !insideOf(kept).isClosed) return kept
+    const queue = await topic.group(name)
+    const [oldest = ''] = groups.set(name, queue).keys()
+    if (groups.size > MAX_KEPT_GROUPS) groups.delete(oldest)
+    return queue
   }
 }
 

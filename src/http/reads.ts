@@ -5,7 +5,6 @@
  */
 import { storedJson, stringify } from '../contract/codec.js'
 import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver.js'
-import type { Outcome } from '../contract/queue.js'
 import { DEFAULT_SETTINGS } from '../contract/settings.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
@@ -22,6 +21,8 @@ const STATES = ['ready', 'delayed', 'claimed'] as const
 export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144
+/** The error of a result may quote it. */
+const CONTENT = new Set(['bytes', 'headers', 'progress', 'result', 'resultError'])
 
 type Listed = Pick<StoredMessage, 'bytes' | 'progress'>
 type ReadPage = (driver: QueueDriver, page: Page) => Promise<Paged<Listed>>
@@ -38,21 +39,22 @@ export function deadLetters(context: Context, { limit }: { limit?: number }) {
 }
 
 async function list({ open, exchange }: Context, reads: readonly ReadPage[], limit = DEFAULT_LIMIT) {
-  const { response } = exchange
+  const { transport, shared } = exchange
   await exchange.hold(PAGE_BYTES, performance.now() + CALL_BOUND_MS)
   let piece: Buffer[] = [Buffer.from('{"messages":[')]
   let [count, size] = [0, 0]
   for await (const message of messagesOf(open, reads, limit)) {
-    const item = showItem(open, message, count++ === 0 ? '' : ',')
+    const shown = shared.hidePayloads ? withoutContent(message) : showItem(open, message)
+    const item = Buffer.from((count++ === 0 ? '' : ',') + stringify(shown))
     piece.push(item)
     size += item.length
     if (size < PIECE_BYTES) continue
-    if (!response.headersSent) response.writeHead(200, { 'content-type': 'application/json' })
+    if (!transport.hasBegun) transport.begin(200, { 'content-type': 'application/json' })
     if (!(await exchange.write(Buffer.concat(piece)))) return undefined
     ;[piece, size] = [[], 0]
   }
   const rest = Buffer.concat([...piece, Buffer.from(']}\n')])
-  if (!response.headersSent) return rest
+  if (!transport.hasBegun) return rest
   await exchange.write(rest)
 }
 
@@ -74,19 +76,30 @@ async function* messagesOf(open: OpenQueue<unknown>, reads: readonly ReadPage[],
   }
 }
 
-function showItem(open: OpenQueue<unknown>, { progress, ...message }: Listed, comma: string): Buffer {
-  return Buffer.from(comma + stringify({ ...showMessage(open, message), progress: progress && storedJson(progress) }))
+function showItem(open: OpenQueue<unknown>, { progress, ...message }: Listed): object {
+  return { ...showMessage(open, message), progress: progress && storedJson(progress) }
+}
+
+/** Leaves out all that `hidePayloads` hides. */
+function withoutContent(value: object): object {
+  return Object.fromEntries(Object.entries(value).filter(([field]) => !CONTENT.has(field)))
+}
+
+export async function explain({ queue, exchange }: Context, { id }: { id: string }): Promise<object> {
+  const explanation = await queue.explain(id)
+  return exchange.shared.hidePayloads ? withoutContent(explanation) : explanation
 }
 
 const watches = new WeakMap<OpenQueue<unknown>, OutcomeWatch<unknown>>()
 
-export function outcome(
+export async function outcome(
   { open, exchange }: Context,
   { id, timeoutMs = 0 }: { id: string; timeoutMs?: number },
-): Promise<Outcome> {
+): Promise<object> {
   const watch = watches.get(open) ?? new OutcomeWatch(open, showResult)
   watches.set(open, watch)
-  return outcomeOf(watch, id, { timeoutMs, signal: exchange.signal })
+  const found = await outcomeOf(watch, id, { timeoutMs, signal: exchange.signal })
+  return exchange.shared.hidePayloads ? withoutContent(found) : found
 }
 
 function showResult(stored: Uint8Array): ReturnType<typeof decodeResult> {

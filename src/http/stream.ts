@@ -23,7 +23,7 @@ const OPENING_MS = 500
 
 /** Tries to open a queue until the store answers. Meanwhile the stream begins, because an `EventSource` gives up at status 503. */
 export async function openForStream<R>(exchange: Exchange, open: () => Promise<R>): Promise<R> {
-  const { response, signal } = exchange
+  const { transport, signal } = exchange
   const patience = setTimeout(() => {
     if (signal.aborted) return
     exchange.beginEvents()
@@ -35,7 +35,7 @@ export async function openForStream<R>(exchange: Exchange, open: () => Promise<R
         if (!(error instanceof BackendUnavailableError)) throw error
       })
       signal.throwIfAborted()
-      if (opened && response.headersSent) passOn({ type: 'reconnected' }, exchange)
+      if (opened && transport.hasBegun) passOn({ type: 'reconnected' }, exchange)
       if (opened) return opened
       await sleep(OPENING_MS, undefined, { signal })
     }
@@ -75,9 +75,9 @@ async function nextClaim(consumer: Consumer<unknown>): Promise<Claim | undefined
 }
 
 /** Sends the events that a subscriber must know. Returns false for those of which the process must warn too. */
-function passOn(event: SourceEvent, { request, response }: Exchange): boolean {
-  const send = (data: object) => response.write(formatEvent(event.type, data))
-  if (event.type === 'reconnecting') send({ message: describeSafely(event.error, request) })
+function passOn(event: SourceEvent, { transport }: Exchange): boolean {
+  const send = (data: object) => transport.send(formatEvent(event.type, data))
+  if (event.type === 'reconnecting') send({ message: describeSafely(event.error, transport) })
   if (event.type === 'reconnected') send({})
   if (event.type === 'gap') send({ missed: event.missed ?? null })
   return event.type === 'gap'

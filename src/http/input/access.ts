@@ -1,14 +1,41 @@
 /**
  * Reads what a request wants to do, for `authorize`, and answers the questions of browsers.
  */
+import { TrieRouter } from 'hono/router/trie-router'
+import { getPathNoStrict, tryDecodeURIComponent } from 'hono/utils/url'
 import { Refusal } from '../errors.js'
 import type { Exchange } from '../exchange.js'
 
 /** How long a browser may remember the answer to its preflight. */
 const PREFLIGHT_SECONDS = '7200'
 
+/** Returns the function that finds the entry for a URL or a path, and decodes its `:name`. A last slash does not count. */
+export function routerOf<T>(entries: readonly (readonly [path: string, entry: T])[]) {
+  const router = new TrieRouter<T>()
+  for (const [path, entry] of entries) router.add('ALL', path, entry)
+  return (url: string): { readonly found: T | undefined; readonly name: string } => {
+    const [[[found, parameters] = []]] = router.match('ALL', getPathNoStrict({ url } as Request))
+    return { found, name: tryDecodeURIComponent(String(parameters?.['name'] ?? '')) }
+  }
+}
+
+/** HEAD may stand for GET, except where it would consume messages that the server never sends. */
+export function checkMethod(
+  { transport }: Exchange,
+  action: string,
+  { method, consumes }: { readonly method: string; readonly consumes?: boolean },
+): void {
+  if (transport.method === method || (transport.method === 'HEAD' && method === 'GET' && !consumes)) return
+  transport.setHeader('allow', method)
+  throw new Refusal('METHOD', `${action} takes ${method}, not ${transport.method}`)
+}
+
+export function groupOf({ url }: Request): string | undefined {
+  return new URL(url).searchParams.get('group') ?? undefined
+}
+
 /** Makes the request that `authorize` sees: without its body, and with the key of its query as a header. */
-export function requestOf({ url: href, method, headers: given }: Request): Request {
+export function requestOf({ url: href, method, headers: given }: Pick<Request, 'url' | 'method' | 'headers'>): Request {
   const url = new URL(href)
   checkEscapes(url)
   // The error of `Request` would show the password.
@@ -31,17 +58,18 @@ function checkEscapes({ pathname, search }: URL): void {
 }
 
 /** Lets a page of an allowed origin read the response. Returns true if it has answered a preflight, which has no key. */
-export function allowOrigin({ request, response, shared }: Exchange): boolean {
+export function allowOrigin({ transport, shared }: Exchange): boolean {
   const { allowOrigins } = shared.options
-  const { origin, 'access-control-request-headers': headers = '' } = request.headers
+  const { origin, 'access-control-request-headers': headers = '' } = transport.headers
   if (origin === undefined) return false
   if (!allowOrigins.includes(origin) && !allowOrigins.includes('*')) {
-    if (request.method !== 'OPTIONS') return false
+    if (transport.method !== 'OPTIONS') return false
     throw new Refusal('FORBIDDEN', 'the origin of this page is not in allowOrigins')
   }
-  response.setHeader('access-control-allow-origin', origin).setHeader('vary', 'origin')
-  response.setHeader('access-control-expose-headers', 'retry-after')
-  if (request.method !== 'OPTIONS') return false
-  response.writeHead(204, { 'access-control-allow-headers': headers, 'access-control-max-age': PREFLIGHT_SECONDS })
+  transport.setHeader('access-control-allow-origin', origin)
+  transport.setHeader('vary', 'origin')
+  transport.setHeader('access-control-expose-headers', 'retry-after')
+  if (transport.method !== 'OPTIONS') return false
+  transport.begin(204, { 'access-control-allow-headers': headers, 'access-control-max-age': PREFLIGHT_SECONDS })
   return true
 }

@@ -2,42 +2,44 @@
  * Reads a body within its limits, and decodes its text. The content type does not matter, because curl calls each body a form.
  */
 import { isUtf8 } from 'node:buffer'
-import type { IncomingHttpHeaders } from 'node:http'
 import { brotliDecompressSync, unzipSync } from 'node:zlib'
 import { describeValue, LimitError } from '../../contract/errors.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
 import { busyError, Refusal } from '../errors.js'
 import type { Exchange } from '../exchange.js'
+import type { Head } from '../transport/transport.js'
+import { restoreBody } from './taken-body.js'
 
 /** The object of a chunk takes about so much memory, however few bytes it has. */
 const MIN_CHUNK_BYTES = 256
 
 /** Fulfils with the body, decompressed. It counts towards `maxBufferedBytes` until the request has its answer. */
 export async function readBody(exchange: Exchange): Promise<Buffer> {
-  const { request, response, shared } = exchange
+  const { transport, shared } = exchange
   const { maxBodyBytes } = shared.options
-  const announced = Number(request.headers['content-length'] ?? 0)
+  const announced = Number(transport.headers['content-length'] ?? 0)
   if (announced > maxBodyBytes) throw new LimitError('maxBodyBytes', maxBodyBytes, announced)
   if (!shared.incoming.hasRoom(exchange, announced)) throw busyError(shared.incoming.maxBytes)
-  if (request.httpVersion === '1.1' && request.headers.expect) response.writeContinue()
-  const body = decompress(await readChunks(exchange), request.headers, maxBodyBytes)
+  const sent = transport.takenBody ? restoreBody(transport) : await readChunks(exchange)
+  if (sent.length > maxBodyBytes) throw new LimitError('maxBodyBytes', maxBodyBytes, sent.length)
+  const body = decompress(sent, transport.headers, maxBodyBytes)
   if (!shared.incoming.tryHold(exchange, body.length)) throw busyError(shared.incoming.maxBytes)
   return body
 }
 
 /** Counts the bytes as they come, because a chunked body announces no length. */
 async function readChunks(exchange: Exchange): Promise<Buffer> {
-  const { request, response, signal, shared } = exchange
+  const { transport, signal, shared } = exchange
   const { maxBodyBytes, bodyTimeoutMs } = shared.options
   const { promise, resolve, reject } = deferred()
-  const chunks: Buffer[] = []
+  const chunks: Uint8Array[] = []
   let [size, held] = [0, 0]
   const silence = setTimeout(() => {
-    response.setHeader('connection', 'close')
+    transport.setHeader('connection', 'close')
     reject(new Refusal('TIMEOUT', `bodyTimeoutMs is ${bodyTimeoutMs}, and no byte of the body came for so long`))
   }, bodyTimeoutMs)
-  const onData = (chunk: Buffer) => {
+  const onData = (chunk: Uint8Array) => {
     silence.refresh()
     size += chunk.length
     held += Math.max(chunk.length, MIN_CHUNK_BYTES)
@@ -46,19 +48,20 @@ async function readChunks(exchange: Exchange): Promise<Buffer> {
     else reject(busyError(shared.incoming.maxBytes))
   }
   const forget = onAbort(signal, () => reject(signal.reason))
-  request.on('data', onData).on('end', resolve)
+  const broken = () => new Refusal('INVALID_OPTION', 'the body has ended before it was whole')
+  const stopReading = transport.read(onData, (error) => (error ? reject(broken()) : resolve()))
   try {
     await promise
     return Buffer.concat(chunks)
   } finally {
     clearTimeout(silence)
     forget()
-    request.off('data', onData)
+    stopReading()
   }
 }
 
 /** The first bytes decide before the header does: some clients forget it, and some put their charset there. */
-function decompress(body: Buffer, headers: IncomingHttpHeaders, maxOutputLength: number): Buffer {
+function decompress(body: Buffer, headers: Head['headers'], maxOutputLength: number): Buffer {
   const coding = body[0] === 0x1f && body[1] === 0x8b ? 'gzip' : headers['content-encoding']?.toLowerCase()
   if (!coding || coding === 'identity' || (isUtf8(body) && /^\s*({|$)/.test(body.toString()))) return body
   try {

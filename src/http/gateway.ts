@@ -1,0 +1,127 @@
+/**
+ * The work that `serve()` and `dashboard()` share: it gives each request an exchange, runs the actions, and ends all at a close.
+ *
+ * Each request has one signal, so a client that goes away and a server that closes are the same cancel. A request passes its
+ * checks from the cheapest on, and reaches the store last. So a refused request changes nothing.
+ */
+import { EventEmitter } from 'node:events'
+import { abortable } from 'abort-controller-x'
+import { InvalidOptionError } from '../contract/errors.js'
+import { integer, type Rule, type Rules } from '../contract/options.js'
+import { onAbort } from '../engine/async/signals.js'
+import type { Queue } from '../queue.js'
+import { Topic } from '../topic.js'
+import { ACTIONS } from './actions.js'
+import { Budget } from './budget.js'
+import { Refusal } from './errors.js'
+import { type Context, Exchange, type Shared } from './exchange.js'
+import { readArguments } from './input/arguments.js'
+import type { HttpAccess, HttpLimits } from './options.js'
+import { GroupFinder, insideOf } from './queues.js'
+import type { Transport } from './transport/transport.js'
+
+/** Fulfils with the body of the response, unless it has written the response itself. */
+type Work = (exchange: Exchange) => Promise<object | undefined>
+
+/** Finds a queue or a topic in two steps. Only the second may wait for the store, because a stream begins meanwhile. */
+type Find = () => Promise<() => Promise<Queue | Topic>>
+
+const MIB = 1_048_576
+export const DAY_MS = 86_400_000
+
+const origins: Rule = (value, field) => {
+  const isOrigin = (each: string) => each === '*' || (URL.canParse(each) && /^[^A-Z/]+\/\/[^A-Z/]+$/.test(each))
+  if (!Array.isArray(value) || !value.every(isOrigin))
+    throw new InvalidOptionError(field, value, "an array of origins such as 'https://app.example', without a path")
+}
+
+export const LIMIT_RULES = {
+  maxBodyBytes: integer(1),
+  maxBufferedBytes: integer(1),
+  maxWaiters: integer(1),
+  maxQueues: integer(1),
+  bodyTimeoutMs: integer(1, DAY_MS),
+  heartbeatMs: integer(1, 3_600_000),
+  allowOrigins: origins,
+} satisfies Rules<HttpLimits>
+
+function withDefaults(options: HttpLimits): Required<HttpLimits> {
+  const { maxBodyBytes = MIB, maxBufferedBytes = 64 * Math.max(maxBodyBytes, MIB) } = options
+  const { maxWaiters = 1_000, maxQueues = 10_000 } = options
+  const { bodyTimeoutMs = 30_000, heartbeatMs = 15_000, allowOrigins = [] } = options
+  return { maxBodyBytes, maxBufferedBytes, maxWaiters, maxQueues, bodyTimeoutMs, heartbeatMs, allowOrigins }
+}
+
+export class Gateway {
+  readonly shared: Shared
+  readonly groups = new GroupFinder()
+  readonly #answers = new Map<AbortController, Promise<void>>()
+  #waiters = 0
+  #isClosed = false
+
+  constructor(limits: HttpLimits, hidePayloads = false) {
+    const options = withDefaults(limits)
+    const [incoming, outgoing] = [new Budget(options.maxBufferedBytes), new Budget(options.maxBufferedBytes)]
+    this.shared = { options, hidePayloads, incoming, outgoing, settled: new EventEmitter() }
+  }
+
+  /** Answers one request with the result or the error of `work`. Fulfils when the request holds nothing any more. */
+  answer(transport: Transport, work: Work): Promise<void> {
+    const cancel = new AbortController()
+    if (this.#isClosed) cancel.abort()
+    const forget = onAbort(transport.signal, () => cancel.abort())
+    const answer = new Exchange(transport, cancel.signal, this.shared).run(work).finally(() => {
+      forget()
+      this.#answers.delete(cancel)
+    })
+    this.#answers.set(cancel, answer)
+    return answer
+  }
+
+  /** Runs an action that `authorize` has allowed. */
+  async runAction(exchange: Exchange, access: HttpAccess, find: Find): Promise<object | undefined> {
+    const { signal } = exchange
+    const action = ACTIONS[access.action]
+    signal.throwIfAborted()
+    const args = (await readArguments(exchange, access, action)) as never
+    const { maxWaiters } = this.shared.options
+    if (action.waits && this.#waiters >= maxWaiters)
+      throw new Refusal('TOO_MANY_WAITERS', `maxWaiters is ${maxWaiters}, and so many requests wait: try again later`)
+    if (action.waits) this.#waiters += 1
+    try {
+      // Only the preparation may be cut short. An action must take the answer to its claim.
+      const findInStore = await abortable(signal, find())
+      const open = async () => this.#open(await findInStore(), access, args, exchange)
+      const context = await abortable(signal, action.whileOpening?.(exchange, open) ?? open())
+      signal.throwIfAborted()
+      return await action.run(context, args)
+    } finally {
+      if (action.waits) this.#waiters -= 1
+    }
+  }
+
+  /** Ends all requests, and refuses later ones. Fulfils when they have their answers. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    for (const cancel of this.#answers.keys()) cancel.abort()
+    await Promise.allSettled(this.#answers.values())
+  }
+
+  /** Finds the group of a topic, and waits until the store has the queue. */
+  async #open(found: Queue | Topic, { action, group }: HttpAccess, args: never, exchange: Exchange): Promise<Context> {
+    const { consumes = false, check } = ACTIONS[action]
+    exchange.warnings = insideOf(found).warnings
+    const isForGroup = found instanceof Topic && action !== 'push'
+    if (isForGroup === (group === undefined))
+      throw new Refusal(
+        'INVALID_OPTION',
+        `query.group must be ${isForGroup ? 'given for a topic' : 'left out for a queue and for a push'}`,
+      )
+    const queue = group === undefined ? found : await this.groups.find(found as Topic, group, consumes)
+    const open = insideOf(queue)
+    if (!open.isReady) await check?.(open, args)
+    exchange.signal.throwIfAborted()
+    await open.ready()
+    return { queue: queue as Queue, open, exchange }
+  }
+}

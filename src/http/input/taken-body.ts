@@ -1,0 +1,58 @@
+/**
+ * A body that the application's own parser has read before us, as `express.json()` does. It has left a value, and no text.
+ */
+import { asBuffer, Encoded, stringify } from '../../contract/codec.js'
+import { describeValue, PayloadError } from '../../contract/errors.js'
+import { Refusal } from '../errors.js'
+import type { Transport } from '../transport/transport.js'
+
+/** A `number` keeps each literal of so many digits. */
+const EXACT_DIGITS = 15
+const WAY_OUT = 'Mount the dashboard before the body parser'
+
+/** Returns the body, or the nearest text. */
+export function restoreBody({ takenBody, headers }: Transport): Buffer {
+  const value = takenBody?.value
+  if (value instanceof Uint8Array) return asBuffer(value)
+  if (typeof value === 'string') return Buffer.from(value)
+  if (headers['content-length'] === '0') return Buffer.alloc(0)
+  // A parser of forms makes nonsense of JSON, and curl calls each body a form.
+  if (value === undefined || !/json/i.test(headers['content-type'] ?? ''))
+    throw new Refusal('UNSUPPORTED', `the application has read this body, and has not kept it as JSON. ${WAY_OUT}`)
+  return Buffer.from(stringify(value))
+}
+
+/**
+ * Throws if the parser may have rounded a number that we would store.
+ *
+ * Only a literal of more than 15 digits can have been rounded. It had at most the digits that are left, and one more for each
+ * byte by which the body has shrunk.
+ */
+export function refuseRounded(transport: Transport, args: Readonly<Record<string, unknown>>): void {
+  const { takenBody, headers } = transport
+  if (typeof takenBody?.value !== 'object' || takenBody.value instanceof Uint8Array) return
+  const sent = headers['content-encoding'] ? undefined : headers['content-length']
+  const lost = Math.max(0, Number(sent ?? Number.POSITIVE_INFINITY) - restoreBody(transport).length)
+  for (const [field, value] of Object.entries(args)) {
+    if (!(value instanceof Encoded)) continue
+    const doubtful = numbersIn(asBuffer(value.bytes).toString()).find(
+      (number) => digitsOf(number) + lost > EXACT_DIGITS,
+    )
+    const problem = `has the number ${describeValue(doubtful)}, which the application's parser may have rounded`
+    if (doubtful) throw new PayloadError(field, doubtful, `${problem}. ${WAY_OUT}, or send it as a string`)
+  }
+}
+
+function numbersIn(json: string): string[] {
+  return (
+    json
+      .replace(/\\./g, '')
+      .replace(/"[^"]*"/g, '')
+      .match(/\d[\d.e+-]*/g) ?? []
+  )
+}
+
+/** A zero may have been `1e-400`, which is five bytes longer. */
+function digitsOf(number: string): number {
+  return number === '0' ? EXACT_DIGITS - 4 : number.replace(/e.*|\./g, '').replace(/^0+/, '').length
+}

@@ -42,6 +42,13 @@ export function topicOf(queue: string): string | undefined {
   return end === -1 ? queue : queue.slice(0, end)
 }
 
+/** The names that a program gives the topic and the group of a queue. `undefined` for all other queues. */
+export function partsOfTopic(queue: string): { readonly topic: string; readonly group?: string } | undefined {
+  const own = topicOf(queue)
+  if (own === undefined) return undefined
+  return { topic: unescapePart(own.slice(TOPIC.length)), ...(own !== queue && { group: queue.slice(own.length + 1) }) }
+}
+
 export function isTopic(queue: string): boolean {
   return topicOf(queue) === queue
 }

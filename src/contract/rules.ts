@@ -44,7 +44,7 @@ type Options = Required<QueueOptions<unknown>>
 const MIN_LEASE_MS = 50
 const DAY_MS = 86_400_000
 
-const backend: Rule = has('a backend', 'open', 'close')
+export const backend: Rule = has('a backend', 'open', 'close')
 
 const codec: Rule = (value, field) => {
   has('a codec', 'encode', 'decode')(value, field)

@@ -55,7 +55,7 @@ async function isInUse(backend: Backend, name: string): Promise<boolean> {
 }
 
 /** A codec with the name that is stored with the queue, because the queue opens with no other. */
-function anyCodec(name: string): Codec<unknown> {
+export function anyCodec(name: string): Codec<unknown> {
   const encode = (payload: unknown) => {
     throw new PayloadError('payload', payload, `must be encoded already, because this process lacks the codec ${name}`)
   }

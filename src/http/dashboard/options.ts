@@ -1,6 +1,8 @@
 /**
  * The public types of the dashboard. They name no type of hono or of Node, so a program compiles without them.
  */
+import type { Backend } from '../../contract/driver.js'
+import type { HttpAction, HttpLimits } from '../options.js'
 
 /** The actions that only `dashboard()` has. */
 export type OperatingAction =
@@ -30,3 +32,59 @@ export type OperatingAction =
   | 'send'
   | 'schedules'
   | 'run-now'
+
+/** `'page'` stands for the page's files, which hold no data. Later releases may add actions. */
+export type DashboardAction = HttpAction | OperatingAction
+
+/** What a client wants to do. The names are decoded, and the store may not have them. */
+export interface DashboardAccess {
+  /** The method, the URL and the headers, as in `HttpAccess`. It has no body. */
+  readonly request: Request
+  readonly action: DashboardAction
+  /** The action writes to the store: it pushes, claims, settles or steers. */
+  readonly changes: boolean
+  /** The queue or the topic. It is `news` for `/queues/news/…?group=mail` and for `/queues/%40topic%2Fnews%2Fmail/…` alike. */
+  readonly queue: string | undefined
+  /** The group of a topic, from the path or from the query. */
+  readonly group: string | undefined
+  readonly workflow: string | undefined
+  /** The name of the `Schedules` of `run-now`. */
+  readonly schedules: string | undefined
+}
+
+export interface DashboardOptions extends HttpLimits {
+  /** The store to show. The dashboard never closes it. */
+  readonly backend: Backend
+  /** Runs for each request, before its body is read. Any answer but `true` refuses it with status 403. If it throws, the status is 500. */
+  readonly authorize: (access: DashboardAccess) => boolean | PromiseLike<boolean>
+  /**
+   * The path of the page, such as `'/ops'`. Default: the root. Leave it out where the framework takes the path off, as
+   * `app.use` of Express and `app.mount` of Hono do.
+   */
+  readonly basePath?: string
+  /** Refuses each action that `changes`, with status 403. Default false. */
+  readonly readOnly?: boolean
+  /** No payload, header, progress or result leaves by any route, so `receive` and `stream` get status 403. Default false. */
+  readonly hidePayloads?: boolean
+  /**
+   * The names that the `Host` header may have besides `localhost` and IP addresses: `'ops.example.com'`, `'*.example.com'`,
+   * or `'*'` for all. Otherwise any site could point a name of its own at this server, and read it through a visitor's browser.
+   */
+  readonly allowHosts?: readonly string[]
+  /** How many queues and topics stay open. One more closes the one that was unused for longest, or gets status 429 if all are in use. Default 10 000. */
+  readonly maxQueues?: number
+}
+
+/** Each function works without its object: `export const GET = ops.fetch`. */
+export interface Dashboard extends AsyncDisposable {
+  /** The handler for Hono, Next.js and all others that speak `Request` and `Response`. Never rejects. */
+  readonly fetch: (request: Request, environment?: unknown) => Promise<Response>
+  /** The listener for `node:http`, Express and Fastify. It takes an `IncomingMessage` and a `ServerResponse`. Never rejects. */
+  readonly listener: (request: object, response: object) => Promise<void>
+  /**
+   * Ends all waiters and streams, and closes the queues that the dashboard has opened. Later requests get status 503.
+   *
+   * Fulfils when each message that had not yet left for a client is released. Never rejects. A second call is harmless.
+   */
+  readonly close: () => Promise<void>
+}

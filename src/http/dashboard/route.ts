@@ -5,7 +5,7 @@
 import type { Backend } from '../../contract/driver.js'
 import type { Queue } from '../../queue.js'
 import type { Signature } from '../input/arguments.js'
-import type { Overview, QueueHistory } from './answers.js'
+import type { Monitor } from './monitor/monitor.js'
 import type { OperatingAction } from './options.js'
 
 export interface Route extends Signature {
@@ -23,11 +23,7 @@ export interface Route extends Signature {
 
 export interface RouteContext {
   readonly backend: Backend
-  readonly monitor: {
-    overview(): Promise<Overview>
-    history(queue: string): Promise<QueueHistory>
-    invalidate(queue: string): void
-  }
+  readonly monitor: Pick<Monitor, 'overview' | 'history' | 'invalidate'>
   /**
    * The decoded `:name`, or `''` if the path has none. Below `/queues` it is the name in the store, such as `orders` or
    * `@topic/news/mail`, and never that of the records of a workflow or of schedules. The store may not have it.

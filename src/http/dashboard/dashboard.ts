@@ -1,0 +1,71 @@
+/**
+ * `dashboard()`: all queues of a store over HTTP, with the routes that steer them, the metrics and the page.
+ *
+ *   options.ts       what the application decides
+ *   dashboard.ts     checks the options, and hands out the two handlers
+ *   dispatcher.ts    leads a request past the guards and `authorize` to its route
+ *   mount-path.ts    finds the path below the dashboard
+ *   guards.ts        keeps other sites out
+ *   store-queues.ts  opens the queues that requests name
+ *   route.ts         the type of a route, and answers.ts those of its answers
+ *   routes/          the routes that show and steer
+ *   monitor/         samples the store for the overview and the metrics
+ *   page-files.ts    the page
+ *   documents.ts     compresses an answer, and tags it
+ */
+import { boolean, callable, checkOptions, type Rules, record } from '../../contract/options.js'
+import * as rules from '../../contract/rules.js'
+import { LIMIT_RULES } from '../gateway.js'
+import { FetchTransport } from '../transport/fetch.js'
+import { listenerOf } from '../transport/node.js'
+import { Dispatcher } from './dispatcher.js'
+import { hostsRule } from './guards.js'
+import { basePathRule } from './mount-path.js'
+import type { Dashboard, DashboardOptions } from './options.js'
+
+const RULES = {
+  backend: rules.backend,
+  authorize: callable,
+  basePath: basePathRule,
+  readOnly: boolean,
+  hidePayloads: boolean,
+  allowHosts: hostsRule,
+  ...LIMIT_RULES,
+} satisfies Rules<DashboardOptions>
+
+/**
+ * Makes the handlers that show and steer all queues of a store: the page, `/metrics`, and the HTTP API. It does no I/O before
+ * the first request that `authorize` allows.
+ *
+ * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not have.
+ * No other route does.
+ *
+ * @example
+ * ```ts
+ * const ops = dashboard({ backend, authorize: ({ request, changes }) => isStaff(request) && (!changes || isAdmin(request)) })
+ * app.use('/ops', ops.listener) // Express
+ * app.mount('/ops', ops.fetch) // Hono
+ * ```
+ */
+export function dashboard(options: DashboardOptions): Dashboard {
+  record(options, 'dashboard')
+  checkOptions(options, 'dashboard', RULES)
+  for (const required of ['backend', 'authorize'] as const) RULES[required](options[required], `dashboard.${required}`)
+  const dispatcher = new Dispatcher({ ...options })
+  const close = () => dispatcher.close()
+  const listener = listenerOf((request, transport) =>
+    dispatcher.answer(request, transport, transport.request.originalUrl),
+  )
+  return {
+    async fetch(request, environment) {
+      const transport = new FetchTransport(request)
+      // On Node, Hono passes the request of the server along, which has the whole path.
+      const original = (environment as { incoming?: { url?: string } } | undefined)?.incoming?.url
+      void dispatcher.answer(request, transport, original)
+      return transport.response
+    },
+    listener: listener as Dashboard['listener'],
+    close,
+    [Symbol.asyncDispose]: close,
+  }
+}

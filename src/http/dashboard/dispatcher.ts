@@ -1,0 +1,181 @@
+/**
+ * Leads a request to its route. The order is: host, path, method, site, `authorize`, mode, arguments, store. So a refused
+ * request costs the store nothing, and learns nothing about it.
+ */
+import { abortable } from 'abort-controller-x'
+import { describeValue } from '../../contract/errors.js'
+import { name as nameRule } from '../../contract/options.js'
+import { Queue } from '../../queue.js'
+import { ACTIONS } from '../actions.js'
+import { Refusal } from '../errors.js'
+import { type Exchange, formatJson } from '../exchange.js'
+import { Gateway } from '../gateway.js'
+import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from '../input/access.js'
+import { readArguments } from '../input/arguments.js'
+import type { HttpAction } from '../options.js'
+import { insideOf } from '../queues.js'
+import type { Transport } from '../transport/transport.js'
+import { beginDocument } from './documents.js'
+import { checkHost, checkSite, securityHeaders } from './guards.js'
+import { metricsOf } from './monitor/metrics.js'
+import { Monitor } from './monitor/monitor.js'
+import { type Place, placeOf, withLinksFrom } from './mount-path.js'
+import type { DashboardAccess, DashboardAction, DashboardOptions } from './options.js'
+import { pageFiles } from './page-files.js'
+import type { Route } from './route.js'
+import { ROUTES } from './routes/table.js'
+import { StoreQueues, type Target, targetOf } from './store-queues.js'
+
+interface Endpoint {
+  readonly path: string
+  readonly action: DashboardAction
+  readonly method: 'GET' | 'POST'
+  readonly changes: boolean
+  readonly consumes?: boolean
+  readonly answer: (call: Call) => Promise<object | undefined>
+}
+
+/** A request that has passed all guards. */
+interface Call {
+  readonly exchange: Exchange
+  readonly access: DashboardAccess
+  readonly place: Place
+  /** The `:name` of the path, and below `/queues` what it stands for. */
+  readonly name: string
+  readonly target: Target | undefined
+}
+
+const READ = { method: 'GET', changes: false } as const
+
+export class Dispatcher {
+  readonly #gateway: Gateway
+  readonly #queues: StoreQueues
+  readonly #monitor: Monitor
+  readonly #headers = securityHeaders()
+  readonly #route = routerOf(this.#endpoints().map((endpoint) => [endpoint.path, endpoint]))
+  #closed: Promise<void> | undefined
+
+  constructor(readonly options: DashboardOptions) {
+    this.#gateway = new Gateway(options, options.hidePayloads)
+    this.#queues = new StoreQueues({ ...options, ...this.#gateway.shared.options })
+    this.#monitor = new Monitor(options.backend)
+  }
+
+  /** `original` is the path before a framework has shortened it. Never rejects. */
+  async answer(request: Request, transport: Transport, original: string | undefined): Promise<void> {
+    for (const [name, value] of await this.#headers) transport.setHeader(name, value)
+    await this.#gateway.answer(transport, async (exchange) => {
+      const { allowHosts = [], basePath = '' } = this.options
+      checkHost(transport, allowHosts)
+      if (allowOrigin(exchange)) return undefined
+      return this.#dispatch(request, placeOf(request.url, original, basePath), exchange)
+    })
+  }
+
+  close(): Promise<void> {
+    this.#closed ??= this.#gateway.close().then(async () => {
+      await Promise.allSettled([this.#monitor.close(), this.#queues.close()])
+    })
+    return this.#closed
+  }
+
+  #endpoints(): Endpoint[] {
+    const actions = Object.entries(ACTIONS).map(([key, { method, consumes = false }]): Endpoint => {
+      const action = key as HttpAction
+      const answer = (call: Call) => this.#runAction(action, call)
+      return {
+        path: `/queues/:name/${action}`,
+        action,
+        method,
+        consumes,
+        changes: consumes || method === 'POST',
+        answer,
+      }
+    })
+    return [
+      ...actions,
+      ...ROUTES.map((route) => ({ ...route, answer: (call: Call) => this.#runRoute(route, call) })),
+      { ...READ, path: '/metrics', action: 'metrics', answer: (call) => this.#sendMetrics(call) },
+      { ...READ, path: '/', action: 'page', answer: sendFile },
+      { ...READ, path: '/:name{[a-z-]+\\.[a-z]+}', action: 'page', answer: sendFile },
+    ]
+  }
+
+  async #dispatch({ method, headers }: Request, place: Place, exchange: Exchange): Promise<object | undefined> {
+    const { found: endpoint, name } = this.#route(place.path)
+    if (!endpoint) throw unknownPath()
+    const { action, changes, path } = endpoint
+    checkMethod(exchange, action, endpoint)
+    if (changes) checkSite(exchange.transport, exchange.shared.options.allowOrigins)
+    const request = requestOf({ url: place.url, method, headers })
+    const nameBelow = (prefix: string) => (path.startsWith(`${prefix}/:name`) ? name : undefined)
+    const target = nameBelow('/queues') === undefined ? undefined : targetOf(name, groupOf(request))
+    const [workflow, schedules] = [nameBelow('/workflows'), nameBelow('/schedules')]
+    if (!target && name !== '') nameRule(name, 'the name in the path')
+    const access = { request, action, changes, queue: target?.queue, group: target?.group, workflow, schedules }
+    await this.#admit(access, endpoint, exchange)
+    if (action !== 'page') this.#queues.stayConnected()
+    return endpoint.answer({ exchange, access, place, name: target?.name ?? name, target })
+  }
+
+  async #admit(access: DashboardAccess, { action, changes, consumes }: Endpoint, { signal }: Exchange): Promise<void> {
+    const { authorize, readOnly, hidePayloads } = this.options
+    const where = access.queue === undefined ? '' : ` on queue ${describeValue(access.queue)}`
+    if ((await abortable(signal, Promise.resolve(authorize({ ...access })))) !== true)
+      throw new Refusal('FORBIDDEN', `you may not use ${action}${where}`)
+    signal.throwIfAborted()
+    if (readOnly && changes) throw new Refusal('FORBIDDEN', `this server is read-only, and ${action} changes the store`)
+    if (hidePayloads && consumes)
+      throw new Refusal('FORBIDDEN', `this server hides payloads, and ${action} would show one`)
+  }
+
+  #runAction(action: HttpAction, { exchange, access, target }: Call): Promise<object | undefined> {
+    const { queue, group } = target as Target
+    const find = () => this.#queues.find(target as Target, action, exchange)
+    return this.#gateway.runAction(exchange, { request: access.request, action, queue, group }, async () => find)
+  }
+
+  async #runRoute(route: Route, call: Call): Promise<object | undefined> {
+    const { exchange, access, name } = call
+    const { signal } = exchange
+    const { backend, readOnly = false, hidePayloads = false } = this.options
+    const args = (await readArguments(exchange, access, route)) as never
+    const queue = () => abortable(signal, this.#openQueue(call))
+    const running = route.run({ backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue }, args)
+    // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
+    const invalidate = () => call.target && this.#monitor.invalidate(name)
+    const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
+    return beginDocument(exchange, 'application/json', formatJson(body))
+  }
+
+  async #openQueue({ exchange, access, target }: Call): Promise<Queue> {
+    const { group } = access
+    const found = await this.#queues.find(target as Target, access.action, exchange)
+    if (found instanceof Queue !== (group === undefined)) {
+      const is = found instanceof Queue ? 'a queue, and has no groups' : 'a topic. Name one of its groups'
+      throw new Refusal('NOT_FOUND', `${describeValue(found.name)} is ${is}`)
+    }
+    const queue = found instanceof Queue ? found : await this.#gateway.groups.find(found, group as string, false)
+    await insideOf(queue).ready()
+    return queue
+  }
+
+  async #sendMetrics({ exchange }: Call): Promise<object | undefined> {
+    const { contentType, text } = await abortable(exchange.signal, metricsOf(this.#monitor))
+    return beginDocument(exchange, contentType, Buffer.from(text))
+  }
+}
+
+async function sendFile({ exchange, place, name }: Call): Promise<object | undefined> {
+  const file = (await pageFiles())[`/${name}`]
+  if (!file) throw unknownPath()
+  // The browser keeps the file, and asks each time whether its tag still holds. No shared cache may skip `authorize`.
+  exchange.transport.setHeader('cache-control', 'private, no-cache')
+  const body = name === '' ? withLinksFrom(place, file.body) : file.body
+  return beginDocument(exchange, file.contentType, Buffer.from(body))
+}
+
+function unknownPath(): Refusal {
+  const hint = 'openapi.json lists the routes. If the dashboard is mounted under a path, it may need basePath'
+  return new Refusal('NOT_FOUND', `the dashboard has no such route: ${hint}`)
+}

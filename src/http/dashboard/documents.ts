@@ -1,0 +1,29 @@
+/**
+ * Answers with a whole document: compressed if it is large, and not at all if the client has it.
+ *
+ * Hono's middleware for this works on a `Response`, so its bytes would pass outside of `maxBufferedBytes`.
+ */
+import { createHash } from 'node:crypto'
+import { promisify } from 'node:util'
+import { gzip } from 'node:zlib'
+import type { Exchange } from '../exchange.js'
+
+/** A smaller body fits into one packet. */
+const MIN_COMPRESSED_BYTES = 1_400
+
+/** Writes the head, and fulfils with the body. */
+export async function beginDocument(exchange: Exchange, type: string, bytes: Buffer): Promise<Buffer | undefined> {
+  const { transport } = exchange
+  const { 'if-none-match': known, 'accept-encoding': codings = '' } = transport.headers
+  if (transport.method === 'POST') return exchange.begin(200, bytes, { 'content-type': type })
+  const tag = `"${createHash('sha256').update(bytes).digest('base64url')}"`
+  const headers = { etag: `W/${tag}`, vary: 'accept-encoding, origin' }
+  if (known?.includes(tag)) {
+    transport.begin(304, headers)
+    return undefined
+  }
+  if (bytes.length < MIN_COMPRESSED_BYTES || !/\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(codings))
+    return exchange.begin(200, bytes, { ...headers, 'content-type': type })
+  const compressed = await promisify(gzip)(bytes)
+  return exchange.begin(200, compressed, { ...headers, 'content-type': type, 'content-encoding': 'gzip' })
+}

@@ -1,0 +1,152 @@
+/**
+ * Opens the queues and topics of a store by their names, whatever their codecs. Clients choose the names, so the number of
+ * open objects has a bound.
+ *
+ * Only `push`, `receive` and `stream` create a queue, because a producer or a worker may be the first to start.
+ */
+import { json } from '../../contract/codec.js'
+import type { Backend, QueueDriver } from '../../contract/driver.js'
+import { ClosedError, describeValue } from '../../contract/errors.js'
+import { holdsRecords, isTopic, partsOfTopic, topicOf, topicQueue } from '../../contract/names.js'
+import { name as nameRule } from '../../contract/options.js'
+import { anyCodec, exists, onDriver } from '../../diagnosis/open.js'
+import { Queue } from '../../queue.js'
+import { Topic } from '../../topic.js'
+import { MAX_LEASE_MS } from '../actions.js'
+import { Refusal } from '../errors.js'
+import type { Exchange } from '../exchange.js'
+import { insideOf } from '../queues.js'
+import type { DashboardAction, DashboardOptions } from './options.js'
+
+/** A queue, a topic or a group in one spelling, however the request names it. */
+export interface Target {
+  readonly queue: string
+  readonly group: string | undefined
+  /** The name in the store. A plain name without a group may still turn out to be a topic. */
+  readonly name: string
+  /** The path has no name of the store, so it fits a queue and a topic. */
+  readonly isPlain: boolean
+}
+
+interface Entry {
+  readonly opened: Queue | Topic
+  users: number
+  /** A client may hold a claim until this instant of `performance.now()`. On etcd it would end when its queue closes. */
+  keptUntil: number
+  /** The store had no queue of the topic's plain name. On Redis a search for a missing name walks all keys. */
+  hasPlainName?: true
+}
+
+export function targetOf(given: string, inQuery: string | undefined): Target {
+  nameRule(given, 'queue name')
+  if (holdsRecords(given))
+    throw new Refusal('FORBIDDEN', `${describeValue(given)} is no queue. The routes of workflows and schedules show it`)
+  const parts = partsOfTopic(given)
+  if (parts?.group !== undefined && inQuery !== undefined)
+    throw new Refusal('INVALID_OPTION', 'query.group must be left out, because the path names a group')
+  const [queue, group] = [parts?.topic ?? given, parts?.group ?? inQuery]
+  if (parts) nameRule(queue, 'topic name')
+  if (parts?.group !== undefined) nameRule(group, 'group name')
+  const own = parts || group !== undefined ? topicQueue(queue) : queue
+  return { queue, group, name: group === undefined ? own : `${own}/${group}`, isPlain: !parts }
+}
+
+/** A plain name means the queue, and with a group the topic. If the store has only the other, it means that. */
+function namesOf({ queue, name, isPlain }: Target): [meant: string] | [meant: string, other: string] {
+  const topic = topicQueue(queue)
+  if (!isPlain) return [topic]
+  return name === queue ? [queue, topic] : [topic, queue]
+}
+
+/** A store lists the groups of a topic, and not the topic. On SQLite only that list leaves an old file as it is. */
+async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
+  if (backend.name === 'sqlite') return (await backend.queues()).some((queue) => topicOf(queue) === topic)
+  return (await onDriver(backend, topic, async (driver) => (await driver.groups?.()) ?? [])).length > 0
+}
+
+export class StoreQueues {
+  /** By their names in the store, the one that was unused for longest first. */
+  readonly #entries = new Map<string, Entry>()
+  readonly #closing = new Set<Promise<unknown>>()
+  #connection: QueueDriver | undefined
+  #isClosed = false
+
+  constructor(readonly options: Pick<DashboardOptions, 'backend'> & { readonly maxQueues: number }) {}
+
+  /** A backend disconnects when its last driver closes, so each request would connect anew. */
+  stayConnected(): void {
+    this.#connection ??= this.options.backend.open('', { close: async () => this.#connection?.close() })
+  }
+
+  /** Fulfils with the queue or the topic, which stays open until the request has its answer. */
+  async find(target: Target, action: DashboardAction, exchange: Exchange): Promise<Queue | Topic> {
+    const consumes = action === 'receive' || action === 'stream'
+    const creates = consumes || action === 'push'
+    const kept = this.#findOpen(target, action === 'push', creates)
+    const { name, codec } = kept === undefined ? await this.#findStored(target, creates) : { name: kept, codec: '' }
+    const entry = this.#entries.get(name) ?? this.#open(name, codec)
+    if (entry.opened instanceof Topic && target.name === target.queue) entry.hasPlainName = true
+    this.#entries.delete(name)
+    this.#entries.set(name, entry)
+    entry.users += 1
+    void exchange.finished.then(() => {
+      entry.users -= 1
+      if (consumes || action === 'extend') entry.keptUntil = performance.now() + MAX_LEASE_MS
+      // The request was refused. Another process may still create the queue with another codec.
+      if (entry.users === 0 && !insideOf(entry.opened).isReady) this.#forget(name, entry)
+    })
+    return entry.opened
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    for (const [name, entry] of this.#entries) this.#forget(name, entry)
+    await Promise.allSettled([...this.#closing, this.#connection?.close()])
+  }
+
+  #findOpen(target: Target, isPush: boolean, creates: boolean): string | undefined {
+    const [meant, other] = namesOf(target)
+    const entry = this.#entries.get(meant)
+    const open = entry && insideOf(entry.opened)
+    // The store may have deleted an ephemeral queue, and its object would create it again.
+    if (open?.isReady && (creates || !open.settings?.ephemeral)) return meant
+    return isPush && other && this.#entries.get(other)?.hasPlainName ? other : undefined
+  }
+
+  async #findStored(target: Target, creates: boolean): Promise<{ name: string; codec: string }> {
+    const { backend } = this.options
+    const withCodec = async (name: string) => {
+      return { name, codec: (await onDriver(backend, name, (driver) => driver.settings({}))).codec }
+    }
+    const names = namesOf(target)
+    for (const name of names) if (await (isTopic(name) ? hasGroups : exists)(backend, name)) return withCodec(name)
+    // A topic without groups may have a codec. On SQLite that read would keep the name of a queue whose push is then refused.
+    if (creates) return isTopic(names[0]) ? withCodec(names[0]) : { name: names[0], codec: 'json' }
+    const kind = target.name === target.queue ? 'queue' : 'topic'
+    throw new Refusal('NOT_FOUND', `the store has no ${kind} ${describeValue(target.queue)}`)
+  }
+
+  #open(name: string, codec: string): Entry {
+    if (this.#isClosed) throw new ClosedError('the dashboard')
+    this.#makeRoom()
+    const options = { backend: this.options.backend, codec: codec === 'json' ? json() : anyCodec(codec) }
+    const topic = partsOfTopic(name)?.topic
+    const opened = topic === undefined ? new Queue(name, options) : new Topic(topic, options)
+    return { opened, users: 0, keptUntil: 0 }
+  }
+
+  #makeRoom(): void {
+    const { maxQueues } = this.options
+    if (this.#entries.size < maxQueues) return
+    const now = performance.now()
+    for (const [name, entry] of this.#entries)
+      if (entry.users === 0 && entry.keptUntil <= now) return this.#forget(name, entry)
+    throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and so many queues are in use`)
+  }
+
+  #forget(name: string, entry: Entry): void {
+    if (this.#entries.get(name) === entry) this.#entries.delete(name)
+    const closing: Promise<unknown> = entry.opened.close().finally(() => this.#closing.delete(closing))
+    this.#closing.add(closing)
+  }
+}

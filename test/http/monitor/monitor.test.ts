@@ -162,6 +162,26 @@ describe('the load on the store', () => {
     expect(await work(1)).not.toContain('stuck')
   })
 
+  it('answers with the counts of all queues when their details take long, and goes on in the next rounds', async () => {
+    const { monitor, make, backend, pass, awaiting } = watchMemory()
+    for (let index = 0; index < 170; index += 1) await (await make(`q${index}`)).driver.pause()
+    const countAfterSlowRound = async (read: () => Promise<unknown>) => {
+      const settings = backend.inject({ verb: 'settings', kind: 'hold-reply', times: 50 })
+      const round = read()
+      await settings.reached
+      pass(300)
+      settings.release()
+      await awaiting(round)
+      const { queues } = await monitor.overview()
+      pass(2_000)
+      expect(queues.filter((queue) => 'stats' in queue && queue.stats.paused)).toHaveLength(170)
+      return queues.filter((queue) => 'stats' in queue && queue.isDiagnosed && queue.findings.length === 1).length
+    }
+    expect(await countAfterSlowRound(() => monitor.overview())).toBe(50)
+    expect(await countAfterSlowRound(() => monitor.overview())).toBe(100)
+    expect(await countAfterSlowRound(() => monitor.scrape())).toBe(170)
+  })
+
   it('shows a new dead letter in the next round', async () => {
     const { make, codesOf, pass } = watchMemory()
     const worker = await make('q')

@@ -63,7 +63,7 @@ function record(metrics: Metrics, { queues, workflows, ephemeralTotals }: Scrape
 
 /** Records the queues that share one label. */
 function recordQueues(metrics: Metrics, queue: string, members: Scrape['queues']): void {
-  const readings = members.flatMap(({ reading }) => reading ?? [])
+  const readings = members.flatMap(({ reading, isEphemeral }) => (reading ? { ...reading, isEphemeral } : []))
   metrics.up.set({ queue }, readings.length === members.length ? 1 : 0)
   if (readings.length === 0) return
   const maxOf = (of: (stats: QueueStats) => number) => readings.reduce((max, { stats }) => Math.max(max, of(stats)), 0)

@@ -20,7 +20,7 @@ import { type Clock, clockOf } from '../../../engine/async/clock.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
 import { contentOf } from '../routes/show.js'
-import { Sampler } from './sampler.js'
+import { Sampler, type Scope } from './sampler.js'
 import type { Totals } from './totals.js'
 import type { Reading, WatchedQueue } from './watched-queue.js'
 
@@ -69,30 +69,30 @@ export class Monitor {
   async history(name: string): Promise<QueueHistory> {
     await this.#updating
     const known = this.#sampler.queues.get(name)
-    const detailsMs = this.#sampler.now() - (known?.reading?.detailed.at ?? -Infinity)
+    const detailsMs = this.#sampler.now() - (known?.checked?.at ?? -Infinity)
     if (!known?.error && detailsMs >= VIEWED_DETAILS_MS) this.invalidate(name)
     await this.#refresh()
     const queue = this.#sampler.queues.get(name)
     if (queue?.error) throw queue.error
-    if (!queue?.reading) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
-    const { at, stats, findings, isDiagnosed, details } = queue.reading
+    if (!queue?.reading || !queue.checked) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
+    const { details } = queue.checked
     const claims = details.claims.map(({ quietSince: _, progress, ...claim }) => ({
       ...claim,
       ...(progress && { progress: contentOf(progress, true) }),
     }))
-    return { at, stats, findings, isDiagnosed, settings: details.settings, series: queue.history.series(), claims }
+    return { ...queue.reading, settings: details.settings, series: queue.history.series(), claims }
   }
 
   /** Waits for a second round if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */
   async scrape(): Promise<Scrape> {
-    await this.#refresh()
+    await this.#refresh(true)
     if (this.#queues.some(({ reading, error }) => !error && !reading?.isDiagnosed)) {
       // A timer may fire a little early.
       await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
-      await this.#refresh()
+      await this.#refresh(true)
     }
-    const queues = this.#queues.map(({ name, reading, error }) => {
-      return { name, isEphemeral: reading?.isEphemeral ?? false, ...(reading && !error && { reading }) }
+    const queues = this.#queues.map(({ name, isEphemeral, reading, error }) => {
+      return { name, isEphemeral, ...(reading && !error && { reading }) }
     })
     return { queues, workflows: this.#workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
   }
@@ -112,28 +112,31 @@ export class Monitor {
 
   /** A name from the end of a round has its first sample in the next. */
   get #queues(): WatchedQueue[] {
-    return [...this.#sampler.queues.values()].filter(({ reading, error }) => reading ?? error)
+    return [...this.#sampler.queues.values()].filter(({ isNew }) => !isNew)
   }
 
   get #workflows(): WorkflowSummary[] {
     return [...this.#sampler.workflows.values()].flatMap(({ summary }) => summary ?? [])
   }
 
-  async #refresh(): Promise<void> {
-    // A running update may have begun before the last change.
-    await this.#updating
+  async #refresh(isThorough = false): Promise<void> {
+    // A running update may have begun before the last change, or may leave details out.
+    while (this.#updating !== undefined) await this.#updating
     if (this.#isClosed) throw new ClosedError('the dashboard')
-    const isDue = this.#clock.now() >= this.#dueAt
-    if (isDue || (this.#changed.size > 0 && !this.#outage)) this.#updating ??= this.#update(isDue)
-    await this.#updating
+    const isWhole = this.#clock.now() >= this.#dueAt
+    const hasWork = this.#changed.size > 0 || (isThorough && this.#queues.some(({ needsDetails }) => needsDetails))
+    if (isWhole || (hasWork && !this.#outage)) {
+      this.#updating = this.#update({ changed: this.#changed, isWhole, isThorough })
+      await this.#updating
+    }
     if (this.#outage) throw this.#outage
   }
 
-  async #update(isWhole: boolean): Promise<void> {
-    const changed = this.#changed
+  async #update(scope: Scope): Promise<void> {
+    const { isWhole } = scope
     this.#changed = new Set()
     if (isWhole) this.#sampledAt = this.#sampler.now()
-    this.#outage = await this.#sampler.update(changed, isWhole).then(
+    this.#outage = await this.#sampler.update(scope).then(
       () => undefined,
       (error: Error) => error,
     )

@@ -1,12 +1,15 @@
 /**
  * Reads a whole store: which queues and workflows it has, and how each of them does.
+ *
+ * The counts of all queues come first. The details follow while there is time, and the next rounds go on with the rest. So
+ * a thousand troubled queues do not hold up the answer.
  */
 import type { Backend, QueueDriver } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
 import { holdsRecords, WORKFLOW } from '../../../contract/names.js'
 import type { Clock } from '../../../engine/async/clock.js'
 import { QueueList } from './queue-list.js'
-import { addGrowth, hasRestarted, NO_TOTALS, type Totals } from './totals.js'
+import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
 import { Watchdog } from './watchdog.js'
 import { type Round, WatchedQueue } from './watched-queue.js'
 import { WatchedWorkflow } from './watched-workflow.js'
@@ -14,6 +17,18 @@ import { WatchedWorkflow } from './watched-workflow.js'
 /** The requests of workers wait behind those of the monitor. */
 const READS_AT_ONCE = 50
 const CATCH_UP_MS = 1_000
+/** After this time, and after the first `READS_AT_ONCE` queues, a round begins to read no more details. */
+const DETAILS_BUDGET_MS = 250
+
+/** What an update reads besides the list. */
+export interface Scope {
+  /** The counts and the details of these names. */
+  readonly changed: ReadonlySet<string>
+  /** The counts of all queues, and the details that they need, within the budget. */
+  readonly isWhole: boolean
+  /** All details that are needed, however long that takes. */
+  readonly isThorough: boolean
+}
 
 export class Sampler {
   /** Sorted by name. */
@@ -37,16 +52,16 @@ export class Sampler {
   /** Epoch milliseconds. The monotonic clock would lag behind the store's instants after a sleep of the host. */
   readonly now = (): number => Math.round(this.#backend.scheduler?.now() ?? Date.now())
 
-  /** Reads the `changed` and the new names with their details, and with `isWhole` all others. Rejects if the store is down. */
-  async update(changed: ReadonlySet<string>, isWhole: boolean): Promise<void> {
+  /** Rejects if the store is down. */
+  async update(scope: Scope): Promise<void> {
     this.#connection ??= this.#backend.open('', { close: () => this.close() })
     const watchdog = new Watchdog(this.#clock)
     try {
-      const hasUnknown = [...changed].some((name) => !this.queues.has(name) && !this.workflows.has(name))
+      const hasUnknown = [...scope.changed].some((name) => !this.queues.has(name) && !this.workflows.has(name))
       // Without a queue, only the list shows whether the store is up.
       if (hasUnknown || this.queues.size === 0) this.#list.expire()
       this.#follow(await this.#list.read(watchdog))
-      await this.#read({ watchdog, now: this.now, catchUpUntil: this.now() + CATCH_UP_MS }, changed, isWhole)
+      await this.#read({ watchdog, now: this.now, catchUpUntil: this.now() + CATCH_UP_MS }, scope)
       this.#hasSampled = true
     } catch (error) {
       this.#list.expire()
@@ -61,32 +76,46 @@ export class Sampler {
     await Promise.all([...this.queues.values(), this.#connection].map(async (each) => each?.close()))
   }
 
-  async #read(round: Round, changed: ReadonlySet<string>, isWhole: boolean): Promise<void> {
-    const queues = [...this.queues.values()].filter(({ name, reading }) => isWhole || changed.has(name) || !reading)
+  async #read(round: Round, scope: Scope): Promise<void> {
+    const queues = [...this.queues.values()]
+    const due = queues.filter(({ name, isNew }) => scope.isWhole || scope.changed.has(name) || isNew)
     let hasLostQueue = false
-    await forEach(queues, async (queue) => {
-      if (await this.#sample(queue, round, changed.has(queue.name))) hasLostQueue = true
+    await forEach(due, async (queue) => {
+      if (await queue.sample(round)) hasLostQueue = true
     })
-    const errors = [...this.queues.values()].map(({ error }) => error)
-    const isAllFailed = errors.length > 0 && errors.every((error) => error !== undefined)
-    const outage = errors.find((error) => error instanceof BackendUnavailableError)
+    await this.#check(scope.isThorough ? queues : due, round, scope)
+    const isAllFailed = queues.length > 0 && queues.every(({ error }) => error)
+    const outage = queues.find(({ error }) => error instanceof BackendUnavailableError)?.error
     if (isAllFailed && outage) throw outage
-    await forEach([...this.workflows.values()], (workflow) => workflow.update(round, changed.has(workflow.name)))
+    this.#countEphemeral()
+    await forEach([...this.workflows.values()], (workflow) => workflow.update(round, scope.changed.has(workflow.name)))
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
     this.#list.expire()
     this.#follow(await this.#list.read(round.watchdog))
   }
 
-  /** Fulfils with true if the totals of the queue have begun again. */
-  async #sample(queue: WatchedQueue, round: Round, isChanged: boolean): Promise<boolean> {
-    const before = queue.reading?.stats ?? NO_TOTALS
-    await queue.update(round, isChanged)
-    if (!queue.reading) return false
-    const { stats, isEphemeral } = queue.reading
-    // The totals of the first round do not count. Otherwise they would look like a burst after each start of the server.
-    if (isEphemeral && this.#hasSampled) this.ephemeralTotals = addGrowth(this.ephemeralTotals, before, stats)
-    return hasRestarted(before, stats)
+  /** Reads the details of the changed queues, and then the oldest of the others. */
+  async #check(queues: readonly WatchedQueue[], round: Round, { changed, isThorough }: Scope): Promise<void> {
+    const urgent = queues.filter(({ name }) => changed.has(name))
+    const others = queues.filter(({ name, needsDetails }) => needsDetails && !changed.has(name))
+    others.sort((one, other) => (one.checked?.at ?? 0) - (other.checked?.at ?? 0))
+    const endsAt = isThorough ? Infinity : this.#clock.now() + DETAILS_BUDGET_MS
+    await forEach([...urgent, ...others], async (queue, index) => {
+      if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt) await queue.check(round)
+    })
+  }
+
+  #countEphemeral(): void {
+    for (const queue of this.queues.values()) {
+      const stats = queue.reading?.stats
+      if (!stats) continue
+      // The totals of the first round do not count. Otherwise they would look like a burst after each start of the server.
+      queue.counted ??= this.#hasSampled ? NO_TOTALS : stats
+      if (!queue.isEphemeral) continue
+      this.ephemeralTotals = addGrowth(this.ephemeralTotals, queue.counted, stats)
+      queue.counted = stats
+    }
   }
 
   /** Begins to watch the new names, and forgets those that are gone. */
@@ -100,10 +129,10 @@ export class Sampler {
   }
 }
 
-async function forEach<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
-  const rest = items.values()
+async function forEach<T>(items: readonly T[], work: (item: T, index: number) => Promise<void>): Promise<void> {
+  const rest = items.entries()
   const runLane = async () => {
-    for (const item of rest) await work(item)
+    for (const [index, item] of rest) await work(item, index)
   }
   await Promise.all(Array.from({ length: Math.min(READS_AT_ONCE, items.length) }, runLane))
 }

@@ -1,8 +1,8 @@
 /**
  * One queue under watch: its driver, its history and its findings.
  *
- * Each round reads the counts, which is one request. The details take up to ten, so later rounds use them again. But old
- * details only confirm findings: they never begin one or end one.
+ * Each round reads the counts, which is one request. The details read up to a hundred messages, so later rounds use them
+ * again. But old details only confirm findings. If the findings would change, the queue is undiagnosed until it has new details.
  */
 import type { Backend, QueueDriver, QueueStats } from '../../../contract/driver.js'
 import type { Finding } from '../../../contract/finding.js'
@@ -10,7 +10,7 @@ import { type Details, readDetails, type Sample } from '../../../diagnosis/evide
 import { findingsOf } from '../../../diagnosis/findings.js'
 import { trendOf } from '../../../diagnosis/trend.js'
 import { History } from './history.js'
-import { hasRestarted, isSameTotals } from './totals.js'
+import { hasRestarted, isSameTotals, type Totals } from './totals.js'
 import type { Watchdog } from './watchdog.js'
 
 const DETAILS_MS = 10_000
@@ -31,17 +31,24 @@ export interface Round {
 export interface Reading extends Sample {
   readonly findings: readonly Finding[]
   readonly isDiagnosed: boolean
-  readonly isEphemeral: boolean
+}
+
+/** The last details, the sample that they belong to, and the codes of the findings that they gave. */
+interface Checked extends Sample {
   readonly details: Details
-  /** The sample with which the monitor has read the details. */
-  readonly detailed: Sample
+  readonly codes: string
 }
 
 export class WatchedQueue {
   readonly history = new History()
-  /** The last reading that succeeded. It is out of date while there is an `error`. */
+  /** The last reading. It is out of date while there is an `error`. */
   reading: Reading | undefined
+  checked: Checked | undefined
   error: Error | undefined
+  needsDetails = false
+  isEphemeral = false
+  /** The sum of the ephemeral queues has this one up to these totals. */
+  counted: Totals | undefined
   readonly #driver: QueueDriver
 
   constructor(
@@ -51,19 +58,41 @@ export class WatchedQueue {
     this.#driver = backend.open(name, { close: () => this.close() })
   }
 
-  /** Takes a sample and makes the findings. Never rejects: a failure becomes `error`. */
-  async update(round: Round, wantsDetails: boolean): Promise<void> {
+  get isNew(): boolean {
+    return !this.reading && !this.error
+  }
+
+  /** Reads the counts. Fulfils with true if the totals have begun again. Never rejects: a failure becomes `error`. */
+  async sample(round: Round): Promise<boolean> {
     try {
       const stats = await this.#readStats(round)
+      const isRestarted = this.reading !== undefined && hasRestarted(this.reading.stats, stats)
+      if (isRestarted) this.history.addGap()
       const sample = { at: round.now(), stats }
-      if (this.reading && hasRestarted(this.reading.stats, stats)) this.history.addGap()
       this.history.add(sample)
-      const mayReuse = !wantsDetails && this.history.samples.length > 1
-      this.reading = (mayReuse && this.#confirm(sample)) || (await this.#diagnose(sample, round))
+      this.#diagnose(sample)
       this.error = undefined
+      return isRestarted
     } catch (error) {
-      this.error = error as Error
-      this.history.addGap()
+      this.#fail(error)
+      return false
+    }
+  }
+
+  /** Reads the details for the last sample. Never rejects. */
+  async check({ watchdog }: Round): Promise<void> {
+    if (this.error || !this.reading) return
+    const sample = { at: this.reading.at, stats: this.reading.stats }
+    try {
+      const details = await watchdog.guard(() => readDetails(this.#driver, sample, this.checked?.details))
+      const findings = findingsOf(this.name, this.history.samples, details)
+      this.checked = { ...sample, details, codes: codesOf(findings) }
+      this.reading = { ...sample, findings, isDiagnosed: this.#hasTrend(sample) }
+      this.needsDetails = false
+      // A queue that the store has just deleted answers with the default settings.
+      this.isEphemeral = details.settings.ephemeral !== null || (this.isEphemeral && sample.stats.enqueuedTotal === 0)
+    } catch (error) {
+      this.#fail(error)
     }
   }
 
@@ -83,33 +112,35 @@ export class WatchedQueue {
     }
   }
 
-  /** Makes the reading of the old details, if these can still hold. */
-  #confirm(sample: Sample): Reading | undefined {
-    const { reading } = this
-    if (!reading) return undefined
-    const { detailed, details } = reading
-    const isSame = isSameCounts(detailed.stats, sample.stats)
-    const maxAgeMs = isSame && sample.stats.claimed === 0 ? QUIET_DETAILS_MS : DETAILS_MS
-    if (sample.at - detailed.at >= maxAgeMs || sample.stats.dead !== detailed.stats.dead) return undefined
-    const next = this.#readingOf(sample, details, detailed)
+  /** Makes the findings of the old details, and decides whether they need new ones. */
+  #diagnose(sample: Sample): void {
+    const { checked, history } = this
+    if (!checked || history.samples.length === 1) {
+      this.reading = { ...sample, findings: [], isDiagnosed: false }
+      this.needsDetails = true
+      return
+    }
+    const all = findingsOf(this.name, history.samples, checked.details)
+    const isSame = isSameCounts(checked.stats, sample.stats)
     // The stuck message may be the one that has moved.
-    const mayBeFreed = !isSame && next.findings.some(({ code }) => code === 'stuck')
-    return mayBeFreed || codesOf(next) !== codesOf(reading) ? undefined : next
+    const isKept = ({ code }: Finding) => checked.codes.includes(code) && (isSame || code !== 'stuck')
+    const findings = all.filter(isKept)
+    const isConfirmed =
+      findings.length === all.length && codesOf(all) === checked.codes && sample.stats.dead === checked.stats.dead
+    const maxAgeMs = isSame && sample.stats.claimed === 0 ? QUIET_DETAILS_MS : DETAILS_MS
+    this.reading = { ...sample, findings, isDiagnosed: isConfirmed && this.#hasTrend(sample) }
+    this.needsDetails ||= !isConfirmed || sample.at - checked.at >= maxAgeMs
   }
 
-  async #diagnose(sample: Sample, { watchdog }: Round): Promise<Reading> {
-    const details = await watchdog.guard(() => readDetails(this.#driver, sample, this.reading?.details))
-    return this.#readingOf(sample, details, sample)
+  /** Rates change no finding of a queue in which no message is ready or claimed. */
+  #hasTrend({ stats }: Sample): boolean {
+    return stats.ready + stats.claimed === 0 || trendOf(this.history.samples) !== undefined
   }
 
-  #readingOf({ at, stats }: Sample, details: Details, detailed: Sample): Reading {
-    const { samples } = this.history
-    const findings = findingsOf(this.name, samples, details)
-    const isDiagnosed = stats.ready + stats.claimed === 0 || trendOf(samples) !== undefined
-    // A queue that the store has just deleted answers with the default settings.
-    const wasDeleted = this.reading?.isEphemeral === true && stats.enqueuedTotal === 0
-    const isEphemeral = details.settings.ephemeral !== null || wasDeleted
-    return { at, stats, findings, isDiagnosed, isEphemeral, details, detailed }
+  #fail(error: unknown): void {
+    this.error = error as Error
+    this.needsDetails = false
+    this.history.addGap()
   }
 }
 
@@ -125,6 +156,9 @@ function isSameCounts(one: QueueStats, other: QueueStats): boolean {
   return names.every((name) => one[name] === other[name]) && isSameTotals(one, other)
 }
 
-function codesOf({ findings }: Reading): string {
-  return findings.map(({ code }) => code).join()
+function codesOf(findings: readonly Finding[]): string {
+  return findings
+    .map(({ code }) => code)
+    .sort()
+    .join()
 }

@@ -86,7 +86,7 @@ function describeEnd(done: string, changed: number, total: number, end: boolean 
   const part = `${done} ${count(changed)} of ${counted(total, 'dead letter')}.`
   if (end === false) return [`Stopped. ${part}`, 'note']
   if (end !== true) {
-    const doubt = end.isOutage ? ' The last step is not confirmed, and may have taken effect.' : ''
+    const doubt = end.isInDoubt ? ' The last step is not confirmed, and may have taken effect.' : ''
     return [`${sentence(end.message)} ${part}${doubt}`, 'alarm']
   }
   if (changed < total) return [`${part} The others were gone already.`, 'warning']

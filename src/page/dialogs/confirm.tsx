@@ -2,26 +2,34 @@
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
 import { cancel, cancelRun, purge } from '../state/actions.js'
+import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
 import { quoted } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
+const FINAL = 'This cannot be undone.'
+
 export function confirmCancel(queue: string, id: string): void {
-  const text = `No worker gets ${quoted(id)} any more. A handler that works on it is aborted.`
+  const text = `No worker gets ${quoted(id)} any more. A handler that works on it is aborted. ${FINAL}`
   confirm({ title: 'Cancel 1 message?', text, verb: 'Cancel message', act: () => cancel(queue, id) })
 }
 
 export function confirmPurge(queue: string, id: string): void {
-  const text = `The store deletes ${quoted(id)}, with its payload and its errors.`
+  const text = `The store deletes ${quoted(id)}, with its payload and its errors. ${FINAL}`
   confirm({ title: 'Purge 1 dead letter?', text, verb: 'Purge dead letter', act: () => purge(queue, id) })
 }
 
 export function confirmCancelRun(workflow: string, id: string): void {
-  const text = `A worker cancels the open steps of ${quoted(id)}, and then runs its undos.`
+  const text = `A worker cancels the open steps of ${quoted(id)}, and then runs its undos. ${FINAL}`
   confirm({ title: 'Cancel 1 run?', text, verb: 'Cancel run', act: () => cancelRun(workflow, id) })
 }
 
-function confirm({ title, text, verb, act }: Record<'title' | 'text' | 'verb', string> & { act: () => Promise<void> }) {
+export function confirmForgetKey(): void {
+  const text = 'This browser forgets the key, in all its tabs. You need it again to come back.'
+  confirm({ title: 'Forget the key?', text, verb: 'Forget the key', act: forgetKey })
+}
+
+function confirm({ title, text, verb, act }: Record<'title' | 'text' | 'verb', string> & { act: () => unknown }) {
   const buttons = (
     <>
       <Button onClick={closeDialog}>Keep it</Button>
@@ -37,7 +45,7 @@ function confirm({ title, text, verb, act }: Record<'title' | 'text' | 'verb', s
   dialog.value = (
     <Dialog title={title} buttons={buttons} onSubmit={onSubmit}>
       <p>
-        <Text>{text}</Text> This cannot be undone.
+        <Text>{text}</Text>
       </p>
     </Dialog>
   )

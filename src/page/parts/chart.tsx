@@ -52,14 +52,14 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
       chart.destroy()
     }
   }, [theme])
-  useLayoutEffect(() => plot.current?.setData([[...at], ...lines.map(({ values }) => [...values])]), [at, theme])
+  useLayoutEffect(() => plot.current?.setData([[...at], ...lines.map(drawnValues)]), [at, theme])
 
   const pointedAt = pointed === undefined ? undefined : at[pointed]
   const shownOf = ({ values }: Line) => values.at(pointed ?? -1) ?? undefined
   return (
     <Card
       title={title}
-      tools={pointedAt !== undefined && <span class="hint">{timeOfDay(pointedAt)}</span>}
+      tools={<span class="hint">{pointedAt === undefined ? describeSpan(at) : timeOfDay(pointedAt)}</span>}
       class="chart"
     >
       <div ref={frame}>
@@ -75,6 +75,16 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
       </div>
     </Card>
   )
+}
+
+/** A line that is always zero would only cover the axis and the first line. */
+function drawnValues({ values }: Line, index: number): (number | null)[] {
+  return index === 0 || values.some(Boolean) ? [...values] : values.map(() => null)
+}
+
+function describeSpan(at: readonly number[]): string {
+  const first = at[0] ?? lastOf(at)
+  return lastOf(at) - first > 55 * 60_000 ? 'Last hour' : `Since ${timeOfDay(first).slice(0, 5)}`
 }
 
 function describe(lines: readonly Line[], { format }: Scale): string {
@@ -132,7 +142,7 @@ function seriesOf({ isDashed }: Line, colour: string, isFilled: boolean): UPlot.
     stroke: colour,
     width: 1.5,
     points: { show: false },
-    ...(isDashed && { dash: [4 * devicePixelRatio, 3 * devicePixelRatio] }),
+    ...(isDashed && { dash: [2 * devicePixelRatio, 2 * devicePixelRatio] }),
     ...(isFilled && { fill: colour.replace(')', ', 0.1)') }),
   }
 }

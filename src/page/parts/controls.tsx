@@ -8,7 +8,7 @@ import { Icon, type IconName } from './icon.js'
 
 interface ButtonProps {
   icon?: IconName
-  look?: 'primary' | 'danger' | 'quiet'
+  look?: 'primary' | 'quiet' | undefined
   onClick: () => unknown
   children: ComponentChildren
 }

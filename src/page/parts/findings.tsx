@@ -30,6 +30,15 @@ export function Findings({ findings }: { findings: readonly AnyFinding[] }) {
   )
 }
 
+/** The findings below a name in a list. */
+export function Statements({ findings }: { findings: readonly AnyFinding[] }) {
+  return findings.map(({ code, severity, sentence, remedy }, index) => (
+    <div key={`${code} ${index}`} class={severity}>
+      <Statement sentence={sentence} remedy={remedy} prefix={severity} />
+    </div>
+  ))
+}
+
 interface AdviceProps {
   subject: string
   advice: Advice

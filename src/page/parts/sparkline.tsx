@@ -4,7 +4,8 @@ const WIDTH = 120
 const HEIGHT = 24
 
 /** Arrivals against finishes, on one scale. It is plain SVG, because a hundred canvases would be slow. */
-export function Sparkline({ arrivals, finishes }: Record<'arrivals' | 'finishes', readonly number[]>) {
+export function Sparkline(rates: Record<'arrivals' | 'finishes', readonly number[]>) {
+  const [arrivals, finishes] = [smoothed(rates.arrivals), smoothed(rates.finishes)]
   const top = Math.max(...arrivals, ...finishes)
   const label = `Arriving ${rate(arrivals.at(-1) ?? 0)}, finishing ${rate(finishes.at(-1) ?? 0)}`
   const area = `0,${HEIGHT} ${pointsOf(finishes, top)} ${WIDTH},${HEIGHT}`
@@ -29,4 +30,12 @@ function pointsOf(rates: readonly number[], top: number): string {
   const point = (value: number, index: number) =>
     `${((index / (values.length - 1)) * WIDTH).toFixed(1)},${(HEIGHT - (value / top) * (HEIGHT - 3)).toFixed(1)}`
   return values.map(point).join(' ')
+}
+
+/** A slow queue has one message in one sample and none in the next. The mean of five samples shows its trend instead. */
+function smoothed(rates: readonly number[]): number[] {
+  return rates.map((_, index) => {
+    const near = rates.slice(Math.max(0, index - 2), index + 3)
+    return near.reduce((sum, each) => sum + each) / near.length
+  })
 }

@@ -111,6 +111,7 @@ function TryAgain() {
 function titleOf({ status, isRefusal }: RequestError): string {
   if (isRefusal) return 'You may not see this'
   if (status === 404) return 'Not found'
+  if (status === 429) return 'The server is busy'
   if (status === 503) return 'The store cannot be reached'
   if ([0, 502, 504].includes(status)) return 'The server cannot be reached'
   return status >= 500 ? 'The server has failed' : 'The server has refused the request'

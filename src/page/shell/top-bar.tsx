@@ -1,9 +1,10 @@
 import type { About } from '../../http/dashboard/answers.js'
+import { confirmForgetKey } from '../dialogs/confirm.js'
 import { IconButton } from '../parts/controls.js'
 import { Icon } from '../parts/icon.js'
 import { useCell } from '../state/cell.js'
 import { isPaused, outages, pausedAt, togglePause } from '../state/live.js'
-import { forgetKey, key } from '../state/navigation.js'
+import { key } from '../state/navigation.js'
 import { isDark, toggleTheme } from '../state/theme.js'
 import { links } from '../text/address.js'
 import { timeOfDay } from '../text/format.js'
@@ -42,7 +43,7 @@ export function TopBar({ section, about }: { section: Section | undefined; about
         {about && <Store {...about} />}
         {about && <LiveSwitch />}
         <IconButton icon={icon} label={`Switch to the ${theme} theme`} onClick={toggleTheme} />
-        {about && hasKey && <IconButton icon="lock" label="Forget the key" onClick={forgetKey} />}
+        {about && hasKey && <IconButton icon="leave" label="Forget the key" onClick={confirmForgetKey} />}
       </div>
     </header>
   )

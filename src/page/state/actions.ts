@@ -39,7 +39,11 @@ export function cancelRun(workflow: string, id: string): Promise<void> {
 }
 
 export function retryStep(workflow: string, id: string, step: string): Promise<void> {
-  return change(['workflows', workflow, 'retry-step'], { id, step }, byState(results.retried(`Step ${quoted(step)}`)))
+  const describe = ({ state, sentence }: Record<'state' | 'sentence', string>): Label => [
+    sentence,
+    state === 'retried' ? 'good' : 'warning',
+  ]
+  return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
 }
 
 /** `json` goes into the body as the user has typed it. An empty one sends no value. */
@@ -58,8 +62,8 @@ async function change<T>(path: string[], body: object | string, describe: (reply
   readAgain()
 }
 
-function describeFailure({ isOutage, message }: RequestError): Label {
-  const result = isOutage ? 'The change is not confirmed, and may have taken effect.' : 'Nothing changed.'
+function describeFailure({ isInDoubt, message }: RequestError): Label {
+  const result = isInDoubt ? 'The change is not confirmed, and may have taken effect.' : 'Nothing changed.'
   return [`${sentence(message)} ${result}`, 'alarm']
 }
 

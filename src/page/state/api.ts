@@ -29,9 +29,14 @@ export class RequestError extends Error {
     return this.status === 401 || this.status === 403
   }
 
-  /** The same request may succeed later. If it was a change, it may have taken effect. */
+  /** The same request may succeed later. */
   get isOutage(): boolean {
-    return this.status === 0 || this.status >= 500
+    return this.isInDoubt || this.status === 429
+  }
+
+  /** If the request was a change, it may have taken effect. */
+  get isInDoubt(): boolean {
+    return this.status === 0 || (this.status >= 500 && this.status !== 501)
   }
 }
 

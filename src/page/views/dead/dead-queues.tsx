@@ -1,5 +1,6 @@
 /** The queues that have dead letters. */
 import type { Overview } from '../../../http/dashboard/answers.js'
+import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
@@ -52,10 +53,22 @@ function DeadQueues({ queues }: Overview) {
               title: 'Lately',
               cell: ({ findings }) => {
                 const failing = findings.find(({ code }) => code === 'failing')
-                return failing ? <Text>{failing.sentence}</Text> : <None />
+                return failing ? (
+                  <span class="wraps">
+                    <Text>{failing.sentence}</Text>
+                  </span>
+                ) : (
+                  <None />
+                )
               },
             },
             { title: 'Dead', width: 'medium', look: 'number', cell: ({ stats }) => <Count value={stats.dead} /> },
+            {
+              title: 'Actions',
+              width: 'wide',
+              look: 'actions',
+              cell: ({ name }) => <LinkButton href={links.deadLetters(name)}>Show dead letters</LinkButton>,
+            },
           ]}
         />
       )}

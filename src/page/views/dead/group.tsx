@@ -1,9 +1,10 @@
-import type { DeadGroup, DeadSelection } from '../../../http/dashboard/answers.js'
+import type { DeadGroup, DeadSelection, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmBulk } from '../../dialogs/bulk.js'
 import { Code } from '../../parts/code.js'
 import { Action } from '../../parts/controls.js'
 import { Text, When } from '../../parts/text.js'
-import { links } from '../../text/address.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, urlOf } from '../../text/address.js'
 import { count } from '../../text/format.js'
 import { MessageLink } from '../messages/table.js'
 
@@ -36,11 +37,25 @@ export function Group({ queue, group, isOpen }: { queue: string; group: DeadGrou
             </span>
           )}
         </p>
-        {newest.stack && <Code text={newest.stack} />}
+        {isOpen ? (
+          <Stack queue={queue} id={newest.id} />
+        ) : (
+          newest.payload && (
+            <p class="quote">
+              <Text>{newest.payload.text}</Text>
+            </p>
+          )
+        )}
       </div>
       {error !== '' && <BulkButtons queue={queue} selection={{ error }} />}
     </li>
   )
+}
+
+/** A listing has no stacks, so this reads the newest letter. */
+function Stack({ queue, id }: { queue: string; id: string }) {
+  const stack = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id }), 'once').data?.message?.stack
+  return stack ? <Code text={stack} /> : null
 }
 
 export function BulkButtons({
@@ -57,7 +72,11 @@ export function BulkButtons({
       <Action icon="trash" onClick={() => confirmBulk({ queue, selection, verb: 'purge' })}>
         Purge{suffix}
       </Action>
-      <Action icon="retry" look="primary" onClick={() => confirmBulk({ queue, selection, verb: 'requeue' })}>
+      <Action
+        icon="retry"
+        look={suffix ? undefined : 'primary'}
+        onClick={() => confirmBulk({ queue, selection, verb: 'requeue' })}
+      >
         Requeue{suffix}
       </Action>
     </div>

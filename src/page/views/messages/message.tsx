@@ -125,19 +125,13 @@ function factsOf({ state, attempt, priority, key, consumer, ...instants }: Messa
   ]
 }
 
-/** The last error stands open. The earlier ones open on demand, because they mostly repeat it. */
 function Errors({ errors, stack }: Message) {
   const [last = '', ...earlier] = errors.toReversed()
   return (
     <Card title="Errors" hint={errors.length > 1 && 'The latest first'} class="errors">
-      <Code text={stack && !last.includes('\n') ? `${last}\n${stack.replace(/^/gm, '    ')}` : last} />
+      <Code text={stack ? `${last}\n${stack.replace(/^\s*/gm, '    ')}` : last} />
       {earlier.map((error, index) => (
-        <details key={errors.length - index}>
-          <summary class="mono">
-            <Text>{error.split('\n', 1).join('')}</Text>
-          </summary>
-          <Code text={error} />
-        </details>
+        <Code key={index} text={error} />
       ))}
     </Card>
   )

@@ -20,7 +20,7 @@ export function OverviewView({ query }: { query: Query }) {
   const answer = useAnswer<Overview>('queues')
   return (
     <>
-      <Heading title="Queues" summary={answer.data && !answer.error ? summaryOf(answer.data) : '\u00a0'}>
+      <Heading title="Queues" summary={answer.error ? 'The state of the queues is unknown.' : summaryOf(answer.data)}>
         <SearchField
           label="Filter by name"
           value={query['filter']}
@@ -32,7 +32,9 @@ export function OverviewView({ query }: { query: Query }) {
   )
 }
 
-function summaryOf({ queues, workflows }: Overview): string {
+function summaryOf(overview: Overview | undefined): string {
+  if (!overview) return 'Reading the store…'
+  const { queues, workflows } = overview
   const troubled = queues.filter((queue) => 'error' in queue || queue.findings.length > 0).length
   const troubledFlows = workflows.filter(({ findings }) => findings.length > 0).length
   const parts = [

@@ -1,7 +1,7 @@
 /** The rows of the overview. Each has its numbers on the first line, and its findings below. */
 import { Fragment } from 'preact'
 import type { QueueSummary } from '../../../http/dashboard/answers.js'
-import { labelOf, Statement } from '../../parts/findings.js'
+import { labelOf, Statement, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
 import { Sparkline } from '../../parts/sparkline.js'
 import { Age, Count, Text } from '../../parts/text.js'
@@ -84,11 +84,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
             <Statement sentence={`This queue cannot be read. ${sentence(error)}`} />
           </div>
         )}
-        {findings.map(({ code, severity, sentence, remedy }, index) => (
-          <div key={`${code} ${index}`}>
-            <Statement sentence={sentence} remedy={remedy} prefix={severity} />
-          </div>
-        ))}
+        <Statements findings={findings} />
       </td>
     </tr>
   )

@@ -23,7 +23,7 @@ export function Charts({ series }: Pick<QueueHistory, 'series'>) {
   const age = [{ title: 'Oldest ready message', look: 'ready', values: series.oldestMs }]
   const rates = [
     { title: 'Finishes', look: 'finishes', values: series.finishes },
-    { title: 'Arrivals', look: 'arrivals', values: series.arrivals, isDashed: true },
+    { title: 'Arrivals', look: 'arrivals', values: series.arrivals },
   ]
   return (
     <div class="charts">

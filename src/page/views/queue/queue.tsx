@@ -75,7 +75,7 @@ function Numbers({ queue, stats }: { queue: string; stats: QueueHistory['stats']
     'At work': <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
     Dead: stats.dead === 0 ? dead : <a href={links.deadLetters(queue)}>{dead}</a>,
-    'Done in all': <Count value={stats.ackedTotal + stats.forwardedTotal} />,
+    Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
   })
   return (
     <dl class="card numbers">

@@ -15,20 +15,15 @@ export function Settings({ settings }: { settings: SharedSettings }) {
     <Card title="Settings">
       <Facts
         facts={[
-          ['Attempts', count(maxDeliveries)],
-          ['Room', room.join(', ') || noLimit],
+          ['Max attempts', count(maxDeliveries)],
+          ['Max backlog', room.join(', ') || noLimit],
           ['When full', room.length > 0 ? { reject: 'Rejects', dropOldest: 'Drops the oldest' }[whenFull] : undefined],
-          ['At work', maxClaimed == null ? noLimit : `${count(maxClaimed)} at most`],
-          [
-            'Rate',
-            rate
-              ? `${count(rate.limit)} in ${exactDuration(rate.perMs)}${rate.perKey ? ' for each key' : ''}`
-              : noLimit,
-          ],
-          ['Keys', perKey ? describeKeys(perKey) : undefined],
+          ['Max at work', maxClaimed == null ? noLimit : count(maxClaimed)],
+          ['Max rate', rate ? describeRate(rate) : noLimit],
+          ['Per key', perKey ? describeKeys(perKey) : undefined],
           ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
           ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
-          ['Outcomes', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
+          ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
           ['Ephemeral', ephemeral ? `Deleted after ${exactDuration(ephemeral.idleMs)} without use` : undefined],
         ]}
       />
@@ -39,4 +34,8 @@ export function Settings({ settings }: { settings: SharedSettings }) {
 function describeKeys({ concurrency, whenFailed }: NonNullable<SharedSettings['perKey']>): string {
   if (concurrency === null) return 'Take turns'
   return `${count(concurrency)} at once; others ${whenFailed === 'wait' ? 'wait for' : 'pass'} a retry`
+}
+
+function describeRate({ limit, perMs, perKey }: NonNullable<SharedSettings['rate']>): string {
+  return `${count(limit)} in ${exactDuration(perMs)}${perKey ? ' for each key' : ''}`
 }

@@ -11,6 +11,7 @@ import { Badge, Text, When } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, urlOf } from '../../text/address.js'
 import { RUN_STATES } from '../../text/labels.js'
+import { quoted } from '../../text/names.js'
 import { Steps } from './steps.js'
 import { timeTaken } from './workflow.js'
 
@@ -36,15 +37,23 @@ export function RunView({ workflow, id }: { workflow: string; id: string }) {
 }
 
 function Run({ workflow, status, advice, waits }: RunDetail & { workflow: string }) {
-  // The remedy of a run that waits is that of a step, and that step has the button.
-  const shown = waits.length > 0 ? { ...advice, remedy: { text: advice.remedy.text } } : advice
+  // The only open step says more than the run does, so its sentence comes first.
+  const only = status.steps.filter(({ isOver }) => !isOver).length === 1 ? waits[0] : undefined
+  const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : advice
   const tone = status.blocked ? 'alarm' : RUN_STATES[status.state][1]
+  // With several open steps the remedy is that of one of them, and that step has the button.
+  const except = waits.length > 1 ? (['send', 'resume', 'why', 'why-run'] as const) : []
   return (
     <>
-      <Why subject="This run" advice={shown} tone={tone} except={['cancel-run']} />
+      <Why
+        subject={only ? `Step ${quoted(only.step)}` : 'This run'}
+        advice={shown}
+        tone={tone}
+        except={['cancel-run', 'retry', ...except]}
+      />
       <div class="columns top">
         <Card title="Steps" hint="In the order in which they began">
-          <Steps workflow={workflow} status={status} waits={waits} />
+          <Steps workflow={workflow} status={status} waits={only ? [] : waits} hasSendButtons={!only} />
         </Card>
         <div class="stack">
           <Details {...status} />

@@ -19,11 +19,17 @@ type Look = readonly [word: string, tone: Tone, icon: IconName]
 const OPEN: Record<StepStatus['kind'], Look> = {
   queue: ['Open', 'busy', 'play'],
   workflow: ['Open', 'busy', 'workflow'],
-  sleep: ['Sleeping', 'note', 'moon'],
-  wait: ['Waiting', 'warning', 'pause'],
+  sleep: ['Sleeping', 'busy', 'moon'],
+  wait: ['Waiting', 'busy', 'pause'],
 }
 
-export function Steps({ workflow, status, waits }: Omit<RunDetail, 'advice'> & { workflow: string }) {
+interface StepsProps extends Omit<RunDetail, 'advice'> {
+  workflow: string
+  /** False if the sentence above the picture has the button. */
+  hasSendButtons: boolean
+}
+
+export function Steps({ workflow, status, waits, hasSendButtons }: StepsProps) {
   const { startedAt, endedAt, state, steps, end } = status
   const [word, tone] = RUN_STATES[state]
   return (
@@ -36,7 +42,7 @@ export function Steps({ workflow, status, waits }: Omit<RunDetail, 'advice'> & {
       {steps.map((step) => (
         <Step
           key={`${step.isUndo} ${step.name}`}
-          {...{ workflow, status, step }}
+          {...{ workflow, status, step, hasSendButtons }}
           advice={step.isOver ? undefined : waits.find((wait) => wait.step === step.name)?.advice}
         />
       ))}
@@ -86,14 +92,12 @@ function Node({ look: [word, tone, icon], title, aside, isOpen, isLast, children
   )
 }
 
-interface StepProps {
-  workflow: string
-  status: RunStatus
+interface StepProps extends Omit<StepsProps, 'waits'> {
   step: StepStatus
   advice: Advice | undefined
 }
 
-function Step({ workflow, status, step, advice }: StepProps) {
+function Step({ workflow, status, step, advice, hasSendButtons }: StepProps) {
   const { name, isUndo, isOver, ended, total } = step
   const action = advice?.remedy.action
   // The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's.
@@ -114,7 +118,9 @@ function Step({ workflow, status, step, advice }: StepProps) {
           <Statement sentence={`It ${advice.reason}`} notes={advice.notes} remedy={remedy} />
         </div>
       )}
-      {!isOver && <StepButtons workflow={workflow} id={status.id} step={step} />}
+      {!isOver && (step.kind !== 'wait' || hasSendButtons) && (
+        <StepButtons workflow={workflow} id={status.id} step={step} />
+      )}
     </Node>
   )
 }
@@ -128,7 +134,7 @@ function lookOf({ name, kind, isOver, isUndo, ended, total }: StepStatus, { stat
 }
 
 function Target({ kind, queue = '' }: StepStatus) {
-  if (kind === 'sleep' || kind === 'wait') return <>{kind === 'sleep' ? 'Sleep' : 'Wait for a value'}</>
+  if (kind === 'sleep' || kind === 'wait') return <>{kind === 'sleep' ? 'Sleep' : 'Value from outside'}</>
   return (
     <>
       {kind === 'queue' ? 'Queue ' : 'Workflow '}

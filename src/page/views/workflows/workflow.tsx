@@ -90,17 +90,18 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
       rows={runs}
       keyOf={({ id }) => id}
       columns={[
-        { title: 'Run', width: 'wide', cell: link },
+        { title: 'Run', cell: link },
         { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={RUN_STATES[state]} /> },
-        {
-          title: 'Reason',
-          cell: ({ end, blocked }) => <Snippet text={end && 'reason' in end ? end.reason : blocked?.error} />,
-        },
+        runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
         { title: 'Took', width: 'narrow', look: 'number', cell: (run) => timeTaken(run) ?? <None /> },
       ]}
     />
   )
+}
+
+function reasonOf({ end, blocked }: RunSummary): string | undefined {
+  return end && 'reason' in end ? end.reason : blocked?.error
 }
 
 export function timeTaken({ startedAt, endedAt }: RunSummary): string | undefined {

@@ -1,7 +1,7 @@
 /** All workflows, the troubled ones first. */
 import type { Overview, WorkflowSummary } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
-import { labelOf, Statement } from '../../parts/findings.js'
+import { labelOf, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
@@ -56,11 +56,7 @@ function Row({ name, findings }: WorkflowSummary) {
         <LinkButton href={links.workflow(name)}>Show runs</LinkButton>
       </div>
       <div class="statements">
-        {findings.map(({ code, severity, sentence, remedy }, index) => (
-          <div key={`${code} ${index}`}>
-            <Statement sentence={sentence} remedy={remedy} prefix={severity} />
-          </div>
-        ))}
+        <Statements findings={findings} />
       </div>
     </li>
   )

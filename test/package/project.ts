@@ -13,6 +13,9 @@ export const ENTRIES = Object.keys(manifest.exports)
   .filter((path) => !path.endsWith('.json'))
   .map((path) => manifest.name + path.slice(1))
 
+/** The entries that load without an optional package. */
+export const BARE_ENTRIES = ENTRIES.filter((entry) => entry !== 'millrace/otel')
+
 /** The optional packages, without versions, as the manual names them. better-sqlite3 may need a compiler, and is left out. */
 export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
 

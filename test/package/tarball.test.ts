@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, inject, it } from 'vitest'
-import { CLIENTS, ENTRIES, Project } from './project.js'
+import { BARE_ENTRIES, CLIENTS, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
 const tarball = inject('tarball')
@@ -23,9 +23,16 @@ describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version
     ['module', 'await import'],
     ['commonjs', 'require'],
   ])('loads each entry without a client, as %s', async (type, load) => {
-    const lines = ENTRIES.map((entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`)
+    const lines = BARE_ENTRIES.map(
+      (entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`,
+    )
     const loaded = await bare.run(node, `--input-type=${type}`, '--eval', lines.join('\n'))
-    expect(loaded.trim().split('\n')).toEqual(ENTRIES)
+    expect(loaded.trim().split('\n')).toEqual(BARE_ENTRIES)
+  })
+
+  it('names the package that millrace/otel needs', async () => {
+    const load = "import('millrace/otel').catch((error) => console.log(error.message))"
+    expect(await bare.run(node, '--eval', load)).toContain("'@opentelemetry/api'")
   })
 })
 

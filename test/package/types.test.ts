@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, inject, it } from 'vitest'
-import { CLIENTS, ENTRIES, Project } from './project.js'
+import { BARE_ENTRIES, CLIENTS, ENTRIES, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
 /** `await using` needs the types of disposables, which the settings do not name. The wrong payload shows that types arrive. */
@@ -50,8 +50,8 @@ it.each([
   expect(await compileAndRun(full, COMPILERS[version], ENTRIES, file, settings)).toBe('')
 })
 
-it('needs neither the types of Node nor a client, except for Redis and etcd', async () => {
-  const entries = ENTRIES.filter((entry) => !/redis|etcd/.test(entry))
+it('needs neither the types of Node nor a client, except for Redis, etcd and OpenTelemetry', async () => {
+  const entries = BARE_ENTRIES.filter((entry) => !/redis|etcd/.test(entry))
   expect(await compileAndRun(bare, COMPILERS[7], entries, 'main.mts', { module: 'nodenext', types: [] })).toBe('')
 })
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { beforeAll, expect, inject, it } from 'vitest'
 import { fileOf } from '../releases/stores/stores.js'
-import { ENTRIES, Project } from './project.js'
+import { BARE_ENTRIES, Project } from './project.js'
 
 const project = new Project({ node: inject('nodes')['24'] })
 
@@ -12,7 +12,7 @@ const WORKER = `
 import { registerHooks } from 'node:module'
 const loaded = []
 registerHooks({ load: (url, context, next) => (loaded.push(...(url.match(/(?<=dist\\/)upgrade\\/.*/) ?? [])), next(url, context)) })
-for (const entry of ${JSON.stringify(ENTRIES.filter((entry) => entry !== 'millrace/upgrade'))}) await import(entry)
+for (const entry of ${JSON.stringify(BARE_ENTRIES.filter((entry) => entry !== 'millrace/upgrade'))}) await import(entry)
 const { Queue } = await import('millrace')
 const { sqliteBackend } = await import('millrace/sqlite')
 const queue = new Queue('bare', { backend: sqliteBackend(process.argv[2]) })

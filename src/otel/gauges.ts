@@ -1,0 +1,95 @@
+/**
+ * Reports the numbers of `stats()` for each queue of a store, when the SDK collects.
+ */
+import { type BatchObservableResult, diag, type Meter, metrics, type Observable, ValueType } from '@opentelemetry/api'
+import type { Backend, QueueStats } from '../contract/driver.js'
+import { has } from '../contract/options.js'
+import { describeReason } from '../engine/reporting/describe.js'
+import { labelsOf } from './attributes.js'
+import { SCOPE } from './instruments.js'
+import { type QueueReading, StoreReader } from './store-reader.js'
+
+/** How often to look for a provider of meters that was registered later. */
+const PROVIDER_CHECK_MS = 1_000
+
+/** Each number has an instrument of its own, because the SDK keeps 2 000 series of an instrument. */
+const DEPTHS = {
+  ready: 'The messages that wait for a consumer',
+  delayed: 'The messages whose delay is not over',
+  claimed: 'The messages that consumers hold',
+  dead: 'The dead letters',
+  limited: 'The ready messages that a limit, a rest or the pause of a key holds back',
+} as const
+const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
+
+export interface QueueObserver extends Disposable {
+  /** Ends the reports. A second call is harmless. */
+  stop(): void
+}
+
+/**
+ * Reports the numbers of `stats()` for all queues of a store as metrics. Reads the store only when the SDK collects, and
+ * changes nothing there. Call it in one process for each store.
+ *
+ * While the store does not answer, it reports no number of a queue, and `millrace.store.up` is 0.
+ *
+ * @example
+ * ```ts
+ * using observer = observeQueues(backend)
+ * ```
+ */
+export function observeQueues(backend: Backend): QueueObserver {
+  has('a backend', 'open', 'queues')(backend, 'observeQueues.backend')
+  const reader = new StoreReader(backend)
+  let provider = metrics.getMeterProvider()
+  let unregister = register(provider.getMeter(SCOPE), reader)
+  const timer = setInterval(() => {
+    if (provider === metrics.getMeterProvider()) return
+    unregister()
+    provider = metrics.getMeterProvider()
+    unregister = register(provider.getMeter(SCOPE), reader)
+  }, PROVIDER_CHECK_MS).unref()
+  const stop = () => {
+    clearInterval(timer)
+    unregister()
+  }
+  return { stop, [Symbol.dispose]: stop }
+}
+
+/** Returns the function that undoes it. */
+function register(meter: Meter, reader: StoreReader): () => void {
+  const count = { unit: '{message}', valueType: ValueType.INT }
+  const gauge = (name: string, description: string, more = {}) =>
+    meter.createObservableGauge(`millrace.${name}`, { description, ...more })
+  const gauges: [Observable, (stats: QueueStats) => number][] = [
+    [gauge('queue.oldest_age', 'How long the oldest ready message has been ready', { unit: 's' }), ageOf],
+    [gauge('queue.paused', '1 if the queue is paused'), ({ paused }) => Number(paused)],
+  ]
+  for (const [state, description] of Object.entries(DEPTHS))
+    gauges.push([gauge(`queue.${state}`, description, count), (stats) => stats[state as keyof typeof DEPTHS]])
+  const counters = TOTALS.map((total) => {
+    const options = { ...count, description: `The messages that were ${total} since the queue was made` }
+    return [meter.createObservableCounter(`millrace.queue.${total}`, options), total] as const
+  })
+  const up = gauge('store.up', '1 if the store has answered for all its queues')
+  const report = (result: BatchObservableResult, queue: QueueReading) => {
+    const labels = labelsOf(queue)
+    for (const [instrument, numberOf] of gauges) result.observe(instrument, numberOf(queue.stats), labels)
+    // The sum of their totals would fall whenever the store deletes one of them.
+    if (queue.isEphemeral) return
+    for (const [instrument, total] of counters) result.observe(instrument, queue.stats[`${total}Total`], labels)
+  }
+  const collect = async (result: BatchObservableResult) => {
+    const { queues, errors } = await reader.read()
+    if (errors.length > 0) diag.warn(`millrace: cannot read all queues: ${describeReason(errors[0])}`)
+    for (const queue of queues) report(result, queue)
+    result.observe(up, Number(errors.length === 0), { 'messaging.millrace.backend': reader.backend.name })
+  }
+  const all = [up, ...[...gauges, ...counters].map(([instrument]) => instrument)]
+  meter.addBatchObservableCallback(collect, all)
+  return () => meter.removeBatchObservableCallback(collect, all)
+}
+
+function ageOf({ oldestReadyAgeMs }: QueueStats): number {
+  return oldestReadyAgeMs / 1_000
+}

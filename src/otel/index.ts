@@ -1,0 +1,13 @@
+/**
+ * `millrace/otel`: traces and metrics by the semantic conventions of OpenTelemetry for messaging.
+ *
+ *   middleware.ts    puts the parts together
+ *   sending.ts       the span of an enqueue, and the headers that carry its context
+ *   processing.ts    the span of a handler's run, or of a delivery without a handler
+ *   gauges.ts        the numbers of `stats()`, which store-reader.ts reads
+ *   instruments.ts   the tracer and the meters of the registered providers
+ *   attributes.ts    how queues and errors are named
+ */
+export { observeQueues, type QueueObserver } from './gauges.js'
+export { type OpenTelemetryOptions, openTelemetry } from './middleware.js'
+export { contextOf } from './processing.js'

@@ -1,0 +1,75 @@
+/**
+ * The tracer and the instruments of the providers that are registered now.
+ *
+ * The API has no proxy for meters: an instrument that is made before its provider records nothing, for ever. So each use
+ * compares the provider with the last one.
+ */
+import { type Attributes, type Meter, metrics, type Tracer, trace, ValueType } from '@opentelemetry/api'
+import { DESTINATION, GROUP } from './attributes.js'
+
+export const SCOPE = 'millrace'
+
+/** The bounds that the conventions advise, in seconds. */
+const DURATIONS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
+/** A message can wait much longer than a handler works. */
+const WAITS = [0.005, 0.025, 0.1, 0.25, 1, 2.5, 10, 30, 60, 300, 900, 3_600, 21_600]
+
+interface Lanes {
+  readonly labels: Attributes
+  all: number
+  busy: number
+}
+
+/** An entry stays at 0, because the SDK repeats the last value of a series that has ended. */
+const lanesByQueue = new Map<string, Lanes>()
+
+export const tracer: () => Tracer = ofProvider(
+  () => trace.getTracerProvider(),
+  (provider) => provider.getTracer(SCOPE),
+)
+
+export const instruments = ofProvider(
+  () => metrics.getMeterProvider(),
+  (provider) => instrumentsOf(provider.getMeter(SCOPE)),
+)
+
+/** The lanes of this process for a queue. The SDK reads them when it collects. */
+export function lanesOf(labels: Attributes): Lanes {
+  instruments()
+  const key = `${labels[DESTINATION]}\0${labels[GROUP] ?? ''}`
+  const lanes = lanesByQueue.get(key) ?? { labels, all: 0, busy: 0 }
+  lanesByQueue.set(key, lanes)
+  return lanes
+}
+
+function instrumentsOf(meter: Meter) {
+  const seconds = (name: string, description: string, explicitBucketBoundaries = DURATIONS) =>
+    meter.createHistogram(name, { description, unit: 's', advice: { explicitBucketBoundaries } })
+  const counter = (name: string, description: string, unit = '{message}') =>
+    meter.createCounter(name, { description, unit, valueType: ValueType.INT })
+  const observeLanes = (name: string, description: string, field: 'all' | 'busy') =>
+    meter
+      .createObservableUpDownCounter(name, { description, unit: '{lane}', valueType: ValueType.INT })
+      .addCallback((result) => {
+        for (const lanes of lanesByQueue.values()) result.observe(lanes[field], lanes.labels)
+      })
+  observeLanes('millrace.lanes.limit', 'On how many messages this process can work at once', 'all')
+  observeLanes('millrace.lanes.busy', 'How many handlers are at work in this process', 'busy')
+  return {
+    sendDuration: seconds('messaging.client.operation.duration', 'How long a call takes that stores messages'),
+    processDuration: seconds('messaging.process.duration', 'How long the work on a message or a batch takes'),
+    waitDuration: seconds('millrace.wait.duration', 'How long a message is ready before its first delivery', WAITS),
+    sent: counter('messaging.client.sent.messages', 'The messages that producers have tried to store'),
+    consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
+    attempts: counter('millrace.attempts', 'The deliveries that have ended, by how', '{attempt}'),
+  }
+}
+
+function ofProvider<P, T>(current: () => P, make: (provider: P) => T): () => T {
+  let last: { readonly provider: P; readonly made: T } | undefined
+  return () => {
+    const provider = current()
+    if (last === undefined || last.provider !== provider) last = { provider, made: make(provider) }
+    return last.made
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * The spans and the metrics of consumers. Each run of a handler has a span.
+ *
+ * A delivery without a handler has one from its delivery to its settlement. No code knows in advance whether a handler follows.
+ * So that span begins when `contextOf` needs it, or at the settlement, and is dated back.
+ */
+import {
+  type Attributes,
+  type Context,
+  context,
+  type Link,
+  propagation,
+  type Span,
+  SpanKind,
+  trace,
+} from '@opentelemetry/api'
+import { restMsOf } from '../contract/checks.js'
+import type { Delivery } from '../contract/delivery.js'
+import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
+import { instruments, lanesOf, tracer } from './instruments.js'
+
+/** A claim does not say when its message became ready. So the producer writes the delay into this header. */
+export const DELAY_HEADER = 'millrace-delay-ms'
+const OUTCOME = 'messaging.millrace.outcome'
+
+type Deliveries = readonly Delivery<unknown>[]
+
+/** One claim, from its delivery on. */
+interface Attempt {
+  /** An instant of `performance.now()`. */
+  readonly deliveredAt: number
+  readonly isChild: boolean
+  /** The span of its last run, or its own. */
+  processing?: Processing
+}
+
+const attempts = new WeakMap<HeldClaim, Attempt>()
+
+/**
+ * Returns the context of the span that processes a delivery. In a handler that context is active already. In a loop and after
+ * `receive`, enter it yourself. If the queue has no `openTelemetry()`, returns the context in which the message was sent.
+ *
+ * @example
+ * ```ts
+ * for await (const delivery of orders.source()) {
+ *   await context.with(contextOf(delivery), () => ship(delivery.payload))
+ *   await delivery.ack()
+ * }
+ * ```
+ */
+export function contextOf(delivery: Delivery<unknown>): Context {
+  if (typeof delivery?.headers !== 'object') throw new InvalidOptionError('contextOf.delivery', delivery, 'a delivery')
+  const attempt = attempts.get(heldOf(delivery))
+  return attempt ? processingOf(delivery, attempt).context : creationContextOf(delivery)
+}
+
+export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Attempt {
+  const held = heldOf(delivery)
+  const attempt: Attempt = { deliveredAt: performance.now(), isChild }
+  attempts.set(held, attempt)
+  const { consumed, waitDuration } = instruments()
+  const labels = labelsOf(held.queue, 'process')
+  consumed.add(1, labels)
+  const { deliveryCount, enqueuedAt, leaseExpiresAt, leaseMs } = held.claim
+  if (deliveryCount === 1) {
+    // Both instants are by the store's clock.
+    const waitMs = leaseExpiresAt - leaseMs - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
+    waitDuration.record(Math.max(0, waitMs) / 1_000, labelsOf(held.queue))
+  }
+  void held.whenOver().then(() => onSettled(delivery, attempt))
+  return attempt
+}
+
+/** A handler may fail its delivery without throwing. A delivery may also fail in an operator, before user code gets it. */
+export function onFailed(delivery: Delivery<unknown>, error: unknown, isChild: boolean): void {
+  processingOf(delivery, attempts.get(heldOf(delivery)) ?? onDelivered(delivery, isChild)).fail(error)
+}
+
+export async function traceWork(deliveries: Deliveries, next: () => Promise<unknown>, isChild: boolean) {
+  const processing = new Processing(deliveries, isChild)
+  for (const held of processing.claims) {
+    // The replay of a workflow has had no `onDelivered`.
+    const attempt = attempts.get(held) ?? { deliveredAt: processing.startedAt, isChild }
+    attempt.processing?.end()
+    attempt.processing = processing
+    attempts.set(held, attempt)
+  }
+  try {
+    return await context.with(processing.context, next)
+  } catch (error) {
+    if (!isRelease(processing.claims, error)) processing.fail(error)
+    throw error
+  } finally {
+    processing.end()
+  }
+}
+
+function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
+  const { queue, endedAs = 'lost', abortReason } = heldOf(delivery)
+  instruments().attempts.add(1, { ...labelsOf(queue), [OUTCOME]: endedAs })
+  const processing = processingOf(delivery, attempt)
+  // A handler may go on after its own ack. But one whose messages were taken away may never end.
+  if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
+  if (abortReason instanceof LeaseLostError) processing.fail(abortReason)
+  processing.end(endedAs)
+}
+
+function processingOf(delivery: Delivery<unknown>, attempt: Attempt): Processing {
+  attempt.processing ??= new Processing([delivery], attempt.isChild, attempt.deliveredAt)
+  return attempt.processing
+}
+
+class Processing {
+  readonly claims: readonly HeldClaim[]
+  readonly context: Context
+  readonly isHandler: boolean
+  readonly startedAt: number
+  readonly #span: Span
+  /** Epoch milliseconds, for a span that is dated back. */
+  readonly #startTime: number | undefined
+  readonly #lanes: { busy: number } | undefined
+  #labels: Attributes
+  #state: 'running' | 'failed' | 'ended' = 'running'
+
+  /** With `deliveredAt` it is the span of a delivery without a handler. */
+  constructor(deliveries: Deliveries, isChild: boolean, deliveredAt?: number) {
+    this.claims = deliveries.map(heldOf)
+    const { queue } = this.claims[0] as HeldClaim
+    const now = performance.now()
+    this.isHandler = deliveredAt === undefined
+    this.startedAt = deliveredAt ?? now
+    this.#startTime = this.isHandler ? undefined : Date.now() - (now - this.startedAt)
+    this.#labels = labelsOf(queue, 'process')
+    const { name, attributes } = describeSpan(queue, 'process')
+    const [only] = deliveries.length === 1 ? deliveries : []
+    if (only) Object.assign(attributes, { [MESSAGE_ID]: only.id, 'messaging.millrace.attempt': only.attempt })
+    else attributes[BATCH_SIZE] = deliveries.length
+    const { parent, links } = relativesOf(deliveries, isChild)
+    const start = this.#startTime === undefined ? {} : { startTime: this.#startTime }
+    this.#span = tracer().startSpan(name, { kind: SpanKind.CONSUMER, attributes, links, ...start }, parent)
+    this.context = trace.setSpan(parent, this.#span)
+    this.#lanes = this.isHandler ? lanesOf(labelsOf(queue)) : undefined
+    if (this.#lanes) this.#lanes.busy += 1
+  }
+
+  fail(error: unknown): void {
+    if (this.#state !== 'running') return
+    this.#state = 'failed'
+    this.#labels = recordError(this.#span, this.#labels, error)
+  }
+
+  end(outcome?: string): void {
+    if (this.#state === 'ended') return
+    this.#state = 'ended'
+    if (this.#lanes) this.#lanes.busy -= 1
+    const durationMs = performance.now() - this.startedAt
+    instruments().processDuration.record(durationMs / 1_000, this.#labels)
+    if (outcome) this.#span.setAttribute(OUTCOME, outcome)
+    this.#span.end(this.#startTime && this.#startTime + durationMs)
+  }
+}
+
+/** The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it. */
+function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
+  const active = context.active()
+  const ambient = trace.getSpanContext(active)
+  const links: Link[] = ambient ? [{ context: ambient }] : []
+  const contexts = deliveries.map(creationContextOf)
+  const [only] = contexts.length === 1 ? contexts : []
+  if (only && isChild) return { parent: only, links }
+  for (const [index, each] of contexts.entries()) {
+    const sent = trace.getSpanContext(each)
+    if (sent) links.push({ context: sent, attributes: { [MESSAGE_ID]: deliveries[index]?.id } })
+  }
+  return { parent: trace.deleteSpan(only ?? active), links }
+}
+
+/** Keeps the other values of the active context, such as the scopes of an error tracker. */
+function creationContextOf({ headers }: Delivery<unknown>): Context {
+  const active = context.active()
+  return propagation.extract(trace.getSpan(active) ? trace.deleteSpan(active) : active, headers)
+}
+
+/** After a cancel or a `RetryAfter` the messages go back, and no attempt has failed. */
+function isRelease(claims: readonly HeldClaim[], error: unknown): boolean {
+  const isCancelled = ({ abortReason }: HeldClaim) => abortReason && !(abortReason instanceof LeaseLostError)
+  return restMsOf(error) !== undefined || claims.every(isCancelled)
+}
+
+function heldOf(delivery: Delivery<unknown>): HeldClaim {
+  return (delivery as DeliveryHandle<unknown>).held
+}

@@ -257,6 +257,16 @@ describe('failures', () => {
     expect((await monitor.overview()).queues[0]).toHaveProperty('stats')
   })
 
+  it.each(['stats', 'settings'] as const)('reads all others although one queue never answers: %s', async (verb) => {
+    const { monitor, make, backend, awaiting } = watchMemory()
+    for (const name of ['a', 'b', '@workflow/order']) await make(name)
+    backend.inject({ verb, kind: 'drop-request' })
+    expect(await awaiting(monitor.overview())).toMatchObject({
+      queues: [{ error: 'the store has not answered for 3 s' }, { isDiagnosed: true }],
+      workflows: [{ findings: [] }],
+    })
+  })
+
   it('does not show a workflow that cannot be read as healthy', async () => {
     const { monitor, make, backend, pass } = watchMemory()
     await make('@workflow/order')

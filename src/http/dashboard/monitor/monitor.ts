@@ -9,7 +9,7 @@
  *   watched-workflow.ts  the findings of one workflow
  *   history.ts           the last hour of one queue
  *   totals.ts            the numbers that only rise
- *   watchdog.ts          ends a round when the store is silent
+ *   watchdog.ts          ends reads when the store is silent
  *   metrics.ts           the same in the text format of Prometheus
  */
 import type { Backend } from '../../../contract/driver.js'

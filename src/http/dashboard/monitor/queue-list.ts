@@ -3,7 +3,7 @@
  */
 import type { Backend } from '../../../contract/driver.js'
 import { type Clock, waitAtMost } from '../../../engine/async/clock.js'
-import type { Watchdog } from './watchdog.js'
+import { withWatchdog } from './watchdog.js'
 
 const USUAL_AGE_MS = 5_000
 /** A list that has taken long serves for so many times as long, up to `MAX_AGE_MS`. */
@@ -31,14 +31,14 @@ export class QueueList {
   }
 
   /** Fulfils with the sorted names. Rejects if the store refuses them, or gives none in time and there are no earlier ones. */
-  async read(watchdog: Watchdog): Promise<readonly string[]> {
+  async read(): Promise<readonly string[]> {
     if (this.#names && this.#clock.now() - this.#beganAt < this.#maxAgeMs) return this.#names
     this.#reading ??= this.#list().finally(() => {
       this.#reading = undefined
     })
     const reading = this.#reading
     if (this.#names?.length) await waitAtMost(this.#clock, MAX_WAIT_MS, reading)
-    if (!this.#names?.length) await watchdog.guard(() => reading)
+    if (!this.#names?.length) await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => reading))
     return this.#names ?? []
   }
 

@@ -10,13 +10,12 @@ import { holdsRecords, WORKFLOW } from '../../../contract/names.js'
 import type { Clock } from '../../../engine/async/clock.js'
 import { QueueList } from './queue-list.js'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
-import { Watchdog } from './watchdog.js'
-import { type Round, WatchedQueue } from './watched-queue.js'
+import { type Watchdog, withWatchdog } from './watchdog.js'
+import { WatchedQueue } from './watched-queue.js'
 import { WatchedWorkflow } from './watched-workflow.js'
 
 /** The requests of workers wait behind those of the monitor. */
 const READS_AT_ONCE = 50
-const CATCH_UP_MS = 1_000
 /** After this time, and after the first `READS_AT_ONCE` queues, a round begins to read no more details. */
 const DETAILS_BUDGET_MS = 250
 
@@ -55,20 +54,17 @@ export class Sampler {
   /** Rejects if the store is down. */
   async update(scope: Scope): Promise<void> {
     this.#connection ??= this.#backend.open('', { close: () => this.close() })
-    const watchdog = new Watchdog(this.#clock)
     try {
       const hasUnknown = [...scope.changed].some((name) => !this.queues.has(name) && !this.workflows.has(name))
       // Without a queue, only the list shows whether the store is up.
       if (hasUnknown || this.queues.size === 0) this.#list.expire()
-      this.#follow(await this.#list.read(watchdog))
-      await this.#read({ watchdog, now: this.now, catchUpUntil: this.now() + CATCH_UP_MS }, scope)
+      this.#follow(await this.#list.read())
+      await this.#read(scope)
       this.#hasSampled = true
     } catch (error) {
       this.#list.expire()
       for (const { history } of this.queues.values()) history.addGap()
       throw error
-    } finally {
-      watchdog.stop()
     }
   }
 
@@ -76,33 +72,36 @@ export class Sampler {
     await Promise.all([...this.queues.values(), this.#connection].map(async (each) => each?.close()))
   }
 
-  async #read(round: Round, scope: Scope): Promise<void> {
+  async #read(scope: Scope): Promise<void> {
     const queues = [...this.queues.values()]
     const due = queues.filter(({ name, isNew }) => scope.isWhole || scope.changed.has(name) || isNew)
     let hasLostQueue = false
-    await forEach(due, async (queue) => {
-      if (await queue.sample(round)) hasLostQueue = true
+    const beganAt = this.now()
+    await this.#forEach(due, async (queue, watchdog) => {
+      if (await queue.sample(watchdog, beganAt)) hasLostQueue = true
     })
-    await this.#check(scope.isThorough ? queues : due, round, scope)
+    await this.#check(scope.isThorough ? queues : due, scope)
     const isAllFailed = queues.length > 0 && queues.every(({ error }) => error)
     const outage = queues.find(({ error }) => error instanceof BackendUnavailableError)?.error
     if (isAllFailed && outage) throw outage
     this.#countEphemeral()
-    await forEach([...this.workflows.values()], (workflow) => workflow.update(round, scope.changed.has(workflow.name)))
+    await this.#forEach([...this.workflows.values()], (workflow, watchdog) =>
+      workflow.update(watchdog, this.now(), scope.changed.has(workflow.name)),
+    )
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
     this.#list.expire()
-    this.#follow(await this.#list.read(round.watchdog))
+    this.#follow(await this.#list.read())
   }
 
   /** Reads the details of the changed queues, and then the oldest of the others. */
-  async #check(queues: readonly WatchedQueue[], round: Round, { changed, isThorough }: Scope): Promise<void> {
+  async #check(queues: readonly WatchedQueue[], { changed, isThorough }: Scope): Promise<void> {
     const urgent = queues.filter(({ name }) => changed.has(name))
     const others = queues.filter(({ name, needsDetails }) => needsDetails && !changed.has(name))
     others.sort((one, other) => (one.checked?.at ?? 0) - (other.checked?.at ?? 0))
     const endsAt = isThorough ? Infinity : this.#clock.now() + DETAILS_BUDGET_MS
-    await forEach([...urgent, ...others], async (queue, index) => {
-      if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt) await queue.check(round)
+    await this.#forEach([...urgent, ...others], async (queue, watchdog, index) => {
+      if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt) await queue.check(watchdog)
     })
   }
 
@@ -121,18 +120,23 @@ export class Sampler {
   /** Begins to watch the new names, and forgets those that are gone. */
   #follow(names: readonly string[]): void {
     const { queues, workflows } = this
-    const queueOf = (name: string) => queues.get(name) ?? new WatchedQueue(name, this.#backend)
+    const queueOf = (name: string) => queues.get(name) ?? new WatchedQueue(name, this.#backend, this.now)
     const workflowOf = (name: string) => workflows.get(name) ?? new WatchedWorkflow(name, this.#backend)
     this.queues = new Map(names.filter((name) => !holdsRecords(name)).map((name) => [name, queueOf(name)]))
     this.workflows = new Map(names.filter((name) => name.startsWith(WORKFLOW)).map((name) => [name, workflowOf(name)]))
     for (const [name, queue] of queues) if (!this.queues.has(name)) queue.close().catch(() => {})
   }
-}
 
-async function forEach<T>(items: readonly T[], work: (item: T, index: number) => Promise<void>): Promise<void> {
-  const rest = items.entries()
-  const runLane = async () => {
-    for (const [index, item] of rest) await work(item, index)
+  async #forEach<T>(
+    items: readonly T[],
+    read: (item: T, watchdog: Watchdog, index: number) => Promise<void>,
+  ): Promise<void> {
+    const rest = items.entries()
+    const runLane = async (watchdog: Watchdog) => {
+      for (const [index, item] of rest) await read(item, watchdog, index)
+    }
+    await withWatchdog(this.#clock, (watchdog) =>
+      Promise.all(Array.from({ length: READS_AT_ONCE }, () => runLane(watchdog))),
+    )
   }
-  await Promise.all(Array.from({ length: Math.min(READS_AT_ONCE, items.length) }, runLane))
 }

@@ -1,5 +1,5 @@
 /**
- * Ends the reads of one round when the store has stopped answering.
+ * Ends a batch of reads when the store has stopped answering.
  *
  * It limits the silence and not the whole time, because a healthy store may need long for many queues.
  */
@@ -8,6 +8,16 @@ import type { Clock, Timer } from '../../../engine/async/clock.js'
 
 const MAX_SILENCE_MS = 3_000
 const CHECK_MS = 500
+
+/** Runs `work` with a watchdog of its own. So one queue that never answers does not end the reads of a later batch. */
+export async function withWatchdog<T>(clock: Clock, work: (watchdog: Watchdog) => Promise<T>): Promise<T> {
+  const watchdog = new Watchdog(clock)
+  try {
+    return await work(watchdog)
+  } finally {
+    watchdog.stop()
+  }
+}
 
 export class Watchdog {
   readonly #clock: Clock

@@ -16,17 +16,9 @@ import type { Watchdog } from './watchdog.js'
 const DETAILS_MS = 10_000
 /** Without a claim and without a change of the counts, only the settings can differ. */
 const QUIET_DETAILS_MS = 30_000
+const CATCH_UP_MS = 1_000
 /** Each store moves more due messages than this in one request, if it has them. */
 const MANY_MOVED = 100
-
-/** One update of the monitor, as each queue sees it. */
-export interface Round {
-  readonly watchdog: Watchdog
-  /** Epoch milliseconds. */
-  readonly now: () => number
-  /** Until this instant a queue may read its counts again and again. */
-  readonly catchUpUntil: number
-}
 
 export interface Reading extends Sample {
   readonly findings: readonly Finding[]
@@ -54,6 +46,7 @@ export class WatchedQueue {
   constructor(
     readonly name: string,
     backend: Backend,
+    readonly now: () => number,
   ) {
     this.#driver = backend.open(name, { close: () => this.close() })
   }
@@ -62,13 +55,16 @@ export class WatchedQueue {
     return !this.reading && !this.error
   }
 
-  /** Reads the counts. Fulfils with true if the totals have begun again. Never rejects: a failure becomes `error`. */
-  async sample(round: Round): Promise<boolean> {
+  /**
+   * Reads the counts, for a round that began at `beganAt`. Fulfils with true if the totals have begun again. Never rejects: a
+   * failure becomes `error`.
+   */
+  async sample(watchdog: Watchdog, beganAt: number): Promise<boolean> {
     try {
-      const stats = await this.#readStats(round)
+      const stats = await this.#readStats(watchdog, beganAt + CATCH_UP_MS)
       const isRestarted = this.reading !== undefined && hasRestarted(this.reading.stats, stats)
       if (isRestarted) this.history.addGap()
-      const sample = { at: round.now(), stats }
+      const sample = { at: this.now(), stats }
       this.history.add(sample)
       this.#diagnose(sample)
       this.error = undefined
@@ -80,7 +76,7 @@ export class WatchedQueue {
   }
 
   /** Reads the details for the last sample. Never rejects. */
-  async check({ watchdog }: Round): Promise<void> {
+  async check(watchdog: Watchdog): Promise<void> {
     if (this.error || !this.reading) return
     const sample = { at: this.reading.at, stats: this.reading.stats }
     try {
@@ -104,10 +100,10 @@ export class WatchedQueue {
    * Each read first ends the delays, leases and times to live that are over, but only of some hundred messages. Without a
    * worker, the others would count in their old state. A `sweep` would keep an ephemeral queue alive, so this reads again.
    */
-  async #readStats({ watchdog, now, catchUpUntil }: Round): Promise<QueueStats> {
+  async #readStats(watchdog: Watchdog, endsAt: number): Promise<QueueStats> {
     for (let before = this.reading?.stats; ; ) {
       const stats = await watchdog.guard(() => this.#driver.stats())
-      if (!mayHaveMoreDue(before, stats) || now() >= catchUpUntil) return stats
+      if (!mayHaveMoreDue(before, stats) || this.now() >= endsAt) return stats
       before = stats
     }
   }

@@ -7,7 +7,7 @@ import { WORKFLOW } from '../../../contract/names.js'
 import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'
 import { describeSafely } from '../../errors.js'
 import type { WorkflowSummary } from '../answers.js'
-import type { Round } from './watched-queue.js'
+import type { Watchdog } from './watchdog.js'
 
 const FINDINGS_MS = 10_000
 
@@ -25,12 +25,12 @@ export class WatchedWorkflow {
   }
 
   /** Never rejects: a failure becomes a finding, because a workflow without one counts as healthy. */
-  async update({ watchdog, now }: Round, isChanged: boolean): Promise<void> {
-    if (!isChanged && Math.abs(now() - this.#readAt) < FINDINGS_MS) return
+  async update(watchdog: Watchdog, now: number, isChanged: boolean): Promise<void> {
+    if (!isChanged && Math.abs(now - this.#readAt) < FINDINGS_MS) return
     const name = this.name.slice(WORKFLOW.length)
     try {
       this.summary = { name, findings: await watchdog.guard(() => diagnoseWorkflow(this.#backend, name)) }
-      this.#readAt = now()
+      this.#readAt = now
     } catch (error) {
       this.summary = { name, findings: [unreadable(error)] }
       this.#readAt = -Infinity

@@ -25,7 +25,7 @@ interface SamplingOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** Watches a queue for two seconds. Answers at once if no message is ready or claimed, because rates then change nothing. */
+/** Watches a queue for two seconds. Answers at once if it is at rest, because rates then change nothing. */
 export async function diagnoseQueue(queue: string, read: ReadQueue, options: SamplingOptions = {}): Promise<Diagnosis> {
   const { clock = clockOf(undefined), signal } = options
   const samples: Sample[] = []
@@ -33,10 +33,11 @@ export async function diagnoseQueue(queue: string, read: ReadQueue, options: Sam
     signal?.throwIfAborted()
     const stats = await read((driver) => driver.stats())
     const sample = { at: clock.now(), stats }
-    samples.push(sample)
-    if (samples.length === SAMPLES || (samples.length === 1 && stats.ready + stats.claimed === 0)) {
+    const isLast = samples.push(sample) === SAMPLES
+    if (isLast || (samples.length === 1 && stats.ready + stats.claimed === 0)) {
       const details = await read((driver) => readDetails(driver, sample))
-      return { stats, findings: findingsOf(queue, samples, details) }
+      const isDying = details.deaths !== undefined && sample.at - details.deaths.at < SAMPLES * STEP_MS
+      if (isLast || !isDying) return { stats, findings: findingsOf(queue, samples, details) }
     }
     await new Promise<void>((resolve) => clock.after(STEP_MS, resolve))
   }

@@ -13,6 +13,7 @@ import { performanceTimestampProvider } from 'rxjs/internal/scheduler/performanc
 import { timeoutProvider } from 'rxjs/internal/scheduler/timeoutProvider'
 import { TestScheduler } from 'rxjs/testing'
 import { setDefaultScheduler } from '../contract/default-scheduler.js'
+import { loadDiagnosis } from '../queue/diagnose.js'
 import { Expectations } from './expectations.js'
 
 type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
@@ -69,6 +70,8 @@ export class VirtualTime extends TestScheduler {
   /** Runs a test after the ones before it. Rejects with its error, or with that of the first expectation that fails. */
   play(test: () => unknown): Promise<void> {
     const played = previous.then(async () => {
+      // Otherwise frames would pass while Node reads its files.
+      await loadDiagnosis()
       const leave = this.#enter()
       try {
         await this.#playFrames(test)

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest'
+import { firstLine, groupOf } from '../../src/diagnosis/errors.js'
+
+it.each([
+  ['Error: order-17 timed out after 250 ms', 'Error: order-123456789 timed out after 30000 ms'],
+  ['Error: timeout of 500ms exceeded', 'Error: timeout of 1200000ms exceeded'],
+  ['Error: connect ECONNREFUSED 10.0.0.7:5432', 'Error: connect ECONNREFUSED 10.0.13.200:6543'],
+  ['no user 123e4567-e89b-12d3-a456-426614174000', 'no user ABCDEFAB-abcd-4bcd-abcd-abcdefabcdef'],
+  ['no customer cus_N4xT9qLm2Z', 'no customer cus_7Hq0PaZk1w'],
+  ['no commit 3f9a1c07be', 'no commit deadbeef42'],
+  ['late at 2026-12-26T09:15:00.000Z', 'late at 2027-01-01T23:59:59.999Z'],
+  ['worker7 has paid 1,200.50', 'worker12 has paid 3'],
+  ['Error: boom\n    at one (a.js:1:1)', '\nError: boom\r\n    at other (b.js:2:2)'],
+])('makes one group of %j and %j', (one, other) => {
+  expect(groupOf(one)).toBe(groupOf(other))
+})
+
+it.each([
+  ['Error: no such address', 'Error: out of paper'],
+  ['Error: connect ECONNREFUSED 10.0.0.7', 'Error: connect ETIMEDOUT 10.0.0.7'],
+  ['TypeError: no order 7', 'RangeError: no order 7'],
+  ['Fehler: Größe 3', 'Fehler: Höhe 3'],
+])('tells %j from %j', (one, other) => {
+  expect(groupOf(one)).not.toBe(groupOf(other))
+})
+
+it('keeps the words of an error, and leaves the text of a group as it is', () => {
+  const group = groupOf('Error: order-17 timed out after 250 ms')
+  expect(group).toBe('Error: order-# timed out after # ms')
+  expect(groupOf(group)).toBe(group)
+})
+
+it('cuts a long line between two characters', () => {
+  const line = firstLine('😀'.repeat(1_000))
+  expect(line).toBe(`${'😀'.repeat(149)}…`)
+})

@@ -1,0 +1,295 @@
+/** `queue.diagnose()` on queues that real consumers work on, in virtual time. */
+import { consume, Queue, RetryAfter } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { faultyBackend, marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { type Details, readDetails, type Sample } from '../../src/diagnosis/evidence.js'
+import { findingsOf } from '../../src/diagnosis/findings.js'
+import { openQueueOf } from '../../src/engine/store/open-queue.js'
+import { frames } from '../marbles/handlers.js'
+
+const SECOND = 1_000
+const MINUTE = 60_000
+const never = () => new Promise(() => {})
+
+function scene(options, play) {
+  return marbles(
+    async () => {
+      const queue = new Queue('jobs', {
+        backend: memoryBackend(),
+        onWarning: () => {},
+        consumer: 'worker-1',
+        ...options,
+      })
+      const stop = new AbortController()
+      const { signal } = stop
+      let sent = 0
+      const send = (count, more = {}) =>
+        queue.enqueueAll(Array.from({ length: count }, () => ({ payload: 0, id: `job-${++sent}`, ...more })))
+      const work = (concurrency, handler, more = {}) =>
+        void consume(queue.source(), handler, { concurrency, signal, graceMs: 0, ...more })
+      const sendEvery = async (ms) => {
+        while (!signal.aborted) await send(1).then(() => frames(ms))
+      }
+      const codes = async () => (await queue.diagnose()).map(({ code }) => code)
+      await play({ queue, send, work, sendEvery, codes }).finally(() => stop.abort())
+    },
+    { maxFrames: 180 * MINUTE },
+  )
+}
+
+/** Samples as the dashboard does, and answers the last findings. */
+async function watch(queue, seconds) {
+  const { driver, clock } = openQueueOf(queue)
+  const samples: Sample[] = []
+  let details: Details | undefined
+  for (let at = 0; at <= seconds; at += 2) {
+    samples.push({ stats: await queue.stats(), at: clock.now() })
+    details = await readDetails(driver, samples.at(-1), details)
+    await frames(2 * SECOND)
+  }
+  return findingsOf('jobs', samples, details)
+}
+
+describe('a healthy queue has no finding', () => {
+  it('when it is empty', () => scene({}, async ({ codes }) => expect(await codes()).toEqual([])))
+
+  it('when it holds only delayed messages', () =>
+    scene({}, async ({ send, codes }) => {
+      await send(50, { delayMs: 60 * MINUTE })
+      await frames(10 * MINUTE)
+      expect(await codes()).toEqual([])
+    }))
+
+  it('when its workers keep up', () =>
+    scene({}, async ({ work, sendEvery, codes }) => {
+      work(4, () => frames(300))
+      void sendEvery(100)
+      await frames(20 * SECOND)
+      expect(await codes()).toEqual([])
+    }))
+
+  it.each([
+    { limit: 5, perMs: SECOND },
+    { limit: 1, perMs: MINUTE },
+  ])('when a rate of %j paces it', (rate) =>
+    scene({ rate }, async ({ send, work, codes }) => {
+      await send(1_000)
+      work(4, () => {})
+      await frames(70 * SECOND)
+      expect(await codes()).toEqual([])
+    }),
+  )
+
+  it('when all its jobs are long', () =>
+    scene({}, async ({ work, sendEvery, codes }) => {
+      work(10, () => frames(2 * MINUTE))
+      void sendEvery(15 * SECOND)
+      await frames(5 * MINUTE)
+      expect(await codes()).toEqual([])
+    }))
+
+  it('when one message waits for its first retry', () =>
+    scene({}, async ({ send, work, codes }) => {
+      await send(1)
+      work(1, () => Promise.reject(new Error('once')), { retry: { baseMs: MINUTE } })
+      await frames(SECOND)
+      expect(await codes()).toEqual([])
+    }))
+})
+
+describe('no-consumer', () => {
+  it('says since when messages wait, and becomes an alarm', () =>
+    scene({}, async ({ queue, send }) => {
+      await send(12)
+      expect(await queue.diagnose()).toMatchObject([{ code: 'no-consumer', severity: 'warning' }])
+      await frames(4 * MINUTE)
+      const sentence = 'No worker takes messages from this queue. 12 messages wait, the oldest for 4 min.'
+      expect(await queue.diagnose()).toMatchObject([{ code: 'no-consumer', severity: 'alarm', sentence }])
+    }))
+
+  it('is found in a queue with a rate too', () =>
+    scene({ rate: { limit: 1, perMs: SECOND } }, async ({ send, codes }) => {
+      await send(5)
+      expect(await codes()).toEqual(['no-consumer'])
+    }))
+
+  it('is found ten seconds after the last worker has left', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(1_000)
+      work(1, () => frames(100), { signal: stopAfter(5 * SECOND) })
+      expect(await watch(queue, 16)).toMatchObject([{ code: 'no-consumer' }])
+    }))
+})
+
+function stopAfter(ms) {
+  const stop = new AbortController()
+  void frames(ms).then(() => stop.abort())
+  return stop.signal
+}
+
+it('gives both rates of a queue that falls behind, and the lanes that would keep up', () =>
+  scene({}, async ({ queue, work, sendEvery, codes }) => {
+    work(2, () => frames(500))
+    void sendEvery(100)
+    await frames(30_050)
+    const sentence =
+      'The queue falls behind: each second 10 messages arrive, and 4 finish. 2 lanes are at work, and 5 would keep up.'
+    expect(await queue.diagnose()).toMatchObject([{ code: 'falling-behind', severity: 'warning', sentence }])
+    work(3, () => frames(500))
+    await frames(SECOND)
+    expect(await codes()).toEqual([])
+  }))
+
+it('says when a backlog will be gone', () =>
+  scene({}, async ({ queue, send, work }) => {
+    await send(3_020)
+    work(1, () => frames(100))
+    await frames(50)
+    const sentence = 'The backlog of 2,999 messages shrinks, and will be gone in about 5 min.'
+    expect(await queue.diagnose()).toMatchObject([{ code: 'catching-up', severity: 'note', sentence }])
+  }))
+
+describe('stuck', () => {
+  it('names the message and its consumer, and offers a retry', () =>
+    scene({}, async ({ queue, work, sendEvery }) => {
+      work(4, ({ id }) => (id === 'job-1' ? never() : frames(200)))
+      void sendEvery(200)
+      await frames(38 * SECOND)
+      const sentence = 'Message "job-1" has been with "worker-1" for 40 s, without progress.'
+      const remedy = { action: { verb: 'retry', queue: 'jobs', id: 'job-1' } }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'stuck', severity: 'warning', sentence, remedy }])
+    }))
+
+  it('is found when all lanes hang', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(10)
+      work(3, never)
+      await frames(MINUTE)
+      const sentence = expect.stringContaining('2 other messages are stuck too.')
+      expect(await queue.diagnose()).toMatchObject([{ code: 'stuck', severity: 'warning', sentence }])
+    }))
+
+  it('spares a long job until its progress ends', () =>
+    scene({}, async ({ queue, work, sendEvery, codes }) => {
+      const report = async (delivery) => {
+        for (let page = 0; page < 20; page += 1) await frames(5 * SECOND).then(() => delivery.progress(page))
+        await never()
+      }
+      work(4, (delivery) => (delivery.id === 'job-1' ? report(delivery) : frames(200)))
+      void sendEvery(200)
+      await frames(40 * SECOND)
+      expect(await codes()).toEqual([])
+      expect(await watch(queue, 40)).toEqual([])
+      const sentence = expect.stringContaining('its progress has not changed for')
+      expect(await watch(queue, 50)).toMatchObject([{ code: 'stuck', sentence }])
+    }))
+})
+
+describe('failing', () => {
+  const fail = ({ id }) => Promise.reject(new Error(id === 'job-4' ? 'out of paper' : `no address for ${id}`))
+
+  it('names the most frequent error of the dead letters, for an hour', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, send, work, codes }) => {
+      await send(4)
+      work(1, fail)
+      await frames(3 * MINUTE)
+      const sentence = '4 messages died in the last hour, the latest 3 min ago. Most often: Error: no address for job-3'
+      const remedy = { action: { verb: 'dead', queue: 'jobs', error: 'Error: no address for job-#' } }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'warning', sentence, remedy }])
+      await frames(60 * MINUTE)
+      expect(await codes()).toEqual([])
+    }))
+
+  it('is an alarm while most messages die', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, work, sendEvery }) => {
+      work(1, fail)
+      void sendEvery(100)
+      await frames(10 * SECOND)
+      const sentence = expect.stringMatching(/^At least 25 messages died/)
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence }])
+    }))
+
+  it('is found before the first message dies', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(3)
+      work(1, fail, { retry: { baseMs: MINUTE, jitter: 0 } })
+      await frames(SECOND)
+      const sentence = '3 messages failed, and will be tried again. Most often: Error: no address for job-1'
+      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', sentence }])
+    }))
+})
+
+describe('a queue that is held back', () => {
+  it('is paused, and has no other finding', () =>
+    scene({}, async ({ queue, send }) => {
+      await queue.pause()
+      expect(await queue.diagnose()).toMatchObject([{ code: 'paused', severity: 'note' }])
+      await send(3)
+      const remedy = { action: { verb: 'resume', queue: 'jobs' } }
+      expect(await queue.diagnose()).toMatchObject([{ code: 'paused', severity: 'warning', remedy }])
+    }))
+
+  it('names its paused key', () =>
+    scene({ perKey: { concurrency: 1 } }, async ({ queue, send, work }) => {
+      await queue.pause({ key: 'ada' })
+      await send(2, { key: 'ada' })
+      work(1, () => {})
+      const sentence = 'Key "ada" is paused until you resume it. 2 messages are held back.'
+      expect(await queue.diagnose()).toMatchObject([{ code: 'paused', sentence, remedy: { action: { key: 'ada' } } }])
+    }))
+
+  it.each([
+    [{ limits: { maxClaimed: 1 } }, 'limits.maxClaimed is 1'],
+    [{ perKey: { concurrency: 1 } }, 'perKey.concurrency is 1, and key "ada" is busy'],
+  ])('names the limit %j', (options, cause) =>
+    scene(options, async ({ queue, send, work }) => {
+      await send(3, { key: 'ada' })
+      work(4, () => frames(10 * SECOND))
+      const sentence = `2 messages are held back until another has finished, because ${cause}.`
+      expect(await queue.diagnose()).toMatchObject([{ code: 'limited', severity: 'note', sentence }])
+    }),
+  )
+
+  it('says when a cooldown ends', () =>
+    scene({}, async ({ queue, send, work }) => {
+      await send(2)
+      work(1, () => Promise.reject(new RetryAfter(5 * MINUTE)))
+      await frames(SECOND)
+      const sentence = '2 messages are held back for 5 min more, because a handler has thrown a RetryAfter.'
+      expect(await queue.diagnose()).toMatchObject([{ code: 'limited', sentence }])
+    }))
+})
+
+it.each(['maxLength', 'maxBytes'])('warns when %s is nearly used up, and raises an alarm at all of it', (limit) =>
+  scene({ limits: { [limit]: 100 } }, async ({ queue, send, codes }) => {
+    const later = { delayMs: MINUTE }
+    await send(89, later)
+    expect(await codes()).toEqual([])
+    await send(1, later)
+    const sentence = expect.stringContaining(`90 % of limits.${limit}`)
+    expect(await queue.diagnose()).toMatchObject([{ code: 'nearly-full', severity: 'warning', sentence }])
+    await send(10, later)
+    expect(await queue.diagnose()).toMatchObject([{ code: 'nearly-full', severity: 'alarm' }])
+  }),
+)
+
+it('rejects when the store is down, and never calls the queue healthy', () =>
+  scene({}, async () => {
+    const backend = faultyBackend(memoryBackend())
+    const queue = new Queue('jobs', { backend, onWarning: () => {} })
+    await queue.enqueue(0)
+    const diagnosing = queue.diagnose()
+    await frames(SECOND)
+    backend.inject({ verb: 'stats', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
+    await expect(diagnosing).rejects.toMatchObject({ code: 'ERR_MILLRACE_BACKEND_UNAVAILABLE' })
+  }))
+
+it('rejects at once when its signal aborts, and after a close', () =>
+  scene({}, async ({ queue, send }) => {
+    await send(1)
+    await expect(queue.diagnose({ signal: stopAfter(100) })).rejects.toMatchObject({ name: 'AbortError' })
+    expect(openQueueOf(queue).clock.now()).toBe(100)
+    await queue.close()
+    await expect(queue.diagnose()).rejects.toMatchObject({ code: 'ERR_MILLRACE_CLOSED' })
+  }))

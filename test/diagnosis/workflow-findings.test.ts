@@ -95,7 +95,7 @@ describe('as time passes', () => {
   })
 })
 
-it.each(sampleOf(['redis', 'sqlite'] as const, 1))('finds troubles behind many other runs on %s', async (kind) => {
+it.each(sampleOf(['redis', 'sqlite'] as const, 2))('finds troubles behind many other runs on %s', async (kind) => {
   const backend = empty(kind).backend()
   const { order, stop } = shop(backend, { keepMs: 30 * 86_400_000 })
   await startAll(order, 'wait a while', 1)

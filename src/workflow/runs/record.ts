@@ -5,6 +5,7 @@
  *   @step/…                  the report of a step. Once counted, it stays as the result, unless the record holds that
  *   @run/open/<run>          stays until the run ends. `list` finds the run by it, and `outcome` waits for its end
  *   @run/cancel/<run>        a cancel
+ *   @run/replay/<run>        lets a blocked run try again before its timer
  *   @run/sent/<run>/<name>   a value for `waitFor`. Once received, it stays
  *   @run/input/<tag>         a large input. It stands apart, because each turn writes the record
  *   @run/feed/<tag>/<n>/<i>  a portion of the messages of step n that are not in their queue yet
@@ -98,6 +99,7 @@ const MARK_DELAY_MS = FOR_EVER_MS / 2
 
 export const OPEN = `${RUN}open/`
 export const CANCELS = `${RUN}cancel/`
+export const REPLAYS = `${RUN}replay/`
 export const SENT = `${RUN}sent/`
 export const SWEEPS = `${RUN}sweep/`
 
@@ -170,6 +172,11 @@ export function turnMessage(run: string, id: string, value: unknown): NewMessage
 /** A cancel overtakes the reports that wait. */
 export function cancelMessage(run: string): NewMessage {
   return { ...turnMessage(run, CANCELS + run, null), priority: 0 }
+}
+
+/** An early turn of the record itself would not do: it ends the sleeps up to `wakeAt`. */
+export function replayMessage(run: string): NewMessage {
+  return turnMessage(run, REPLAYS + run, null)
 }
 
 export function openMark(records: Records, run: string): CarriedMessage {

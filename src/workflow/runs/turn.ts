@@ -27,7 +27,7 @@ import { cancelMessages, checkSteps } from './checks.js'
 import { Draft, type Host } from './draft.js'
 import { advanceInHooks, RunDelivery } from './hooks.js'
 import { MAX_INLINE_BYTES, MAX_STEPS } from './limits.js'
-import { CANCEL, CANCELS, isOver, openMark, type RunRecord, SENT, SWEEPS } from './record.js'
+import { CANCEL, CANCELS, isOver, openMark, REPLAYS, type RunRecord, SENT, SWEEPS } from './record.js'
 import { CANCELLED, type WorkflowFunction } from './replay.js'
 import { endWait, onReport } from './results.js'
 import { sendFeeds } from './sending.js'
@@ -97,7 +97,11 @@ async function play(draft: Draft, work: WorkflowFunction, { id, payload, enqueue
   if (id.startsWith(STEP)) await onReport(draft, id, payload as End)
   else if (id.startsWith(SENT)) onValue(draft, id, payload as SentValue)
   else if (id.startsWith(CANCELS) && !record.journal.includes(CANCEL)) record.journal.push(CANCEL)
-  if (isNew || record.journal.length > known || draft.isDue(record.timers.replay)) await advanceInHooks(draft, work)
+  if (isNew || record.journal.length > known || isReplayDue(draft, id)) await advanceInHooks(draft, work)
+}
+
+function isReplayDue(draft: Draft, id: string): boolean {
+  return draft.isDue(draft.record.timers.replay) || id.startsWith(REPLAYS)
 }
 
 function open(draft: Draft, startedAt: number): void {

@@ -1,0 +1,120 @@
+/**
+ * Runs the open work of a run again now. The command and the page share it.
+ *
+ * A step that has ended cannot run again, because the function of the run has gone on with its result.
+ */
+import type { Backend } from '../contract/driver.js'
+import { WORKFLOW } from '../contract/names.js'
+import { name as nameRule } from '../contract/options.js'
+import { shellWord } from '../contract/safe-text.js'
+import { PORTION, Records } from '../workflow/records.js'
+import { unreported } from '../workflow/runs/checks.js'
+import { isRunId } from '../workflow/runs/limits.js'
+import { hasMessages, Ids, isOver, type RunRecord, replayMessage, type Step } from '../workflow/runs/record.js'
+import { openQueue } from './open.js'
+import { count } from './words.js'
+
+/** The most messages and child runs that one call retries. A `map` may have half a million. */
+const MAX_RETRIED = 1_000
+
+export interface StepRetry {
+  /**
+   * - `'retried'`: `count` messages or blocked runs are ready now.
+   * - `'ready'`: the work was ready before, and waits for a worker.
+   * - `'waiting'`: only time or a value can end the step.
+   * - `'finished'`: the step or the run has ended, or the run stops the step.
+   * - `'unknown'`: there is no such run or step.
+   */
+  readonly state: 'retried' | 'ready' | 'waiting' | 'finished' | 'unknown'
+  readonly count: number
+  /** Says what the call did. It quotes names, so escape it for a terminal or a page. */
+  readonly sentence: string
+}
+
+/** The counts of one call, with its child runs. */
+interface Tally {
+  seen: number
+  retried: number
+  ready: number
+}
+
+/**
+ * Retries the open messages of a step as `queue.retry()` does, also those of its child runs. Without `step` it takes all open
+ * steps. A blocked run gets its next replay now.
+ */
+export async function retryStep(backend: Backend, workflow: string, id: string, step?: string): Promise<StepRetry> {
+  nameRule(id, 'id')
+  const tally = { seen: 0, retried: 0, ready: 0 }
+  const record = await retryRun(backend, tally, workflow, id, step)
+  const run = `Run ${shellWord(id)}`
+  const subject = step === undefined ? run : `Step ${shellWord(step)} of run ${shellWord(id)}`
+  const answer = (state: StepRetry['state'], sentence: string) => ({ state, count: tally.retried, sentence })
+  if (!record) return answer('unknown', `${run} is unknown.`)
+  const named = record.steps.find(({ name }) => name === step)
+  if (step !== undefined && !named) return answer('unknown', `${run} has begun no step ${shellWord(step)}.`)
+  if (record.end || (named && !isAtWork(named)))
+    return answer('finished', `${subject} has ended, and cannot run again. Start a new run if you need its work.`)
+  const rest = tally.seen >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
+  if (record.error !== undefined) return answer('retried', `${run} was blocked. The next free worker tries it again.`)
+  if (tally.retried > 0) return answer('retried', `${subject} runs again: ${count(tally.retried, 'message')}.${rest}`)
+  const isWaiting = tally.ready === 0 && (tally.seen > 0 || (named ? [named] : record.steps).some(isPause))
+  return isWaiting
+    ? answer('waiting', `${subject} sleeps or waits for a value, so it has nothing to run again.`)
+    : answer('ready', `${subject} is ready, and waits for a worker.`)
+}
+
+function isAtWork(step: Step): boolean {
+  return !isOver(step) && step.stopped === undefined
+}
+
+function isPause(step: Step): boolean {
+  return isAtWork(step) && !hasMessages(step)
+}
+
+async function retryRun(backend: Backend, tally: Tally, workflow: string, id: string, only?: string) {
+  const records = new Records(WORKFLOW + workflow, { backend }, 'backend')
+  try {
+    const [record] = isRunId(id) ? await records.read<RunRecord>([id]) : []
+    if (!record || record.end) return record
+    const steps = record.steps.filter((step) => isAtWork(step) && (only ?? step.name) === step.name)
+    if (only !== undefined && steps.length === 0) return record
+    if (record.tag === undefined) tally.ready += 1
+    if (record.error !== undefined) {
+      await records.store([replayMessage(id)])
+      tally.retried += 1
+    }
+    const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
+    for (const step of steps.filter(hasMessages)) await retryOpen(backend, tally, reader, step)
+    return record
+  } finally {
+    await records.queue.close()
+  }
+}
+
+async function retryOpen(backend: Backend, tally: Tally, reader: Parameters<typeof unreported>[0], step: Step) {
+  const retryAll = step.kind === 'queue' ? retryMessages : retryChildren
+  for (let from = step.checked ?? 0; from < step.sent && tally.seen < MAX_RETRIED; from += PORTION) {
+    const open = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+    const ids = open.slice(0, MAX_RETRIED - tally.seen).map(({ id }) => id)
+    if (ids.length > 0) await retryAll(backend, tally, step.queue, ids)
+  }
+}
+
+async function retryChildren(backend: Backend, tally: Tally, queue: string, ids: readonly string[]): Promise<void> {
+  for (const id of ids) {
+    if (tally.seen >= MAX_RETRIED) return
+    tally.seen += 1
+    await retryRun(backend, tally, queue.slice(WORKFLOW.length), id)
+  }
+}
+
+async function retryMessages(backend: Backend, tally: Tally, name: string, ids: readonly string[]): Promise<void> {
+  const { queue } = await openQueue(backend, name)
+  try {
+    tally.seen += ids.length
+    for (const state of await Promise.all(ids.map((id) => queue.retry(id))))
+      tally[state === 'promoted' || state === 'requeued' || state === 'reclaimed' ? 'retried' : 'ready'] += 1
+  } finally {
+    await queue.close()
+  }
+}

@@ -1,10 +1,14 @@
 /**
- * Prepares the words of a command line for commander, which knows no optional first argument, and takes every word
- * that begins with a dash for an option.
+ * Declares the arguments that all verbs share. Prepares the words of a command line for commander, which knows no optional
+ * first argument, and takes every word that begins with a dash for an option.
  */
 import type { Command } from 'commander'
 import { escaped, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
+import { URLS } from './store.js'
+
+export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
+export const YES = ['-y, --yes', 'do not ask; needed where no terminal is'] as const
 
 const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']
 
@@ -12,6 +16,19 @@ interface Word {
   readonly text: string
   /** `'dashed'`: it begins with a dash, but is no option of the verb. */
   readonly kind: 'option' | 'operand' | 'dashed'
+}
+
+export function verb(program: Command, name: string, description: string): Command {
+  const url = `${URLS}. Leave it out to use MILLRACE_URL`
+  return program.command(name).description(description).argument('<url>', url).option('--json', 'print JSON')
+}
+
+export function queueVerb(program: Command, name: string, description: string): Command {
+  return verb(program, name, description).argument('<queue>')
+}
+
+export function idVerb(program: Command, name: string, description: string): Command {
+  return verb(program, name, description).argument('<queue>', 'a queue, or a workflow').argument('<id>')
 }
 
 /** Returns `VERB OPTIONS -- URL OPERANDS`. A word with a dash is an operand if the verb would otherwise lack one. */
@@ -43,8 +60,9 @@ function classified(verb: Command, given: readonly string[]): Word[] {
   return [...words, ...rest.map((text): Word => ({ text, kind: 'operand' }))]
 }
 
+/** No option begins with a digit, but a JSON value may be a negative number. */
 function kindOf(text: string): Word['kind'] {
-  return /^-./s.test(text) ? 'dashed' : 'operand'
+  return /^-\D/s.test(text) ? 'dashed' : 'operand'
 }
 
 function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {

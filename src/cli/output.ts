@@ -7,10 +7,8 @@ import { stringify } from '../contract/codec.js'
 import { escaped, MASK, printable, shellWord, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 
-const SECONDS = ['s', 1_000] as const
-/** `duration` takes the first unit that fits at least twice, so that rounding hides little. */
-const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], SECONDS] as const
-
+/** Moves the cursor to the start of the line, and clears the line. */
+export const CLEAR_LINE = '\r\x1b[K'
 const CELL_WIDTH = 60
 /** A table needs all its rows to align them. So a longer listing has several tables. */
 const TABLE_ROWS = 1_000
@@ -93,23 +91,6 @@ export function table(head: readonly string[], rows: readonly (readonly (string 
     return cells.join('  ').trimEnd()
   })
   return [styled('bold', first), ...others].join('\n')
-}
-
-/** `42 s`, `3 min` */
-export function duration(ms: number): string {
-  const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each) ?? SECONDS
-  return `${Math.round(ms / size)} ${unit}`
-}
-
-/** How long ago an instant was: `3 min` */
-export function age(at: number): string {
-  return duration(Math.max(0, Date.now() - at))
-}
-
-/** `3 min ago`, `in 42 s` */
-export function ago(at: number): string {
-  const ms = Date.now() - at
-  return ms < 0 ? `in ${duration(-ms)}` : `${duration(ms)} ago`
 }
 
 /**

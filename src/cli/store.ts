@@ -18,25 +18,36 @@ const MAX_SUGGESTIONS = 20
 
 export const URLS = 'sqlite:FILE, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
 
+interface BackendOptions {
+  /** A missing SQLite file is no error. */
+  readonly mayCreate?: boolean
+  /** After Ctrl-C the command waits for `work`, which must follow the signal. A second Ctrl-C ends the process at once. */
+  readonly endsItself?: boolean
+}
+
 /** Runs `work` on a backend. Prints an error, and then sets the exit code to 1. The signal aborts on Ctrl-C. */
 export async function onBackend(
   url: string,
   work: (backend: Backend, signal: AbortSignal) => Promise<void>,
+  { mayCreate = false, endsItself = false }: BackendOptions = {},
 ): Promise<void> {
   const interrupted = new AbortController()
-  for (const name of SIGNALS) process.once(name, () => interrupted.abort(name))
+  const interrupt = (name: NodeJS.Signals) => interrupted.abort(name)
+  for (const name of SIGNALS) process.once(name, interrupt)
   // Node ignores SIGPIPE, so the exit code stays as it is.
   process.stdout.on('error', () => interrupted.abort('SIGPIPE'))
   let backend: Backend | undefined
   try {
-    backend = backendOf(url)
+    backend = backendOf(url, mayCreate)
     // An open driver keeps the connection until the end.
     const driver = backend.open('', { close: () => driver.close() })
-    await abortable(interrupted.signal, work(backend, interrupted.signal))
+    const working = work(backend, interrupted.signal)
+    await (endsItself ? working : abortable(interrupted.signal, working))
   } catch (error) {
     if (!interrupted.signal.aborted) fail(error)
   }
   await backend?.close()
+  for (const name of SIGNALS) process.off(name, interrupt)
   // End by the same signal, so that the shell knows the reason.
   if (interrupted.signal.aborted) process.kill(process.pid, interrupted.signal.reason)
 }
@@ -46,11 +57,17 @@ export function fail(error: unknown): void {
   process.exitCode = 1
 }
 
-type QueueWork = (queue: Queue, settings: SharedSettings) => Promise<void>
+export interface OpenedQueue {
+  readonly backend: Backend
+  readonly queue: Queue
+  readonly settings: SharedSettings
+}
+
+type QueueWork = (opened: OpenedQueue) => Promise<void>
 
 /** Runs `work` on a queue. Throws if the queue does not exist. */
 export function onQueue(url: string, name: string, work: QueueWork): Promise<void> {
-  return onBackend(url, (backend) => onExistingQueue(backend, name, work))
+  return onBackend(url, async (backend) => work(await openExisting(backend, name)))
 }
 
 /** Runs `onRun` if the name is that of a workflow, and no queue of that name has the id. Otherwise acts as `onQueue`. */
@@ -67,25 +84,29 @@ export function onMessageOrRun(
       records !== name &&
       (await exists(backend, name)) &&
       (await onDriver(backend, name, (driver) => driver.explain(id))).state !== 'unknown'
-    if ((await isMessage()) || !(await exists(backend, records))) await onExistingQueue(backend, name, onMessage)
+    if ((await isMessage()) || !(await exists(backend, records))) await onMessage(await openExisting(backend, name))
     else await onRun(backend, records.slice(WORKFLOW.length))
   })
 }
 
-async function onExistingQueue(backend: Backend, name: string, work: QueueWork): Promise<void> {
+async function openExisting(backend: Backend, name: string): Promise<OpenedQueue> {
+  await checkQueue(backend, name)
+  return { backend, ...(await openQueue(backend, name)) }
+}
+
+/** Throws unless the store has a queue of this name. `hint` ends the error for a missing one. */
+export async function checkQueue(backend: Backend, name: string, hint = ''): Promise<void> {
   if (!(await exists(backend, name))) {
     const queues = (await backend.queues()).filter((each) => !holdsRecords(each))
     const others = queues.slice(0, MAX_SUGGESTIONS).map(shellWord).join(', ') || 'no queues'
-    throw new Error(`there is no queue ${shellWord(name)}. The store has: ${others}`)
+    throw new Error(`there is no queue ${shellWord(name)}. The store has: ${others}${hint}`)
   }
   if (holdsRecords(name)) throw new Error(`${shellWord(name)} is no queue. The verbs runs and schedules show it`)
-  const { queue, settings } = await openQueue(backend, name)
-  await work(queue, settings)
 }
 
-function backendOf(url: string): Backend {
+function backendOf(url: string, mayCreate: boolean): Backend {
   const store = storeOf(url)
-  if (store === 'sqlite') return sqliteOf(url)
+  if (store === 'sqlite') return mayCreate ? sqliteBackend(url) : sqliteOf(url)
   if (store === 'redis') return redisOf(url)
   if (store === 'etcd') return etcdBackend(url)
   const forFile = /^[^:@=]+$/.test(url) ? `. For a file, write ${shellWord(`sqlite:${url}`)}` : ''

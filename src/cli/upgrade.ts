@@ -2,11 +2,9 @@ import { shellWord } from '../contract/safe-text.js'
 import type { Backend } from '../index.js'
 import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
 import { isConfirmed } from './confirm.js'
-import { type OutputOptions, print, table } from './output.js'
+import { CLEAR_LINE, type OutputOptions, print, table } from './output.js'
 import { URLS } from './store.js'
 
-/** Moves the cursor to the start of the line, and clears the line. */
-const CLEAR_LINE = '\r\x1b[K'
 const INTERRUPTED = '\nInterrupted. Nothing is lost. Run the upgrade again: it counts and converts what is left.\n'
 
 interface Options extends OutputOptions {

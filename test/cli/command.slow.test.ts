@@ -119,9 +119,9 @@ describe.each(IS_WHOLE ? STORES : STORES.slice(0, 1))('on %s', (_, urlOf, open) 
     await (await queue.tryReceive())?.deadLetter('out of paper')
     await queue.tryReceive()
     const why = async (id: string) => (await millrace('why', urlOf(), 'orders', id)).out
-    expect(await why('a')).toMatch(/^a died \d+ s ago: out of paper\nNext: .*--requeue\n$/)
+    expect(await why('a')).toMatch(/^a died \d+ s ago: out of paper\nNext: .* retry \S+ orders a\n$/)
     expect(await why('b')).toMatch(
-      /^b has been with worker 7 for \d+ s\. .* comes back in \d+ s\.\nNext: .* cancel .* b\n$/,
+      /^b has been with worker 7 for \d+ s\. .* comes back in \d+ s\.\nNext: .* retry \S+ orders b\n$/,
     )
     expect(await why('d')).toMatch(/^d is number 2 in line\.\n/)
     expect(await millrace('why', urlOf(), 'orders', 'x')).toMatchObject({
@@ -233,6 +233,17 @@ async function leftIn(): Promise<unknown> {
   const files = readdirSync(folder).filter((name) => name.startsWith(`${stores}.`))
   return { files, connections, keys: await etcd.gateway.keys(`t${stores}/`) }
 }
+
+it('says how far an import has come when Ctrl-C ends it', async () => {
+  const queue = new Queue<number>('orders', { backend: opened(() => sqliteBackend(file())) })
+  await queue.pause()
+  const { child, ended } = start(process.execPath, [program, 'enqueue', `sqlite:${file()}`, 'orders'])
+  child.stdin.write('1\n2\n3')
+  await expect.poll(() => queue.size()).toBe(2)
+  child.kill('SIGINT')
+  const err = expect.stringMatching(/interrupted.*--from-line 3\n$/)
+  expect(await ended).toEqual({ code: 'SIGINT', out: 'Stored 2 in orders.\n', err })
+})
 
 describe('an error', () => {
   it.each([

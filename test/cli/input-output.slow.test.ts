@@ -42,7 +42,7 @@ it.each(NAMES.slice(0, IS_WHOLE ? undefined : 1))('suggests a command that can b
   const { out } = await start(process.execPath, [program, 'why', url, '--', name, id], env).ended
   const [line = ''] = /npx millrace.*/.exec(out) ?? []
   expect(line).not.toContain(url)
-  expect(await shell(line.replace('--requeue', '--requeue --yes'), env)).toMatchObject({ code: 0, err: '' })
+  expect(await shell(line, env)).toMatchObject({ code: 0, err: '' })
   expect(await queue.explain(id)).toMatchObject({ state: 'ready' })
 })
 
@@ -123,7 +123,7 @@ it('explains a follow-up, and that a cancel ends it too', async () => {
   const delivery = await queue.tryReceive()
   await queue.enqueue('new', { id: 'page', ifExists: 'again' })
   const [claimed, followUp] = await Promise.all(['page', '@again/page'].map((id) => millrace('why', url, 'q', id)))
-  expect(claimed?.out).toMatch(/\nA follow-up waits .*\nNext: .* cancel the message and its follow-up: npx/)
+  expect(claimed?.out).toMatch(/\nA follow-up waits .* A cancel ends both\.\nNext: /)
   expect(followUp?.out).toMatch(
     /^@again\/page is a follow-up, and waits until the claim of page has ended.* q page\n$/s,
   )
@@ -177,7 +177,8 @@ it('prints more than fits in its heap, and ends quietly when its reader has seen
 
 it.runIf(IS_WHOLE)('counts the dead letters that have too many different errors for a table', async () => {
   const { url, queue } = open()
-  for (let id = 0; id < 1_002; id += 1) await kill(queue, [`${id}`], `no order ${id}`)
+  const inLetters = (id: number) => String(id).replace(/\d/g, (digit) => 'klmnopqrst'.charAt(Number(digit)))
+  for (let id = 0; id < 1_002; id += 1) await kill(queue, [`${id}`], `no order ${inLetters(id)}`)
   expect(JSON.parse((await millrace('dead', url, 'q', '--json')).out)).toMatchObject({ count: 1_002, ungrouped: 2 })
 })
 

@@ -66,7 +66,7 @@ describe.each(sampleOf(['sqlite', 'redis'] as const, 2))('on %s', (kind) => {
       "  Step 'a week' sleeps, and ends in 7 d.",
       '  Next: wait.',
       '  Step approval waits for a value.',
-      '  Next: send one in your code: workflow.send(id, "approval", value).',
+      `  Next: send the value: npx millrace send ${url} order slow approval JSON`,
       '',
     ])
     expect(status.out).not.toContain('@workflow')

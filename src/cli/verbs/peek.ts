@@ -1,11 +1,17 @@
-import { shellWord } from '../contract/safe-text.js'
-import type { Queue, QueuedMessage } from '../index.js'
-import { age, cut, jsonOf, type OutputOptions, printListing } from './output.js'
+import { type Command, Option } from 'commander'
+import { shellWord } from '../../contract/safe-text.js'
+import { age, count } from '../../diagnosis/words.js'
+import type { Queue, QueuedMessage } from '../../index.js'
+import { queueVerb, STATES } from '../arguments.js'
+import { cut, jsonOf, type OutputOptions, printListing } from '../output.js'
+import { onQueue } from '../store.js'
+import { wholeNumber } from '../values.js'
 
 const HEAD = ['ID', 'STATE', 'PRIORITY', 'ATTEMPT', 'AGE', 'KEY', 'PAYLOAD', '']
 
-export interface PeekOptions extends OutputOptions {
-  readonly state?: 'ready' | 'delayed' | 'claimed' | 'dead'
+interface PeekOptions extends OutputOptions {
+  readonly state?: (typeof STATES)[number]
+  readonly key?: string
   readonly limit: number
 }
 
@@ -24,15 +30,31 @@ interface Peeked extends Notes {
   readonly payload: unknown
 }
 
-/** Prints the first messages of a queue, without claiming them. Prints as it reads, so any limit fits in memory. */
-export async function peek(queue: Queue, options: PeekOptions): Promise<void> {
-  await printListing(messagesOf(queue, options), options, { head: HEAD, rowOf, none: 'No messages.' })
+export function addPeek(program: Command): void {
+  queueVerb(program, 'peek', 'show messages with their ids and payloads, and claim none')
+    .addOption(new Option('--state <state>', 'only these').choices(STATES))
+    .option('--key <key>', 'only those with this key')
+    .option('--limit <number>', 'at most so many', wholeNumber(1), 20)
+    .action((url, name, options) => onQueue(url, name, ({ queue }) => peek(queue, options)))
 }
 
-async function* messagesOf(queue: Queue, { state, limit }: PeekOptions): AsyncGenerator<Peeked> {
+/** Prints the first messages of a queue, without claiming them. Prints as it reads, so any limit fits in memory. */
+async function peek(queue: Queue, options: PeekOptions): Promise<void> {
+  const tally = { read: 0 }
+  await printListing(messagesOf(queue, options, tally), options, { head: HEAD, rowOf, none: 'No messages.' })
+  // No store has an index of keys, so the search reads all messages until it has found enough.
+  if (options.key !== undefined) process.stderr.write(`Read ${count(tally.read, 'message')} to find this key.\n`)
+}
+
+async function* messagesOf(queue: Queue, options: PeekOptions, tally: { read: number }): AsyncGenerator<Peeked> {
+  const { state, key: wanted, limit } = options
   const messages: AsyncIterable<Peeked> =
-    state === 'dead' ? deadLetters(queue) : queue.peek({ limit, ...(state && { state }) })
+    state === 'dead'
+      ? deadLetters(queue)
+      : queue.peek({ ...(wanted === undefined && { limit }), ...(state && { state }) })
   for await (const message of messages) {
+    tally.read += 1
+    if (wanted !== undefined && message.key !== wanted) continue
     const { id, state, priority, attempt, enqueuedAt, key, payload } = message
     const { consumer, claimedAt, progress, cancelRequested, lastError } = message
     const notes = { consumer, claimedAt, progress, ...(cancelRequested && { cancelRequested }), lastError }

@@ -1,16 +1,30 @@
 /**
  * The schedules of a store: lists them, and runs one now.
  */
-import { shellWord } from '../contract/safe-text.js'
-import type { Backend } from '../index.js'
-import { type ListedSchedule, Schedules } from '../workflow/index.js'
-import { ago, cut, type OutputOptions, print, table } from './output.js'
+import type { Command } from 'commander'
+import { shellWord } from '../../contract/safe-text.js'
+import { ago } from '../../diagnosis/words.js'
+import type { Backend } from '../../index.js'
+import { type ListedSchedule, Schedules } from '../../workflow/index.js'
+import { verb } from '../arguments.js'
+import { cut, type OutputOptions, print, table } from '../output.js'
+import { onBackend } from '../store.js'
 
 const HEAD = ['SCHEDULES', 'NAME', 'WHEN', 'TO', 'LAST', 'NEXT', '']
 
 type Listed = ListedSchedule & { readonly schedules: string }
 
-export async function schedules(backend: Backend, options: OutputOptions): Promise<void> {
+export function addSchedules(program: Command): void {
+  verb(program, 'schedules', 'show each schedule with its last and its next slot').action((url, options) =>
+    onBackend(url, (backend) => schedules(backend, options)),
+  )
+  verb(program, 'run-now', 'send the message of a schedule now')
+    .argument('<schedules>', 'the name of its Schedules')
+    .argument('<name>')
+    .action((url, owner, name, options) => onBackend(url, (backend) => runNow(backend, owner, name, options)))
+}
+
+async function schedules(backend: Backend, options: OutputOptions): Promise<void> {
   const found: Listed[] = []
   for (const name of await Schedules.names(backend))
     for (const schedule of await new Schedules(name, { backend }).list()) found.push({ schedules: name, ...schedule })
@@ -25,7 +39,7 @@ function rowOf({ schedules, name, queue, options, lastAt, nextAt, lastError }: L
   return [shellWord(schedules), shellWord(name), when, shellWord(queue), last, ago(nextAt), note]
 }
 
-export async function runNow(backend: Backend, owner: string, name: string, options: OutputOptions): Promise<void> {
+async function runNow(backend: Backend, owner: string, name: string, options: OutputOptions): Promise<void> {
   const owners = await Schedules.names(backend)
   if (!owners.includes(owner)) {
     const others = owners.map(shellWord).join(', ') || 'none'

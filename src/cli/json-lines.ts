@@ -1,0 +1,74 @@
+/**
+ * Splits a file or a pipe into lines, in flat memory.
+ *
+ * It takes UTF-8, and UTF-16 as Windows tools write it, each with or without a byte order mark, and any line ending.
+ */
+import { isUtf8 } from 'node:buffer'
+
+/** A carriage return at the end of a chunk may be the first half of a line ending. */
+const LINE_END = /\r{0,2}\n|\r(?!\r?$)/
+
+export interface Line {
+  /** From 1, as an editor counts. */
+  readonly number: number
+  /** `undefined` if its bytes are no UTF-8. */
+  readonly text: string | undefined
+}
+
+/** Yields the lines that each chunk completes, without the blank ones. Throws for a line of more than `maxBytes`. */
+export async function* linesOf(input: AsyncIterable<Buffer>, maxBytes: number): AsyncGenerator<Line[]> {
+  let count = 0
+  // One character for each byte, because a chunk may end inside a character.
+  let rest = ''
+  let hasReturn = false
+  const numbered = (raw: string): Line[] => {
+    const bytes = Buffer.from(raw, 'latin1')
+    // This also removes a byte order mark, which a file that was joined of several has in the middle.
+    const text = isUtf8(bytes) ? bytes.toString().trim() : undefined
+    count += 1
+    return text === '' ? [] : [{ number: count, text }]
+  }
+  for await (const chunk of asUtf8(input)) {
+    const text = chunk.toString('latin1')
+    rest += text
+    // A long line would otherwise be searched again with each chunk.
+    if (hasReturn || /[\r\n]/.test(text)) {
+      const lines = rest.split(LINE_END)
+      rest = lines.pop() ?? ''
+      hasReturn = rest.endsWith('\r')
+      yield lines.flatMap(numbered)
+    }
+    if (rest.length > maxBytes) throw new Error(`line ${count + 1} has more bytes than maxPayloadBytes allows`)
+  }
+  yield numbered(rest)
+}
+
+async function* asUtf8(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let head = Buffer.alloc(0)
+  let convert: ((chunk?: Buffer) => Buffer) | undefined
+  for await (const chunk of input) {
+    if (convert) yield convert(chunk)
+    else {
+      head = Buffer.concat([head, chunk])
+      if (head.length < 2) continue
+      convert = converterOf(head)
+      yield convert(head)
+    }
+  }
+  yield convert ? convert() : head
+}
+
+/** JSON begins with an ASCII character, so in UTF-16 without a mark one of its first two bytes is 0. */
+function converterOf([first, second]: Buffer): (chunk?: Buffer) => Buffer {
+  const isLittle = (first === 0xff && second === 0xfe) || second === 0
+  const isBig = (first === 0xfe && second === 0xff) || first === 0
+  if (!isLittle && !isBig) return (chunk = Buffer.alloc(0)) => chunk
+  const decoder = new TextDecoder(isBig ? 'utf-16be' : 'utf-16le', { fatal: true })
+  return (chunk) => {
+    try {
+      return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }))
+    } catch {
+      throw new Error('the input begins as UTF-16, but does not go on so. Save it as UTF-8')
+    }
+  }
+}

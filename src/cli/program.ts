@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs'
+import { Command } from 'commander'
+import { refuseEmpty, safeError, sorted, verb, YES } from './arguments.js'
+import { onBackend } from './store.js'
+import { addConfigure } from './verbs/configure.js'
+import { addDead } from './verbs/dead.js'
+import { addEnqueue } from './verbs/enqueue.js'
+import { addPeek } from './verbs/peek.js'
+import { addPurge } from './verbs/purge.js'
+import { addRuns, addSend } from './verbs/runs.js'
+import { addSchedules } from './verbs/schedules.js'
+import { addStatus } from './verbs/status.js'
+import { addCancel, addPauseAndResume, addRetry } from './verbs/steer.js'
+import { addWhy } from './verbs/why.js'
+
+/** In the order of the help. */
+const VERBS = [
+  addStatus,
+  addPeek,
+  addWhy,
+  addDead,
+  addRetry,
+  addCancel,
+  addPauseAndResume,
+  addEnqueue,
+  addPurge,
+  addConfigure,
+  addRuns,
+  addSend,
+  addSchedules,
+  addUpgrade,
+]
+
+/** Runs the verb that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
+export async function runCommand(words: readonly string[]): Promise<void> {
+  const program = new Command('millrace')
+    .description('Shows the queues of a store, and acts on them.')
+    .configureOutput({ outputError: (text, write) => write(safeError(text, words)) })
+    .hook('preAction', (_, chosen) => refuseEmpty(chosen))
+    .option('-V, --version', 'print the version')
+    .on('option:version', () => {
+      const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+      process.stdout.write(`${version}\n`)
+      process.exit()
+    })
+  for (const add of VERBS) add(program)
+  await program.parseAsync(sorted(program, words), { from: 'user' })
+}
+
+function addUpgrade(program: Command): void {
+  verb(program, 'upgrade', 'convert the store of an older release')
+    .option(...YES)
+    .action(async (url, options) => {
+      const { upgradeStore } = await import('./upgrade.js')
+      await onBackend(url, (backend, signal) => upgradeStore(backend, { ...options, signal }))
+    })
+}

@@ -1,0 +1,33 @@
+/**
+ * Makes the line `Next: …` of a remedy, with a command to copy where the page has a button.
+ */
+import type { Remedy, RemedyAction } from '../contract/finding.js'
+import { WORKFLOW } from '../contract/names.js'
+import { commandLine } from './output.js'
+
+/** With `queues`, the names of all queues, a workflow gets its plain name where that cannot mean a queue. */
+export function nextLine({ text, action }: Remedy, url: string, queues?: readonly string[]): string {
+  const words = text.charAt(0).toLowerCase() + text.slice(1)
+  return `Next: ${action ? `${words.replace(/\.$/, '')}: ${commandOf(action, url, queues)}` : words}`
+}
+
+function commandOf(action: RemedyAction, url: string, queues: readonly string[] | undefined): string {
+  const nameOf = (workflow: string) => (queues?.includes(workflow) === false ? workflow : WORKFLOW + workflow)
+  switch (action.verb) {
+    case 'resume':
+      return commandLine('resume', url, [action.queue], action.key === undefined ? [] : ['--key', action.key])
+    case 'retry':
+    case 'cancel':
+    case 'why':
+      return commandLine(action.verb, url, [action.queue, action.id])
+    case 'dead':
+      return commandLine('dead', url, [action.queue], action.error?.trim() ? ['--error', action.error] : [])
+    case 'why-run':
+      return commandLine('why', url, [nameOf(action.workflow), action.id])
+    case 'cancel-run':
+      return commandLine('cancel', url, [nameOf(action.workflow), action.id])
+    case 'send':
+      // The verb refuses this word. A paste without it would send no value, and the first value counts.
+      return commandLine('send', url, [action.workflow, action.id, action.name, 'JSON'])
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * Reads the values of options and operands. Commander puts the name of the option before each error.
+ */
+import { InvalidArgumentError } from 'commander'
+import { Encoded } from '../contract/codec.js'
+
+const UNITS_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 }
+
+export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
+  const range = max === Number.MAX_SAFE_INTEGER ? `from ${min}` : `from ${min} to ${max}`
+  return (text) => {
+    const number = text.trim() === '' ? Number.NaN : Number(text)
+    if (Number.isInteger(number) && number >= min && number <= max) return number
+    throw new InvalidArgumentError(`It must be a whole number ${range}.`)
+  }
+}
+
+/** `250ms`, `1.5h`. A bare number could mean seconds or milliseconds, so only 0 needs no unit. */
+export function milliseconds(text: string): number {
+  const [, number, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h|d)$/.exec(text === '0' ? '0s' : text) ?? []
+  if (!unit) throw new InvalidArgumentError('A time is a number with ms, s, min, h or d, such as 30s.')
+  return Math.round(Number(number) * UNITS_MS[unit as keyof typeof UNITS_MS])
+}
+
+/** JSON with its value, and with its bytes, in which no number is rounded. */
+export interface Json {
+  readonly value: unknown
+  readonly encoded: Encoded
+}
+
+/** Throws if the text is no JSON. The error does not quote it, because a payload may be secret. */
+export function parseJson(text: string): Json {
+  const trimmed = text.trim()
+  try {
+    return { value: JSON.parse(trimmed), encoded: new Encoded(Buffer.from(trimmed)) }
+  } catch (error) {
+    const [, position] = /in JSON at position (\d+)|$/.exec((error as Error).message) ?? []
+    throw new Error(`it is no JSON${position ? ` from character ${Number(position) + 1} on` : ''}`)
+  }
+}
+
+export function jsonOperand(text: string): Json {
+  try {
+    return parseJson(text)
+  } catch (error) {
+    const examples = `Write a value such as true, '"a text"' or '{"sku":"A-1"}', in the quotes of your shell`
+    throw new Error(`the value was refused, because ${(error as Error).message}. ${examples}`)
+  }
+}

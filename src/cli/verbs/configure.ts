@@ -1,0 +1,105 @@
+/**
+ * Shows the shared settings of a queue, and changes them for all its processes.
+ */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { onDriver } from '../../diagnosis/open.js'
+import type { SettingChanges } from '../../index.js'
+import { queueVerb } from '../arguments.js'
+import { type OutputOptions, print, table } from '../output.js'
+import { type OpenedQueue, onQueue } from '../store.js'
+import { jsonOperand, milliseconds, wholeNumber } from '../values.js'
+
+/** Commander cannot pass `null` on. */
+const NONE = 'none'
+const OVERWRITTEN = 'A process whose options give another value overwrites it when it starts. So change your code too.'
+
+type Limit = number | typeof NONE
+
+interface ConfigureOptions extends OutputOptions {
+  readonly maxDeliveries?: number
+  readonly maxLength?: Limit
+  readonly maxBytes?: Limit
+  readonly maxClaimed?: Limit
+  readonly whenFull?: string
+  readonly perKey?: Limit
+  readonly rate?: { readonly limit: number; readonly perMs: number } | typeof NONE
+}
+
+export function addConfigure(program: Command): void {
+  queueVerb(program, 'configure', 'show the settings of a queue, or change them')
+    .argument('[json]', `any changes that queue.configure() takes: '{"retention":{"outcomesMs":60000}}'`)
+    .option('--max-deliveries <number>', 'the attempts before a message is dead', wholeNumber(1))
+    .option('--max-length <number|none>', 'the most messages that it holds', limit)
+    .option('--max-bytes <number|none>', 'the most bytes that it holds', limit)
+    .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
+    .option('--max-claimed <number|none>', 'the most messages at work, in all processes', limit)
+    .option('--per-key <number|none>', 'the most messages of one key at work', limit)
+    .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
+    .action((url, name, json, options) => onQueue(url, name, (opened) => configure(opened, json, options)))
+}
+
+function limit(text: string): Limit {
+  if (text === NONE) return NONE
+  if (!/^[1-9]\d{0,14}$/.test(text)) throw new InvalidArgumentError('It must be a whole number from 1, or none.')
+  return Number(text)
+}
+
+function rate(text: string): ConfigureOptions['rate'] {
+  if (text === NONE) return NONE
+  const [, starts, time] = /^(\d+)\/(.+)$/.exec(text) ?? []
+  if (!time) throw new InvalidArgumentError('Write 100/s, 5/10min, or none.')
+  return { limit: Number(starts), perMs: milliseconds(/^\d/.test(time) ? time : `1${time}`) }
+}
+
+async function configure(opened: OpenedQueue, json: string | undefined, options: ConfigureOptions): Promise<void> {
+  const { backend, queue, settings: before } = opened
+  const given = json === undefined ? {} : jsonOperand(json).value
+  if (!isGroup(given)) throw new Error('the changes must be a JSON object')
+  if ('codec' in given) throw new Error('only a program can change the codec, because only it has the new one')
+  const changes = merged(given, changesOf(options))
+  const isChanging = Object.keys(changes).length > 0
+  if (isChanging) await queue.configure(changes as SettingChanges<unknown>)
+  const settings = isChanging ? await onDriver(backend, queue.name, (driver) => driver.settings({})) : before
+  print({ queue: queue.name, settings }, options, () => {
+    const old = new Map(fieldsOf(before))
+    const rows = fieldsOf(settings).map(([name, value]) => {
+      const was = old.get(name) ?? NONE
+      const isLifted = value === NONE && !old.has(name)
+      return [name, value, isLifted ? 'was set' : was === value ? '' : `was ${was}`]
+    })
+    const isChanged = rows.some(([, , change]) => change)
+    return table(['SETTING', 'VALUE', ''], rows) + (isChanged ? `\n\n${OVERWRITTEN}` : '')
+  })
+}
+
+function changesOf({ maxDeliveries, maxLength, maxBytes, maxClaimed, whenFull, perKey, rate }: ConfigureOptions) {
+  const limits = { maxLength, maxBytes, maxClaimed, whenFull }
+  return {
+    maxDeliveries,
+    limits: Object.values(limits).some((value) => value !== undefined) ? limits : undefined,
+    perKey: typeof perKey === 'number' ? { concurrency: perKey } : perKey,
+    rate,
+  }
+}
+
+type Group = Readonly<Record<string, unknown>>
+
+function isGroup(value: unknown): value is Group {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+/** The flags take priority over the JSON, field by field. */
+function merged(json: Group, flags: Group): Group {
+  const fields = Object.entries(flags).flatMap(([name, value]) => {
+    if (isGroup(value)) return [[name, merged(isGroup(json[name]) ? json[name] : {}, value)]]
+    return value === undefined ? [] : [[name, value === NONE ? null : value]]
+  })
+  return { ...json, ...Object.fromEntries(fields) }
+}
+
+/** `['limits.maxLength', 'none']`, … */
+function fieldsOf(group: object, prefix = ''): [string, string][] {
+  return Object.entries(group).flatMap(([name, value]) =>
+    isGroup(value) ? fieldsOf(value, `${prefix}${name}.`) : [[prefix + name, String(value ?? NONE)]],
+  )
+}

@@ -1,0 +1,113 @@
+import { type Command, Option } from 'commander'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { onDriver } from '../../diagnosis/open.js'
+import { ago } from '../../diagnosis/words.js'
+import type { DeadLetter } from '../../index.js'
+import { queueVerb, YES } from '../arguments.js'
+import { isConfirmed } from '../confirm.js'
+import { commandLine, jsonOf, maskNotes, type OutputOptions, print, table } from '../output.js'
+import { type OpenedQueue, onQueue } from '../store.js'
+import { type Choice, type Chosen, choose } from './dead-groups.js'
+
+interface DeadOptions extends OutputOptions, Choice {
+  readonly url: string
+  readonly requeue?: true
+  readonly purge?: true
+  readonly yes?: true
+}
+
+interface Found extends Pick<Chosen, 'count' | 'groups'> {
+  readonly queue: string
+  readonly ungrouped?: number
+  /** How many errors of other groups contain the text of the chosen group. */
+  readonly others?: number
+  /** The one that `--id` names. */
+  readonly letter?: Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'key' | 'headers'> & {
+    readonly stack: string | undefined
+  }
+}
+
+export function addDead(program: Command): void {
+  queueVerb(program, 'dead', 'show the dead letters of a queue by error, requeue or delete them')
+    .option('--error <text>', 'only this group, or those whose error contains this text')
+    .option('--id <id>', 'only this one, with its payload, key, headers, errors and stack')
+    .addOption(new Option('--requeue', 'bring them back').conflicts('purge'))
+    .option('--purge', 'delete them for good')
+    .option(...YES)
+    .action((url, name, options) => onQueue(url, name, (opened) => dead(opened, { ...options, url })))
+}
+
+/** Prints the selected dead letters by error. With `--requeue` or `--purge`, it then requeues or deletes exactly these. */
+async function dead(opened: OpenedQueue, options: DeadOptions): Promise<void> {
+  const { queue } = opened
+  const { id, requeue, purge, yes } = options
+  const { chosen, others } = await choose(queue, options, Boolean(requeue || purge))
+  const { count, groups, ungrouped, last } = chosen
+  const letter = id !== undefined && last && { letter: await detailsOf(opened, last) }
+  const rest = { ...(ungrouped > 0 && { ungrouped }), ...(others > 0 && { others }), ...letter }
+  const found: Found = { queue: queue.name, count, groups, ...rest }
+  const verb = requeue ? 'requeue' : 'purge'
+  const isActing = count > 0 && (requeue || purge)
+  if (count === 0 && id !== undefined) process.exitCode = 1
+  // JSON output is one document, so it is printed once, with the result.
+  if (!isActing || !options.json) print(found, options, () => textOf(found, options))
+  if (!isActing) return
+  if (!yes && !(await isConfirmed(`${verb} ${count} of the dead letters of ${shellWord(queue.name)}`))) {
+    process.exitCode = 1
+    return
+  }
+  const changed = await queue.deadLetters[`${verb}All`](chosen.filter())
+  const gone = changed < count ? ` The other ${count - changed} had been requeued or purged meanwhile.` : ''
+  print({ ...found, [`${verb}d`]: changed }, options, () => `\n${changed} ${verb}d.${gone}`)
+}
+
+/** A listing has no stacks. */
+async function detailsOf(
+  { backend, queue }: OpenedQueue,
+  { id, payload, attempts, errors, key, headers }: DeadLetter<unknown>,
+) {
+  const inspected = await onDriver(backend, queue.name, async (driver) => driver.inspect?.(id))
+  return { payload, attempts, errors, key, headers, stack: inspected?.state === 'dead' ? inspected.stack : undefined }
+}
+
+function textOf(found: Found, options: DeadOptions): string {
+  const { count, groups, ungrouped, others, letter } = found
+  const { id, requeue, purge } = options
+  if (count === 0) {
+    if (id === undefined) return 'No dead letters.'
+    return [`${shellWord(id)} is not among the dead letters.`, ...maskNotes(id)].join('\n')
+  }
+  const rows = groups.map((group) => [group.count, ago(group.deadAt), shellWord(group.id), group.error])
+  const parts = [
+    `Dead letters: ${count}`,
+    table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows),
+    ungrouped && `${ungrouped} more have other errors: --error chooses some.`,
+    others && `Left out: ${others} of other groups, whose errors contain this text. A shorter text chooses them too.`,
+    letter ? letterOf(letter) : !requeue && !purge && nextOf(found, options),
+  ]
+  return parts.filter(Boolean).join('\n\n')
+}
+
+function letterOf({ key, headers, payload, errors, stack }: NonNullable<Found['letter']>): string {
+  const block = (title: string, lines: readonly string[]) =>
+    lines.length > 0 && [title, ...lines.map(printable)].join('\n  ')
+  const lines = [
+    key !== undefined && `Key: ${shellWord(key)}`,
+    block(
+      'Headers:',
+      Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    ),
+    `Payload: ${jsonOf(payload)}`,
+    block('Errors, oldest first:', errors),
+    block('Stack of the last error:', stack?.split('\n') ?? []),
+  ]
+  return lines.filter(Boolean).join('\n')
+}
+
+function nextOf({ queue, groups: [largest] }: Found, { url, error }: DeadOptions): string {
+  const line = (...words: string[]) => commandLine('dead', url, [queue], words)
+  return [
+    `Next: look at one: ${line('--id', largest?.id ?? '')}`,
+    `Or bring them back: ${line(...(error === undefined ? [] : ['--error', error]), '--requeue')}`,
+  ].join('\n')
+}

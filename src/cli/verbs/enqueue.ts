@@ -1,0 +1,110 @@
+/**
+ * Stores one JSON value, or the lines of a file or a pipe. `import.ts` sends the lines.
+ */
+import { createReadStream, existsSync } from 'node:fs'
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { holdsRecords, isReserved, isTopic, topicOf, topicQueue } from '../../contract/names.js'
+import { shellWord } from '../../contract/safe-text.js'
+import { exists, openQueue } from '../../diagnosis/open.js'
+import { type Backend, type Enqueued, MAX_PRIORITY } from '../../index.js'
+import { verb } from '../arguments.js'
+import { type OutputOptions, print } from '../output.js'
+import { checkQueue, type OpenedQueue, onBackend } from '../store.js'
+import { jsonOperand, milliseconds, wholeNumber } from '../values.js'
+import { type ImportOptions, importLines } from './import.js'
+
+interface EnqueueOptions extends OutputOptions, Omit<ImportOptions, 'envelope'> {
+  readonly file?: string
+  readonly key?: string
+  readonly priority?: number
+  readonly delay?: number
+  readonly header?: Readonly<Record<string, string>>
+  readonly create?: true
+}
+
+const ONLY_FOR_LINES = { file: '--file', idField: '--id-field', keyField: '--key-field', fromLine: '--from-line' }
+
+export function addEnqueue(program: Command): void {
+  verb(program, 'enqueue', 'store a JSON value, or JSON Lines from a file or a pipe')
+    .argument('<queue>', 'a queue, or a topic')
+    .argument('[json]', 'the payload. Without it, each line of the input is one')
+    .option('-f, --file <path>', 'read the lines from this file')
+    .option('--id <id>', 'its id. A line gets this, a dash and its number')
+    .addOption(new Option('--id-field <name>', 'take the id of each line from this field').conflicts('id'))
+    .option('--key <key>', 'its key')
+    .addOption(new Option('--key-field <name>', 'take the key of each line from this field').conflicts('key'))
+    .option('--priority <number>', 'lower numbers come first', wholeNumber(0, MAX_PRIORITY))
+    .option('--delay <time>', 'such as 30s, 5min or 2h', milliseconds)
+    .option('-H, --header <name=value>', 'repeat it for more headers', moreHeaders)
+    .option('--from-line <number>', 'skip the lines before it', wholeNumber(1))
+    .option('--create', 'make the queue, and the SQLite file, if it is missing')
+    .action((url, name, json, options) =>
+      onBackend(url, (backend, signal) => enqueue(backend, name, json, options, signal), {
+        mayCreate: options.create,
+        endsItself: true,
+      }),
+    )
+}
+
+function moreHeaders(text: string, before: Readonly<Record<string, string>> = {}): Record<string, string> {
+  const [, name, value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
+  if (name === undefined) throw new InvalidArgumentError('Write NAME=VALUE.')
+  return { ...before, [name]: value }
+}
+
+async function enqueue(
+  backend: Backend,
+  name: string,
+  json: string | undefined,
+  options: EnqueueOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const { id, key, priority = 0, delay: delayMs = 0, header: headers, file = '-' } = options
+  const envelope = { priority, delayMs, ...(key !== undefined && { key }), ...(headers && { headers }) }
+  if (json === undefined) {
+    if (file === '-' && process.stdin.isTTY) throw new Error('give a JSON value, --file, or lines through a pipe')
+    if (file !== '-' && !existsSync(file)) throw new Error(`there is no file ${shellWord(file)}`)
+    const opened = await openTarget(backend, name, options)
+    return importLines(opened, file === '-' ? process.stdin : createReadStream(file), { ...options, envelope }, signal)
+  }
+  const payload = payloadOf(json, options)
+  const { queue } = await openTarget(backend, name, options)
+  signal.throwIfAborted()
+  const stored = await queue.enqueue(payload, { ...envelope, ...(id !== undefined && { id }) })
+  print({ queue: queue.name, ...stored }, options, () => textOf(stored, queue.name))
+}
+
+function payloadOf(json: string, options: EnqueueOptions): unknown {
+  const [, flag] = Object.entries(ONLY_FOR_LINES).find(([option]) => option in options) ?? []
+  if (flag) throw new Error(`${flag} is for lines, so leave it or the value out`)
+  try {
+    return jsonOperand(json).encoded
+  } catch (error) {
+    throw existsSync(json) ? new Error(`to read that file, write --file ${shellWord(json)}`) : error
+  }
+}
+
+function textOf({ id, status }: Enqueued, queue: string): string {
+  return status === 'duplicate'
+    ? `Nothing was stored, because the id ${shellWord(id)} is taken in ${shellWord(queue)}.`
+    : `Stored ${shellWord(id)} in ${shellWord(queue)}.`
+}
+
+async function openTarget(backend: Backend, given: string, { create }: EnqueueOptions): Promise<OpenedQueue> {
+  const name = await targetOf(backend, given, create)
+  const opened = await openQueue(backend, name)
+  const { codec } = opened.settings
+  if (codec === 'json') return { backend, ...opened }
+  throw new Error(`${shellWord(name)} has the codec ${shellWord(codec)}, and this verb writes only JSON`)
+}
+
+/** A name means the queue, and else the topic. A store lists the groups of a topic, and not the topic. */
+async function targetOf(backend: Backend, given: string, mayCreate = false): Promise<string> {
+  if (!isTopic(given) && !holdsRecords(given) && (await exists(backend, given))) return given
+  const topic = isTopic(given) ? given : topicQueue(given)
+  if ((await backend.queues()).some((queue) => topicOf(queue) === topic)) return topic
+  if (isTopic(given)) throw new Error(`${shellWord(given)} has no group, so its messages would be lost`)
+  if (isReserved(given) || !mayCreate)
+    await checkQueue(backend, given, isReserved(given) ? '' : '. Add --create to make it')
+  return given
+}

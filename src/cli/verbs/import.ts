@@ -1,0 +1,164 @@
+/**
+ * Stores JSON Lines in their order, one batch at a time.
+ *
+ * A batch is stored whole or not at all, so wherever the import stops, all lines before one number are stored and no other.
+ * Only an outage leaves a batch in doubt. Each line has an id of its own, so a second import skips what the first has stored.
+ */
+import { randomUUID } from 'node:crypto'
+import { addAbortSignal, type Readable } from 'node:stream'
+import type { Encoded } from '../../contract/codec.js'
+import { shellWord } from '../../contract/safe-text.js'
+import { type EnqueueOptions, type Entry, InvalidOptionError, LimitError, QueueFullError } from '../../index.js'
+import { type Line, linesOf } from '../json-lines.js'
+import { CLEAR_LINE, type OutputOptions, print } from '../output.js'
+import { fail, type OpenedQueue } from '../store.js'
+import { parseJson } from '../values.js'
+
+/** A larger batch is no faster, and keeps the workers of the store waiting. */
+const MAX_BATCH = 1_000
+/** A line may have so many blanks around its payload. */
+const SLACK_BYTES = 1_024
+const PROGRESS_MS = { terminal: 100, log: 2_000 }
+
+export interface ImportOptions extends OutputOptions {
+  readonly id?: string
+  readonly idField?: string
+  readonly keyField?: string
+  readonly fromLine?: number
+  /** The options that all messages share. */
+  readonly envelope: EnqueueOptions
+}
+
+interface Numbered {
+  readonly line: number
+  readonly entry: Entry<Encoded>
+}
+
+/** Prints how many lines it has stored, also after an error or an abort, and then how to go on. */
+export async function importLines(
+  target: OpenedQueue,
+  input: Readable,
+  options: ImportOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const lines = new Import(target, options, signal)
+  const maxBytes = target.settings.limits.maxPayloadBytes + SLACK_BYTES
+  let problem: string | undefined
+  try {
+    for await (const chunk of linesOf(addAbortSignal(signal, input), maxBytes)) await lines.store(chunk)
+  } catch (error) {
+    problem = signal.aborted ? 'interrupted' : (error as Error).message
+  }
+  lines.report(problem)
+}
+
+class Import {
+  readonly #target: OpenedQueue
+  readonly #options: ImportOptions
+  readonly #signal: AbortSignal
+  readonly #idPrefix: string
+  readonly #counts = { enqueued: 0, duplicates: 0 }
+  /** All lines before it are stored, blank or skipped. */
+  #nextLine: number
+  /** The last line of a batch that the store has not answered. */
+  #doubtUntil: number | undefined
+  #shownAt = performance.now()
+
+  constructor(target: OpenedQueue, options: ImportOptions, signal: AbortSignal) {
+    this.#target = target
+    this.#options = options
+    this.#signal = signal
+    this.#idPrefix = options.id ?? randomUUID().replaceAll('-', '').slice(0, 16)
+    this.#nextLine = options.fromLine ?? 1
+  }
+
+  /** Rejects at the first bad line, after it has stored those before. */
+  async store(lines: readonly Line[]): Promise<void> {
+    const size = Math.min(MAX_BATCH, this.#target.backend.features.maxBatch)
+    const batch: Numbered[] = []
+    for (const line of lines) {
+      if (line.number < this.#nextLine) continue
+      try {
+        batch.push({ line: line.number, entry: this.#entryOf(line) })
+      } catch (error) {
+        await this.#send(batch)
+        throw this.#refuse(line.number, error)
+      }
+      if (batch.length === size) await this.#send(batch.splice(0))
+    }
+    await this.#send(batch)
+  }
+
+  report(problem: string | undefined): void {
+    const { name: queue } = this.#target.queue
+    const { enqueued, duplicates } = this.#counts
+    const others = duplicates > 0 ? ` Skipped ${duplicates} whose id is taken.` : ''
+    const stop = problem !== undefined && { nextLine: this.#nextLine, inDoubtUntil: this.#doubtUntil }
+    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE)
+    print(
+      { queue, ...this.#counts, ...stop },
+      this.#options,
+      () => `Stored ${enqueued} in ${shellWord(queue)}.${others}`,
+    )
+    if (problem !== undefined) fail(`${problem}. ${this.#wayOn()}`)
+  }
+
+  #wayOn(): string {
+    const from = `--from-line ${this.#nextLine}`
+    if (this.#doubtUntil === undefined) return `No line from ${this.#nextLine} on is stored. Go on with ${from}`
+    const ids = this.#options.idField === undefined ? ` --id ${shellWord(this.#idPrefix)}` : ''
+    return `Lines ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Go on with ${from}${ids}, which skips a stored id`
+  }
+
+  #entryOf({ number, text }: Line): Entry<Encoded> {
+    if (text === undefined) throw new Error('it is no UTF-8. Save the file as UTF-8')
+    if (text === '[' || text === '{')
+      throw new Error("it is no whole JSON value. `jq -c '.[]'` makes lines of an array")
+    const { envelope, idField, keyField } = this.#options
+    const { value, encoded: payload } = parseJson(text)
+    const id = idField === undefined ? `${this.#idPrefix}-${number}` : fieldOf(value, idField)
+    return { ...envelope, id, payload, ...(keyField !== undefined && { key: fieldOf(value, keyField) }) }
+  }
+
+  /** Halves a batch that the store refuses. That finds the line at fault, and a size that fits each limit. */
+  async #send(batch: readonly Numbered[]): Promise<void> {
+    const [first, last] = [batch[0], batch.at(-1)]
+    if (!first || !last) return
+    this.#signal.throwIfAborted()
+    try {
+      const stored = await this.#target.queue.enqueueAll(batch.map(({ entry }) => entry))
+      for (const { status } of stored) this.#counts[status === 'duplicate' ? 'duplicates' : 'enqueued'] += 1
+    } catch (error) {
+      if (![LimitError, QueueFullError, InvalidOptionError].some((refusal) => error instanceof refusal)) {
+        this.#doubtUntil = last.line
+        throw error
+      }
+      if (first === last) throw this.#refuse(first.line, error)
+      await this.#send(batch.slice(0, batch.length >> 1))
+      return this.#send(batch.slice(batch.length >> 1))
+    }
+    this.#nextLine = last.line + 1
+    this.#showProgress()
+  }
+
+  #refuse(line: number, error: unknown): Error {
+    this.#nextLine = line
+    return new Error(`line ${line}: ${(error as Error).message.replace('entries[0].', 'its ')}`)
+  }
+
+  /** Rewrites one line at a terminal. Writes few lines into a log. */
+  #showProgress(): void {
+    const { isTTY } = process.stderr
+    if (performance.now() - this.#shownAt < PROGRESS_MS[isTTY ? 'terminal' : 'log']) return
+    this.#shownAt = performance.now()
+    const progress = `${this.#counts.enqueued} stored, up to line ${this.#nextLine - 1}`
+    process.stderr.write(isTTY ? CLEAR_LINE + progress : `${progress}\n`)
+  }
+}
+
+/** `JSON.parse` has rounded a larger number, and two lines would get one id. */
+function fieldOf(payload: unknown, name: string): string {
+  const value = (payload as Record<string, unknown> | null)?.[name]
+  if (typeof value === 'string' || Number.isSafeInteger(value)) return String(value)
+  throw new Error(`its field ${shellWord(name)} must be a string, or a whole number of at most 15 digits`)
+}

@@ -1,0 +1,40 @@
+import { type Command, InvalidArgumentError } from 'commander'
+import { shellWord } from '../../contract/safe-text.js'
+import type { PurgeState, Queue } from '../../index.js'
+import { queueVerb, STATES, YES } from '../arguments.js'
+import { isConfirmed } from '../confirm.js'
+import { type OutputOptions, print } from '../output.js'
+import { onQueue } from '../store.js'
+
+interface PurgeOptions extends OutputOptions {
+  readonly state?: readonly PurgeState[]
+  readonly yes?: true
+}
+
+export function addPurge(program: Command): void {
+  queueVerb(program, 'purge', 'delete the ready and delayed messages of a queue for good')
+    .option('--state <states>', `these instead, with commas: ${STATES.join(',')}`, moreStates)
+    .option(...YES)
+    .action((url, name, options) => onQueue(url, name, ({ queue }) => purge(queue, options)))
+}
+
+function moreStates(text: string, before: readonly PurgeState[] = []): PurgeState[] {
+  const given = text.split(',').map((state) => state.trim() as PurgeState)
+  if (!given.every((state) => STATES.includes(state))) throw new InvalidArgumentError(`Choose of ${STATES.join(', ')}.`)
+  return STATES.filter((state) => given.includes(state) || before.includes(state))
+}
+
+async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
+  const { state: states = ['ready', 'delayed'] as const, yes } = options
+  const stats = await queue.stats()
+  const count = states.reduce((sum, state) => sum + stats[state], 0)
+  const found = { queue: queue.name, states, count }
+  const counted = `${states.map((state) => `${stats[state]} ${state}`).join(' and ')} messages of ${shellWord(queue.name)}`
+  if (count === 0) return print({ ...found, purged: 0 }, options, () => `Nothing to purge: ${counted}.`)
+  if (!yes && !(await isConfirmed(`purge ${counted}, and those that come meanwhile`))) {
+    process.exitCode = 1
+    return
+  }
+  const purged = await queue.purge({ state: states })
+  print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
+}

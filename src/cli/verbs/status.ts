@@ -1,0 +1,151 @@
+/**
+ * Prints the numbers of all queues, and below them the troubles of queues and workflows.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Command } from 'commander'
+import type { WorkflowFinding } from '../../contract/finding.js'
+import { holdsRecords, SCHEDULES, WORKFLOW } from '../../contract/names.js'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { type Details, readDetails, type Sample } from '../../diagnosis/evidence.js'
+import { bySeverity, findingsOf } from '../../diagnosis/findings.js'
+import { onDriver } from '../../diagnosis/open.js'
+import { diagnoseQueue } from '../../diagnosis/sampling.js'
+import { duration } from '../../diagnosis/words.js'
+import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
+import type { Backend, Finding, QueueStats, SharedSettings } from '../../index.js'
+import { verb } from '../arguments.js'
+import { type OutputOptions, print, styled, table } from '../output.js'
+import { nextLine } from '../remedy.js'
+import { onBackend } from '../store.js'
+
+const REFRESH_MS = 1_000
+/** More than a diagnosis looks back. */
+const SAMPLES_KEPT = 30
+/** Moves the cursor to the top left corner, and clears the screen below it. */
+const CLEAR = '\x1b[H\x1b[J'
+const COLOURS = { alarm: 'red', warning: 'yellow', note: 'dim' } as const
+
+interface StatusOptions extends OutputOptions {
+  readonly url: string
+  readonly watch?: true
+  readonly workflows?: true
+}
+
+interface Status extends QueueStats {
+  readonly queue: string
+  readonly settings: SharedSettings
+  readonly findings: readonly Finding[]
+}
+
+interface Report {
+  /** All names of the store, also those of workflows and schedules. */
+  readonly names: readonly string[]
+  readonly queues: readonly Status[]
+  readonly workflows: readonly { readonly workflow: string; readonly findings: readonly WorkflowFinding[] }[]
+}
+
+/** The earlier rounds of `--watch` for one queue. */
+interface History {
+  readonly samples: readonly Sample[]
+  readonly details: Details
+}
+
+export function addStatus(program: Command): void {
+  verb(program, 'status', 'show what each queue holds, what is wrong, and what to do')
+    .option('-w, --watch', 'go on, once a second')
+    .option('--workflows', 'only the troubles of workflows, also as JSON')
+    .action((url, options) => onBackend(url, (backend) => status(backend, { ...options, url })))
+}
+
+async function status(backend: Backend, options: StatusOptions): Promise<void> {
+  const histories = new Map<string, History>()
+  do {
+    const report = await readStore(backend, options, histories)
+    if (options.watch && process.stdout.isTTY) process.stdout.write(CLEAR)
+    print(options.workflows ? report.workflows : report.queues, options, () => textOf(report, options))
+    if (options.watch) await sleep(REFRESH_MS)
+  } while (options.watch)
+}
+
+/** Reads all queues side by side, so the time between two samples passes only once. */
+async function readStore(backend: Backend, options: StatusOptions, histories: Map<string, History>): Promise<Report> {
+  const names = await backend.queues()
+  const present = new Set(names)
+  for (const name of histories.keys()) if (!present.has(name)) histories.delete(name)
+  const read = (queue: string) => (options.watch ? sampleAgain(backend, queue, histories) : diagnose(backend, queue))
+  const readWorkflow = async (workflow: string) => ({ workflow, findings: await diagnoseWorkflow(backend, workflow) })
+  const [queues, workflows] = await Promise.all([
+    Promise.all(options.workflows ? [] : names.filter((name) => !holdsRecords(name)).map(read)),
+    Promise.all(options.json && !options.workflows ? [] : namesWith(WORKFLOW, names).map(readWorkflow)),
+  ])
+  return { names, queues, workflows }
+}
+
+/** Reads from the driver, because a `Queue` would need the codec. */
+function diagnose(backend: Backend, queue: string): Promise<Status> {
+  return onDriver(backend, queue, async (driver) => {
+    const [{ stats, findings }, settings] = await Promise.all([
+      diagnoseQueue(queue, (read) => read(driver)),
+      driver.settings({}),
+    ])
+    return { queue, ...stats, settings, findings }
+  })
+}
+
+function sampleAgain(backend: Backend, queue: string, histories: Map<string, History>): Promise<Status> {
+  return onDriver(backend, queue, async (driver) => {
+    const before = histories.get(queue)
+    const stats = await driver.stats()
+    const sample = { at: Date.now(), stats }
+    const samples = [...(before?.samples.slice(1 - SAMPLES_KEPT) ?? []), sample]
+    const details = await readDetails(driver, sample, before?.details)
+    histories.set(queue, { samples, details })
+    return { queue, ...stats, settings: details.settings, findings: findingsOf(queue, samples, details) }
+  })
+}
+
+function textOf(report: Report, { workflows, url }: StatusOptions): string {
+  const troubles = troublesOf(report, url)
+  if (workflows) return troubles || 'No workflow is in trouble.'
+  const numbers = report.queues.length === 0 ? 'The store has no queues.' : tableOf(report.queues)
+  return [numbers, troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
+}
+
+/** The gravest comes first. No line begins with the name of a queue, because scripts find a row of the table by it. */
+function troublesOf({ names, queues, workflows }: Report, url: string): string {
+  const all = [
+    ...queues.flatMap(({ queue, findings }) => findings.map((each) => ({ ...each, name: shellWord(queue) }))),
+    ...workflows.flatMap(({ workflow, findings }) =>
+      findings.map((each) => ({ ...each, name: `workflow ${shellWord(workflow)}` })),
+    ),
+  ]
+  const lines = all
+    .sort(bySeverity)
+    .flatMap(({ severity, name, sentence, remedy }) => [
+      `${styled(COLOURS[severity], `[${severity}]`)} ${styled('bold', `${name}:`)} ${printable(sentence)}`,
+      `  ${printable(nextLine(remedy, url, names))}`,
+    ])
+  return lines.join('\n')
+}
+
+function namesWith(prefix: string, names: readonly string[]): string[] {
+  return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length))
+}
+
+function tableOf(found: readonly Status[]): string {
+  const head = ['QUEUE', 'READY', 'OLDEST', 'CLAIMED', 'DELAYED', 'DEAD', '']
+  const rows = found.map(({ queue, ready, oldestReadyAgeMs, claimed, delayed, dead, paused, limited }) => {
+    const held = paused ? 'paused' : limited > 0 ? `limits hold ${limited} back` : ''
+    return [shellWord(queue), ready, ready > 0 ? duration(oldestReadyAgeMs) : '-', claimed, delayed, dead, held]
+  })
+  return table(head, rows)
+}
+
+/** The records of workflows and schedules are no messages that wait, so they get no numbers. */
+function othersIn(names: readonly string[]): string[] {
+  const line = (title: string, prefix: string, verb: string) => {
+    const found = namesWith(prefix, names).map(shellWord)
+    return found.length > 0 ? [`${title}: ${found.join(', ')}. The verb ${verb} shows them.`] : []
+  }
+  return [...line('Workflows', WORKFLOW, 'runs'), ...line('Schedules', SCHEDULES, 'schedules')]
+}

@@ -1,0 +1,107 @@
+/**
+ * The verbs that make one small change: retry, cancel, pause and resume.
+ */
+import type { Command } from 'commander'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { onWorkflow } from '../../diagnosis/open.js'
+import { retryStep } from '../../diagnosis/retry-step.js'
+import type { Backend, CancelReply, Queue, RetryReply } from '../../index.js'
+import { idVerb, queueVerb } from '../arguments.js'
+import { maskNotes, type OutputOptions, print } from '../output.js'
+import { onMessageOrRun, onQueue } from '../store.js'
+
+interface RetryOptions extends OutputOptions {
+  readonly step?: string
+}
+
+const RETRIED: Readonly<Record<RetryReply, string>> = {
+  ready: 'was ready before. It waits for a consumer.',
+  promoted: 'is ready now, without its delay.',
+  requeued: 'was a dead letter. It is ready now, and begins with attempt 1.',
+  reclaimed: 'is ready again. The signal of its handler aborts, and no attempt is counted.',
+  finished: 'has ended, and cannot run again.',
+  unknown: 'is unknown.',
+}
+
+const CANCELLED: Readonly<Record<CancelReply, string>> = {
+  cancelled: 'is cancelled. Nobody will get it.',
+  cancelling: 'will be cancelled. The signal of its handler aborts now.',
+  finished: 'has ended before.',
+  unknown: 'is unknown.',
+}
+
+const RUN_CANCELLED = {
+  ...CANCELLED,
+  cancelling: 'will be cancelled. A worker of the workflow stops its open steps, and then runs its undos.',
+}
+
+export function addRetry(program: Command): void {
+  idVerb(program, 'retry', 'run a hung, delayed or dead message now, or the open steps of a run')
+    .option('--step <name>', 'only this step of the run')
+    .action((url, name, id, options) =>
+      onMessageOrRun(
+        url,
+        name,
+        id,
+        ({ queue }) => retry(queue, id, options),
+        (backend, workflow) => retryRun(backend, workflow, id, options),
+      ),
+    )
+}
+
+async function retry(queue: Queue, id: string, options: RetryOptions): Promise<void> {
+  if (options.step !== undefined) throw new Error(`--step is for a run, but ${shellWord(queue.name)} is a queue`)
+  const state = await queue.retry(id)
+  report(id, state, `${shellWord(id)} ${RETRIED[state]}`, options)
+  if (state === 'finished') process.exitCode = 1
+}
+
+async function retryRun(backend: Backend, workflow: string, id: string, options: RetryOptions): Promise<void> {
+  const { sentence, ...result } = await retryStep(backend, workflow, id, options.step)
+  print({ id, ...result }, options, () => printable(sentence))
+  if (result.state !== 'retried' && result.state !== 'ready') process.exitCode = 1
+}
+
+export function addCancel(program: Command): void {
+  idVerb(program, 'cancel', 'cancel a message, the work on it, or a run').action((url, name, id, options) =>
+    onMessageOrRun(
+      url,
+      name,
+      id,
+      async ({ queue }) => {
+        const state = await queue.cancel(id)
+        report(id, state, `${shellWord(id)} ${CANCELLED[state]}`, options)
+      },
+      async (backend, workflow) => {
+        const state = await onWorkflow(backend, workflow, (opened) => opened.cancel(id))
+        report(id, state, `Run ${shellWord(id)} ${RUN_CANCELLED[state]}`, options)
+      },
+    ),
+  )
+}
+
+function report(id: string, state: string, sentence: string, options: OutputOptions): void {
+  print({ id, state }, options, () => [sentence, ...(state === 'unknown' ? maskNotes(id) : [])].join('\n'))
+  if (state === 'unknown') process.exitCode = 1
+}
+
+export function addPauseAndResume(program: Command): void {
+  for (const [name, description] of [
+    ['pause', 'hand out no message until resume'],
+    ['resume', 'hand out messages again'],
+  ] as const)
+    queueVerb(program, name, description)
+      .option('--key <key>', 'only messages with this key')
+      .action((url, queue, options) => onQueue(url, queue, (opened) => setPaused(opened.queue, name, options)))
+}
+
+async function setPaused(
+  queue: Queue,
+  verb: 'pause' | 'resume',
+  { key, ...options }: OutputOptions & { readonly key?: string },
+): Promise<void> {
+  await queue[verb](key === undefined ? {} : { key })
+  const paused = verb === 'pause'
+  const what = `${key === undefined ? '' : `key ${shellWord(key)} of `}${shellWord(queue.name)}`
+  print({ queue: queue.name, key, paused }, options, () => `${what} is ${paused ? 'paused' : 'not paused'}.`)
+}

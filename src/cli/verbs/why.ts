@@ -1,0 +1,73 @@
+/**
+ * Prints why a message or a run is where it is, and what to do next. The words come from `diagnosis/`.
+ */
+import type { Command } from 'commander'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { adviseOnMessage } from '../../diagnosis/advice.js'
+import { adviseOnRun, type RunAdvice, titleOf, type Wait } from '../../diagnosis/run-advice.js'
+import type { Backend } from '../../index.js'
+import { idVerb } from '../arguments.js'
+import { maskNotes, type OutputOptions, print, styled } from '../output.js'
+import { nextLine } from '../remedy.js'
+import { onMessageOrRun } from '../store.js'
+
+interface WhyOptions extends OutputOptions {
+  readonly url: string
+}
+
+export function addWhy(program: Command): void {
+  idVerb(program, 'why', 'say why a message or a run is where it is, and what to do').action((url, name, id, options) =>
+    onMessageOrRun(
+      url,
+      name,
+      id,
+      ({ backend }) => whyMessage(backend, name, id, { ...options, url }),
+      (backend, workflow) => whyRun(backend, workflow, id, { ...options, url }),
+    ),
+  )
+}
+
+async function whyMessage(backend: Backend, queue: string, id: string, options: WhyOptions): Promise<void> {
+  const { explanation, advice, message } = await adviseOnMessage(backend, queue, id)
+  const blockedBy = message?.state === 'ready' ? message.blockedBy : undefined
+  const notes = [...advice.notes, ...maskNotes(queue, id)]
+  const lines = [`${shellWord(id)} ${advice.reason}`, ...notes, nextLine(advice.remedy, options.url)]
+  print({ queue, id, ...explanation, key: message?.key, blockedBy }, options, () => textOf(lines))
+  if (explanation.state === 'unknown') process.exitCode = 1
+}
+
+async function whyRun(backend: Backend, workflow: string, id: string, options: WhyOptions): Promise<void> {
+  const run = await adviseOnRun(backend, workflow, id)
+  print(factsOf(run), options, () => textOf(linesOfRun(run, options.url)))
+  if (!run.status) process.exitCode = 1
+}
+
+function factsOf({ workflow, id, status, waits }: RunAdvice): object {
+  const waitsFor = waits.map(({ step, status: { kind }, message, child }) => {
+    if (message) return { step, queue: message.queue, id: message.id, ...message.explanation }
+    return child ? { step, ...factsOf(child) } : { step, state: kind }
+  })
+  return { workflow, ...(status ?? { id, state: 'unknown' }), ...(waits.length > 0 && { waitsFor }) }
+}
+
+function linesOfRun({ id, advice, waits }: RunAdvice, url: string): string[] {
+  const head = `Run ${shellWord(id)} ${advice.reason}`
+  if (waits.length === 0) return [head, ...advice.notes, nextLine(advice.remedy, url)]
+  return [head, ...indented(waits.flatMap((wait) => linesOfStep(wait, url))), ...advice.notes]
+}
+
+function linesOfStep({ status, advice, message, child }: Wait, url: string): string[] {
+  const head = `${titleOf(status)} ${advice.reason}`
+  if (child) return [head, ...indented(linesOfRun(child, url))]
+  const lines = [...advice.notes, nextLine(advice.remedy, url)]
+  return [head, ...(message ? indented(lines) : lines)]
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`)
+}
+
+function textOf(lines: readonly string[]): string {
+  const [first = '', ...others] = lines.map(printable)
+  return [styled('bold', first), ...others].join('\n')
+}

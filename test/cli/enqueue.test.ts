@@ -1,0 +1,119 @@
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { BackendUnavailableError, bytes, Queue, Topic } from 'millrace'
+import { expect, it, vi } from 'vitest'
+import { messagesOf, millrace, openStore } from './in-process.js'
+
+async function withLines(lines: readonly string[], options = {}) {
+  const store = await openStore(options)
+  const file = join(store.folder, 'lines.jsonl')
+  writeFileSync(file, lines.join('\n'))
+  const run = (...more: string[]) => millrace('enqueue', store.url, 'q', '--file', file, ...more)
+  const texts = async () => (await messagesOf(store.queue)).map(({ text }) => text)
+  return { ...store, file, run, texts }
+}
+
+const numbers = (count: number) => Array.from({ length: count }, (_, at) => String(at + 1))
+
+it('stores a value digit for digit, with its options, and once for an id', async () => {
+  const { url, queue } = await openStore()
+  const value = '{"n":12345678901234567890,"price":1.10}'
+  const options = ['--id', 'a', '--key', 'k', '--priority', '3', '--delay', '1.5h', '-H', 'a=b=c', '-H', 'd=']
+  expect(await millrace('enqueue', url, 'q', value, ...options)).toEqual({ code: 0, out: 'Stored a in q.\n', err: '' })
+  expect((await millrace('enqueue', url, 'q', '1', '--id', 'a')).out).toContain('Nothing was stored')
+  await millrace('enqueue', url, 'q', '-5')
+  const [negative, stored] = await messagesOf(queue)
+  expect(negative.text).toBe('-5')
+  expect(stored).toMatchObject({ id: 'a', text: value, key: 'k', priority: 3, headers: { a: 'b=c', d: '' } })
+  expect((stored.dueAt - stored.enqueuedAt) / 60_000).toBeCloseTo(90)
+})
+
+it.each([
+  [['q', '{secret:1}'], /^(?!.*secret).*no JSON from character 2/],
+  [['q', 'package.json'], /write --file package\.json/],
+  [['q', '1', '--file', 'package.json'], /--file is for lines/],
+  [['q', '--file', 'missing.jsonl'], /there is no file missing\.jsonl/],
+  [['q', '1', '--delay', '30'], /--delay.*such as 30s/],
+  [['q', '1', '--priority', '65536'], /--priority.*from 0 to 65535/],
+  [['q', '1', '-H', 'a'], /NAME=VALUE/],
+  [['qq', '1'], /there is no queue qq\. The store has: q\. Add --create/],
+  [['@topic/news', '1', '--create'], /@topic\/news has no group/],
+  [['@topic/news/a', '1', '--create'], /there is no queue @topic/],
+  [['@workflow/a', '1', '--create'], /there is no queue @workflow/],
+])('refuses %j, and stores nothing', async (words, error) => {
+  const { url, backend, queue } = await openStore()
+  expect(await millrace('enqueue', url, ...words)).toMatchObject({ code: 1, err: expect.stringMatching(error) })
+  expect([await backend.queues(), await queue.size()]).toEqual([['q'], 0])
+})
+
+it('makes a queue and its file only with --create', async () => {
+  const { folder } = await openStore()
+  const words = ['enqueue', `sqlite:${folder}/new.db`, 'orders', '1']
+  await millrace(...words)
+  expect(existsSync(`${folder}/new.db`)).toBe(false)
+  expect(JSON.parse((await millrace(...words, '--create', '--json')).out)).toMatchObject({ status: 'enqueued' })
+})
+
+it('refuses a queue with another codec', async () => {
+  const { url } = await openStore({ codec: bytes() })
+  expect(await millrace('enqueue', url, 'q', '1')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('codec bytes'),
+  })
+})
+
+it('publishes to a topic under both its names', async () => {
+  const { url, backend } = await openStore()
+  const news = new Topic('news', { backend })
+  const groups = [await news.group('a'), await news.group('b')]
+  for (const name of ['news', '@topic/news'])
+    expect(await millrace('enqueue', url, name, '1', '--create')).toMatchObject({ err: '' })
+  expect(await Promise.all(groups.map((group) => group.size()))).toEqual([2, 2])
+})
+
+it('stores the lines of a pipe in their order, with ids and keys from their fields', async () => {
+  const { url, queue } = await openStore()
+  const lines = '{"id":2,"user":"a"}\n\n{"id":"x","user":7}\n{"id":2,"user":"a"}\n{"id":12345678901234567890}'
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(lines)]))
+  const { out, err } = await millrace('enqueue', url, 'q', '--id-field', 'id', '--key-field', 'user', '--json')
+  expect(JSON.parse(out)).toEqual({ queue: 'q', enqueued: 2, duplicates: 1, nextLine: 5 })
+  expect(err).toContain('line 5: its field id must be a string')
+  expect(await messagesOf(queue)).toMatchObject([
+    { id: '2', key: 'a' },
+    { id: 'x', key: '7' },
+  ])
+})
+
+it.each([
+  ['no JSON', '{"a":', /line 1050: it is no JSON/],
+  ['too large', `"${'x'.repeat(100)}"`, /line 1050: .*maxPayloadBytes/],
+])('stops at a line that is %s, and goes on from there without loss or duplicates', async (_, bad, error) => {
+  const all = numbers(1_100)
+  const { file, run, texts } = await withLines(all.with(1_049, bad), { limits: { maxPayloadBytes: 50 } })
+  const stopped = await run()
+  expect(stopped).toMatchObject({ code: 1, out: 'Stored 1049 in q.\n', err: expect.stringMatching(error) })
+  writeFileSync(file, all.join('\n'))
+  expect(await run(...(/--from-line \d+/.exec(stopped.err)?.[0].split(' ') ?? []))).toMatchObject({ code: 0 })
+  expect(await texts()).toEqual(all)
+})
+
+it('fills a bounded queue, and names the first line without room', async () => {
+  const { run, texts } = await withLines(numbers(20), { limits: { maxLength: 7 } })
+  expect((await run()).err).toMatch(/line 8: .*--from-line 8\n$/)
+  expect(await texts()).toEqual(numbers(7))
+})
+
+it('goes on without duplicates after the answer to a batch was lost', async () => {
+  const { run, texts } = await withLines(numbers(5))
+  const { enqueueAll } = Queue.prototype
+  vi.spyOn(Queue.prototype, 'enqueueAll').mockImplementationOnce(async function (this: Queue, entries) {
+    await enqueueAll.call(this, entries)
+    throw new BackendUnavailableError('sqlite', 'no answer')
+  })
+  const { err } = await run()
+  expect(err).toContain('Lines 1 to 4 may be stored too')
+  const { out } = await run(...(/--from-line 1 --id \w+/.exec(err)?.[0].split(' ') ?? []))
+  expect(out).toBe('Stored 1 in q. Skipped 4 whose id is taken.\n')
+  expect(await texts()).toEqual(numbers(5))
+})

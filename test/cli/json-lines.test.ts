@@ -1,0 +1,54 @@
+import { Readable } from 'node:stream'
+import { expect, it } from 'vitest'
+import { type Line, linesOf } from '../../src/cli/json-lines.js'
+
+async function read(bytes: Buffer, size: number, maxBytes = 100) {
+  const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
+    bytes.subarray(at * size, (at + 1) * size),
+  )
+  const lines: Line[] = []
+  for await (const some of linesOf(Readable.from(chunks), maxBytes)) lines.push(...some)
+  return lines.map(({ number, text }) => [number, text])
+}
+
+const ENCODINGS = {
+  utf8: (text: string) => Buffer.from(text),
+  utf16le: (text: string) => Buffer.from(text, 'utf16le'),
+  utf16be: (text: string) => Buffer.from(text, 'utf16le').swap16(),
+}
+
+it.each(Object.entries(ENCODINGS))('reads %s with any mark, line ending and size of chunks', async (_, encode) => {
+  for (const mark of ['', '\ufeff'])
+    for (const end of ['\n', '\r\n', '\r', '\r\r\n'])
+      for (const size of [1, 3, 1_000]) {
+        const text = mark + ['"à😀\u2028"', ' ', `${mark}2`, '3'].join(end)
+        expect(await read(encode(text), size), JSON.stringify({ text, size })).toEqual([
+          [1, '"à😀\u2028"'],
+          [3, '2'],
+          [4, '3'],
+        ])
+      }
+})
+
+it('reads an input of one byte, and an empty one', async () => {
+  expect(await read(Buffer.from('7'), 1)).toEqual([[1, '7']])
+  expect(await read(Buffer.alloc(0), 1)).toEqual([])
+})
+
+it('does not guess at other bytes', async () => {
+  expect(await read(Buffer.from('1\n"é"', 'latin1'), 9)).toEqual([
+    [1, '1'],
+    [2, undefined],
+  ])
+  await expect(read(Buffer.from('1\n"\ud800"', 'utf16le'), 99)).rejects.toThrow('UTF-16')
+})
+
+it('refuses a long line before it has read all of it', async () => {
+  async function* endless() {
+    yield Buffer.from('1\n')
+    for (;;) yield Buffer.from('xxxx')
+  }
+  await expect(async () => {
+    for await (const _ of linesOf(endless(), 100));
+  }).rejects.toThrow('line 2 has more bytes')
+})

@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { BackendError } from '../../contract/errors.js'
 
 /** Returns the handler for a failed `require()` or `import()`. It throws, and says what to install if the package is missing. */
-export function explainMissing(entry: string, name: string): (cause: unknown) => never {
+function explainMissing(entry: string, name: string): (cause: unknown) => never {
   return (cause) => {
     const { code } = cause as { readonly code?: unknown }
     if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') throw cause

@@ -3,10 +3,13 @@
  *
  * Each scrape fills a new registry. So the series of a deleted queue vanish, and the program's own metrics stay apart.
  */
-import { Counter, Gauge, Registry } from 'prom-client'
+import type { Registry } from 'prom-client'
 import type { QueueStats } from '../../../contract/driver.js'
 import { escaped } from '../../../contract/safe-text.js'
+import { clientPackage } from '../../../sources/backend/client-package.js'
 import type { Monitor, Scrape } from './monitor.js'
+// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+import requirePromClient from './require-prom-client.cjs'
 import { OUTCOMES, type Totals } from './totals.js'
 
 /** The label of all ephemeral queues. Their names are often random, and each would begin new series. */
@@ -15,8 +18,12 @@ const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
 
 type Metrics = ReturnType<typeof declareMetrics>
 
+/** A static import would fail in a bundle that is an ES module. */
+const loadClient = () => clientPackage('http', 'prom-client', requirePromClient)
+
 /** Fulfils also while the store is down: then with `millrace_store_up` 0, and with no other series. */
 export async function metricsOf(monitor: Monitor): Promise<{ contentType: string; text: string }> {
+  const { Gauge, Registry } = loadClient()
   const registry = new Registry()
   const scrape = await monitor.scrape().catch(() => undefined)
   const help = 'Whether the store has answered. While it is down, there are no other series.'
@@ -27,6 +34,7 @@ export async function metricsOf(monitor: Monitor): Promise<{ contentType: string
 }
 
 function declareMetrics(registry: Registry) {
+  const { Counter, Gauge } = loadClient()
   const optionsOf = (name: string, help: string, labelNames = ['queue']) => {
     return { name: `millrace_${name}`, help, labelNames, registers: [registry] }
   }

@@ -30,6 +30,7 @@ const RULES = {
   readOnly: boolean,
   hidePayloads: boolean,
   allowHosts: hostsRule,
+  middleware: rules.middleware,
   ...LIMIT_RULES,
 } satisfies Rules<DashboardOptions>
 

@@ -2,6 +2,7 @@
  * The public types of the dashboard. They name no type of hono or of Node, so a program compiles without them.
  */
 import type { Backend } from '../../contract/driver.js'
+import type { Middleware } from '../../contract/middleware.js'
 import type { HttpAction, HttpLimits } from '../options.js'
 
 /** The actions that only `dashboard()` has. */
@@ -71,6 +72,8 @@ export interface DashboardOptions extends HttpLimits {
    * or `'*'` for all. Otherwise any site could point a name of its own at this server, and read it through a visitor's browser.
    */
   readonly allowHosts?: readonly string[]
+  /** The middleware of the queues and topics that the dashboard opens. Each push passes it. Default: none. */
+  readonly middleware?: readonly Middleware[]
   /** How many queues and topics stay open. One more closes the one that was unused for longest, or gets status 429 if all are in use. Default 10 000. */
   readonly maxQueues?: number
 }

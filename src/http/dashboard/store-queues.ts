@@ -71,7 +71,7 @@ export class StoreQueues {
   #connection: QueueDriver | undefined
   #isClosed = false
 
-  constructor(readonly options: Pick<DashboardOptions, 'backend'> & { readonly maxQueues: number }) {}
+  constructor(readonly options: Pick<DashboardOptions, 'backend' | 'middleware'> & { readonly maxQueues: number }) {}
 
   /** A backend disconnects when its last driver closes, so each request would connect anew. */
   stayConnected(): void {
@@ -129,7 +129,8 @@ export class StoreQueues {
   #open(name: string, codec: string): Entry {
     if (this.#isClosed) throw new ClosedError('the dashboard')
     this.#makeRoom()
-    const options = { backend: this.options.backend, codec: codec === 'json' ? json() : anyCodec(codec) }
+    const { backend, middleware = [] } = this.options
+    const options = { backend, middleware, codec: codec === 'json' ? json() : anyCodec(codec) }
     const topic = partsOfTopic(name)?.topic
     const opened = topic === undefined ? new Queue(name, options) : new Topic(topic, options)
     return { opened, users: 0, keptUntil: 0 }

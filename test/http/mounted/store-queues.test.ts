@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bytes, Queue, Topic } from 'millrace'
+import { bytes, type Middleware, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { describe, expect, it, vi } from 'vitest'
@@ -96,6 +96,18 @@ it.each(['%40workflow%2Forder', '%40schedules%2Fshop'])('the records %s are no q
   for (const action of ['push', 'receive', 'pause', 'purge-dead'])
     expect(await call(`/queues/${name}/${action}`, {})).toMatchObject(refusal(403, 'FORBIDDEN'))
   expect(await call(`/queues/${name}/messages`)).toMatchObject(refusal(403, 'FORBIDDEN'))
+})
+
+it('a push passes the middleware, to a queue and to a topic', async () => {
+  const stamp: Middleware = {
+    enqueue: ({ queue, entries }, next) => next(entries.map((entry) => ({ ...entry, headers: { queue } }))),
+  }
+  const { call, send } = opened({ middleware: [stamp] })
+  await call(`${GROUP}/receive`, { timeoutMs: 0 })
+  for (const name of ['orders', 'news'])
+    await send(`/queues/${name}/push`, undefined, { method: 'POST', body: '{"payload":9007199254740993}' })
+  for (const base of ['/queues/orders', GROUP])
+    expect(await (await send(`${base}/peek`)).text()).toMatch(/"headers":{"queue":.*"payload":9007199254740993/)
 })
 
 describe('maxQueues', () => {

@@ -1,0 +1,69 @@
+import { Queue, Topic } from 'millrace'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { IS_WHOLE } from '../../support/whole.js'
+import { backendOf } from '../backends.js'
+import { clientOf, refusal } from '../client.js'
+import { listening, opened } from './mounts.js'
+
+const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
+afterAll(() => Promise.all([redis.stop(), etcd.stop()]))
+
+describe.each([
+  ['redis', redis.url],
+  ['etcd', etcd.url],
+])('a dashboard on %s', (store, address) => {
+  it('creates a queue by a push and by no read, and keeps a claim while other queues come and go', async () => {
+    const { call, backend } = opened({ backend: backendOf(store, address), maxQueues: 2 })
+    for (const path of ['a/stats', 'a/messages', 'a/stats?group=mail'])
+      expect(await call(`/queues/${path}`)).toMatchObject(refusal(404, 'NOT_FOUND'))
+    expect(await backend.queues()).toEqual([])
+    await call('/queues/a/push', { payload: 1 })
+    const { token } = (await call('/queues/a/receive', {})).body
+    for (const name of 'bcd') expect((await call(`/queues/${name}/push`, { payload: 1 })).status).toBe(200)
+    expect(await call('/queues/a/ack', { token })).toMatchObject({ body: { state: 'acked' } })
+    expect(await new Queue('d', { backend }).tryTake()).toBe(1)
+  })
+})
+
+it('publishes to a topic on Redis by its plain name', async () => {
+  const { call, backend } = opened({ backend: backendOf('redis', redis.url) })
+  const mail = await new Topic('news', { backend }).group('mail')
+  await call('/queues/news/push', { payload: 1 })
+  expect(await mail.tryTake()).toBe(1)
+})
+
+it('refuses a group on etcd, which has no topics', async () => {
+  const { call } = opened({ backend: backendOf('etcd', etcd.url) })
+  expect(await call('/queues/news/receive?group=mail', {})).toMatchObject(refusal(501, 'UNSUPPORTED'))
+})
+
+it.each(['redis', 'etcd'])('answers 503 while %s is down, and begins a stream', async (store) => {
+  const server = await (store === 'redis' ? startRedis() : startEtcd())
+  await server.stop()
+  const { ops, call } = opened({ backend: backendOf(store, server.url) })
+  const stream = await clientOf(await listening(ops.listener), 'a').listen()
+  expect(await stream.next()).toMatchObject({ event: 'reconnecting' })
+  const answers = [
+    call('/queues'),
+    call('/queues/a/stats'),
+    call('/queues/a/push', { payload: 1 }),
+    call('/queues/a/pause', {}),
+  ]
+  expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
+  await ops.close()
+  expect(await stream.next()).toMatchObject({ event: 'end' })
+})
+
+it.runIf(IS_WHOLE).each([
+  ['redis', redis],
+  ['etcd', etcd],
+])('answers 503 while %s hangs', async (store, server) => {
+  const { call } = opened({ backend: backendOf(store, server.url) })
+  await call('/queues/a/stats')
+  server.freeze()
+  onTestFinished(() => server.thaw())
+  const answers = [call('/queues/new/stats'), call('/queues/new/push', { payload: 1 })]
+  expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
+})

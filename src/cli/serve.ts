@@ -1,0 +1,67 @@
+/**
+ * `millrace serve`: the dashboard on a server of its own, behind one key.
+ */
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
+import { once } from 'node:events'
+import { shellWord } from '../contract/safe-text.js'
+import { type DashboardAccess, dashboard } from '../http/index.js'
+import { listen } from '../http/transport/listen.js'
+import type { Backend } from '../index.js'
+import { type OutputOptions, print } from './output.js'
+
+const MIN_KEY_LENGTH = 8
+
+export interface ServeOptions extends OutputOptions {
+  readonly host: string
+  readonly port: number
+  readonly readOnly?: boolean
+  readonly hidePayloads?: boolean
+  readonly allowHost?: readonly string[]
+}
+
+/** Serves until the signal aborts. Fulfils when each message that had not left for a client is released. */
+export async function serveStore(backend: Backend, options: ServeOptions, signal: AbortSignal): Promise<void> {
+  const { host, port, readOnly = false, hidePayloads = false, allowHost = [] } = options
+  const givenKey = process.env['MILLRACE_KEY']
+  const key = givenKey === undefined ? randomBytes(24).toString('base64url') : checkKey(givenKey)
+  const allowHosts = /^[a-z][\w.-]*$/i.test(host) ? [host, ...allowHost] : allowHost
+  const ops = dashboard({ backend, authorize: hasKey(key), readOnly, hidePayloads, allowHosts })
+  const server = await listen(ops.listener, ops.close, { host, port }).catch((error) => {
+    throw new Error(whyNotListening(error, options))
+  })
+  if (!/^http:\/\/(127\.|\[::1])/.test(server.url))
+    process.stderr.write(
+      'millrace: other machines can connect, and plain HTTP hides no key. Put a proxy with TLS in front.\n',
+    )
+  // No browser opens the address that stands for all addresses.
+  const base = server.url.replace(/\/\/(0\.0\.0\.0|\[::]):/, '//127.0.0.1:')
+  // A browser sends no fragment, so the key is in no log of a proxy.
+  const url = givenKey === undefined ? `${base}/#key=${key}` : `${base}/`
+  print({ url }, options, () => url)
+  if (!signal.aborted) await once(signal, 'abort')
+  await server.close()
+}
+
+function checkKey(given: string): string {
+  // A file of secrets often ends with a line break.
+  const key = given.trim()
+  if (key === '') throw new Error('MILLRACE_KEY is empty. Give it a key, or unset it so that the command makes one')
+  if (key.length < MIN_KEY_LENGTH) throw new Error(`MILLRACE_KEY must have at least ${MIN_KEY_LENGTH} characters`)
+  if (!/^[!-~]+$/.test(key)) throw new Error('MILLRACE_KEY must be ASCII without spaces, because it goes into a header')
+  return key
+}
+
+/** Compares digests, so that the time shows neither the length of the key nor how much of it is right. */
+function hasKey(key: string): (access: DashboardAccess) => boolean {
+  const digestOf = (text: string) => createHash('sha256').update(text).digest()
+  const expected = digestOf(key)
+  return ({ action, request }) => {
+    const [, given = ''] = /^Bearer +(.*)$/i.exec(request.headers.get('authorization') ?? '') ?? []
+    return action === 'page' || timingSafeEqual(digestOf(given), expected)
+  }
+}
+
+function whyNotListening({ code, message }: NodeJS.ErrnoException, { host, port }: ServeOptions): string {
+  if (code === 'EADDRINUSE') return `port ${port} is taken. Choose another with --port, or a free one with --port 0`
+  return `cannot listen on port ${port} of ${shellWord(host)}: ${message}`
+}

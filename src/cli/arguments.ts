@@ -5,7 +5,7 @@
 import type { Command } from 'commander'
 import { escaped, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
-import { URLS } from './store.js'
+import { MEMORY, URLS } from './store.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
 export const YES = ['-y, --yes', 'do not ask; needed where no terminal is'] as const
@@ -68,7 +68,8 @@ function kindOf(text: string): Word['kind'] {
 function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
   const url = process.env['MILLRACE_URL']
   const first = words.find(({ kind }) => kind === 'operand')?.text ?? ''
-  if (storeOf(first) || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words
+  const isUrl = storeOf(first) || (verb.name() === 'serve' && first === MEMORY)
+  if (isUrl || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words
   if (url) return [{ text: url, kind: 'operand' }, ...words]
   if (words.filter(({ kind }) => kind !== 'option').length >= verb.registeredArguments.length) return words
   return verb.error('error: the URL of the store is missing. Write it behind the verb, or set MILLRACE_URL')

@@ -9,6 +9,7 @@ import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
 import { addRuns, addSend } from './verbs/runs.js'
 import { addSchedules } from './verbs/schedules.js'
+import { addServe } from './verbs/serve.js'
 import { addStatus } from './verbs/status.js'
 import { addCancel, addPauseAndResume, addRetry } from './verbs/steer.js'
 import { addWhy } from './verbs/why.js'
@@ -16,6 +17,7 @@ import { addWhy } from './verbs/why.js'
 /** In the order of the help. */
 const VERBS = [
   addStatus,
+  addServe,
   addPeek,
   addWhy,
   addDead,

@@ -9,6 +9,7 @@ import { exists, onDriver, openQueue } from '../diagnosis/open.js'
 import type { Backend, Queue, SharedSettings } from '../index.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { etcdBackend } from '../sources/etcd/index.js'
+import { memoryBackend } from '../sources/memory/index.js'
 import { redisBackend } from '../sources/redis/index.js'
 import { sqliteBackend } from '../sources/sqlite/index.js'
 import { readPath } from '../sources/sqlite/path.js'
@@ -17,19 +18,22 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const MAX_SUGGESTIONS = 20
 
 export const URLS = 'sqlite:FILE, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
+export const MEMORY = 'memory:'
 
 interface BackendOptions {
   /** A missing SQLite file is no error. */
   readonly mayCreate?: boolean
   /** After Ctrl-C the command waits for `work`, which must follow the signal. A second Ctrl-C ends the process at once. */
   readonly endsItself?: boolean
+  /** It ends itself, and a signal is its normal end. Its store may be in memory. */
+  readonly isServer?: boolean
 }
 
 /** Runs `work` on a backend. Prints an error, and then sets the exit code to 1. The signal aborts on Ctrl-C. */
 export async function onBackend(
   url: string,
   work: (backend: Backend, signal: AbortSignal) => Promise<void>,
-  { mayCreate = false, endsItself = false }: BackendOptions = {},
+  { mayCreate = false, isServer = false, endsItself = isServer }: BackendOptions = {},
 ): Promise<void> {
   const interrupted = new AbortController()
   const interrupt = (name: NodeJS.Signals) => interrupted.abort(name)
@@ -38,7 +42,7 @@ export async function onBackend(
   process.stdout.on('error', () => interrupted.abort('SIGPIPE'))
   let backend: Backend | undefined
   try {
-    backend = backendOf(url, mayCreate)
+    backend = isServer && url === MEMORY ? memoryBackend() : backendOf(url, mayCreate)
     // An open driver keeps the connection until the end.
     const driver = backend.open('', { close: () => driver.close() })
     const working = work(backend, interrupted.signal)
@@ -49,7 +53,7 @@ export async function onBackend(
   await backend?.close()
   for (const name of SIGNALS) process.off(name, interrupt)
   // End by the same signal, so that the shell knows the reason.
-  if (interrupted.signal.aborted) process.kill(process.pid, interrupted.signal.reason)
+  if (interrupted.signal.aborted && !isServer) process.kill(process.pid, interrupted.signal.reason)
 }
 
 export function fail(error: unknown): void {

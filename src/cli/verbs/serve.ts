@@ -1,0 +1,26 @@
+import type { Command } from 'commander'
+import { verb } from '../arguments.js'
+import { MEMORY, onBackend } from '../store.js'
+import { wholeNumber } from '../values.js'
+
+/** MILL on the keys of a phone. */
+const PORT = 6455
+
+export function addServe(program: Command): void {
+  verb(program, 'serve', 'serve the page, /metrics and the HTTP API for all queues')
+    .option('--host <address>', 'the address to listen on', '127.0.0.1')
+    .option('--port <number>', 'the port to listen on; 0 takes a free one', wholeNumber(0, 65_535), PORT)
+    .option('--read-only', 'refuse all changes')
+    .option('--hide-payloads', 'show no payloads, headers, progress or results')
+    .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', appended)
+    .addHelpText('after', `\nThe URL ${MEMORY} makes a broker to try things with. MILLRACE_KEY sets the key.`)
+    .action(async (url, options) => {
+      // No other verb loads the server.
+      const { serveStore } = await import('../serve.js')
+      await onBackend(url, (backend, signal) => serveStore(backend, options, signal), { isServer: true })
+    })
+}
+
+function appended(value: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, value]
+}

@@ -10,7 +10,7 @@ import type { Warnings } from '../engine/reporting/warnings.js'
 import type { Head } from './transport/transport.js'
 
 /** The status of each code, without its prefix. All other errors are faults of the server. */
-const STATUSES = {
+export const STATUSES = {
   INVALID_OPTION: 400,
   PAYLOAD: 400,
   FORBIDDEN: 403,

@@ -100,7 +100,8 @@ export interface SearchResult {
 
 /** `GET /queues/NAME/message?id=`. A message that has ended has no `message`. */
 export interface MessageDetail {
-  readonly explanation: Explanation<never>
+  /** It has no `progress`, because `message` shows that. */
+  readonly explanation: Explanation
   readonly advice: Advice
   readonly message?: Message
 }
@@ -132,16 +133,21 @@ export interface DeadGroup {
  * a rate, and the server keeps no job.
  */
 export interface DeadSelection {
+  /** @minItems 1 @maxItems 1000 */
   readonly ids?: readonly string[]
-  /** The `error` of a group. */
+  /** The `error` of a group. @minLength 1 */
   readonly error?: string
-  /** A part of the error, in any case. */
+  /** A part of the error, in any case. @minLength 1 */
   readonly text?: string
   readonly all?: true
   /** Leaves out letters that died later, so that a change meets only those that the client has counted. */
   readonly diedUntil?: number
   readonly after?: string
-  /** The most letters that this step changes. Give at most the rest of the count, because the clocks of etcd's clients differ. */
+  /**
+   * The most letters that this step changes. Give at most the rest of the count, because the clocks of etcd's clients differ.
+   *
+   * @asType integer @minimum 1 @maximum 1000
+   */
   readonly limit?: number
 }
 

@@ -4,6 +4,7 @@
 import type { QueueStats } from '../../../contract/driver.js'
 import { adviseOnMessage } from '../../../diagnosis/advice.js'
 import { groupOf } from '../../../diagnosis/errors.js'
+import type { OpenQueue } from '../../../engine/store/open-queue.js'
 import { insideOf } from '../../queues.js'
 import type {
   DeadGroup,
@@ -94,11 +95,11 @@ export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): 
 
 export async function describeMessage(context: RouteContext, { id }: { id: string }): Promise<MessageDetail> {
   const { backend, name, hidePayloads } = context
-  const view = await viewOf(context)
+  const view = viewOf(insideOf(await context.queue()), context)
   const { explanation, advice, message } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads })
   const { progress: _, ...shown } = { progress: undefined, ...explanation }
   return {
-    explanation: shown as MessageDetail['explanation'],
+    explanation: shown,
     advice,
     ...(message && { message: showWhole(message, view) }),
   }
@@ -106,12 +107,11 @@ export async function describeMessage(context: RouteContext, { id }: { id: strin
 
 async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {
   const open = insideOf(await context.queue())
-  const view = await viewOf(context)
-  return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal), view))
+  return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal), viewOf(open, context)))
 }
 
-async function viewOf({ queue, hidePayloads }: RouteContext): Promise<View> {
-  return { isJson: insideOf(await queue()).codec?.name === 'json', hidePayloads }
+function viewOf({ codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): View {
+  return { isJson: codec?.name === 'json', hidePayloads }
 }
 
 function statsOf({ open }: Scan): Promise<QueueStats> {

@@ -24,9 +24,9 @@ export function showListed(stored: Stored, view: View): Message {
   return { ...factsOf(stored), errors, ...contentsOf(stored, view, MAX_LISTED_BYTES) }
 }
 
-export function showWhole(stored: Stored, view: View): Message {
+export function showWhole(stored: Stored & { readonly stack?: string }, view: View): Message {
   const headers = !view.hidePayloads && { headers: stored.headers ?? {} }
-  const stack = 'stack' in stored && typeof stored.stack === 'string' && { stack: stored.stack }
+  const stack = stored.stack !== undefined && { stack: stored.stack }
   return {
     ...factsOf(stored),
     errors: errorsOf(stored),

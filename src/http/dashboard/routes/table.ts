@@ -17,6 +17,7 @@ import { describeValue } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
 import { integer, name, oneOf } from '../../../contract/options.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
+import { retryStep } from '../../../diagnosis/retry-step.js'
 import { Refusal } from '../../errors.js'
 import { anyJson, text } from '../../input/arguments.js'
 import { parseExactly } from '../../input/json.js'
@@ -39,6 +40,12 @@ const limit = integer(1, MAX_ROWS)
 
 const OF_STORE: Definitions = {
   about: { summary: 'Names the version, the store and the mode of this server', run: about },
+  openapi: {
+    path: '/openapi.json',
+    summary: 'Describes all routes',
+    // biome-ignore lint/correctness/useImportExtensions: the file is JSON
+    run: async () => (await import('../openapi.json', { with: { type: 'json' } })).default,
+  },
   queues: { summary: 'Lists all queues and workflows with their findings', run: ({ monitor }) => monitor.overview() },
   workflows: {
     summary: 'Lists all workflows with their findings',
@@ -85,6 +92,13 @@ const OF_WORKFLOW: Definitions = {
     ...CHANGE,
     ...BY_ID,
     run: async ({ backend, name }, { id }) => ({ state: await onWorkflow(backend, name, (each) => each.cancel(id)) }),
+  },
+  'retry-step': {
+    summary: 'Makes the open messages of a step ready now',
+    ...CHANGE,
+    ...BY_ID,
+    rules: { id: name, step: name },
+    run: ({ backend, name }, { id, step }) => retryStep(backend, name, id, step),
   },
   send: {
     summary: 'Sends a value to a run',

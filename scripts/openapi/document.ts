@@ -1,0 +1,163 @@
+/**
+ * Makes the OpenAPI document. Paths and methods come from the tables of the server, and schemas from the types.
+ */
+import { fileURLToPath } from 'node:url'
+import { createGenerator } from 'ts-json-schema-generator'
+import { ACTIONS } from '../../src/http/actions.js'
+import type { Route } from '../../src/http/dashboard/route.js'
+import { ROUTES } from '../../src/http/dashboard/routes/table.js'
+import { VERSION } from '../../src/http/dashboard/version.js'
+import { STATUSES } from '../../src/http/errors.js'
+
+interface Schema {
+  readonly $ref?: string
+  readonly description?: string
+  readonly required?: readonly string[]
+  readonly properties?: Readonly<Record<string, Schema>>
+}
+
+type Schemas = Readonly<Record<string, Schema>>
+type Operation = Pick<Route, 'path' | 'method' | 'needs'> & { readonly action: string; readonly summary?: string }
+
+const SCHEMAS = '#/components/schemas/'
+
+const OPERATIONS: readonly Operation[] = [
+  ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
+  { action: 'page', method: 'GET', path: '/' },
+  { action: 'metrics', method: 'GET', path: '/metrics' },
+  ...ROUTES,
+]
+
+const TEXT_ANSWERS: Readonly<Record<string, string>> = {
+  stream: 'text/event-stream',
+  page: 'text/html',
+  metrics: 'text/plain',
+}
+
+const NAMES: Readonly<Record<string, string>> = {
+  queues: 'A queue or a topic, or the name of a group in the store, such as `@topic/news/mail`.',
+  workflows: 'The name of the workflow.',
+  schedules: 'The name of the `Schedules`.',
+}
+
+const DESCRIPTION = `The routes of \`millrace serve\` and of \`dashboard()\`. \`serve()\` has only those with the tag \`messages\`.
+
+An \`operationId\` is the \`action\` that \`authorize\` gets. Instants are epoch milliseconds. The server refuses an unknown argument. Later releases may add fields to answers.`
+
+export function makeDocument(): object {
+  const { Operations, ...schemas } = readSchemas()
+  const paths = OPERATIONS.map((operation) => {
+    const described = describe(operation, Operations?.properties?.[operation.action], schemas)
+    return [operation.path.replace(':name', '{name}'), { [operation.method.toLowerCase()]: described }]
+  })
+  const rest = {
+    paths: Object.fromEntries(paths),
+    components: {
+      securitySchemes: {
+        key: { type: 'http', scheme: 'bearer', description: 'The key that `millrace serve` prints.' },
+        keyInQuery: { type: 'apiKey', in: 'query', name: 'access_token', description: 'For an `EventSource`.' },
+      },
+      responses: { Failure: { description: describeErrors(), content: jsonOf({ $ref: `${SCHEMAS}Failure` }) } },
+    },
+  }
+  return {
+    openapi: '3.1.0',
+    info: {
+      title: 'Millrace',
+      version: VERSION,
+      description: DESCRIPTION,
+      license: { name: 'MIT', identifier: 'MIT' },
+    },
+    // Relative to the document, so it is right under any path.
+    servers: [{ url: '.' }],
+    security: [{ key: [] }, { keyInQuery: [] }],
+    ...rest,
+    components: { ...rest.components, schemas: usedIn(rest, schemas) },
+  }
+}
+
+function readSchemas(): Schemas {
+  const path = fileURLToPath(new URL('operations.ts', import.meta.url))
+  const tsconfig = fileURLToPath(new URL('../../tsconfig.json', import.meta.url))
+  const generator = createGenerator({
+    path,
+    tsconfig,
+    skipTypeCheck: true,
+    additionalProperties: true,
+    encodeRefs: false,
+  })
+  const { definitions } = generator.createSchema('*')
+  // OpenAPI allows no brackets in a name, and a client needs no arguments of generic types.
+  const text = JSON.stringify(definitions, withOptionalResult).replace(
+    /"(#\/definitions\/)?([A-Z]\w+)<[^"]*>"/g,
+    '"$1$2"',
+  )
+  return JSON.parse(text.replaceAll('#/definitions/', SCHEMAS).replace(/\{@link +(\w+) *\}/g, '`$1`'))
+}
+
+/** The type `unknown` includes `undefined`, which JSON leaves out. */
+function withOptionalResult(name: string, value: unknown): unknown {
+  return name === 'required' && Array.isArray(value) ? value.filter((field) => field !== 'result') : value
+}
+
+function describe({ action, path, method, needs, summary }: Operation, types: Schema = {}, schemas: Schemas): object {
+  const { args, answer } = types.properties ?? {}
+  if (!args) throw new Error(`operations.ts lacks the action ${action}`)
+  const { properties = {}, required = [] } = schemas[args.$ref?.slice(SCHEMAS.length) ?? ''] ?? args
+  const [, folder = ''] = path.split('/')
+  const inQuery = Object.entries(method === 'GET' ? properties : {}).map(([name, { description, ...schema }]) => {
+    return { name, in: 'query', required: required.includes(name), description, schema }
+  })
+  return {
+    operationId: action,
+    tags: [action in ACTIONS ? 'messages' : folder in NAMES ? folder : 'server'],
+    summary: summary ?? types.description,
+    description: needs && needs.length > 1 ? `Give exactly one of ${needs.map(quoted).join(', ')}.` : undefined,
+    // The page holds no data, and a browser sends no key for it.
+    security: action === 'page' ? [] : undefined,
+    parameters: [...(path.includes(':name') ? namingParameters(folder) : []), ...inQuery],
+    requestBody: method === 'POST' ? { required: needs !== undefined, content: jsonOf(args) } : undefined,
+    responses: responsesOf(action, answer),
+  }
+}
+
+function responsesOf(action: string, answer: Schema | undefined): object {
+  const text = TEXT_ANSWERS[action]
+  return {
+    200: { description: 'The answer.', content: text ? { [text]: { schema: { type: 'string' } } } : jsonOf(answer) },
+    ...(action === 'receive' && { 204: { description: 'No message came in time.' } }),
+    default: { $ref: '#/components/responses/Failure' },
+  }
+}
+
+function namingParameters(folder: string): object[] {
+  const schema = { type: 'string' }
+  const group = { name: 'group', in: 'query', description: 'The group, if the name is that of a topic.', schema }
+  return [
+    { name: 'name', in: 'path', required: true, description: NAMES[folder], schema },
+    ...(folder === 'queues' ? [group] : []),
+  ]
+}
+
+function describeErrors(): string {
+  const statuses = Object.entries({ ...STATUSES, INTERNAL: 500 }).sort(([, one], [, other]) => one - other)
+  const rows = statuses.map(([code, status]) => `| ${status} | ${quoted(`ERR_MILLRACE_${code}`)} |`)
+  return ['An error. 429 and 503 carry `Retry-After`.', '', '| status | code |', '|---|---|', ...rows].join('\n')
+}
+
+/** The schemas that `root` refers to, at any depth. */
+function usedIn(root: object, schemas: Schemas): Schemas {
+  const namesIn = (value: unknown) => JSON.stringify(value).match(/(?<=#\/components\/schemas\/)\w+/g) ?? []
+  // The loop also visits the names that it adds.
+  const names = new Set(namesIn(root))
+  for (const name of names) for (const inner of namesIn(schemas[name])) names.add(inner)
+  return Object.fromEntries(Object.entries(schemas).filter(([name]) => names.has(name)))
+}
+
+function jsonOf(schema: Schema | undefined): object {
+  return { 'application/json': { schema } }
+}
+
+function quoted(word: string): string {
+  return `\`${word}\``
+}

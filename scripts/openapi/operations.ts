@@ -1,0 +1,162 @@
+/**
+ * The arguments and the answer of each action, as types. Their comments and tags go into the OpenAPI file.
+ *
+ * The server checks arguments by its own rules. `test/http/routes/openapi.test.ts` holds these types to them.
+ */
+import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contract/driver.js'
+import type { Finding } from '../../src/contract/finding.js'
+import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
+import type { Enqueued, EnqueueInOptions, Outcome } from '../../src/contract/queue.js'
+import type { StepRetry } from '../../src/diagnosis/retry-step.js'
+import type * as answers from '../../src/http/dashboard/answers.js'
+import type { RunState } from '../../src/workflow/index.js'
+
+/** @asType integer @minimum 1 @maximum 100 */
+type Count = number
+/** Milliseconds. @asType integer @minimum 0 @maximum 300000 */
+type Timeout = number
+/** At most 512 bytes. @minLength 1 */
+type Name = string
+/** The `token` of a delivery. */
+type Token = string
+
+type None = Record<never, never>
+
+interface ById {
+  id: Name
+}
+
+/** A queue with the codec for JSON shows `payload`, and any other `payloadBase64`. A server may hide all three. */
+interface Contents {
+  payload?: unknown
+  payloadBase64?: string
+  headers?: Record<string, string>
+}
+
+export interface Push extends Omit<EnqueueInOptions, 'priority' | 'ttlMs'> {
+  /** Any JSON value. The server stores it digit for digit. */
+  payload?: unknown
+  /** The encoded payload, in place of `payload`. */
+  payloadBase64?: string
+  /** Lower numbers come first. Default 0. @asType integer @minimum 0 @maximum 65535 */
+  priority?: number
+  /** The message expires if no consumer claims it for so many milliseconds. Default: the queue's. @minimum 1 */
+  ttlMs?: number
+}
+
+export interface Delivery extends Omit<Claim, 'bytes' | 'headers'>, Contents {}
+
+export interface PeekedMessage extends Omit<StoredMessage, 'bytes' | 'headers' | 'progress'>, Contents {
+  progress?: unknown
+}
+
+export interface DeadLetter extends Omit<StoredDeadLetter, 'bytes' | 'headers'>, Contents {}
+
+export interface Settled {
+  state: 'acked' | 'ready' | 'delayed' | 'dead' | 'cancelled'
+}
+
+export interface Failure {
+  /** Begins with `ERR_MILLRACE_`, and never changes. */
+  code: string
+  /** For people. It may change. */
+  message: string
+}
+
+export interface Operations {
+  /** Stores a message, or publishes it to a topic */
+  push: { args: Push; answer: Enqueued }
+  /** Claims the next message, and waits for one */
+  receive: { args: { /** Default 20 000. */ timeoutMs?: Timeout }; answer: Delivery }
+  /** Sends deliveries as Server-Sent Events */
+  stream: {
+    args: {
+      /** The most unsettled messages. @default 1 */
+      credit?: Count
+      /** The server acks each message after it has written it. */
+      autoAck?: boolean
+    }
+  }
+  /** Ends a claim: the message is done */
+  ack: { args: { token: Token; result?: unknown }; answer: Settled }
+  /** Ends a claim, and counts a failed attempt */
+  fail: { args: { token: Token; reason?: string }; answer: Settled }
+  /** Ends a claim, and counts no attempt */
+  release: { args: { token: Token }; answer: Settled }
+  /** Extends the lease of a claim */
+  extend: {
+    args: {
+      token: Token
+      /** From now. Default: the queue's. @asType integer @minimum 1 @maximum 3600000 */
+      leaseMs?: number
+    }
+    answer: { state: 'extended' | 'cancelled'; leaseMs: number; leaseExpiresAt: number }
+  }
+  /** Counts the messages by state */
+  stats: { args: None; answer: QueueStats }
+  /** Lists the first messages, with their whole payloads */
+  peek: {
+    args: { state?: StoredMessage['state'] /** @default 20 */; limit?: Count }
+    answer: { messages: PeekedMessage[] }
+  }
+  /** Lists the oldest dead letters, with their whole payloads */
+  'dead-letters': { args: { /** @default 20 */ limit?: Count }; answer: { messages: DeadLetter[] } }
+  /** Says where a message is, and why */
+  explain: { args: ById; answer: Explanation }
+  /** Says how a message has ended, and can wait for that */
+  outcome: { args: { id: Name /** @default 0 */; timeoutMs?: Timeout }; answer: Outcome }
+
+  /** Sends the page. Its script, its style and its icon stand beside it */
+  page: { args: None }
+  /** Sends the numbers of all queues in the text format of Prometheus */
+  metrics: { args: None }
+  openapi: { args: None; answer: Record<string, unknown> }
+  about: { args: None; answer: answers.About }
+  queues: { args: None; answer: answers.Overview }
+  workflows: { args: None; answer: Pick<answers.Overview, 'workflows'> }
+  schedules: { args: None; answer: answers.ScheduleList }
+
+  diagnose: { args: None; answer: { findings: Finding[] } }
+  history: { args: None; answer: answers.QueueHistory }
+  messages: {
+    args: {
+      /** @default "ready" */
+      state?: answers.MessageState
+      /** The `next` of the page before. */
+      after?: string
+      /** @default 50 */
+      limit?: Count
+    }
+    answer: answers.MessagePage
+  }
+  search: {
+    args: {
+      /** A part of the id, the key, an error, the payload or a header, in any case. */
+      text?: string
+      /** The `error` of a group of dead letters. */
+      error?: string
+      /** Default: all. */
+      state?: answers.MessageState
+    }
+    answer: answers.SearchResult
+  }
+  message: { args: ById; answer: answers.MessageDetail }
+  'dead-groups': { args: { /** A part of the error, in any case. */ text?: string }; answer: answers.DeadGroups }
+  'count-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
+  'requeue-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
+  'purge-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
+  pause: { args: { key?: Name }; answer: { paused: true } }
+  resume: { args: { key?: Name }; answer: { paused: false } }
+  cancel: { args: ById; answer: { state: CancelReply } }
+  retry: { args: ById; answer: { state: RetryReply } }
+
+  runs: { args: { state?: RunState /** @default 50 */; limit?: Count }; answer: answers.RunList }
+  run: { args: ById; answer: answers.RunDetail }
+  'cancel-run': { args: ById; answer: { state: 'cancelling' | 'finished' | 'unknown' } }
+  'retry-step': { args: { id: Name /** Default: all open steps. */; step?: Name }; answer: StepRetry }
+  send: {
+    args: { id: Name /** The name in `run.waitFor(name)`. */; name: Name; value?: unknown }
+    answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
+  }
+  'run-now': { args: { /** The name of the schedule. */ name: Name }; answer: Enqueued }
+}

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest'
+import { expectStats, queueOn } from '../../support/queues.js'
+import { turn } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
+import { refusal } from '../client.js'
+import { bury, idsOf, inLetters, operatorOf, storeOf, times } from './operator.js'
+
+function setUp(kind = 'memory') {
+  const backend = storeOf(kind)
+  const callsOf = (verb: string) => backend.calls.filter((each) => each === verb).length
+  return { backend, callsOf, queue: queueOn(backend, {}, 'q'), ...operatorOf(backend) }
+}
+
+describe.each(IS_WHOLE ? ['memory', 'sqlite'] : ['memory'])('a large queue on %s', (kind) => {
+  it('has its oldest and its newest dead letters read, and its largest groups shown', async () => {
+    const { queue, ask, steps } = setUp(kind)
+    await bury(
+      queue,
+      times(10_400, (at) => (at < 10_390 ? `no ${inLetters(at)}` : 'fresh')),
+    )
+    const { groups, ungrouped, searched, total } = await ask('/queues/q/dead-groups')
+    expect(searched).toBeLessThanOrEqual(10_200)
+    expect([groups.length, groups[0].error, groups[0].count]).toEqual([100, 'fresh', 10])
+    expect([ungrouped, total]).toEqual([searched - 109, 10_400])
+    const counted = await steps('/queues/q/count-dead', { text: 'fresh' })
+    expect([counted[0]?.count, counted.reduce((sum, { count }) => sum + count, 0)]).toEqual([0, 10])
+    expect(await ask('/queues/q/search?text=no')).toMatchObject({ messages: { length: 100 }, searched: 100 })
+  })
+
+  it('has a bounded number of its large payloads read, and their beginnings shown', async () => {
+    const { queue, ask, send } = setUp(kind)
+    const payload = 'x'.repeat(1_048_000)
+    await bury(queue, ['needle'])
+    for (let at = 0; at < 80; at += 1) await queue.enqueue(payload, { id: `m${at}` })
+    const { messages, searched, total } = await ask('/queues/q/search?text=needle')
+    expect([idsOf(messages), total]).toEqual([['d0'], 81])
+    expect(searched).toBeLessThanOrEqual(75)
+    expect((await (await send('/queues/q/messages?limit=100')).text()).length).toBeLessThan(50_000)
+    const shown = (await ask('/queues/q/message?id=m0')).message.payload
+    expect([shown.text.length, shown.bytes, shown.isCut]).toEqual([262_144, 1_048_002, true])
+  })
+})
+
+describe('requests for the same scan', () => {
+  it.each(['dead-groups', 'search?text=a', 'messages?state=dead'])('share it: %s', async (path) => {
+    const { backend, queue, ask, callsOf } = setUp()
+    await bury(queue, ['a'])
+    await ask('/queues/q/stats')
+    const read = backend.inject({ verb: 'deadLetters', kind: 'hold-reply' })
+    const answers = Promise.all(times(10, () => ask(`/queues/q/${path}`)))
+    await read.reached
+    read.release()
+    expect(new Set((await answers).map((answer) => JSON.stringify(answer))).size).toBe(1)
+    expect(callsOf('deadLetters')).toBe(1)
+  })
+
+  it('get their answer although the first has gone', async () => {
+    const { backend, queue, ask, send } = setUp()
+    await bury(queue, ['a'])
+    const read = backend.inject({ verb: 'deadLetters', kind: 'hold-reply' })
+    const first = new AbortController()
+    const gone = send('/queues/q/dead-groups', undefined, first.signal)
+    await read.reached
+    const second = ask('/queues/q/dead-groups')
+    await ask('/queues/q/stats')
+    first.abort()
+    await gone
+    read.release()
+    expect(await second).toMatchObject({ total: 1 })
+  })
+
+  it('do not get the answer of one that began before a change', async () => {
+    const { backend, queue, ask } = setUp()
+    await bury(queue, ['a'])
+    const read = backend.inject({ verb: 'deadLetters', kind: 'hold-reply' })
+    const before = ask('/queues/q/dead-groups')
+    await read.reached
+    await ask('/queues/q/purge-dead', { all: true })
+    read.release()
+    expect([(await before).total, (await ask('/queues/q/dead-groups')).total]).toEqual([1, 0])
+  })
+
+  it('do not get the failure of an earlier one', async () => {
+    const { backend, queue, ask, call } = setUp()
+    await bury(queue, ['a'])
+    backend.inject({ verb: 'deadLetters', kind: 'fail-request', error: new Error('broken') })
+    expect((await call('/queues/q/dead-groups')).status).toBe(500)
+    expect(await ask('/queues/q/dead-groups')).toMatchObject({ total: 1 })
+  })
+})
+
+it('refuses a seventeenth scan at once, and takes it later', async () => {
+  const { backend, queue, ask, call } = setUp()
+  await queue.enqueue('a')
+  const reads = backend.inject({ verb: 'list', kind: 'hold-reply', times: 16 })
+  const searches = times(17, (at) => call(`/queues/q/search?state=ready&text=${at}`))
+  expect(await Promise.race(searches)).toMatchObject(refusal(429, 'BUSY'))
+  reads.remove()
+  reads.release()
+  await Promise.all(searches)
+  expect(await ask('/queues/q/search?text=a')).toMatchObject({ searched: 1 })
+})
+
+it.each([['dead-groups'], ['search?text=b'], ['purge-dead', { all: true }]])(
+  'reads no further page after an abort: %s',
+  async (path, body = undefined) => {
+    const { backend, queue, send, callsOf } = setUp()
+    await bury(
+      queue,
+      times(300, () => 'a'),
+    )
+    const read = backend.inject({ verb: 'deadLetters', kind: 'hold-reply' })
+    const request = new AbortController()
+    const answer = send(`/queues/q/${path}`, body, request.signal)
+    await read.reached
+    request.abort()
+    await turn()
+    read.release()
+    await answer
+    for (let turns = 0; turns < 10; turns += 1) await turn()
+    expect(callsOf('deadLetters')).toBe(1)
+    await expectStats(queue, { dead: 300 })
+  },
+)

@@ -1,0 +1,146 @@
+/** One course through each route of the dashboard. It holds each request and each answer to the OpenAPI file. */
+import type { Backend } from 'millrace'
+import type { DashboardOptions } from 'millrace/http'
+import type { FaultyBackend } from 'millrace/testing'
+import { Schedules, Workflow } from 'millrace/workflow'
+import { expect, onTestFinished } from 'vitest'
+import { queueOn } from '../../support/queues.js'
+import { until } from '../../support/wait.js'
+import { argumentsOf, faultsOf, OPERATIONS } from './described.js'
+import { bury, operatorOf } from './operator.js'
+
+/** Stands in each payload, header, progress, input and result. */
+const SECRET = 'sesame'
+const IN_BASE64 = Buffer.from(`"${SECRET}`).toString('base64').slice(0, 8)
+const NAMES: Readonly<Record<string, string>> = { queues: 'q', workflows: 'order', schedules: 'shop' }
+
+function clientOf(backend: Backend, options: Partial<DashboardOptions> = {}) {
+  const { send } = operatorOf(backend, options)
+  const unused = new Set(OPERATIONS.map(({ operationId }) => operationId))
+  const texts: string[] = []
+  async function use(action: string, args: Record<string, unknown> = {}, status = 200) {
+    const operation = OPERATIONS.find(({ operationId }) => operationId === action)
+    if (!operation) throw new Error(`the file lacks ${action}`)
+    unused.delete(action)
+    expect(faultsOf(argumentsOf(operation), args), action).toEqual([])
+    const path = operation.path.replace('{name}', NAMES[operation.path.split('/')[1] ?? ''] ?? '')
+    const query = new URLSearchParams(args as Record<string, string>)
+    const response = await (operation.method === 'POST' ? send(path, args) : send(`${path}?${query}`))
+    const [type = ''] = response.headers.get('content-type')?.split(';') ?? []
+    const text = type === 'text/event-stream' ? String(await response.body?.cancel()) : await response.text()
+    texts.push(text)
+    expect(response.status, `${action}: ${text}`).toBe(status)
+    const { content = {} } = operation.responses[status] ?? { content: { [type]: { schema: FAILURE } } }
+    expect(Object.keys(content), action).toEqual(type ? [type] : [])
+    const body = type === 'application/json' ? JSON.parse(text) : text
+    expect(faultsOf(content[type]?.schema ?? {}, body), `${action}: ${text}`).toEqual([])
+    return body
+  }
+  return { use, unused, texts }
+}
+
+const FAILURE = { $ref: '#/components/schemas/Failure' }
+
+type Use = ReturnType<typeof clientOf>['use']
+
+/** Makes a message in each state. */
+async function fill(backend: FaultyBackend): Promise<void> {
+  const queue = queueOn(backend, {}, 'q')
+  const extras = { key: 'k', headers: { [SECRET]: SECRET } }
+  await bury(queue, ['first', 'second'])
+  for (const id of ['done', 'dead', 'claimed']) await queue.enqueue(SECRET, { id, ...extras })
+  await (await queue.receive())?.ack(SECRET)
+  await (await queue.receive())?.deadLetter(new Error('broken'))
+  ;(await queue.receive())?.progress(SECRET)
+  await until('the progress is stored', async () => 'progress' in (await queue.explain('claimed')))
+  await queue.enqueue(SECRET, { id: 'ready', ...extras })
+  await queue.enqueue(SECRET, { id: 'delayed', delayMs: 60_000, ...extras })
+  const schedules = new Schedules('shop', { backend })
+  await schedules.set('daily', queue, SECRET, { cron: '@daily', ...extras })
+}
+
+/** Makes a run that is done, one that has failed, and one that waits for a value and for a claimed step. */
+async function startRuns(backend: FaultyBackend): Promise<void> {
+  const ship = queueOn(backend, {}, 'ship')
+  const order = new Workflow<string[]>('order', { backend })
+  const stopped = new AbortController()
+  const working = order.work(
+    async (run) => {
+      if (run.id === 'failed') throw new Error('broken')
+      if (run.id === 'open') await Promise.all([run.step('ship', ship, SECRET), run.waitFor('approval')])
+      return SECRET
+    },
+    { signal: stopped.signal },
+  )
+  onTestFinished(async () => void (await Promise.all([stopped.abort(), working])))
+  for (const id of ['done', 'failed', 'open']) await order.start([SECRET], { id })
+  await Promise.all([order.outcome('done'), order.outcome('failed')])
+  const step = await ship.receive()
+  step?.progress(SECRET)
+  await until('the progress is stored', async () => 'progress' in (await ship.explain(step?.id ?? '')))
+}
+
+async function readAll(use: Use, hasRuns: boolean): Promise<void> {
+  for (const action of ['about', 'queues', 'workflows', 'stats', 'peek', 'dead-letters', 'metrics']) await use(action)
+  expect((await use('history')).claims).toMatchObject([{ id: 'claimed' }])
+  for (const state of ['ready', 'delayed', 'claimed', 'dead'])
+    expect((await use('messages', { state })).messages.at(-1)).toMatchObject({ id: state, state })
+  for (const id of ['ready', 'delayed', 'claimed', 'dead', 'done', 'unknown']) {
+    expect((await use('message', { id })).explanation).toMatchObject({ state: id })
+    await Promise.all([use('explain', { id }), use('outcome', { id })])
+  }
+  expect(await use('search', { text: 'BROKEN' })).toMatchObject({ messages: [{ id: 'dead' }], searched: 6, total: 6 })
+  expect((await use('dead-groups')).groups).toHaveLength(3)
+  expect(await use('count-dead', { all: true })).toMatchObject({ count: 3 })
+  expect((await use('schedules')).schedules).toMatchObject([{ name: 'daily' }])
+  if (!hasRuns) return void (await Promise.all([use('runs', {}, 404), use('run', { id: 'open' }, 404)]))
+  expect((await use('runs')).runs).toHaveLength(3)
+  for (const id of ['done', 'failed', 'open']) expect((await use('run', { id })).status).toMatchObject({ id })
+}
+
+async function steer(use: Use, hasRuns: boolean): Promise<void> {
+  const { next } = await use('messages', { state: 'dead', limit: 1 })
+  expect((await use('messages', { state: 'dead', after: next })).messages).toMatchObject([{ id: 'd1' }, { id: 'dead' }])
+  const { after } = await use('purge-dead', { all: true, limit: 1 })
+  expect(await use('purge-dead', { all: true, limit: 1, after })).toMatchObject({ count: 1, isDone: false })
+  expect(await use('requeue-dead', { ids: ['d0', 'dead'] })).toMatchObject({ count: 1, isDone: true })
+  expect(await use('retry', { id: 'claimed' })).toEqual({ state: 'reclaimed' })
+  expect(await use('cancel', { id: 'delayed' })).toEqual({ state: 'cancelled' })
+  await use('run-now', { name: 'daily' })
+  await use('push', { payload: 'a', id: 'pushed', priority: 1 })
+  expect(await use('stats')).toMatchObject({ ready: 5, delayed: 0, claimed: 0, dead: 0 })
+  for (const action of ['release', 'fail', 'ack']) {
+    const { token } = await use('receive')
+    await use('extend', { token })
+    await use(action, { token })
+    await use(action, { token }, 409)
+  }
+  await use('pause')
+  await Promise.all([use('receive', { timeoutMs: 0 }, 204), use('stream'), use('page'), use('openapi')])
+  expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))
+  await use('resume')
+  const status = hasRuns ? 200 : 404
+  const answers = [
+    await use('retry-step', { id: 'open', step: 'ship' }, status),
+    await use('send', { id: 'open', name: 'approval', value: true }, status),
+    await use('cancel-run', { id: 'open' }, status),
+  ]
+  if (hasRuns) expect(answers.map(({ state }) => state)).toEqual(['retried', 'sent', 'cancelling'])
+}
+
+export async function takeCourse(backend: FaultyBackend): Promise<void> {
+  const hasRuns = backend.features.claimLimits
+  await fill(backend)
+  if (hasRuns) await startRuns(backend)
+
+  const hiding = clientOf(backend, { hidePayloads: true })
+  await readAll(hiding.use, hasRuns)
+  expect((await hiding.use('search', { text: SECRET })).messages).toEqual([])
+  expect(hiding.texts.filter((text) => text.includes(SECRET) || text.includes(IN_BASE64))).toEqual([])
+
+  const { use, unused } = clientOf(backend)
+  await readAll(use, hasRuns)
+  expect((await use('search', { text: SECRET })).messages).toHaveLength(4)
+  await steer(use, hasRuns)
+  expect([...unused]).toEqual([])
+}

@@ -1,0 +1,81 @@
+import { Validator } from '@seriousme/openapi-schema-validator'
+import { describe, expect, it } from 'vitest'
+import { ACTIONS } from '../../../src/http/actions.js'
+// biome-ignore lint/correctness/useImportExtensions: the file is JSON
+import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
+import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
+import { VERSION } from '../../../src/http/dashboard/version.js'
+import { IS_WHOLE } from '../../support/whole.js'
+import { takeCourse } from './course.js'
+import { argumentsOf, OPERATIONS, resolved } from './described.js'
+import { LOCAL_STORES, operatorOf, storeOf } from './operator.js'
+
+const SERVED = [
+  ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
+  ...ROUTES,
+  { action: 'page', method: 'GET', path: '/', rules: {}, needs: undefined },
+  { action: 'metrics', method: 'GET', path: '/metrics', rules: {}, needs: undefined },
+]
+
+describe('the OpenAPI file, which `npm run openapi` writes,', () => {
+  it('is valid, and has the version of the package', async () => {
+    expect(await new Validator().validate(structuredClone(file))).toEqual({ valid: true })
+    expect(file.info.version).toBe(VERSION)
+  })
+
+  it.runIf(IS_WHOLE)('has the present types and comments', async () => {
+    const { makeDocument } = await import('../../../scripts/openapi/document.js')
+    expect(file).toEqual(JSON.parse(JSON.stringify(makeDocument())))
+  })
+
+  it('has each route with its method and its arguments, and no other', () => {
+    const described = OPERATIONS.map((operation) => {
+      const { properties = {}, required = [] } = argumentsOf(operation)
+      const { operationId, method, path } = operation
+      return [`${method} ${path}`, { action: operationId, args: Object.keys(properties).sort(), required }]
+    })
+    const served = SERVED.map(({ action, method, path, rules, needs = [] }) => {
+      const required = action === 'send' ? ['id', 'name'] : needs.length === 1 ? needs : []
+      return [`${method} ${path.replace(':name', '{name}')}`, { action, args: Object.keys(rules).sort(), required }]
+    })
+    expect(Object.fromEntries(described)).toEqual(Object.fromEntries(served))
+  })
+
+  it('has the ranges and the choices that the server checks', () => {
+    const errorOf = (check: () => void) => {
+      try {
+        check()
+        return ''
+      } catch (error) {
+        return (error as Error).message
+      }
+    }
+    for (const operation of OPERATIONS) {
+      const { rules = {} } = SERVED.find(({ action }) => action === operation.operationId) ?? {}
+      for (const [name, schema] of Object.entries(argumentsOf(operation).properties ?? {})) {
+        const { type, minimum, maximum, enum: choices } = resolved(schema)
+        // The error of a rule says what it takes.
+        const error = errorOf(() => rules[name]?.(Number.NaN, name))
+        const range = /whole number from (\d+) to (\d+)/.exec(error)?.slice(1).map(Number)
+        const field = `${operation.operationId}.${name}`
+        expect(type === 'integer' ? [minimum, maximum] : undefined, field).toEqual(range)
+        expect(choices?.toSorted(), field).toEqual(error.match(/(?<=')\w+(?=')/g)?.sort())
+      }
+    }
+  })
+
+  it('is served, with the address of its server, under any path', async () => {
+    const { ask } = operatorOf(storeOf('memory'), { basePath: '/ops' })
+    const served = await ask('/ops/openapi.json')
+    expect(served).toEqual(file)
+    const about = new URL('about', new URL(served.servers[0].url, 'http://localhost/ops/openapi.json'))
+    expect(await ask(about.pathname)).toEqual({
+      version: VERSION,
+      store: 'memory',
+      isReadOnly: false,
+      hidesPayloads: false,
+    })
+  })
+})
+
+it.each(LOCAL_STORES)('each route answers as the OpenAPI file says, on %s', (kind) => takeCourse(storeOf(kind)))

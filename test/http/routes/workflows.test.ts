@@ -1,0 +1,123 @@
+import { Schedules, Workflow } from 'millrace/workflow'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { shop } from '../../diagnosis/shop.js'
+import { queueOn } from '../../support/queues.js'
+import { until } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
+import { refusal } from '../client.js'
+import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
+
+function untilStepsOf(workflow: Workflow<string>, id: string): Promise<void> {
+  return until(`run ${id} has a step`, async () => Boolean((await workflow.status(id))?.steps.length))
+}
+
+describe.each(LOCAL_STORES)('on %s', (kind) => {
+  function setUp() {
+    const backend = storeOf(kind)
+    return { backend, ...shop(backend), ...operatorOf(backend) }
+  }
+
+  it('lists the open runs first, then the latest, without their results', async () => {
+    const { order, stop, ask } = setUp()
+    for (const id of ['done', 'fail']) {
+      await order.start(id, { id })
+      await order.outcome(id)
+      const { endedAt = 0 } = (await order.status(id)) ?? {}
+      await until('the clock has moved', () => Date.now() > endedAt + 2)
+    }
+    await order.start('wait', { id: 'wait' })
+    await untilStepsOf(order, 'wait')
+    await stop()
+    await order.start('done', { id: 'new' })
+    const { runs, hasMore, searched } = await ask('/workflows/order/runs')
+    expect([idsOf(runs), hasMore, searched]).toEqual([['wait', 'new', 'fail', 'done'], false, 4])
+    expect([runs[2].end, runs[3].end]).toEqual([{ state: 'failed', reason: 'Error: no stock' }, { state: 'done' }])
+    expect(await ask('/workflows/order/runs?limit=1')).toMatchObject({ runs: [{ id: 'wait' }], hasMore: true })
+    expect(await ask('/workflows/order/runs?state=failed')).toMatchObject({ runs: [{ id: 'fail' }], hasMore: false })
+    expect((await ask('/workflows/order/run?id=done')).status.end).toEqual({ state: 'done', result: 'done' })
+  })
+
+  it('says what a run waits for, and sends it', async () => {
+    const { order, ask, call } = setUp()
+    await order.start('wait', { id: 'r' })
+    await untilStepsOf(order, 'r')
+    const findings = async () =>
+      (await ask('/workflows')).workflows.find(({ name }: never) => name === 'order').findings
+    expect(await findings()).toMatchObject([{ code: 'waiting' }])
+    const { waits } = await ask('/workflows/order/run?id=r')
+    expect(waits).toEqual([{ step: 'approval', advice: expect.objectContaining({ reason: 'waits for a value.' }) }])
+    const rounded = '{"id": "r", "name": "approval", "value": 12345678901234567890}'
+    expect(await call('/workflows/order/send', rounded)).toMatchObject(refusal(400, 'PAYLOAD'))
+    expect(await call('/workflows/order/send', { id: 'r' })).toMatchObject(refusal(400, 'INVALID_OPTION'))
+    expect(await ask('/workflows/order/send', { id: 'r', name: 'approval', value: null })).toEqual({ state: 'sent' })
+    expect(await findings()).toEqual([])
+    expect(await order.outcome('r')).toMatchObject({ state: 'done' })
+    expect(await call('/workflows/order/run?id=none')).toMatchObject(refusal(404, 'NOT_FOUND'))
+  })
+
+  it('retries the step of a run, and cancels the run', async () => {
+    const { order, ship, ask } = setUp()
+    await order.start('ship', { id: 'r' })
+    const held = await ship.receive()
+    expect(await ask('/workflows/order/retry-step', { id: 'r', step: 'ship' })).toMatchObject({ state: 'retried' })
+    expect(await held?.ack()).toBe('stale')
+    expect(await ask('/workflows/order/cancel-run', { id: 'r' })).toEqual({ state: 'cancelling' })
+    expect(await order.outcome('r')).toMatchObject({ state: 'cancelled' })
+    expect(await ask('/workflows/order/cancel-run', { id: 'none' })).toEqual({ state: 'unknown' })
+  })
+
+  it('lists the schedules, and runs one now', async () => {
+    const { backend, ask, call } = setUp()
+    const reports = queueOn(backend, {}, 'reports')
+    await using schedules = new Schedules('shop', { backend })
+    await schedules.set('daily', reports, 'a', { cron: '@daily', headers: { from: 'shop' } })
+    const listed = {
+      owner: 'shop',
+      name: 'daily',
+      queue: 'reports',
+      options: { cron: '@daily' },
+      nextAt: expect.any(Number),
+    }
+    expect(await ask('/schedules')).toEqual({ schedules: [listed] })
+    expect((await ask('/queues/reports/messages')).messages).toEqual([])
+    const { id } = await ask('/schedules/shop/run-now', { name: 'daily' })
+    expect(idsOf((await ask('/queues/reports/messages')).messages)).toEqual([id])
+    expect(await call('/schedules/shop/run-now', { name: 'none' })).toMatchObject(refusal(404, 'NOT_FOUND'))
+  })
+
+  it('finds an open run without reading the ended ones', async () => {
+    const { backend, order, stop, ask } = setUp()
+    for (const { id } of await Promise.all(times(150, () => order.start('done')))) await order.outcome(id)
+    await order.start('wait', { id: 'open' })
+    await untilStepsOf(order, 'open')
+    await stop()
+    const before = backend.calls.length
+    expect(await ask('/workflows/order/runs?state=running')).toMatchObject({ runs: [{ id: 'open' }], hasMore: false })
+    expect(backend.calls.slice(before).filter((verb) => verb === 'list')).toHaveLength(3)
+    expect(await ask('/workflows/order/runs')).toMatchObject({ runs: { length: 50 }, hasMore: true })
+  })
+})
+
+it('lists at most a thousand schedules, and says so', async () => {
+  const backend = storeOf('memory')
+  const reports = queueOn(backend)
+  await using schedules = new Schedules('shop', { backend })
+  for (let at = 0; at < 1_005; at += 1) await schedules.set(`s${at}`, reports, 'a', { everyMs: 60_000 })
+  expect(await schedules.list({ limit: 2 })).toHaveLength(2)
+  expect(await operatorOf(backend).ask('/schedules')).toMatchObject({ schedules: { length: 1_000 }, hasMore: true })
+})
+
+it.runIf(IS_WHOLE)('shows a run of a thousand open steps, and explains ten of them', async () => {
+  const backend = storeOf('sqlite')
+  const queue = queueOn(backend)
+  const wide = new Workflow<string>('wide', { backend })
+  const stopped = new AbortController()
+  const working = wide.work((run) => Promise.all(times(1_000, (at) => run.step(`s${at}`, queue, 'a'))), {
+    signal: stopped.signal,
+  })
+  onTestFinished(async () => void (await Promise.all([stopped.abort(), working])))
+  await wide.start('', { id: 'r' })
+  await untilStepsOf(wide, 'r')
+  const { status, waits } = await operatorOf(backend).ask('/workflows/wide/run?id=r')
+  expect([status.steps.length, waits.length]).toEqual([1_000, 10])
+})

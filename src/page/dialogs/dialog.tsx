@@ -25,6 +25,10 @@ export function Dialog({ title, buttons, onSubmit, children }: DialogProps) {
       dialog?.close()
     }
   }, [])
+  // The next phase of a dialog may remove the button that had the focus.
+  useLayoutEffect(() => {
+    if (!element.current?.matches(':focus-within')) element.current?.querySelector('button')?.focus()
+  }, [title])
   return (
     <dialog ref={element} class="dialog" aria-labelledby={id}>
       <form onSubmit={submitting(onSubmit)}>

@@ -1,6 +1,6 @@
 /** The sentence that says what is wrong, and the step that mends it. */
 import type { ComponentChildren } from 'preact'
-import type { Advice, Remedy, RemedyAction } from '../../contract/finding.js'
+import type { Advice, Remedy, RemedyAction, Severity } from '../../contract/finding.js'
 import { confirmCancel, confirmCancelRun } from '../dialogs/confirm.js'
 import { askForValue } from '../dialogs/send.js'
 import { resume, retry } from '../state/actions.js'
@@ -10,7 +10,7 @@ import { hrefOf, links } from '../text/address.js'
 import { type AnyFinding, FINDINGS, type Label, type Tone } from '../text/labels.js'
 import { Action, LinkButton } from './controls.js'
 import { Icon } from './icon.js'
-import { Text } from './text.js'
+import { Badge, Text } from './text.js'
 
 export function labelOf({ code, severity }: AnyFinding): Label {
   return [FINDINGS[code] ?? code, severity]
@@ -23,18 +23,18 @@ export function Findings({ findings }: { findings: readonly AnyFinding[] }) {
       {findings.map(({ code, severity, sentence, remedy }, index) => (
         <li key={`${code} ${index}`} class={`callout ${severity}`}>
           <Icon name={severity} />
-          <Statement sentence={sentence} remedy={remedy} prefix={severity} />
+          <Statement sentence={sentence} remedy={remedy} severity={severity} />
         </li>
       ))}
     </ul>
   )
 }
 
-/** The findings below a name in a list. */
+/** The findings below a name in a list. The name has the badge of the first. */
 export function Statements({ findings }: { findings: readonly AnyFinding[] }) {
-  return findings.map(({ code, severity, sentence, remedy }, index) => (
-    <div key={`${code} ${index}`} class={severity}>
-      <Statement sentence={sentence} remedy={remedy} prefix={severity} />
+  return findings.map((finding, index) => (
+    <div key={`${finding.code} ${index}`} class={finding.severity}>
+      <Statement {...finding} badge={index > 0 && <Badge label={labelOf(finding)} />} />
     </div>
   ))
 }
@@ -76,15 +76,17 @@ interface StatementProps {
   remedy?: Remedy | undefined
   notes?: readonly string[]
   /** Only a screen reader says it. */
-  prefix?: string
+  severity?: Severity
+  badge?: ComponentChildren
 }
 
-export function Statement({ sentence, remedy, notes = [], prefix }: StatementProps) {
+export function Statement({ sentence, remedy, notes = [], severity, badge }: StatementProps) {
   return (
     <>
       <div>
-        {prefix && <span class="unseen">{prefix}: </span>}
+        {severity && <span class="unseen">{severity}: </span>}
         <p class="sentence">
+          {badge}
           <Text>{sentence}</Text>
         </p>
         {[...notes, remedy?.text ?? ''].filter(Boolean).map((line, index) => (

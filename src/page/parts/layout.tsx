@@ -4,6 +4,9 @@ import { useId, useLayoutEffect } from 'preact/hooks'
 import { escaped } from '../../contract/safe-text.js'
 import { Text } from './text.js'
 
+/** A longer name gets smaller type. Otherwise it would fill the screen of a phone. */
+const LONG_TITLE = 48
+
 interface HeadingProps {
   title: string
   /** The views above this one, the highest first. */
@@ -30,7 +33,7 @@ export function Heading({ title, trail, badge, summary, children }: HeadingProps
           </nav>
         )}
         <div class="row">
-          <h1 tabIndex={-1}>
+          <h1 tabIndex={-1} class={title.length > LONG_TITLE ? 'long' : undefined}>
             <Text>{title}</Text>
           </h1>
           {badge}

@@ -30,9 +30,10 @@ export function None() {
   return <span class="zero">–</span>
 }
 
-export function useNow(): number {
+function useNow(): number {
   useCell(ticks)
-  return useCell(isPaused) ? pausedAt.value : serverNow()
+  const frozen = useCell(pausedAt)
+  return useCell(isPaused) ? frozen : serverNow()
 }
 
 /** `3 min ago`, or `in 3 min`. It counts from the present, unless `from` names another instant. */

@@ -32,7 +32,7 @@ export function KeyForm({ refusedKey }: { refusedKey: string | undefined }) {
       </p>
       <label class="field">
         Key
-        <input ref={field} type="password" required autocomplete="current-password" aria-invalid={isWrong} />
+        <input ref={field} type="password" required autocomplete="off" aria-invalid={isWrong} />
       </label>
       {isWrong && (
         <p class="hint invalid" role="alert">

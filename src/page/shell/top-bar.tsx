@@ -63,6 +63,7 @@ function Store({ store, isReadOnly }: About) {
 
 function LiveSwitch() {
   const paused = useCell(isPaused)
+  const at = useCell(pausedAt)
   const [tone, word] = useCell(outages) > 0 ? ['alarm', 'Offline'] : ['good', 'Live']
   const action = paused ? 'Resume live updates' : 'Pause live updates'
   return (
@@ -70,7 +71,7 @@ function LiveSwitch() {
       <i />
       <span>
         {paused ? 'Paused' : word}
-        {paused && <span class="wide-only"> at {timeOfDay(pausedAt.value)}</span>}
+        {paused && <span class="wide-only"> at {timeOfDay(at)}</span>}
         <span class="unseen">: {action}</span>
       </span>
       <Icon name={paused ? 'play' : 'pause'} />

@@ -54,6 +54,7 @@ export function post<T>(url: string, body: object | string): Promise<T> {
 async function request<T>(url: string, init: RequestInit): Promise<T> {
   const headers = new Headers(init.headers)
   if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key has only ASCII characters')
+  if (/^[^?]*\/\.\.?\//.test(url)) throw new RequestError(400, 'no URL can hold the name . or .., so use the command')
   if (key.value) headers.set('authorization', `Bearer ${key.value}`)
   const response = await fetch(new URL(url, import.meta.url), { ...init, headers, cache: 'no-store' }).catch(noAnswer)
   const text = await response.text().catch(noAnswer)

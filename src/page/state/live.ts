@@ -18,6 +18,7 @@ export const outages = new Cell(0)
 export const isAiming = new Cell(false)
 /** Ticks while updates are live, so that `3 s ago` stays true. */
 export const ticks = new Cell(0)
+/** The present of a paused page: when it was paused, or when it last read for a link or a change. */
 export const pausedAt = new Cell(0)
 
 export function togglePause(): void {

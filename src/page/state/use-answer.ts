@@ -7,7 +7,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
 import { useCell } from './cell.js'
-import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, refusals } from './live.js'
+import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals } from './live.js'
 import { key } from './navigation.js'
 
 export interface Answer<T> {
@@ -34,14 +34,11 @@ export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round 
   useLayoutEffect(() => {
     const left = new AbortController()
     const read = async () => {
-      const reading = await get<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS).then(
-        (data): Reading<T> => ({ url, change, data, at: serverNow() }),
-        (error: RequestError): Reading<T> => ({ url, change, error }),
-      )
+      const reading = { url, change, ...(await load<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS)) }
       if (left.signal.aborted) return
       const isOutage = reading.error?.isOutage
       setLast((before) => (isOutage && before.url === url ? { ...before, ...reading } : reading))
-      if (reading.error?.isRefusal && url !== 'about') refusals.value++
+
       if (mode === 'live' || isOutage) afterInterval(() => void read(), left.signal)
     }
     void read()
@@ -52,6 +49,18 @@ export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round 
   useOutage(reading.error?.isOutage === true)
   const { data: steady } = useSteady(reading)
   return steady === undefined ? reading : { ...reading, steady }
+}
+
+async function load<T>(url: string, signal: AbortSignal, timeoutMs: number): Promise<Answer<T>> {
+  try {
+    const data = await get<T>(url, signal, timeoutMs)
+    if (isPaused.value) pausedAt.value = serverNow()
+    return { data, at: serverNow() }
+  } catch (thrown) {
+    const error = thrown as RequestError
+    if (error.isRefusal && url !== 'about') refusals.value++
+    return { error }
+  }
 }
 
 /** Calls back after the interval, and not while updates are paused or the tab is hidden. */

@@ -42,6 +42,7 @@ export function Group({ queue, group, isOpen }: { queue: string; group: DeadGrou
         ) : (
           newest.payload && (
             <p class="quote">
+              <span class="zero">Payload </span>
               <Text>{newest.payload.text}</Text>
             </p>
           )

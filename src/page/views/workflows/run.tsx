@@ -39,17 +39,17 @@ export function RunView({ workflow, id }: { workflow: string; id: string }) {
 function Run({ workflow, status, advice, waits }: RunDetail & { workflow: string }) {
   // The only open step says more than the run does, so its sentence comes first.
   const only = status.steps.filter(({ isOver }) => !isOver).length === 1 ? waits[0] : undefined
-  const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : advice
+  // With several open steps, each has its own remedy in the picture.
+  const own = waits.length > 1 ? { ...advice, remedy: { text: '' } } : advice
+  const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : own
   const tone = status.blocked ? 'alarm' : RUN_STATES[status.state][1]
-  // With several open steps the remedy is that of one of them, and that step has the button.
-  const except = waits.length > 1 ? (['send', 'resume', 'why', 'why-run'] as const) : []
   return (
     <>
       <Why
         subject={only ? `Step ${quoted(only.step)}` : 'This run'}
         advice={shown}
         tone={tone}
-        except={['cancel-run', 'retry', ...except]}
+        except={['cancel-run', 'retry']}
       />
       <div class="columns top">
         <Card title="Steps" hint="In the order in which they began">

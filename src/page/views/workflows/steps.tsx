@@ -125,10 +125,14 @@ function Step({ workflow, status, step, advice, hasSendButtons }: StepProps) {
   )
 }
 
-/** The store keeps that a step has ended, but not how. So only a step of a run that went well gets a tick. */
-function lookOf({ name, kind, isOver, isUndo, ended, total }: StepStatus, { state, undoFailed }: RunStatus): Look {
+/**
+ * The store keeps that a step has ended, but not how. So only a step of a run that went well gets a tick, and the reason of
+ * a failed run names its step.
+ */
+function lookOf({ name, kind, isOver, isUndo, ended, total }: StepStatus, { state, end, undoFailed }: RunStatus): Look {
   if (!isOver) return OPEN[kind]
-  if (isUndo && undoFailed.includes(name)) return ['Failed', 'alarm', 'close']
+  const isCause = end?.state === 'failed' && end.reason.startsWith(`StepError: step ${JSON.stringify(name)}`)
+  if (isUndo ? undoFailed.includes(name) : isCause) return ['Failed', 'alarm', 'close']
   if (ended < total) return ['Stopped', 'idle', 'close']
   return isUndo || state === 'running' || state === 'done' ? ['Ended', 'good', 'check'] : ['Ended', 'idle', 'minus']
 }

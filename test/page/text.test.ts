@@ -1,0 +1,113 @@
+/** The pure parts of the page: addresses, formats, the layout of JSON, and the order of the overview. */
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { Severity } from '../../src/contract/finding.js'
+import type { QueueSummary } from '../../src/http/dashboard/answers.js'
+import { keyIn, links, parseAddress } from '../../src/page/text/address.js'
+import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/format.js'
+import { layOut } from '../../src/page/text/json.js'
+import { queueTitle } from '../../src/page/text/names.js'
+import { entriesOf } from '../../src/page/views/overview/order.js'
+
+const SEEDED = { seed: 1, numRuns: 200 }
+
+describe('an address', () => {
+  it('gives back any name, id and filter, after a browser has parsed it', () => {
+    const name = fc.oneof(
+      fc.constantFrom('a/b', '#', '%2F', '50%', '?x=1&y', '..', 'a+b c', '🙂', '\u202eabc', 'key=1'),
+      fc.string({ unit: 'binary', minLength: 1, maxLength: 200 }),
+    )
+    const parsed = (href: string) => parseAddress(new URL(href, 'http://localhost/ops').hash)
+    const roundTrip = fc.property(name, name, (queue, text) => {
+      expect(parsed(links.message(queue, text)).path).toEqual(['queues', queue, 'messages', text])
+      expect(parsed(links.queue(queue, { search: text }))).toEqual({ path: ['queues', queue], query: { search: text } })
+    })
+    fc.assert(roundTrip, SEEDED)
+  })
+
+  it('leaves out empty filters', () => {
+    expect(links.queue('orders', { state: 'ready', search: '', after: undefined })).toBe('#/queues/orders?state=ready')
+  })
+
+  it('takes a broken escape as it stands', () => {
+    expect(parseAddress('#/queues/50%').path).toEqual(['queues', '50%'])
+  })
+
+  it('holds a key only in the form that the command prints', () => {
+    expect(keyIn('#key=a+b%2F=')).toBe('a+b/=')
+    expect(keyIn('#/queues/orders?key=a')).toBeUndefined()
+  })
+})
+
+describe('the layout of JSON', () => {
+  const laidOut = (json: string) =>
+    layOut(json)
+      .map(({ text }) => text)
+      .join('')
+
+  it('is that of JSON.stringify with two spaces', () => {
+    const agrees = fc.property(fc.jsonValue({ maxDepth: 5 }), (value) => {
+      expect(laidOut(JSON.stringify(value))).toBe(JSON.stringify(value, undefined, 2))
+    })
+    fc.assert(agrees, SEEDED)
+  })
+
+  it('keeps each digit of a number', () => {
+    expect(laidOut('[12345678901234567890,1e400,1.0]')).toBe('[\n  12345678901234567890,\n  1e400,\n  1.0\n]')
+  })
+
+  it('shows the beginning of a text that was cut inside a string', () => {
+    expect(laidOut('{"a":"b, c')).toBe('{\n  "a": "b, c')
+  })
+
+  it('grows in step with a text of only brackets', () => {
+    expect(laidOut('['.repeat(10_000)).length).toBeLessThan(500_000)
+  })
+})
+
+describe('formats', () => {
+  it('write settings exactly', () => {
+    expect([0, 250, 90_000, 120_000, 86_400_000].map(exactDuration)).toEqual(['0 s', '250 ms', '90 s', '2 min', '1 d'])
+    expect([0, 1, 1536, 1_048_576].map(size)).toEqual(['0 bytes', '1 byte', '1.5 KiB', '1 MiB'])
+  })
+
+  it('call an instant behind the last date never', () => {
+    expect([relative(9e15, 0), dateAndTime(9e15)]).toEqual(['never', 'never'])
+  })
+
+  it('name a group by its topic', () => {
+    expect(['@topic/eu%2Fnews/mail', 'eu%2Forders'].map(queueTitle)).toEqual(['eu/news › mail', 'eu%2Forders'])
+  })
+})
+
+describe('the overview', () => {
+  const findingsOf = (severity?: Severity) => (severity ? [{ code: 'stuck', severity }] : []) as never
+  const queue = (name: string, severity?: Severity) => {
+    const [topic, group] = name.split('/')
+    return { name, ...(group && { topic, group }), findings: findingsOf(severity) } as unknown as QueueSummary
+  }
+  const overview = {
+    queues: [
+      queue('q10'),
+      queue('news/app'),
+      queue('q9'),
+      queue('news/mail', 'note'),
+      queue('slow', 'warning'),
+      queue('news/sms', 'alarm'),
+      { name: 'broken', error: 'it has another format' },
+    ],
+    workflows: [
+      { name: 'order', findings: findingsOf('note') },
+      { name: 'refund', findings: [] },
+    ],
+  }
+  const namesOf = (filter?: string) => entriesOf(overview, filter).map(({ name }) => name)
+
+  it('puts the gravest first, and keeps the troubled groups of a topic together', () => {
+    expect(namesOf()).toEqual(['broken', 'news/sms', 'news/mail', 'slow', 'order', 'q9', 'q10', 'news/app'])
+  })
+
+  it('filters by a part of a name or of a topic, in any case', () => {
+    expect(namesOf(' NEW')).toEqual(['news/sms', 'news/mail', 'news/app'])
+  })
+})

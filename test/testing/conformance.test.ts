@@ -1,5 +1,5 @@
 import { memoryBackend } from 'millrace/memory'
-import { type ConformanceOptions, conformance } from 'millrace/testing'
+import { type ConformanceOptions, conformance, faultyBackend } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
 
 type Test = (this: unknown, context?: unknown) => Promise<void>
@@ -31,7 +31,21 @@ it('skips a scenario that the backend cannot run through the argument of the tes
   expect(skip.mock.calls).toEqual([[REASON]])
 })
 
-it('skips it through `this` where the test gets no argument', async () => {
+it('skips the scenarios of an optional verb that the driver lacks', async () => {
+  const backend = () => {
+    const whole = faultyBackend(memoryBackend())
+    const open: typeof whole.open = (name, owner) => {
+      const { retry: _, ...driver } = whole.open(name, owner)
+      return driver
+    }
+    return { ...whole, open }
+  }
+  const skip = vi.fn()
+  await registered({ backend }).get('a retry does not end a pause')?.({ skip })
+  expect(skip.mock.calls).toEqual([['only for a backend whose driver has retry']])
+})
+
+it('skips a scenario through `this` where the test gets no argument', async () => {
   const skip = vi.fn()
   await registered().get(RULED_OUT)?.call({ skip })
   expect(skip.mock.calls).toEqual([[REASON]])

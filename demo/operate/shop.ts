@@ -1,6 +1,7 @@
 /**
  * A small shop with five troubles. Its other queues are healthy, and show what a diagnosis leaves alone.
  */
+import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Backend, consume, type Delivery, Queue, Topic } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
@@ -34,7 +35,10 @@ export class Shop {
   readonly #stop = new AbortController()
   readonly #running: Promise<unknown>[] = []
 
-  constructor(readonly backend: Backend) {}
+  constructor(readonly backend: Backend) {
+    // Each handler at work listens to it.
+    setMaxListeners(0, this.#stop.signal)
+  }
 
   async open(): Promise<void> {
     await this.#payouts()

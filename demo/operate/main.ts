@@ -1,0 +1,47 @@
+/**
+ * The demo of the dashboard: a small shop in trouble, on SQLite.
+ *
+ *     npm run demo:operate
+ *
+ * Find its five troubles on the page or with the command, and mend them. Each run begins with a new store.
+ */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { sqliteBackend } from 'millrace/sqlite'
+import { serveStore } from '../../src/cli/serve.js'
+import { shellWord } from '../../src/contract/safe-text.js'
+import { Shop } from './shop.js'
+
+const stop = new AbortController()
+// npm passes a Ctrl-C on, so the signal comes twice.
+for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stop.abort())
+
+const folder = mkdtempSync(join(tmpdir(), 'millrace-'))
+const url = `sqlite:${join(folder, 'shop.db')}`
+const backend = sqliteBackend(url, { durability: 'normal' })
+const shop = new Shop(backend)
+try {
+  await shop.open()
+  console.log(`A small shop has five troubles, and all show within 20 s. Find them, and mend them without losing a message.
+
+Two things to know of this shop:
+- It starts workers by its schedules. Where a queue needs one, run the schedule now.
+- It has deployed the fix for its last bug already.
+
+Ctrl-C ends the demo, and counts the messages. In another terminal, in this folder:
+
+  npx millrace status ${shellWord(url)}
+
+Or open the page:
+`)
+  await serveStore(backend, { host: '127.0.0.1', port: 0 }, stop.signal)
+  await shop.close()
+  const { handled, waiting, lost } = await shop.ledger.balance()
+  console.log(`\n${handled} messages were handled, ${waiting} are still in their queues, and ${lost.length} were lost.`)
+  if (lost.length > 0) console.log(`Purged or cancelled: ${lost.slice(0, 10).join(', ')}`)
+} finally {
+  await shop.close()
+  await backend.close()
+  rmSync(folder, { recursive: true })
+}

@@ -1,5 +1,5 @@
 /** The last step of a build. Puts files that are read at run time into modules, so that bundlers can include them. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { pageFiles } from '../src/http/dashboard/page-files.js'
 import { VERSION } from '../src/http/dashboard/version.js'
 import * as queue from '../src/sources/redis/source.js'
@@ -25,3 +25,6 @@ writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.
 const page = ' The page, built from src/page. Its script begins with the licences of Preact and uPlot. '
 writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)
 writeModule('http/dashboard/version.js', ' The version of the package. ', 'VERSION', VERSION)
+
+// npm sets this at an install, but `npx millrace` in a clone needs it after each build.
+chmodSync(new URL('../dist/cli/main.js', import.meta.url), 0o755)

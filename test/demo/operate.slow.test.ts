@@ -1,0 +1,56 @@
+/** Runs the demo of the dashboard, and mends its troubles by the remedies that it shows. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { expect, it, onTestFinished } from 'vitest'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const WAITING = { interval: 1_000, timeout: 90_000 }
+
+it('shows five troubles, and loses no message when they are mended', { timeout: 240_000 }, async () => {
+  const child = spawn(process.execPath, ['--import', 'tsx', 'demo/operate/main.ts'], { cwd: ROOT })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  let output = ''
+  child.stdout.on('data', (text) => (output += text))
+  await expect.poll(() => output, WAITING).toContain('#key=')
+  const [, base, key] = /^(http:.*)#key=(.*)$/m.exec(output)
+  const call = async (path, body) => {
+    const change = body && { method: 'POST', body: JSON.stringify(body) }
+    const response = await fetch(base + path, { headers: { authorization: `Bearer ${key}` }, ...change })
+    expect(response.status).toBe(200)
+    return response.json()
+  }
+  const actions = {}
+  const troubles = async () => {
+    const { queues, workflows } = await call('queues')
+    const troubled = [...queues, ...workflows].filter(({ findings }) => findings.length > 0)
+    for (const { name, findings } of troubled) actions[name] = findings[0].remedy.action
+    return Object.fromEntries(troubled.map(({ name, findings }) => [name, findings[0].code]))
+  }
+
+  await expect.poll(troubles, WAITING).toEqual({
+    emails: 'no-consumer',
+    thumbnails: 'falling-behind',
+    invoices: 'stuck',
+    payouts: 'failing',
+    order: 'waiting',
+  })
+  const { invoices, payouts, order } = actions
+  await call('schedules/shop/run-now', { name: 'start-email-worker' })
+  await call('schedules/shop/run-now', { name: 'add-thumbnail-worker' })
+  await call('queues/invoices/retry', { id: invoices.id })
+  await call('queues/payouts/requeue-dead', { error: payouts.error })
+  await call('workflows/order/send', { id: order.id, name: order.name, value: true })
+  await expect.poll(troubles, WAITING).toEqual({})
+  await expect
+    .poll(() => call(`workflows/order/run?id=${order.id}`), WAITING)
+    .toMatchObject({ status: { state: 'done' } })
+  expect(await call(`queues/invoices/explain?id=${invoices.id}`)).toMatchObject({ state: 'done' })
+  expect(await call('queues/payouts/explain?id=payout-1001')).toMatchObject({ state: 'done' })
+
+  child.kill('SIGINT')
+  expect(await once(child, 'close')).toEqual([0, null])
+  expect(output).toMatch(/^[1-9]\d+ messages were handled, \d+ are still in their queues, and 0 were lost\.$/m)
+  expect(existsSync(/sqlite:([^'\n]+)/.exec(output)[1])).toBe(false)
+})

@@ -69,13 +69,12 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
     expect(await call('extend', { token })).toMatchObject(refusal(409, 'LEASE_LOST'))
   })
 
-  it(`a claim ${store === 'etcd' ? 'ends with' : 'outlives'} the queue object that has made it`, async () => {
+  it('a claim outlives the queue object that has made it', async () => {
     const { queue, other, server, receive } = await setUp()
     const { token } = await receive()
     await server.close()
     await queue.close()
-    if (store === 'etcd') expect((await other.receive())?.attempt).toBe(2)
-    expect((await (await served(other)).call('ack', { token })).status).toBe(store === 'etcd' ? 409 : 200)
+    expect((await (await served(other)).call('ack', { token })).status).toBe(200)
   })
 
   it('an extension by another server holds for the first server, and after it has gone', async () => {

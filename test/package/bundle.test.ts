@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { CLIENTS, Project } from './project.js'
+import { ROOT } from './run.js'
 
 const node = inject('nodes')[24]
 const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
@@ -11,20 +12,16 @@ afterAll(() => Promise.all([redis.stop(), etcd.stop()]))
 
 const WAYS = [`redis=${redis.url}`, `etcd=${etcd.url}`, 'http', 'sqlite=mails.db']
 const ALL_WORK = 'redis\netcd\nhttp\nsqlite\n'
-const ONLY_SQLITE_WORKS = `BackendError: millrace/redis needs the package ioredis: npm install ioredis
+const WITHOUT_CLIENTS = `BackendError: millrace/redis needs the package ioredis: npm install ioredis
 BackendError: millrace/etcd needs the package etcd3: npm install etcd3
-BackendError: millrace/http needs the package hono: npm install hono
+http
 sqlite
 `
 
-const bare = new Project({ node })
+const bare = Project.bare({ node })
 const full = new Project({ node })
 beforeAll(async () => {
-  const tools = ['esbuild@0.28.2', '@vercel/nft@1.11.23']
-  await Promise.all([
-    bare.install(inject('tarball'), 'rxjs'),
-    full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'better-sqlite3', ...tools),
-  ])
+  await full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'better-sqlite3', '@vercel/nft@1.11.23')
   for (const { folder } of [bare, full]) cpSync(new URL('worker.mjs', import.meta.url), join(folder, 'worker.mjs'))
 })
 
@@ -36,7 +33,7 @@ describe.each([
   async function runBundle(project: Project): Promise<string> {
     const empty = new Project({ node })
     const flags = ['--bundle', '--platform=node', `--format=${format}`, `--outfile=${join(empty.folder, file)}`]
-    await project.run(join(full.folder, 'node_modules/.bin/esbuild'), 'worker.mjs', ...flags)
+    await project.run(join(ROOT, 'node_modules/.bin/esbuild'), 'worker.mjs', ...flags)
     return empty.run('node', file, ...WAYS)
   }
 
@@ -45,13 +42,13 @@ describe.each([
   })
 
   it('builds without the clients, and then says what to install', async () => {
-    expect(await runBundle(bare)).toBe(ONLY_SQLITE_WORKS)
+    expect(await runBundle(bare)).toBe(WITHOUT_CLIENTS)
   })
 })
 
 it('a worker that is not bundled works with the clients, and says what to install without them', async () => {
   expect(await full.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
-  expect(await bare.run('node', 'worker.mjs', ...WAYS)).toBe(ONLY_SQLITE_WORKS)
+  expect(await bare.run('node', 'worker.mjs', ...WAYS)).toBe(WITHOUT_CLIENTS)
 })
 
 it('a file tracer finds all that the worker needs', async () => {

@@ -1,7 +1,7 @@
 /**
  * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry, and fails without it.
  *
- *   global-setup.ts      packs the tarball, and fetches other versions of Node
+ *   global-setup.ts      packs the tarball, installs it once with only RxJS, and fetches other versions of Node
  *   run.ts               runs a program
  *   project.ts           a stranger's project
  *   git.test.ts          the install from a git URL
@@ -10,30 +10,43 @@
  *   bundle.test.ts       worker.mjs, bundled and traced
  *   node-sqlite.test.ts  the conformance suite on `node:sqlite`
  */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { ROOT, run } from './run.js'
+import { IS_WHOLE } from '../support/whole.js'
+import { INSTALL, ROOT, run } from './run.js'
 
 declare module 'vitest' {
   interface ProvidedContext {
     tarball: string
-    /** The program of each major version: the one that runs the tests, 22 and 24. */
-    nodes: Record<string, string> & Record<'22' | '24', string>
+    /** A `node_modules` with only the tarball and RxJS. The tests share it, and must not change it. */
+    bareModules: string
+    /** The program of each major version: the one that runs the tests, 24, and in a whole run 22. */
+    nodes: Record<string, string> & Record<'24', string>
   }
 }
 
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-tarball-'))
-  const [node22, node24] = await Promise.all([
-    findNode('22.24.0'),
+  const [older, node24, tarball] = await Promise.all([
+    IS_WHOLE && findNode('22.24.0').then((node) => ({ 22: node })),
     findNode('24.24.0'),
-    run(ROOT, ['npm', 'pack', '--pack-destination', folder]),
+    packAndInstall(folder),
   ])
-  project.provide('tarball', join(folder, readdirSync(folder)[0] as string))
-  project.provide('nodes', { 22: node22, 24: node24, [Number.parseInt(process.versions.node, 10)]: process.execPath })
+  project.provide('tarball', tarball)
+  project.provide('bareModules', join(folder, 'node_modules'))
+  project.provide('nodes', { ...older, 24: node24, [Number.parseInt(process.versions.node, 10)]: process.execPath })
   return () => rmSync(folder, { recursive: true, force: true })
+}
+
+/** Returns the path of the tarball. */
+async function packAndInstall(folder: string): Promise<string> {
+  await run(ROOT, ['npm', 'pack', '--pack-destination', folder])
+  const tarball = join(folder, readdirSync(folder)[0] as string)
+  writeFileSync(join(folder, 'package.json'), '{}')
+  await run(folder, [...INSTALL, tarball, 'rxjs'])
+  return tarball
 }
 
 /** npm keeps the program in its cache. */

@@ -2,8 +2,8 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect } from 'vitest'
-import { ROOT, type RunOptions, run } from './run.js'
+import { afterAll, expect, inject } from 'vitest'
+import { INSTALL, ROOT, type RunOptions, run } from './run.js'
 
 const manifest: { name: string; version: string; exports: object; peerDependenciesMeta: object } = JSON.parse(
   readFileSync(join(ROOT, 'package.json'), 'utf8'),
@@ -33,6 +33,13 @@ export class Project {
     this.write('package.json', '{}')
   }
 
+  /** Makes a project that has only the tarball and RxJS. It must install nothing more. */
+  static bare(options?: RunOptions): Project {
+    const project = new Project(options)
+    symlinkSync(inject('bareModules'), join(project.folder, 'node_modules'), 'junction')
+    return project
+  }
+
   write(file: string, text: string): void {
     writeFileSync(join(this.folder, file), text)
   }
@@ -42,7 +49,7 @@ export class Project {
   }
 
   async install(...packages: string[]): Promise<void> {
-    await this.run('npm', 'install', '--prefer-offline', '--no-audit', ...packages)
+    await this.run(...INSTALL, ...packages)
   }
 
   /** Links the better-sqlite3 of the checkout, which saves a minute of compiling. A later install removes the link. */

@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
+export const INSTALL = ['npm', 'install', '--prefer-offline', '--no-audit']
+
 /** `npm run` puts the tools of the checkout on the PATH. A stranger does not have them. */
 const PATH = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('.bin'))
 

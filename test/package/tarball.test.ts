@@ -1,15 +1,18 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeAll, describe, expect, inject, it } from 'vitest'
+import { describe, expect, inject, it } from 'vitest'
+import { IS_WHOLE } from '../support/whole.js'
 import { BARE_ENTRIES, CLIENTS, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
 const tarball = inject('tarball')
-const bare = new Project()
-beforeAll(() => bare.install(tarball, 'rxjs'))
+const bare = Project.bare()
 
 describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
-  it('installs beside the newest clients, and runs the worker of the README and the command', async () => {
+  // Node 24 gets the newest clients. git.test.ts runs the worker on the Node that runs the tests.
+  const itInstalls = it.runIf(IS_WHOLE || version === '24')
+
+  itInstalls('installs beside the newest clients, and runs the worker of the README and the command', async () => {
     const project = new Project({ node })
     // From Node 22 on, npm takes a better-sqlite3 that brings its binaries.
     await project.install('rxjs', ...CLIENTS, ...(version === '20' ? [] : ['better-sqlite3']))

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, inject, it } from 'vitest'
+import { sampleOf } from '../support/whole.js'
 import { BARE_ENTRIES, CLIENTS, ENTRIES, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
@@ -19,14 +20,9 @@ const PROGRAM = `
 
 const COMPILERS = { 5: 'node_modules/typescript/bin/tsc', 7: join(ROOT, 'node_modules/typescript/bin/tsc') }
 
-const bare = new Project()
+const bare = Project.bare()
 const full = new Project()
-beforeAll(async () => {
-  await Promise.all([
-    bare.install(inject('tarball'), 'rxjs'),
-    full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'typescript@5.9.3', '@types/node@20'),
-  ])
-})
+beforeAll(() => full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'typescript@5.9.3', '@types/node@20'))
 
 /** Compiles and runs a program that imports the entries. Returns the output of both. */
 async function compileAndRun(project: Project, tsc: string, entries: string[], file: string, settings: object) {
@@ -37,18 +33,24 @@ async function compileAndRun(project: Project, tsc: string, entries: string[], f
   return (await project.run('node', tsc)) + (await project.run('node', file.replace(/ts$/, 'js')))
 }
 
-it.each([
+/** The sample has each compiler and each kind of file. */
+const SETTINGS = [
   [5, 'main.cts', 'commonjs', 'node10'],
   [5, 'main.cts', 'nodenext', 'nodenext'],
   [7, 'main.cts', 'node20', 'node16'],
   [7, 'main.mts', 'nodenext', 'nodenext'],
   [7, 'main.mts', 'esnext', 'bundler'],
-] as const)('TypeScript %i compiles %s as %s, resolving as %s', async (version, file, module, moduleResolution) => {
-  // TypeScript 5 takes seconds to check the libraries, so it does that once.
-  const skipLibCheck = version === 5 && module !== 'commonjs'
-  const settings = { module, moduleResolution, skipLibCheck, types: ['node'], lib: ['es2022'] }
-  expect(await compileAndRun(full, COMPILERS[version], ENTRIES, file, settings)).toBe('')
-})
+] as const
+
+it.each(sampleOf(SETTINGS, 3))(
+  'TypeScript %i compiles %s as %s, resolving as %s',
+  async (version, file, module, moduleResolution) => {
+    // TypeScript 5 takes seconds to check the libraries, so it does that once.
+    const skipLibCheck = version === 5 && module !== 'commonjs'
+    const settings = { module, moduleResolution, skipLibCheck, types: ['node'], lib: ['es2022'] }
+    expect(await compileAndRun(full, COMPILERS[version], ENTRIES, file, settings)).toBe('')
+  },
+)
 
 it('needs neither the types of Node nor a client, except for Redis, etcd and OpenTelemetry', async () => {
   const entries = BARE_ENTRIES.filter((entry) => !/redis|etcd/.test(entry))

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import { beforeAll, expect, inject, it } from 'vitest'
+import { expect, inject, it } from 'vitest'
 import { fileOf } from '../releases/stores/stores.js'
 import { BARE_ENTRIES, Project } from './project.js'
 
-const project = new Project({ node: inject('nodes')['24'] })
+const project = Project.bare({ node: inject('nodes')['24'] })
 
 /** Imports the entries, takes a message from a file, and prints it with the loaded modules that know an old format. */
 const WORKER = `
@@ -19,10 +19,7 @@ const queue = new Queue('bare', { backend: sqliteBackend(process.argv[2]) })
 console.log(JSON.stringify([await queue.tryTake(), ...loaded.sort()]))
 await queue.close()`
 
-beforeAll(async () => {
-  await project.install(inject('tarball'), 'rxjs')
-  project.write('worker.mjs', WORKER)
-})
+project.write('worker.mjs', WORKER)
 
 it.each([
   ['57a0385', []],

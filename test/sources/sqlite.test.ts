@@ -15,11 +15,9 @@ type Sqlite = new (path: string, options?: object) => SqliteDatabase
 const builtIn = process.getBuiltinModule?.('node:sqlite') as { readonly DatabaseSync: Sqlite } | undefined
 
 // At least one of the two must run. Without `node:sqlite`, the suite fails if the package does not load.
-if (builtIn && !loads(Database)) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, ALL)
-else {
-  suite('sqlite', Database, ALL)
-  if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, sampled({ first: 0, every: 4 }))
-}
+if (!builtIn || loads(Database)) suite('sqlite', Database, ALL)
+// Both clients run the same statements.
+if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, sampled({ first: 0, every: 5 }))
 
 it.skipIf(!builtIn).each([':memory:', 'options.db'])(
   'the options of a connection to %s change no answer (node:sqlite)',

@@ -1,12 +1,14 @@
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { KINDS, startStores } from '../releases/stores/stores.js'
+import { sampleOf } from '../support/whole.js'
 import { bundleCommand } from './running.js'
 
 const { millrace, atTerminal } = await bundleCommand()
 const { written } = await startStores()
 
-describe.each(KINDS)('a store of an older release on %s', (kind) => {
+// test/releases/stores/upgrade.test.ts upgrades each kind in process.
+describe.each(sampleOf(KINDS, 3, 1))('a store of an older release on %s', (kind) => {
   it('is refused by the other verbs, and by an upgrade that nobody has confirmed', async () => {
     const { url, dump } = await written('6f59bc4', kind)
     const before = await dump()

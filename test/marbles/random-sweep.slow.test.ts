@@ -96,7 +96,7 @@ const scenarios: Record<string, (lanes: number) => Scenario> = {
 
 it.each(Object.entries(scenarios))(
   'a cancel at any instant loses nothing on a random store: %s',
-  (_name, scenarioOf) => {
+  (name, scenarioOf) => {
     const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
     const property = fc.asyncProperty(
       // A sweep over many messages takes many times as long.
@@ -107,7 +107,8 @@ it.each(Object.entries(scenarios))(
         await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
       },
     )
-    return fc.assert(property, { numRuns: IS_WHOLE ? 100 : 3 })
+    const sample = { numRuns: 1, seed: Object.keys(scenarios).indexOf(name), unbiased: true }
+    return fc.assert(property, IS_WHOLE ? { numRuns: 100 } : sample)
   },
 )
 

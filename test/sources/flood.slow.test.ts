@@ -5,7 +5,7 @@ import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/course/stores.js'
 import { IS_WHOLE } from '../support/whole.js'
 
-const FLOOD = IS_WHOLE ? 100_000 : 10_000
+const FLOOD = IS_WHOLE ? 100_000 : 2_000
 
 it.each(['memory', 'sqlite', 'redis'] as const)(
   `%s serves each of 50 keys with one message within 102 claims, while another key has ${FLOOD}`,

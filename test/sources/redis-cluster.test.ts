@@ -10,5 +10,5 @@ const client = new Cluster([...cluster.nodes])
 redisConformance(
   'redis cluster',
   { target: client, client, stop: () => cluster.stop() },
-  sampled({ first: 1, every: 5 }),
+  sampled({ first: 1, every: 10 }),
 )

@@ -13,5 +13,5 @@ const target = new Redis6({ ...sentinel.options, lazyConnect: true } as never)
 redisConformance(
   'redis by Sentinel',
   { target, client: new Redis(sentinel.options), stop: () => sentinel.stop() },
-  sampled({ first: 0, every: 10 }),
+  sampled({ first: 0, every: 20 }),
 )

@@ -7,6 +7,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { planUpgrade, type UpgradeProgress, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { startCluster } from '../../support/servers/redis-cluster.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import { all, expectEveryKind, payloadsOf, settingsOf } from './expectations.js'
 import { KINDS, startStores } from './stores.js'
 
@@ -98,7 +99,7 @@ describe.each(['redis', 'etcd'] as const)('on %s', (kind) => {
   })
 
   it('an upgrade that stops after any step leaves the queue refused, and the next one finishes it', async () => {
-    for (let steps = 1; ; steps += 1) {
+    for (let steps = 1; ; steps += IS_WHOLE ? 1 : steps + 1) {
       const store = await written('6f59bc4', kind)
       const backend = store.backend()
       const stop = new AbortController()

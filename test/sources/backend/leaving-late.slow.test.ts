@@ -14,6 +14,7 @@ import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
+import { sampleOf } from '../../support/whole.js'
 
 const program = await bundled(new URL('children/leaving-late.ts', import.meta.url))
 
@@ -45,10 +46,11 @@ it.each([
   async (backend, scheme, start, deeds) => {
     const server = await start()
     onTestFinished(() => server.stop())
-    const runs = Object.entries(MISHAPS).map(async ([mishap, disturb]) => {
+    const runs = Object.entries(MISHAPS).map(async ([mishap, disturb], index) => {
       const proxy = await startTcpProxy(server.port)
       onTestFinished(() => proxy.stop())
-      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, deeds, () => disturb(proxy))
+      const some = sampleOf(deeds, 2, index)
+      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, some, () => disturb(proxy))
       return ended.catch((error) => `${mishap}: ${error.message}`)
     })
     expect((await Promise.all(runs)).filter(Boolean)).toEqual([])

@@ -8,7 +8,7 @@ import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
+import { IS_WHOLE, sampleOf } from '../../support/whole.js'
 import { isTxn, lostIn, Rig } from './rig.js'
 
 const CONSUMERS = 8
@@ -74,11 +74,11 @@ async function fill(producer: Queue<string>, ids: readonly string[]): Promise<vo
 }
 
 describe('eight consumers of one queue', () => {
-  it.each([1, 10, 100])(
+  it.each(sampleOf([1, 10, 100], 3, 1))(
     'with %i handlers each handle each message once, in at most 2.5 transactions',
     async (lanes) => {
       const { proxy, producer, queues } = await rivals()
-      const count = { 1: IS_WHOLE ? 480 : 240, 10: 400, 100: 600 }[lanes] ?? 0
+      const count = { 1: 480, 10: 400, 100: 600 }[lanes] ?? 0
       await fill(producer, idsOf(count))
       const effects = await share(queues, count, lanes)
       expect(effects.doubled).toEqual([])

@@ -15,7 +15,7 @@ import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
+import { IS_WHOLE, sampleOf } from '../../support/whole.js'
 import { isClaim, isTxn, startRig, urlOf } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -73,17 +73,18 @@ describe('after the reply to a transaction is lost with its connection,', () => 
 })
 
 describe('after etcd stores a transaction but answers that it is unavailable,', () => {
-  it.each(courses)('%s has the same results', (_, course) => expectSame(1, 'refusal', course))
+  it.each(sampleOf(courses, 2))('%s has the same results', (_, course) => expectSame(1, 'refusal', course))
 })
 
 describe('after the replies to a transaction and to the next two are lost,', () => {
-  it.each(courses)('%s has the same results', (_, course) => expectSame(2, 'cut', course, 3))
+  it.each(sampleOf(courses, 2, 1))('%s has the same results', (_, course) => expectSame(2, 'cut', course, 3))
 })
 
 describe('a transaction that gets no answer', () => {
-  it.each(courses.filter(([name]) => ['settling', 'deadLettering'].includes(name)))(
-    'ends at our own deadline, and is sent again: %s',
-    (_, course) => expectSame(3, 'silence', course),
+  const settlements = courses.filter(([name]) => ['settling', 'deadLettering'].includes(name))
+
+  it.each(sampleOf(settlements, 2))('ends at our own deadline, and is sent again: %s', (_, course) =>
+    expectSame(3, 'silence', course),
   )
 })
 

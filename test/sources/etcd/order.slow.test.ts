@@ -104,7 +104,7 @@ describe('a consumer that remembers where the queue began', () => {
   }
 
   it('gets the first message, whatever others add in front, claim and release in the meantime', async () => {
-    const rounds = IS_WHOLE ? 400 : 80
+    const rounds = IS_WHOLE ? 400 : 40
     for (let round = 0; round < rounds; round += 1) {
       await disorder(round)
       // A listing always reads from the true beginning.

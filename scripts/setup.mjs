@@ -1,13 +1,18 @@
 /**
  * Installs the packages of package-lock.json when node_modules is missing or differs from it.
  *
- * Adds better-sqlite3, which has a lock of its own, only where this Node has no `node:sqlite`, or with `--all`: the tests and
- * benches run on both. Where npm finds no binary it compiles one, which takes a minute.
+ * Adds better-sqlite3, which has a lock of its own, where this Node has no `node:sqlite`. Where npm finds no binary it compiles
+ * one, with few optimisations, because all of them take three times as long.
  *
+ *   --all    for the tests: better-sqlite3 on any Node, and the programs of setup-servers.mjs
+ *   --bench  for the benches: better-sqlite3 on any Node, with all optimisations
+ *
+ * The installations run side by side, because each uses only one core.
  * Silent when there is nothing to do. Uses only Node, because it runs before the installation.
  */
-import { spawnSync } from 'node:child_process'
-import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -15,6 +20,10 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const SQLITE_FOLDER = 'scripts/better-sqlite3'
 const SQLITE = 'node_modules/better-sqlite3'
+/** This file marks a better-sqlite3 that is too slow for a bench. */
+const QUICK_BUILD = `${SQLITE}/quick-build`
+const isForTests = process.argv.includes('--all')
+const isForBench = process.argv.includes('--bench')
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
 function staleBecause() {
@@ -38,10 +47,11 @@ function readPackages(file) {
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).packages : undefined
 }
 
-/** Whether the better-sqlite3 below a folder has the locked version, and loads on this Node. */
+/** Whether the better-sqlite3 below a folder has the locked version, is fast enough, and loads on this Node. */
 function hasSqlite(folder) {
   const require = createRequire(import.meta.url)
   const path = join(root, folder, SQLITE)
+  if (isForBench && existsSync(join(root, folder, QUICK_BUILD))) return false
   try {
     const Database = require(path)
     new Database(':memory:').close()
@@ -59,20 +69,22 @@ function headers() {
   return existsSync(join(prefix, 'include/node/node.h')) ? { npm_config_nodedir: prefix } : {}
 }
 
-/** Runs npm in a folder. Answers whether all is well. */
-function npm(reason, folder, ...args) {
+/** Runs a program. Fulfils with whether it has succeeded. */
+async function run([command, ...args], options) {
+  const [status] = await once(spawn(command, args, { stdio: 'inherit', ...options }), 'exit')
+  return status === 0
+}
+
+function npm(reason, folder, args, env) {
   console.log(`setup: ${reason}, running npm ${args.join(' ')}`)
   // `npm run` names its own npm. Without it, take the npm on the PATH.
   const own = process.env.npm_execpath
-  const [command, ...before] = own?.endsWith('.js') ? [process.execPath, own] : ['npm']
-  const { status, error } = spawnSync(command, [...before, ...args], {
+  const command = own?.endsWith('.js') ? [process.execPath, own] : ['npm']
+  return run([...command, ...args], {
     cwd: join(root, folder),
-    env: { ...process.env, ...headers() },
-    stdio: 'inherit',
-    shell: command === 'npm' && process.platform === 'win32',
+    env: { ...process.env, ...headers(), ...env },
+    shell: command[0] === 'npm' && process.platform === 'win32',
   })
-  if (error) throw error
-  return status === 0
 }
 
 /** Worktrees may share their packages through a link. A change would hit them all. */
@@ -85,17 +97,32 @@ function isShared(reason) {
 function installPackages() {
   const reason = staleBecause()
   // No package needs its install script, and the tests need no build.
-  return reason === undefined || isShared(reason) || npm(reason, '.', 'ci', '--ignore-scripts')
+  return reason === undefined || isShared(reason) || npm(reason, '.', ['ci', '--ignore-scripts'])
 }
 
-function linkSqlite() {
-  const isNeeded = process.argv.includes('--all') || !process.getBuiltinModule?.('node:sqlite')
+async function compileSqlite(reason) {
+  if (isForBench) return npm(reason, SQLITE_FOLDER, ['ci'])
+  if (!(await npm(reason, SQLITE_FOLDER, ['ci'], { CFLAGS: '-O1', CXXFLAGS: '-O1' }))) return false
+  writeFileSync(join(root, SQLITE_FOLDER, QUICK_BUILD), '')
+  return true
+}
+
+/** `packages` is `true`, or the promise of a running `npm ci`. That removes the link, so the link comes after it. */
+async function installSqlite(packages) {
+  const isNeeded = isForTests || isForBench || !process.getBuiltinModule?.('node:sqlite')
   const reason = 'better-sqlite3 is missing or unfit'
-  if (!isNeeded || hasSqlite('.') || isShared(reason)) return true
-  if (!hasSqlite(SQLITE_FOLDER) && !npm(reason, SQLITE_FOLDER, 'ci')) return false
+  if (!isNeeded || (packages === true && hasSqlite('.')) || isShared(reason)) return true
+  const isCompiled = hasSqlite(SQLITE_FOLDER) || (await compileSqlite(reason))
+  if (!isCompiled || !(await packages)) return false
   rmSync(join(root, SQLITE), { recursive: true, force: true })
   symlinkSync(join(root, SQLITE_FOLDER, SQLITE), join(root, SQLITE), 'junction')
   return true
 }
 
-process.exitCode = installPackages() && linkSqlite() ? 0 : 1
+function installPrograms() {
+  return !isForTests || run([process.execPath, join(root, 'scripts/setup-servers.mjs'), '--all'])
+}
+
+const packages = installPackages()
+const results = await Promise.all([packages, installSqlite(packages), installPrograms()])
+process.exitCode = results.every(Boolean) ? 0 : 1

@@ -88,7 +88,7 @@ export default defineConfig({
         test: {
           name: 'slow',
           include: slow,
-          testTimeout: 120_000,
+          testTimeout: IS_WHOLE ? 1_800_000 : 120_000,
           hookTimeout: 120_000,
           env: withoutCertificates,
           // A file's imports cost as much as many of its tests.

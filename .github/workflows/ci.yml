@@ -16,8 +16,15 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 22, 24]
+        whole: [""]
+        # One more job plays all cases of the tests that otherwise play a sample.
+        include:
+          - node: 22
+            whole: "1"
+    env:
+      MILLRACE_WHOLE: ${{ matrix.whole }}
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: ${{ matrix.whole && 180 || 45 }}
     # On Debian, the set-up installs the servers and Chromium.
     container:
       image: node:${{ matrix.node }}-bookworm

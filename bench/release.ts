@@ -1,100 +1,16 @@
 // The processor time of a message beside that of an earlier release, with 5,000 lanes beside 500, and the heap.
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import type { Backend, Queue } from 'millrace'
-import { buildRelease, ROOT } from '../test/releases/live/build-release.js'
+import { ROOT } from '../test/releases/live/build-release.js'
 import { MESSAGES_THROUGH_ONE_SOURCE } from './heap-growth.js'
-import { fill, PAYLOAD, type Payload } from './messages.js'
-import { Server, timedWith } from './redis/server.js'
+import { Server } from './redis/server.js'
+import { besideCommit, contender, draining, enqueueing, type Store } from './release/beside.js'
 import { runBench } from './runner.js'
-import { type Contender, type Sample, type Scenario, timed } from './scenario.js'
-import { chosen, MANY_ROUNDS, ROUNDS, scaled } from './trial.js'
+import type { Scenario } from './scenario.js'
+import { chosen, ROUNDS, scaled } from './trial.js'
 
 const RELEASE = '57a0385'
 
-const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-release-')))
-process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
-buildRelease(RELEASE, folder)
 const server = await Server.start()
-
-/** Imports an entry point of the build in the folder `root`. */
-function load<Module>(root: string, entry: string): Promise<Module> {
-  return import(pathToFileURL(join(root, 'dist', entry, 'index.js')).href)
-}
-
-let queues = 0
-
-const STORES = {
-  memory: async (root) => (await load<typeof import('millrace/memory')>(root, 'sources/memory')).memoryBackend(),
-  sqlite: async (root, name) => {
-    const { sqliteBackend } = await load<typeof import('millrace/sqlite')>(root, 'sources/sqlite')
-    return sqliteBackend(join(folder, `${name}.db`), { durability: 'normal' })
-  },
-  redis: async (root) =>
-    (await load<typeof import('millrace/redis')>(root, 'sources/redis')).redisBackend(server.address),
-} satisfies Record<string, (root: string, name: string) => Promise<Backend>>
-
-type Store = keyof typeof STORES
-
-type Millrace = typeof import('millrace')
-type Measured = (work: () => Promise<unknown>) => Promise<Sample>
-
-/** One round of `count` messages. */
-type Round = (millrace: Millrace, queue: Queue<Payload>, count: number, measured: Measured) => Promise<Sample>
-
-function draining(lanes: number): Round {
-  return async ({ drain, mergeMap, pipe }, queue, count, measured) => {
-    await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
-    return measured(() => drain(pipe(queue.source(), mergeMap(work, lanes))))
-  }
-}
-
-function enqueueing(atOnce: number): Round {
-  return async (_, queue, count, measured) => {
-    await queue.purge()
-    return measured(async () => {
-      for (let left = count; left > 0; left -= atOnce)
-        await Promise.all(Array.from({ length: Math.min(left, atOnce) }, () => queue.enqueue(PAYLOAD)))
-    })
-  }
-}
-
-/** The queue stays open between the rounds, because a new connection would measure the compiler. */
-function contender(name: string, root: string, store: Store, round: Round, count: number): Contender {
-  let millrace: Millrace
-  let queue: Queue<Payload>
-  return {
-    name,
-    async setUp() {
-      queues += 1
-      millrace = await load(root, '.')
-      queue = new millrace.Queue(`bench-${queues}`, { backend: await STORES[store](root, `bench-${queues}`) })
-    },
-    run: () =>
-      round(millrace, queue, count, (measured) => {
-        globalThis.gc?.()
-        return store === 'redis' ? timedWith(server, count, measured) : timed(count, measured)
-      }),
-    tearDown: async () => void (await queue.close()),
-  }
-}
-
-async function work(): Promise<void> {}
-
-function besideRelease(store: Store, lanes: number, messages: number, roundOf = draining): Scenario {
-  const count = scaled(messages)
-  return {
-    title: `beside the release: ${store}, ${roundOf.name} ${count} messages, n = ${lanes}`,
-    baseline: RELEASE,
-    rounds: store === 'redis' && roundOf === draining ? MANY_ROUNDS : ROUNDS,
-    contenders: [
-      contender('today', ROOT, store, roundOf(lanes), count),
-      contender(RELEASE, folder, store, roundOf(lanes), count),
-    ],
-  }
-}
+const besideRelease = besideCommit(RELEASE, server)
 
 function withManyLanes(store: Store): Scenario {
   const count = scaled(50_000)
@@ -102,7 +18,7 @@ function withManyLanes(store: Store): Scenario {
     title: `many lanes: ${store}, ${count} messages`,
     baseline: '500 lanes',
     rounds: 3,
-    contenders: [5_000, 500].map((lanes) => contender(`${lanes} lanes`, ROOT, store, draining(lanes), count)),
+    contenders: [5_000, 500].map((lanes) => contender(server, `${lanes} lanes`, ROOT, store, draining(lanes), count)),
   }
 }
 

@@ -52,7 +52,7 @@ export function bareScenarios(server: Server, products: readonly Product[]): Sce
   return [one('enqueue, each awaited', enqueueOneByOne), one('one lane, no-op async handler', consumeFilled(1))]
 }
 
-function scenario(
+export function scenario(
   server: Server,
   title: string,
   products: readonly Product[],
@@ -90,7 +90,7 @@ function enqueueBatches({ enqueueAll }: Store, count: number, measured: Measured
   })
 }
 
-function enqueueAtOnce({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
+export function enqueueAtOnce({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
   return measured(async () => {
     for (let left = count; left > 0; left -= AT_ONCE) {
       await Promise.all(Array.from({ length: Math.min(left, AT_ONCE) }, () => enqueue(PAYLOAD)))
@@ -98,7 +98,7 @@ function enqueueAtOnce({ enqueue }: Store, count: number, measured: Measured): P
   })
 }
 
-function consumeFilled(size: number): Run {
+export function consumeFilled(size: number): Run {
   return async (store, count, measured) => {
     await fill(count, store.enqueueAll)
     return measured(() => consumeAll(store.consume, size, count, () => 1))

@@ -100,7 +100,9 @@ export async function traceWork(deliveries: Deliveries, next: () => Promise<unkn
 
 function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
   const { queue, endedAs = 'lost', abortReason } = heldOf(delivery)
-  instruments().attempts.add(1, { ...labelsOf(queue), [OUTCOME]: endedAs })
+  const labels = labelsOf(queue)
+  labels[OUTCOME] = endedAs
+  instruments().attempts.add(1, labels)
   const processing = processingOf(delivery, attempt)
   // A handler may go on after its own ack. But one whose messages were taken away may never end.
   if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
@@ -136,8 +138,10 @@ class Processing {
     this.#labels = labelsOf(queue, 'process')
     const { name, attributes } = describeSpan(queue, 'process')
     const [only] = deliveries.length === 1 ? deliveries : []
-    if (only) Object.assign(attributes, { [MESSAGE_ID]: only.id, 'messaging.millrace.attempt': only.attempt })
-    else attributes[BATCH_SIZE] = deliveries.length
+    if (only) {
+      attributes[MESSAGE_ID] = only.id
+      attributes['messaging.millrace.attempt'] = only.attempt
+    } else attributes[BATCH_SIZE] = deliveries.length
     const { parent, links } = relativesOf(deliveries, isChild)
     const start = this.#startTime === undefined ? {} : { startTime: this.#startTime }
     this.#span = tracer().startSpan(name, { kind: SpanKind.CONSUMER, attributes, links, ...start }, parent)

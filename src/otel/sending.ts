@@ -69,10 +69,11 @@ function parentOf({ cause }: EnqueueCall, own: Context | undefined): Context {
 
 /** Leaves an entry as it is if its headers have no room, because a trace must not make an enqueue fail. */
 function withHeaders(entry: Entry<unknown>, carrier: Headers): Entry<unknown> {
-  const { [DELAY_HEADER]: oldDelay, ...headers }: Headers = { ...entry.headers, ...carrier }
+  const headers: Headers = Object.assign({}, entry.headers, carrier)
   const { delayMs = 0 } = entry
-  if (delayMs > 0) headers[DELAY_HEADER] = String(delayMs)
+  // A message that moves on has the delay of its last send.
+  if (delayMs > 0 || DELAY_HEADER in headers) headers[DELAY_HEADER] = String(Math.max(0, delayMs))
   let bytes = 0
   for (const [name, value] of Object.entries(headers)) bytes += Buffer.byteLength(name) + Buffer.byteLength(value)
-  return (bytes === 0 && oldDelay === undefined) || bytes > CEILINGS.maxHeaderBytes ? entry : { ...entry, headers }
+  return bytes === 0 || bytes > CEILINGS.maxHeaderBytes ? entry : { ...entry, headers }
 }

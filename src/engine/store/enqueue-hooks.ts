@@ -156,7 +156,7 @@ function checkPassed(name: string, given: Entries, passed: unknown): void {
   }
   for (const [index, entry] of (passed as Entries).entries()) {
     const before = given[index] as Entry<unknown>
-    const fields = Object.keys({ ...before, ...entry }) as (keyof Entry<unknown>)[]
+    const fields = [...Object.keys(before), ...Object.keys(entry ?? {})] as (keyof Entry<unknown>)[]
     const changed = fields.find((field) => field !== 'headers' && !Object.is(before[field], entry?.[field]))
     if (changed) throw new MiddlewareError(`${name} changed entries[${index}].${changed}. It may change only headers`)
     if (entry.headers !== undefined) headersRule(entry.headers, `${name}: entries[${index}].headers`)

@@ -1,0 +1,39 @@
+/** One line gives a queue its traces. A trace follows the message through a retry and into the next queue. */
+import { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node'
+import { consume, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { openTelemetry } from 'millrace/otel'
+
+// Your application has an SDK already, with an exporter for its collector.
+const exporter = new InMemorySpanExporter()
+new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).register()
+
+const options = { backend: memoryBackend(), middleware: [openTelemetry()] }
+await using orders = new Queue<string>('orders', options)
+await using parcels = new Queue<string>('parcels', options)
+
+await orders.enqueue('tea')
+await consume(
+  orders.source({ until: 'idle' }),
+  ({ attempt, payload, forward }) => {
+    if (attempt === 1) throw new RangeError('out of stock')
+    return forward(parcels, payload)
+  },
+  { retry: { baseMs: 10 }, onFailure: () => {} },
+)
+await consume(parcels.source({ until: 'empty' }), () => {})
+
+function print(parentId: string | undefined, indent: string): void {
+  for (const span of exporter.getFinishedSpans().filter((each) => each.parentSpanContext?.spanId === parentId)) {
+    console.log(indent + span.name + (span.status.message ? ` (${span.status.message})` : ''))
+    print(span.spanContext().spanId, `${indent}  `)
+  }
+}
+print(undefined, '')
+
+// Prints:
+// send orders
+//   process orders (RangeError: out of stock)
+//   process orders
+//     send parcels
+//       process parcels

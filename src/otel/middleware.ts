@@ -1,6 +1,6 @@
 import type { Middleware } from '../contract/middleware.js'
 import { boolean, checkOptions, type Rules } from '../contract/options.js'
-import { WATCHER, type Watcher } from '../engine/store/hooks.js'
+import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.js'
 import { labelsOf } from './attributes.js'
 import { lanesOf } from './instruments.js'
 import { onDelivered, onFailed, traceWork } from './processing.js'
@@ -29,7 +29,7 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
 export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
   checkOptions(options, 'openTelemetry', RULES)
   const { parent = true } = options
-  const middleware: Middleware & { readonly [WATCHER]: Watcher } = {
+  const middleware: Required<Middleware> & { readonly [WATCHER]: Watcher } = {
     enqueue: traceEnqueue,
     work: ({ deliveries }, next) => traceWork(deliveries, next, parent),
     [WATCHER]: {
@@ -40,5 +40,6 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
       },
     },
   }
+  TRUSTED.add(middleware.enqueue).add(middleware.work)
   return middleware
 }

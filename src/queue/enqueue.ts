@@ -1,7 +1,7 @@
 import type { NewMessage } from '../contract/driver.js'
 import { CancelledError } from '../contract/errors.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
-import { deferred } from '../engine/async/deferred.js'
+import { type Deferred, deferred } from '../engine/async/deferred.js'
 import { onAbort } from '../engine/async/signals.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
@@ -29,21 +29,22 @@ export function enqueue<T>(queue: OpenQueue<T>, entries: Entries, conditions: Co
  * `CALL_BOUND_MS`, because the middleware may hang, or wait for one of those calls.
  */
 function storeThroughHooks<T>(queue: OpenQueue<T>, entries: Entries, conditions: Conditions): Promise<Enqueued[]> {
-  const late = deferred<Entries>()
+  let late: Deferred<Entries> | undefined
   let isPassed = false
   let inPlace: Promise<Enqueued[]> | undefined
   const passing = passEnqueue(queue, { entries }, (passed) => {
     isPassed = true
-    late.resolve(passed)
+    late?.resolve(passed)
     const withNewHeaders = (entry: Entry<unknown>, index: number) => ({ ...entry, headers: passed[index]?.headers })
     return inPlace ?? store(queue, entries.map(withNewHeaders) as Entries, conditions)
   })
   if (!isPassed) {
+    late = deferred()
     inPlace = store(queue, entries, conditions, late.promise)
     inPlace.catch(() => {})
     const timer = queue.clock.after(CALL_BOUND_MS, () => {
       inPlace = undefined
-      late.reject(undefined)
+      late?.reject(undefined)
     })
     const stopTimer = () => timer.stop()
     late.promise.then(stopTimer, stopTimer)

@@ -101,8 +101,9 @@ async function carryOrStore<U>(cause: Cause, to: ForwardTarget<U>, entry: Entry<
   }
   const { settling } = held
   const whenStored = async () => {
-    if ((await settling) !== 'settled') throw held.abortReason ?? new LeaseLostError(held.claim.id, 'taken')
-    return [message.id]
+    // The store drops the move of a message that was cancelled meanwhile.
+    if ((await settling) === 'settled' && held.endedAs !== 'cancelled') return [message.id]
+    throw held.abortReason ?? new LeaseLostError(held.claim.id, 'taken')
   }
   const passed = await passAhead(target, { entries: [entry], cause }, [message], whenStored)
   return passed.map((each) => ({ queue: target.name, message: each }))

@@ -133,31 +133,35 @@ export class Work<V, R> {
     /** How the handler has ended. `'none'`: it has not run, or has failed. `'cut'`: a cancel has ended its stream. */
     let end = 'none' as 'none' | 'value' | 'stream' | 'cut'
     let last: R | undefined
-    const call = async (left: Deliveries) => {
-      const result = this.handler(withOnly(input, left), this.index)
-      const stream = streamOf(result)
-      if (!stream) {
-        const only = await (limit ? limit.bound(result) : result)
-        end = 'value'
-        return only
-      }
-      const signal = signalOf(left)
-      const taken = await this.#takeStream(stream, signal, limit)
-      last = taken.last
-      end = taken.isComplete ? 'stream' : 'cut'
-      if (!taken.isComplete) throw signal.reason
-      return last
-    }
-    const passing = passWork(deliveriesOf(input), (left) => {
+    const passing = passWork(deliveriesOf(input), async (left) => {
       this.#running += 1
-      return call(left).finally(() => this.#running--)
+      try {
+        const result = this.handler(withOnly(input, left), this.index)
+        const stream = streamOf(result)
+        if (!stream) {
+          const only = await (limit ? limit.bound(result) : result)
+          end = 'value'
+          return only
+        }
+        const signal = signalOf(left)
+        const taken = await this.#takeStream(stream, signal, limit)
+        last = taken.last
+        end = taken.isComplete ? 'stream' : 'cut'
+        if (!taken.isComplete) throw signal.reason
+        return last
+      } finally {
+        this.#running -= 1
+      }
     })
-    const result = (await (limit ? limit.bound(passing) : passing).catch((error) => {
+    let result: R | undefined
+    try {
+      result = (await (limit ? limit.bound(passing) : passing)) as R
+    } catch (error) {
       if (end !== 'cut') throw error
-    })) as R
-    if (end === 'cut') return this.#release(deliveries, last)
+    }
+    if (end === 'cut') return await this.#release(deliveries, last)
     const hasValue = end === 'value' || (end === 'none' && result !== undefined)
-    return hasValue ? this.#ackAndEmit(deliveries, result) : this.#ack(deliveries, result)
+    return await (hasValue ? this.#ackAndEmit(deliveries, result as R) : this.#ack(deliveries, result))
   }
 
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {

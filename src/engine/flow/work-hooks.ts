@@ -8,7 +8,7 @@ import { AsyncResource } from 'node:async_hooks'
 import type { HandlerRun } from '../../contract/middleware.js'
 import { around } from '../async/around.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-import type { Hooks } from '../store/hooks.js'
+import type { Hook, Hooks } from '../store/hooks.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 
@@ -23,13 +23,10 @@ export function hasWorkHooks(deliveries: Deliveries): boolean {
  */
 export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => Promise<unknown>): Promise<unknown> {
   const queues = [...new Set(deliveries.map(({ held }) => held.queue))].filter(({ hooks }) => hooks.work)
-  const pass = async (index: number, left: Deliveries): Promise<unknown> => {
+  const pass = (index: number, left: Deliveries): Promise<unknown> => {
     const queue = queues[index]
-    if (!queue) {
-      // A middleware has waited, and the message may be with another consumer by now.
-      if (left.every(abortReasonOf)) throw abortReasonOf(left[0] as DeliveryHandle<unknown>)
-      return handler(left)
-    }
+    // A middleware has waited, and the message may be with another consumer by now.
+    if (!queue) return left.every(abortReasonOf) ? Promise.reject(left.map(abortReasonOf)[0]) : handler(left)
     const own = left.filter(({ held }) => held.queue === queue)
     let isPassed = false
     const inner = () => {
@@ -38,38 +35,39 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
     }
     // A caught error must ack neither the messages of another queue, nor one whose handler a cancel has ended.
     const mayCatch = () => own.length === deliveries.length && !own.some(({ held }) => held.abortReason)
-    const result = await runHooks(queue.hooks, { queue: queue.name, deliveries: own }, inner, mayCatch)
-    if (isPassed || own.length === left.length) return result
-    return pass(
-      index + 1,
-      left.filter(({ held }) => held.queue !== queue),
-    )
+    const running = runHooks(queue.hooks, { queue: queue.name, deliveries: own }, inner, mayCatch)
+    if (own.length === left.length) return running
+    const others = left.filter(({ held }) => held.queue !== queue)
+    return running.then((result) => (isPassed ? result : pass(index + 1, others)))
   }
   return pass(0, deliveries)
 }
 
-/** Calls `handler` inside the middleware of one queue. An error that a middleware catches still counts unless `mayCatch`. */
+/**
+ * Calls `handler`, which must not throw, inside the middleware of one queue. An error that a middleware catches still counts
+ * unless `mayCatch`.
+ */
 export function runHooks(
   { work: hooks = [], warn }: Hooks,
   run: HandlerRun,
   handler: () => Promise<unknown>,
   mayCatch: () => boolean,
 ): Promise<unknown> {
-  const pass = async (index: number): Promise<unknown> => {
+  const pass = (index: number): Promise<unknown> => {
     const hook = hooks[index]
     if (!hook) return handler()
-    const { returned, inner, hasCaught } = await around<void, unknown>(
-      hook.name,
-      (next) => hook.call(run, next),
-      () => pass(index + 1),
-      warn,
-    )
+    const inner = () => pass(index + 1)
+    if (hook.isTrusted) return hook.call(run, inner)
+    // Otherwise `AsyncLocalStorage.enterWith` would change the context of the lane, and so of its next message.
+    return new AsyncResource('millrace.work').runInAsyncScope(guard, undefined, hook, inner)
+  }
+  const guard = async ({ name, call }: Hook<'work'>, next: () => Promise<unknown>) => {
+    const { returned, inner, hasCaught } = await around<void, unknown>(name, (given) => call(run, given), next, warn)
     if (!inner || (hasCaught && mayCatch())) return returned
     const result = await inner
     return returned === undefined ? result : returned
   }
-  // Otherwise `AsyncLocalStorage.enterWith` would change the context of the lane, and so of its next message.
-  return new AsyncResource('millrace.work').runInAsyncScope(pass, undefined, 0)
+  return pass(0)
 }
 
 /** With `autoAck` the handler must still run, because the message will not come back. */

@@ -10,11 +10,11 @@ import { type EnqueueCall, MiddlewareError } from '../../contract/middleware.js'
 import { headers as headersRule } from '../../contract/options.js'
 import { around } from '../async/around.js'
 import { deferred } from '../async/deferred.js'
-import type { HookedQueue } from './hooks.js'
+import type { Hook, HookedQueue } from './hooks.js'
 
 type Entries = readonly Entry<unknown>[]
 type Call = Pick<EnqueueCall, 'entries' | 'cause'>
-/** Gets the entries as they leave the last middleware. Only their headers count. */
+/** Gets the entries as they leave the last middleware. Only their headers count. Must not throw. */
 type Store = (passed: Entries) => Promise<Enqueued[]>
 
 /** The stored form of a payload whose codec is not JSON, with its value for middleware. */
@@ -24,6 +24,24 @@ export class Decoded extends Encoded {
     readonly value: unknown,
   ) {
     super(bytes)
+  }
+}
+
+class HookCall implements EnqueueCall {
+  readonly queue: string
+  readonly #target: HookedQueue
+
+  constructor(
+    target: HookedQueue,
+    readonly entries: Entries,
+    readonly cause: EnqueueCall['cause'],
+  ) {
+    this.queue = target.name
+    this.#target = target
+  }
+
+  get ephemeral(): boolean {
+    return this.#target.isEphemeral
   }
 }
 
@@ -48,30 +66,25 @@ export async function passEnqueue(
       throw error
     }
   }
-  const pass = async (index: number, passed: Entries): Promise<Enqueued[]> => {
-    if (index > 0) noting(() => checkPassed(`${hooks[index - 1]?.name}`, given, passed))
+  const pass = (index: number, passed: Entries): Promise<Enqueued[]> => {
     const hook = hooks[index]
     if (!hook) return store(passed)
-    const call: EnqueueCall = {
-      queue: queue.name,
-      entries: passed,
-      get ephemeral() {
-        return queue.isEphemeral
-      },
-      cause,
+    const next = (changed: Entries) => pass(index + 1, changed)
+    return hook.isTrusted ? hook.call(new HookCall(queue, passed, cause), next) : guard(hook, passed, next)
+  }
+  const guard = async ({ name, call: hook }: Hook<'enqueue'>, passed: Entries, next: Store) => {
+    const checked = async (changed: Entries) => {
+      noting(() => checkPassed(name, given, changed))
+      return next(changed)
     }
-    const { inner } = await around<Entries, Enqueued[]>(
-      hook.name,
-      (next) => noting(() => hook.call(call, next)),
-      (changed) => pass(index + 1, changed),
-      warn,
-    )
+    // A middleware gets copies, so that a change in place neither reaches the caller nor escapes the check.
+    const own = new HookCall(queue, passed.map(copyOf), cause)
+    const { inner } = await around(name, (guarded) => noting(() => hook(own, guarded)), checked, warn)
     // Otherwise a `forward` would ack a message that is stored nowhere.
-    if (!inner) throw new MiddlewareError(`${hook.name} ended without calling next(). To refuse messages, throw`)
+    if (!inner) throw new MiddlewareError(`${name} ended without calling next(). To refuse messages, throw`)
     return inner
   }
-  // Middleware gets copies, so that a change in place neither reaches the caller nor escapes the check.
-  return pass(0, given.map(copyOf))
+  return await pass(0, given)
 }
 
 /**

@@ -15,6 +15,7 @@ export interface Hook<K extends keyof Middleware> {
   /** For error messages. */
   readonly name: string
   readonly call: NonNullable<Middleware[K]>
+  readonly isTrusted: boolean
 }
 
 /** A queue as its middleware knows it. */
@@ -26,6 +27,12 @@ export interface HookedQueue {
 
 /** The key under which a middleware of Millrace itself has a `Watcher`. */
 export const WATCHER = Symbol('millrace.watcher')
+
+/**
+ * The functions of Millrace's own middleware. They call `next` once, and end as it does, so they run without guards. Those take
+ * a dozen promises, and each costs microseconds while an `AsyncLocalStorage` is in use.
+ */
+export const TRUSTED = new WeakSet<object>()
 
 /** Sees the events that no function of a middleware can wrap. Its methods must not throw. */
 export interface Watcher {
@@ -56,6 +63,7 @@ function hooksOf<K extends keyof Middleware>(middleware: readonly Middleware[], 
   const hooks = middleware.map((each, index) => ({
     name: `middleware[${index}].${kind}`,
     call: each[kind]?.bind(each),
+    isTrusted: TRUSTED.has(each[kind] as object),
   }))
   return orAbsent(hooks.filter(({ call }) => call !== undefined) as Hook<K>[])
 }

@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import { type Command, InvalidArgumentError } from 'commander'
 import { verb } from '../arguments.js'
 import { MEMORY, onBackend } from '../store.js'
 import { wholeNumber } from '../values.js'
@@ -12,7 +12,7 @@ export function addServe(program: Command): void {
     .option('--port <number>', 'the port to listen on; 0 takes a free one', wholeNumber(0, 65_535), PORT)
     .option('--read-only', 'refuse all changes')
     .option('--hide-payloads', 'show no payloads, headers, progress or results')
-    .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', appended)
+    .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
     .addHelpText('after', `\nThe URL ${MEMORY} makes a broker to try things with. MILLRACE_KEY sets the key.`)
     .action(async (url, options) => {
       // No other verb loads the server.
@@ -21,6 +21,7 @@ export function addServe(program: Command): void {
     })
 }
 
-function appended(value: string, earlier: readonly string[] = []): string[] {
-  return [...earlier, value]
+function addHost(name: string, earlier: readonly string[] = []): string[] {
+  if (!/^[\w*.-]+$/.test(name)) throw new InvalidArgumentError('It must be one name, without a scheme or a port.')
+  return [...earlier, name]
 }

@@ -26,8 +26,6 @@ export interface Action extends Signature {
   readonly run: (context: Context, args: never) => Promise<object | undefined>
 }
 
-export const MAX_LEASE_MS = 3_600_000
-
 const { signal: _, ...messageRules } = enqueueOptions
 const timeoutMs = integer(0, 300_000)
 const count = integer(1, 100)
@@ -54,7 +52,7 @@ export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   ack: { ...ON_CLAIM, rules: { token, result: anyJson }, run: ack },
   fail: { ...ON_CLAIM, rules: { token, reason: text }, run: fail },
   release: { ...ON_CLAIM, rules: { token }, run: release },
-  extend: { ...ON_CLAIM, rules: { token, leaseMs: integer(1, MAX_LEASE_MS) }, run: extend },
+  extend: { ...ON_CLAIM, rules: { token, leaseMs: integer(1, 3_600_000) }, run: extend },
   stats: { method: 'GET', rules: {}, run: ({ queue }) => queue.stats() },
   peek: { method: 'GET', rules: { ...peekOptions, limit: count }, run: peek },
   'dead-letters': { method: 'GET', rules: { limit: count }, run: deadLetters },

@@ -170,7 +170,7 @@ async function sendFile({ exchange, place, name }: Call): Promise<object | undef
   const file = (await pageFiles())[`/${name}`]
   if (!file) throw unknownPath()
   // The browser keeps the file, and asks each time whether its tag still holds. No shared cache may skip `authorize`.
-  exchange.transport.setHeader('cache-control', 'private, no-cache')
+  exchange.transport.setHeader('cache-control', 'private, no-cache, no-transform')
   const body = name === '' ? withLinksFrom(place, file.body) : file.body
   return beginDocument(exchange, file.contentType, Buffer.from(body))
 }

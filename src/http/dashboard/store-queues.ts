@@ -12,7 +12,6 @@ import { name as nameRule } from '../../contract/options.js'
 import { anyCodec, exists, onDriver } from '../../diagnosis/open.js'
 import { Queue } from '../../queue.js'
 import { Topic } from '../../topic.js'
-import { MAX_LEASE_MS } from '../actions.js'
 import { Refusal } from '../errors.js'
 import type { Exchange } from '../exchange.js'
 import { insideOf } from '../queues.js'
@@ -31,8 +30,6 @@ export interface Target {
 interface Entry {
   readonly opened: Queue | Topic
   users: number
-  /** A client may hold a claim until this instant of `performance.now()`. On etcd it would end when its queue closes. */
-  keptUntil: number
   /** The store had no queue of the topic's plain name. On Redis a search for a missing name walks all keys. */
   hasPlainName?: true
 }
@@ -80,8 +77,7 @@ export class StoreQueues {
 
   /** Fulfils with the queue or the topic, which stays open until the request has its answer. */
   async find(target: Target, action: DashboardAction, exchange: Exchange): Promise<Queue | Topic> {
-    const consumes = action === 'receive' || action === 'stream'
-    const creates = consumes || action === 'push'
+    const creates = action === 'push' || action === 'receive' || action === 'stream'
     const kept = this.#findOpen(target, action === 'push', creates)
     const { name, codec } = kept === undefined ? await this.#findStored(target, creates) : { name: kept, codec: '' }
     const entry = this.#entries.get(name) ?? this.#open(name, codec)
@@ -91,7 +87,6 @@ export class StoreQueues {
     entry.users += 1
     void exchange.finished.then(() => {
       entry.users -= 1
-      if (consumes || action === 'extend') entry.keptUntil = performance.now() + MAX_LEASE_MS
       // The request was refused. Another process may still create the queue with another codec.
       if (entry.users === 0 && !insideOf(entry.opened).isReady) this.#forget(name, entry)
     })
@@ -133,15 +128,14 @@ export class StoreQueues {
     const options = { backend, middleware, codec: codec === 'json' ? json() : anyCodec(codec) }
     const topic = partsOfTopic(name)?.topic
     const opened = topic === undefined ? new Queue(name, options) : new Topic(topic, options)
-    return { opened, users: 0, keptUntil: 0 }
+    return { opened, users: 0 }
   }
 
+  /** A claim that a client holds outlives the object that has made it. */
   #makeRoom(): void {
     const { maxQueues } = this.options
     if (this.#entries.size < maxQueues) return
-    const now = performance.now()
-    for (const [name, entry] of this.#entries)
-      if (entry.users === 0 && entry.keptUntil <= now) return this.#forget(name, entry)
+    for (const [name, entry] of this.#entries) if (entry.users === 0) return this.#forget(name, entry)
     throw new Refusal('TOO_MANY_QUEUES', `maxQueues is ${maxQueues}, and so many queues are in use`)
   }
 

@@ -36,7 +36,7 @@ export async function listening(listener: RequestListener): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-export function inHono(app: Hono): RequestListener {
+function inHono(app: Hono): RequestListener {
   return getRequestListener(app.fetch, { overrideGlobalObjects: false })
 }
 

@@ -129,11 +129,13 @@ describe('maxQueues', () => {
     expect(drivers.size).toBe(0)
   })
 
-  it('closes no queue whose claim a client may hold', async () => {
-    const { call } = opened({ maxQueues: 1 })
+  it('closes no queue in use, and ends no claim', async () => {
+    const { call, send } = opened({ maxQueues: 1 })
     await call('/queues/a/push', { payload: 1 })
     const { token } = (await call('/queues/a/receive', {})).body
-    expect(await call('/queues/b/push', { payload: 1 })).toMatchObject(refusal(429, 'TOO_MANY_QUEUES'))
-    expect(await call('/queues/a/ack', { token })).toMatchObject({ body: { state: 'acked' } })
+    const stream = await send('/queues/b/stream')
+    expect(await call('/queues/a/ack', { token })).toMatchObject(refusal(429, 'TOO_MANY_QUEUES'))
+    await stream.body?.cancel()
+    await until('the ack has passed', async () => (await call('/queues/a/ack', { token })).body.state === 'acked')
   })
 })

@@ -60,3 +60,25 @@ it('a file tracer finds all that the worker needs', async () => {
   // The worker would fall back to node:sqlite in silence.
   await expect(traced.run('node', '--eval', `new (require('better-sqlite3'))(':memory:')`)).resolves.toBe('')
 })
+
+it.each([
+  ['memory: without a client', bare, 'memory:'],
+  ['Redis with ioredis', full, redis.url],
+])('the command serves %s, and ends its streams at SIGTERM', async (_, project, url) => {
+  cpSync(new URL('serving.mjs', import.meta.url), join(project.folder, 'serving.mjs'))
+  expect(await project.run('node', 'serving.mjs', url)).toBe('200\n200\n200\n200\nevent: end [ 0, null ]\n')
+})
+
+it('a worker loads no part for operators, and the other verbs load no server', async () => {
+  const hook = `{ load: (url, context, next) => (process.stdout.write(url + '\\n'), next(url, context)) }`
+  bare.write('loads.cjs', `require('node:module').registerHooks(${hook})`)
+  const loadedBy = async (...words: string[]) => (await bare.run('node', '--require=./loads.cjs', ...words)).split('\n')
+  const [ofWorker, ofCommand] = await Promise.all([
+    loadedBy('--input-type=module', '--eval', `import 'millrace'; import 'millrace/memory'`),
+    loadedBy('node_modules/.bin/millrace', '--help'),
+  ])
+  const ofServer = /dist\/(http|otel)\/|node_modules\/(@?hono|prom-client|@opentelemetry)\//
+  for (const loaded of [ofWorker, ofCommand]) expect(loaded.join()).toContain('dist/queue.js')
+  expect([...ofWorker, ...ofCommand].filter((url) => ofServer.test(url))).toEqual([])
+  expect(ofWorker.filter((url) => url.includes('dist/diagnosis/'))).toEqual([])
+})

@@ -1,7 +1,7 @@
 /** Works one message off in each way that the arguments name, and prints its payload or the error: `worker WAY=TARGET…`. */
 import { consume, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
-import { serve } from 'millrace/http'
+import { dashboard, serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
@@ -19,8 +19,20 @@ async function push(queue, payload) {
   await server.close()
 }
 
+/** Throws unless the dashboard has its page and its metrics. */
+async function watch(backend) {
+  const ops = dashboard({ backend, authorize: () => true })
+  const parts = { '/': '<title>Millrace', '/page.js': 'uPlot', '/metrics': 'millrace_store_up', '/about': 'version' }
+  for (const [path, part] of Object.entries(parts)) {
+    const text = await (await ops.fetch(new Request(`http://localhost${path}`))).text()
+    if (!text.includes(part)) throw new Error(`${path} lacks ${part}: ${text}`)
+  }
+  await ops.close()
+}
+
 async function work(way, target) {
   const queue = new Queue(`mails-${process.pid}`, { backend: BACKENDS[way](target) })
+  if (way === 'http') await watch(memoryBackend())
   await (way === 'http' ? push(queue, way) : queue.enqueue(way))
   await consume(queue.source({ until: 'idle' }), ({ payload }) => console.log(payload))
   await queue.close()

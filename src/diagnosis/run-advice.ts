@@ -14,7 +14,7 @@ const MAX_SHOWN = 10
 /** The most child runs that one advice reads, at all depths together. */
 const MAX_CHILDREN = 30
 
-export const START_A_WORKER = 'Start a worker of the workflow, or wait until one is free.'
+const START_A_WORKER = 'Start a worker of the workflow, or wait until one is free.'
 const AWAIT_THE_CHECK = 'Wait. The step fails when the run next checks its messages.'
 const OPEN_STATES: readonly Explanation['state'][] = ['ready', 'delayed', 'claimed', 'paused', 'limited']
 

@@ -17,8 +17,11 @@ import { verb } from '../arguments.js'
 import { type OutputOptions, print, styled, table } from '../output.js'
 import { nextLine } from '../remedy.js'
 import { onBackend } from '../store.js'
+import { type InSlot, slots } from './slots.js'
 
 const REFRESH_MS = 1_000
+/** More reads would wait for each other, and on etcd miss their deadlines. */
+const READS_AT_ONCE = 25
 /** More than a diagnosis looks back. */
 const SAMPLES_KEPT = 30
 /** Moves the cursor to the top left corner, and clears the screen below it. */
@@ -72,8 +75,13 @@ async function readStore(backend: Backend, options: StatusOptions, histories: Ma
   const names = await backend.queues()
   const present = new Set(names)
   for (const name of histories.keys()) if (!present.has(name)) histories.delete(name)
-  const read = (queue: string) => (options.watch ? sampleAgain(backend, queue, histories) : diagnose(backend, queue))
-  const readWorkflow = async (workflow: string) => ({ workflow, findings: await diagnoseWorkflow(backend, workflow) })
+  const inSlot = slots(READS_AT_ONCE)
+  const read = (queue: string) =>
+    options.watch ? inSlot(() => sampleAgain(backend, queue, histories)) : diagnose(backend, queue, inSlot)
+  const readWorkflow = async (workflow: string) => ({
+    workflow,
+    findings: await inSlot(() => diagnoseWorkflow(backend, workflow)),
+  })
   const [queues, workflows] = await Promise.all([
     Promise.all(options.workflows ? [] : names.filter((name) => !holdsRecords(name)).map(read)),
     Promise.all(options.json && !options.workflows ? [] : namesWith(WORKFLOW, names).map(readWorkflow)),
@@ -82,12 +90,10 @@ async function readStore(backend: Backend, options: StatusOptions, histories: Ma
 }
 
 /** Reads from the driver, because a `Queue` would need the codec. */
-function diagnose(backend: Backend, queue: string): Promise<Status> {
+function diagnose(backend: Backend, queue: string, inSlot: InSlot): Promise<Status> {
   return onDriver(backend, queue, async (driver) => {
-    const [{ stats, findings }, settings] = await Promise.all([
-      diagnoseQueue(queue, (read) => read(driver)),
-      driver.settings({}),
-    ])
+    const { stats, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)))
+    const settings = await inSlot(() => driver.settings({}))
     return { queue, ...stats, settings, findings }
   })
 }

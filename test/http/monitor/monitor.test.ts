@@ -354,6 +354,24 @@ describe('the history of a queue', () => {
       await summaryOf('q')
       pass(1)
     }
-    expect(await summaryOf('q')).toMatchObject({ isDiagnosed: true, arrivals: [0.5, 49] })
+    expect(await summaryOf('q')).toMatchObject({ isDiagnosed: true, arrivals: [0.5, 24.4] })
+  })
+
+  it('takes no rate over the moment between two samples', async () => {
+    const { monitor, make, pass, summaryOf } = watchMemory()
+    const worker = await make('q')
+    const ratesAfter = async (ms: number) => {
+      pass(ms)
+      monitor.invalidate('q')
+      return [(await summaryOf('q')).arrivals, (await monitor.history('q')).series.arrivals]
+    }
+    await summaryOf('q')
+    expect(await ratesAfter(10)).toEqual([[], [null, null]])
+    await worker.add(20)
+    await ratesAfter(1_990)
+    expect(await ratesAfter(10)).toEqual([
+      [10, 9.95],
+      [null, 10, 9.95],
+    ])
   })
 })

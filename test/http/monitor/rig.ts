@@ -16,7 +16,7 @@ export const HOUR_MS = 3_600_000
 
 let ids = 0
 
-export class Worker extends DriverClient {
+class Worker extends DriverClient {
   async add(count: number, fields: Partial<NewMessage> = {}): Promise<void> {
     const batch = Array.from({ length: count }, () => message({ id: `m${ids++}`, ...fields }))
     await this.driver.enqueue(batch, this.token())

@@ -11,7 +11,7 @@ const HOUR_MS = 3_600_000
 const POINT_MS = 10_000
 const MAX_POINTS = HOUR_MS / POINT_MS + 1
 const MAX_SAMPLES = 30
-/** A rate over a shorter time would make a spike of one message. */
+/** A rate over a shorter time would be 0, or a spike. */
 const MIN_STEP_MS = 1_000
 /** A scrape each minute leaves no gap. */
 const MAX_STEP_MS = 75_000
@@ -57,7 +57,10 @@ export class History {
 
   /** The rates between the last samples. */
   rates(): { arrivals: number[]; finishes: number[] } {
-    const rates = this.#samples.slice(1).map((sample, index) => ratesBetween(this.#samples[index] as Sample, sample))
+    const rates = this.#samples.flatMap((sample) => {
+      const before = this.#sampleBefore(sample)
+      return before ? [ratesBetween(before, sample)] : []
+    })
     return { arrivals: rates.map(([rate]) => rounded(rate)), finishes: rates.map(([, rate]) => rounded(rate)) }
   }
 
@@ -66,7 +69,7 @@ export class History {
     const [first, ...others] = this.#samples
     const from = (this.#samples.at(-1)?.at ?? 0) - HOUR_MS
     const coarse = this.#points().filter(({ at }) => at >= from && at <= (first?.at ?? Infinity))
-    const fine = others.map((sample, index) => ({ at: sample.at, values: valuesOf(sample, this.#samples[index]) }))
+    const fine = others.map((sample) => ({ at: sample.at, values: valuesOf(sample, this.#sampleBefore(sample)) }))
     const points = [...withGaps(coarse), ...fine]
     const columnAt = (column: number) =>
       points.map(({ values }) => values[column] ?? NaN).map((value) => (Number.isNaN(value) ? null : rounded(value)))
@@ -76,6 +79,10 @@ export class History {
 
   get #lastInstant(): number {
     return this.#instants[(this.#pointsAdded - 1) % MAX_POINTS] ?? -Infinity
+  }
+
+  #sampleBefore(sample: Sample): Sample | undefined {
+    return this.#samples.findLast(({ at }) => sample.at - at >= MIN_STEP_MS)
   }
 
   #addPoint(sample: Sample): void {
@@ -105,7 +112,7 @@ function valuesOf(sample: Sample, before: Sample | undefined): number[] {
 
 function ratesBetween(from: Sample, to: Sample): [arrivals: number, finishes: number] {
   const { arrived, finished } = trafficBetween(from.stats, to.stats)
-  const seconds = Math.max(MIN_STEP_MS, to.at - from.at) / 1_000
+  const seconds = (to.at - from.at) / 1_000
   return [arrived / seconds, finished / seconds]
 }
 

@@ -153,13 +153,13 @@ await runBench({
   notes: [
     'No queue has a worker. Half of them also have old claims, dead letters and retries.',
     `Times are of millrace serve over HTTP, to the last byte. The load is that of ${LOAD_MS / 1_000} simulated seconds.`,
-    'Name parts to run only those: npm run bench -- overview redis heap',
+    'The parts are sqlite, redis, heap and etcd. etcd runs only if you name it: npm run bench -- overview etcd',
   ],
   scenarios: [],
 })
 
 try {
-  const isChosen = (name: string) => process.argv.length === 2 || process.argv.includes(name)
+  const isChosen = (name: string) => (process.argv.length > 2 ? process.argv.includes(name) : name !== 'etcd')
   for (const store of STORES.filter(({ name }) => isChosen(name))) {
     const { name, url, connect, size } = store
     const backend = connect(url)

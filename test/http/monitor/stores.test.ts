@@ -24,7 +24,7 @@ function watchStore(store: Backend) {
   return { ...rig, nextRound }
 }
 
-describe.each(KINDS)('on %s', (kind) => {
+describe.each(IS_WHOLE ? KINDS : (['sqlite', 'redis'] as const))('on %s', (kind) => {
   it('counts all messages whose delay has ended while no worker ran', async () => {
     const { make, summaryOf, backend } = watchStore(empty(kind).backend())
     const [worker, count] = [await make('q'), kind === 'etcd' ? 500 : 2_500]

@@ -29,7 +29,7 @@ const README_PICTURE = fileURLToPath(new URL('../docs/images/dashboard.png', imp
 const KEY = crypto.randomUUID()
 const WIDTHS = { wide: 1280, narrow: 390 }
 /** The charts and the findings need some history. */
-const WARM_UP_MS = 60_000
+const WARM_UP_MS = 65_000
 
 /** The address of each view of the shop, and a button to press there. */
 const SHOP: Record<string, readonly [address: string, button?: string]> = {
@@ -79,7 +79,7 @@ async function shootShop(): Promise<void> {
     // An open tab keeps the server sampling.
     const overview = await open('', { deviceScaleFactor: 1.5 })
     await sleep(WARM_UP_MS)
-    if (words.length === 0) await overview.screenshot({ path: README_PICTURE })
+    if (words.length === 0) await shootForReadme(overview)
     for (const [name, [address, button]] of views) {
       const page = await open(address)
       if (button) await page.getByRole('button', { name: button }).click()
@@ -90,6 +90,13 @@ async function shootShop(): Promise<void> {
   await shop.close()
   await backend.close()
   rmSync(folder, { recursive: true })
+}
+
+/** The picture ends below the troubled queues. */
+async function shootForReadme(page: Page): Promise<void> {
+  const others = await page.getByRole('region', { name: 'Other queues' }).boundingBox()
+  const clip = { x: 0, y: 0, width: WIDTHS.wide, height: Math.floor(others?.y ?? 900) - 1 }
+  await page.screenshot({ path: README_PICTURE, clip, fullPage: true })
 }
 
 async function shootEmptyStore(): Promise<void> {

@@ -1,4 +1,5 @@
 /** A list of messages. */
+import { useRef } from 'preact/hooks'
 import type { Message, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
 import { Table } from '../../parts/table.js'
 import { Badge, None, Text, When } from '../../parts/text.js'
@@ -24,8 +25,8 @@ interface MessageTableProps {
 export function MessageTable({ queue, messages, state }: MessageTableProps) {
   const { hidesPayloads } = useAbout()
   const [title, instant] = INSTANTS[state ?? 'ready']
-  const hasKeys = messages.some(({ key }) => key !== undefined)
-  const hasErrors = hidesPayloads || messages.some(({ errors }) => errors.length > 0)
+  const hasKeys = useEver(messages.some(({ key }) => key !== undefined))
+  const hasErrors = useEver(hidesPayloads || messages.some(({ errors }) => errors.length > 0))
   return (
     <Table
       label="Messages"
@@ -47,6 +48,13 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
       ]}
     />
   )
+}
+
+/** Stays true once it was. Otherwise a column would come and go with the messages of each refresh. */
+function useEver(isTrue: boolean): boolean {
+  const was = useRef(false)
+  was.current ||= isTrue
+  return was.current
 }
 
 export function MessageLink({ queue, id }: { queue: string; id: string }) {

@@ -5,7 +5,11 @@ import { count, duration, exactDuration, rate, shortCount } from '../../text/for
 const ROUND_NUMBERS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat()
 const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 43_200]
 
-const COUNTS: Scale = { format: count, formatTick: shortCount, steps: ROUND_NUMBERS }
+const COUNTS: Scale = {
+  format: (value) => (value < 100_000 ? count : shortCount)(value),
+  formatTick: shortCount,
+  steps: ROUND_NUMBERS,
+}
 const RATES: Scale = { format: rate, formatTick: shortCount, steps: [0.5, ...ROUND_NUMBERS] }
 const AGES: Scale = {
   format: duration,

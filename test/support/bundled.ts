@@ -15,6 +15,15 @@ const embeddedScripts: Plugin = {
     id.endsWith('/redis/source.ts') ? `export const SOURCE = ${JSON.stringify((await import(id)).SOURCE)}` : undefined,
 }
 
+/** Puts the page into the program, as a build does. */
+const embeddedPage: Plugin = {
+  name: 'embedded-page',
+  load: async (id) =>
+    id.endsWith('/dashboard/page-files.ts')
+      ? `export const pageFiles = async () => (${JSON.stringify(await (await import(id)).pageFiles())})`
+      : undefined,
+}
+
 /**
  * Bundles each program into one JavaScript file, which is deleted when this test file ends. A bundle starts five times
  * as fast as the sources, which each process would compile again.
@@ -27,7 +36,7 @@ export async function allBundled(programs: readonly URL[]): Promise<string[]> {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    plugins: [embeddedScripts],
+    plugins: [embeddedScripts, embeddedPage],
     // RxJS has two hundred files, which take as long to load as everything else. Its ES modules shed what is not used.
     ssr: { noExternal: ['rxjs', 'tslib', 'abort-controller-x'], resolve: { conditions: ['es2015', 'module'] } },
     resolve: { tsconfigPaths: true },

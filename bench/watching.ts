@@ -5,7 +5,7 @@ import { BatchSpanProcessor, NodeTracerProvider } from '@opentelemetry/sdk-trace
 import { openTelemetry } from 'millrace/otel'
 import { installPeers, installServers } from './peers.js'
 import { bullmq } from './redis/bullmq.js'
-import { millrace, millraceWith } from './redis/millrace.js'
+import { millraceWith } from './redis/millrace.js'
 import { Server } from './redis/server.js'
 import { consumeFilled, enqueueAtOnce, scenario } from './redis/throughput.js'
 import { besideCommit, enqueueing } from './release/beside.js'
@@ -43,12 +43,19 @@ function withOwnContext(contender: Contender): Contender {
 }
 
 const peer = await bullmq()
-const products = [millraceWith(TRACED, [openTelemetry()]), millrace, ...(peer ? [peer] : [])]
+const products = [millraceWith(TRACED, [openTelemetry()]), ...(peer ? [peer] : [])]
 
 function traced(title: string, run: typeof enqueueAtOnce, ratio?: number): Scenario {
   const { contenders, ...rest } = scenario(server, `OpenTelemetry: Redis, ${title}`, products, 5_000, run, 1)
   const goal = rest.goal && ratio ? { contender: TRACED, ratio } : undefined
-  return { ...rest, goal, contenders: contenders.map(withOwnContext), isCold: true, rounds: Math.min(ROUNDS, 3) }
+  return {
+    ...rest,
+    goal,
+    baseline: peer?.name ?? TRACED,
+    contenders: contenders.map(withOwnContext),
+    isCold: true,
+    rounds: Math.min(ROUNDS, 3),
+  }
 }
 
 await runBench({

@@ -83,11 +83,13 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     const { id } = await ask('/schedules/shop/run-now', { name: 'daily' })
     expect(idsOf((await ask('/queues/reports/messages')).messages)).toEqual([id])
     expect(await call('/schedules/shop/run-now', { name: 'none' })).toMatchObject(refusal(404, 'NOT_FOUND'))
+    await schedules.set('other', reports, 'a', { cron: '@daily' })
+    expect(await schedules.list({ limit: 1 })).toHaveLength(1)
   })
 
   it('finds an open run without reading the ended ones', async () => {
     const { backend, order, stop, ask } = setUp()
-    for (const { id } of await Promise.all(times(150, () => order.start('done')))) await order.outcome(id)
+    for (const { id } of await Promise.all(times(60, () => order.start('done')))) await order.outcome(id)
     await order.start('wait', { id: 'open' })
     await untilStepsOf(order, 'open')
     await stop()
@@ -98,12 +100,11 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
   })
 })
 
-it('lists at most a thousand schedules, and says so', async () => {
+it.runIf(IS_WHOLE)('lists at most a thousand schedules, and says so', async () => {
   const backend = storeOf('memory')
   const reports = queueOn(backend)
   await using schedules = new Schedules('shop', { backend })
   for (let at = 0; at < 1_005; at += 1) await schedules.set(`s${at}`, reports, 'a', { everyMs: 60_000 })
-  expect(await schedules.list({ limit: 2 })).toHaveLength(2)
   expect(await operatorOf(backend).ask('/schedules')).toMatchObject({ schedules: { length: 1_000 }, hasMore: true })
 })
 

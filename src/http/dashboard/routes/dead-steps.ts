@@ -17,7 +17,7 @@ import { decodeCursor, encodeCursor } from './cursor.js'
 import { filledText, fitsError } from './matching.js'
 import { Scan } from './scan.js'
 
-export const MAX_STEP_LETTERS = 1_000
+const MAX_STEP_LETTERS = 1_000
 
 const ids: Rule = (value, field) => {
   if (!Array.isArray(value) || value.length === 0 || value.length > MAX_STEP_LETTERS)

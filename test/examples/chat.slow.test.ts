@@ -1,25 +1,20 @@
 /** The chat room in Chromium. Ada and Bob use two server processes, and Bob's network is a proxy that can fail. */
-import { execSync, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { copyFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { chromium, type Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
+import { launchChromium } from '../support/chromium.js'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { startTcpProxy } from '../support/servers/tcp-proxy.js'
 
-const browser = await chromium.launch({ executablePath: findChromium(), args: ['--disable-gpu', '--disable-quic'] })
+const browser = await launchChromium()
 afterAll(() => browser.close())
 const program = await bundled(new URL('../../examples/chat/server.ts', import.meta.url))
 copyFileSync(new URL('../../examples/chat/index.html', import.meta.url), join(dirname(program), 'index.html'))
-
-function findChromium(): string {
-  const path = execSync('command -v "$MILLRACE_CHROMIUM" || command -v chromium || true', { encoding: 'utf8' }).trim()
-  if (!path) throw new Error('chromium is not on the PATH: run `npm run setup`, or name it in MILLRACE_CHROMIUM')
-  return path
-}
 
 async function startServer(redisUrl: string, port = 0) {
   const env = { ...process.env, REDIS_URL: redisUrl, PORT: String(port) }

@@ -1,0 +1,356 @@
+/** Each view in Chromium: what it shows, and what its buttons do to the store. */
+import { Queue, Topic } from 'millrace'
+import { Schedules } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { expectStats } from '../support/queues.js'
+import { IS_WHOLE, sampleOf } from '../support/whole.js'
+import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
+import { serve, useBrowser } from './tab.js'
+
+const { open, newTab } = useBrowser()
+const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)
+
+describe('all queues', () => {
+  it('puts troubled queues first, with their sentence and their step, and groups under their topic', async () => {
+    const { backend, watched } = onSqlite()
+    const { queue } = await fillQueue(backend, 'zebra')
+    await queue.pause()
+    await new Queue('archive', { backend }).enqueue(1, { delayMs: 3_600_000 })
+    const news = new Topic('news', { backend })
+    await Promise.all([news.group('mail'), news.group('push')])
+    const tab = await open(await serve(watched))
+
+    await tab.lists(tab.get('main').getByRole('rowheader'), [
+      expect.stringMatching(/^zebra/),
+      expect.stringMatching(/^archive/),
+      expect.stringMatching(/^news\s+Topic/i),
+      expect.stringMatching(/^mail/),
+      expect.stringMatching(/^push/),
+    ])
+    const row = tab.row('zebra')
+    const [age, any] = [expect.stringMatching(/\d s$/), expect.any(String)]
+    await tab.lists(row.getByRole('cell'), ['1', age, '1', '1', '2', any, expect.stringMatching(/queue is paused/)])
+
+    await queue.enqueueAll(numbered(50, 'new-').map((id) => ({ id, payload: 0 })))
+    await tab.get('img', /^Arriving [1-9].*, finishing 0/, row).waitFor()
+    await tab.press('Resume queue', row)
+    await tab.sees('“zebra” is resumed')
+    await expectStats(queue, { paused: false })
+
+    await tab.page.getByLabel('Filter by name').fill('ARCH')
+    await tab.lists(tab.get('main').getByRole('rowheader').getByRole('link'), ['archive'])
+    await tab.page.reload()
+    await tab.lists(tab.get('main').getByRole('rowheader').getByRole('link'), ['archive'])
+    await tab.follow('archive')
+    await tab.get('heading', 'archive').waitFor()
+    await tab.page.goBack()
+    expect(await tab.page.getByLabel('Filter by name').inputValue()).toBe('ARCH')
+  })
+
+  it('stops asking while updates are paused, and catches up when they resume', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('orders', { backend })
+    await queue.enqueue(1)
+    const tab = await newTab(await serve(watched))
+    await tab.page.clock.install()
+    await tab.load()
+    const ready = tab.row('orders').getByRole('cell').first()
+    await tab.lists(ready, ['1'])
+
+    await tab.press(/Pause live updates/)
+    await tab.waitForAnswers()
+    const before = tab.requests.length
+    await queue.enqueue(2)
+    await tab.page.clock.runFor(10_000)
+    await tab.lists(ready, ['1'])
+    expect(tab.requests.slice(before)).toEqual([])
+
+    await tab.press(/Resume live updates/)
+    await tab.lists(ready, ['2'])
+  })
+})
+
+describe('one queue', () => {
+  it('shows charts, claims and settings, and pauses and resumes', async () => {
+    const { backend, watched } = onSqlite()
+    const { queue } = await fillQueue(backend)
+    await queue.configure({ maxDeliveries: 7, limits: { maxLength: 500 } })
+    const tab = await open(await serve(watched), 'queues/orders')
+
+    await tab.sees(/Ready 1 Delayed 1 Dead 2/, tab.get('region', 'Depth'))
+    await tab.sees(/Oldest ready message (< )?\d+ s/, tab.get('region', 'Age'))
+    await tab.sees(/Finishes 0.* Arrivals 0/, tab.get('region', 'Rates'))
+    expect(await tab.get('img', /^Chart/).count()).toBe(3)
+    await tab.sees(/held-1 packer-1 {"step":"secret-progress"} 1 (.* ago|.*now)/, tab.get('table', 'Claims'))
+    await tab.sees(/Max attempts 7 Max backlog 500 messages/, tab.get('region', 'Settings'))
+
+    await tab.press('Pause')
+    await tab.sees('queue is paused', tab.get('list', 'Findings'))
+    await expectStats(queue, { paused: true })
+    await tab.press('Resume')
+    await tab.get('button', 'Pause').waitFor()
+    await expectStats(queue, { paused: false })
+  })
+
+  it('lists messages by state and by page, searches them, and keeps all that in the address', async () => {
+    const { backend, watched } = onSqlite()
+    const { queue } = await fillQueue(backend)
+    const more = numbered(25, 'more-')
+    await queue.enqueueAll(more.map((id) => ({ id, payload: 0 })))
+    const tab = await open(await serve(watched), 'queues/orders')
+    const [ids, states] = [tab.namesIn('Messages'), tab.get('navigation', 'States')]
+
+    await tab.lists(ids, ['ready-1', ...more.slice(0, 19)])
+    await tab.follow('Next page')
+    await tab.lists(ids, more.slice(19))
+    await tab.page.reload()
+    await tab.lists(ids, more.slice(19))
+    for (const [state, expected] of Object.entries({ 'At work 1': ['held-1'], 'Delayed 1': ['later-1'] })) {
+      await tab.follow(state, states)
+      await tab.lists(ids, expected)
+    }
+
+    await tab.enter('Search payloads and errors', 'SECRET-LATER')
+    await tab.sees('Searched all 30 messages, and found 1.')
+    await tab.lists(ids, ['later-1'])
+    await tab.enter('Search payloads and errors', 'item 8')
+    await tab.lists(ids, ['dead-1'])
+    await tab.page.goBack()
+    await tab.lists(ids, ['later-1'])
+
+    await tab.enter('Find by id', 'more-3')
+    await tab.sees('This message is number 5 in line.')
+    await tab.page.goBack()
+    await tab.enter('Find by id', 'no-such-id')
+    await tab.sees('This message is unknown')
+  })
+
+  it.runIf(IS_WHOLE)('says how far a search of a deep queue has read', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('orders', { backend })
+    for (const prefix of ['a', 'b']) await queue.enqueueAll(numbered(6_000, prefix).map((payload) => ({ payload })))
+    const tab = await open(await serve(watched), 'queues/orders?search=b5999')
+    await tab.sees(/Searched [\d,]+ of 12,000 messages, and found none/)
+  })
+
+  it.runIf(IS_WHOLE)('names a handler that hangs, and frees its message with one press', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('invoices', { backend, consumer: 'billing-1' })
+    await queue.enqueue(1, { id: 'hung' })
+    await claim(queue)
+    const tab = await open(await serve(watched))
+    await expect
+      .poll(
+        async () => {
+          await queue.enqueue(2)
+          await (await claim(queue)).ack()
+          return await tab.text()
+        },
+        { interval: 200, timeout: 60_000 },
+      )
+      .toMatch('Message "hung" has been with "billing-1"')
+    await tab.press('Retry message')
+    await tab.sees('was taken from its handler')
+    expect(await claim(queue)).toMatchObject({ id: 'hung', attempt: 1 })
+  })
+})
+
+describe('one message', () => {
+  it('says why it is where it is, and cancels, runs, frees or requeues it', async () => {
+    const { backend, watched } = onSqlite()
+    const { queue, held } = await fillQueue(backend)
+    const tab = await open(await serve(watched), 'queues/orders/messages/ready-1')
+    const stateOf = async (id: string) => (await queue.explain(id)).state
+
+    await tab.sees(/is the next one to be delivered. Its key is ada/)
+    await tab.sees('"card": "secret-ready"', tab.get('region', 'Payload'))
+    await tab.sees(/token secret-header/, tab.get('region', 'Headers'))
+    await tab.press('Cancel')
+    await tab.confirm('Keep it')
+    expect(await stateOf('ready-1')).toBe('ready')
+    await tab.press('Cancel')
+    await tab.confirm('Cancel message')
+    await tab.sees('This message was cancelled')
+    expect(await stateOf('ready-1')).toBe('cancelled')
+
+    await tab.go('queues/orders/messages/later-1')
+    await tab.sees('is delayed and due in')
+    await tab.press('Run now')
+    await tab.sees('is the next one to be delivered')
+    expect(await stateOf('later-1')).toBe('ready')
+
+    await tab.go('queues/orders/messages/held-1')
+    await tab.sees('has been with packer-1')
+    await tab.press('Retry')
+    await tab.sees('was taken from its handler')
+    expect(await stateOf('held-1')).toBe('ready')
+    expect(await held.ack()).toBe('stale')
+
+    await tab.go('queues/orders/messages/dead-0')
+    await tab.sees(/no stock for item 7 at /, tab.get('region', 'Errors'))
+    await tab.press('Requeue')
+    await tab.sees('is requeued')
+    expect(await stateOf('dead-0')).toBe('ready')
+    await expectStats(queue, { ready: 3, dead: 1, cancelledTotal: 1 })
+  })
+})
+
+describe('dead letters', () => {
+  it('groups them by error, and counts before it requeues or purges those that match', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('payouts', { backend })
+    await addDeadLetters(queue, [...numbered(3, 'no rate for payout '), ...numbered(2, 'timeout after '), 'closed'])
+    const tab = await open(await serve(watched))
+    await tab.follow('Dead letters')
+    await tab.follow('payouts', tab.get('table', 'Queues with dead letters'))
+    const groups = tab.get('main').getByRole('listitem')
+    await tab.lists(groups, [
+      expect.stringMatching(/^3\s+letters\s+Error: no rate for payout #\s+First died .*(ago|now)/),
+      expect.stringMatching(/^2\s+letters\s+Error: timeout after #/),
+      expect.stringMatching(/^1\s+letter\s+Error: closed/),
+    ])
+
+    await tab.press('Requeue', groups.first())
+    await tab.get('dialog', 'Requeue 3 dead letters?').waitFor()
+    await expectStats(queue, { dead: 6 })
+    await tab.confirm('Requeue 3 dead letters')
+    await tab.sees('Requeued 3 dead letters.')
+    expect((await idsOf(queue.peek())).sort()).toEqual(numbered(3, 'dead-'))
+    await queue.purge()
+
+    await tab.enter('Filter by error', 'TIMEOUT')
+    await tab.press('Purge all that match')
+    await tab.get('dialog', 'Purge 2 dead letters?').waitFor()
+    // The user has not agreed to lose a letter that dies after the count.
+    await addDeadLetters(queue, ['timeout after 9'], { id: 'late' })
+    await tab.confirm('Purge 2 dead letters')
+    await tab.sees('Purged 2 dead letters.')
+    expect((await idsOf(queue.deadLetters)).sort()).toEqual(['dead-5', 'late'])
+  })
+
+  it('requeues at a rate, shows its progress, stops when the user says so, and loses none', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('payouts', { backend })
+    await addDeadLetters(queue, numbered(250, 'no rate for payout '))
+    const tab = await newTab(await serve(watched))
+    await tab.page.clock.install()
+    await tab.load('queues/payouts/dead')
+    await tab.press('Requeue all')
+    await tab.page.getByLabel('Rate, in messages a second').fill('0.01')
+    await tab.confirm('Requeue 250 dead letters')
+
+    for (const moved of [1, 2, 3]) {
+      if (moved > 1) await tab.page.clock.fastForward(100_000)
+      await tab.sees(`${moved} of 250.`, tab.get('dialog'))
+      await expectStats(queue, { ready: moved, dead: 250 - moved })
+    }
+    expect(await tab.get('progressbar').getAttribute('value')).toBe('3')
+    await tab.confirm('Stop')
+    await tab.sees('Stopped. Requeued 3 of 250 dead letters.')
+    await tab.page.clock.fastForward(100_000)
+
+    await tab.press('Requeue all')
+    await tab.confirm('Requeue 247 dead letters')
+    await tab.sees('No dead letters')
+    expect((await idsOf(queue.peek())).sort()).toEqual(numbered(250, 'dead-').sort())
+    await expectStats(queue, { ready: 250, dead: 0 })
+  })
+})
+
+describe('schedules and workflows', () => {
+  it('shows the next and the last run of a schedule, and runs it now', async () => {
+    const { backend, watched } = onSqlite()
+    const [reports, schedules] = [new Queue('reports', { backend }), new Schedules('shop', { backend })]
+    await schedules.set('sales', reports, 'all sales', { cron: '0 0 29 2 *' })
+    const [beats, stop] = [new Queue('beats', { backend }), new AbortController()]
+    await schedules.set('tick', beats, 1, { everyMs: 1_000 })
+    const working = schedules.work({ signal: stop.signal })
+    await beats.take()
+    stop.abort()
+    await working
+    const listed = await schedules.list()
+    const [sales, tick] = ['sales', 'tick'].map((name) => listed.find((each) => each.name === name))
+    const tab = await open(await serve(watched), 'schedules')
+    const row = tab.row('reports')
+
+    await tab.sees(/^sales shop 0 0 29 2 \* UTC reports Queue Never in \d/, row)
+    const times = await tab.row('beats').locator('time').all()
+    const instants = await Promise.all(times.map(async (time) => Date.parse(`${await time.getAttribute('datetime')}`)))
+    expect(instants).toEqual([tick?.lastAt, tick?.nextAt])
+    await tab.press('Run now', row)
+    await tab.sees('has sent its message')
+    expect(await reports.tryTake()).toBe('all sales')
+    expect(await schedules.list()).toContainEqual(sales)
+  })
+
+  it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {
+    const { backend, watched } = onSqlite()
+    const { orders, payments } = workOnOrders(backend)
+    await orders.start(100, { id: 'order-1' })
+    const hung = await claim(payments)
+    const tab = await open(await serve(watched), 'workflows')
+    const steps = tab.get('region', 'Steps')
+    await tab.follow('order')
+    await tab.follow('order-1', tab.get('table', 'Runs'))
+    await tab.sees(/Started.*charge Open/, steps)
+
+    await tab.press('Retry step')
+    const again = await claim(payments)
+    expect([again.id, await hung.ack()]).toEqual([hung.id, 'stale'])
+    await again.ack()
+    await tab.sees(/charge Ended.*approval Waiting/, steps)
+    await tab.press('Send value')
+    await tab.page.getByLabel('Value, as JSON').fill('{"by": "Ada"}')
+    await tab.confirm('Send value')
+    expect(await orders.outcome('order-1')).toMatchObject({ state: 'done', result: { by: 'Ada' } })
+    await tab.sees('"by": "Ada"', tab.get('region', 'Result'))
+
+    await orders.start(200, { id: 'order-2' })
+    await tab.go('workflows/order/runs/order-2')
+    await tab.press('Cancel run')
+    await tab.confirm('Cancel run')
+    expect(await orders.outcome('order-2')).toMatchObject({ state: 'cancelled' })
+    await tab.sees('Cancelled', steps)
+  })
+})
+
+describe.each(sampleOf(['Redis', 'etcd'] as const, 2))('on %s', (store) => {
+  it('finds a queue, mends it, and never shows an outage as an empty store', async () => {
+    const { backend, watched, network } = await onServer(store)
+    const { queue } = await fillQueue(backend)
+    await queue.pause()
+    const tab = await open(await serve(watched))
+    await tab.press('Resume queue')
+    await tab.follow('2', tab.row('orders'))
+    await tab.press('Requeue all')
+    await tab.confirm('Requeue 2 dead letters')
+    await tab.sees('Requeued 2 dead letters.')
+    await tab.go('queues/orders/messages/held-1')
+    await tab.press('Retry')
+    await tab.sees('was taken from its handler')
+    await expectStats(queue, { paused: false, ready: 4, claimed: 0, dead: 0 })
+
+    await tab.go('')
+    const ready = tab.row('orders').getByRole('cell').first()
+    await tab.lists(ready, ['4'])
+    tab.expectFaults(/status of 503/)
+    await network.refuse()
+    network.resetAll()
+    await tab.sees(/The store cannot be reached. The numbers below are old/, tab.get('alert'))
+    await tab.lists(ready, ['4'])
+    const others = ['dead', 'workflows', 'schedules', 'queues/orders', 'queues/orders/dead', 'queues/orders/messages/x']
+    for (const view of [...(IS_WHOLE ? others : []), '']) {
+      await tab.go(view)
+      await tab.page.reload()
+      await tab.sees('The store cannot be reached', tab.get('alert'))
+      expect(await tab.text()).not.toMatch(
+        /empty|No (queues|dead letters|workflows|schedules)|nothing is wrong|\b0 0\b/,
+      )
+    }
+
+    await queue.enqueue(5)
+    await network.accept()
+    await tab.lists(ready, ['5'])
+    expect(await tab.get('alert').count()).toBe(0)
+  })
+})

@@ -140,6 +140,11 @@ export class PipelineError extends MillraceError {
   readonly code = 'ERR_MILLRACE_PIPELINE'
 }
 
+/** A middleware has used `next` in a wrong way. The message names its place in the list, and the mistake. */
+export class MiddlewareError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_MIDDLEWARE'
+}
+
 /** You used a queue, a source or a backend that was closed. */
 export class ClosedError extends MillraceError {
   readonly code = 'ERR_MILLRACE_CLOSED'
@@ -348,6 +353,7 @@ const CODES = new Map<object, MillraceError['code']>([
   [QueueFullError, 'ERR_MILLRACE_QUEUE_FULL'],
   [SettingsConflictError, 'ERR_MILLRACE_SETTINGS_CONFLICT'],
   [PipelineError, 'ERR_MILLRACE_PIPELINE'],
+  [MiddlewareError, 'ERR_MILLRACE_MIDDLEWARE'],
   [ClosedError, 'ERR_MILLRACE_CLOSED'],
   [UnsupportedError, 'ERR_MILLRACE_UNSUPPORTED'],
   [BackendUnavailableError, 'ERR_MILLRACE_BACKEND_UNAVAILABLE'],

@@ -3,7 +3,6 @@
  */
 import type { Delivery } from './delivery.js'
 import type { Enqueued, Entry } from './entry.js'
-import { MillraceError } from './errors.js'
 
 /** A call that stores messages. */
 export interface EnqueueCall {
@@ -52,9 +51,4 @@ export interface Middleware {
    * If you return without calling `next`, or catch its error, the message is handled. A value that you return is its result.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
-}
-
-/** A middleware has used `next` in a wrong way. The message names its place in the list, and the mistake. */
-export class MiddlewareError extends MillraceError {
-  readonly code = 'ERR_MILLRACE_MIDDLEWARE'
 }

@@ -3,7 +3,7 @@
  *
  * The message of a turn is a record or a report. So middleware sees the run in its place, and cannot handle it by itself.
  */
-import { MiddlewareError } from '../../contract/middleware.js'
+import { MiddlewareError } from '../../contract/errors.js'
 import { DeliveryHandle } from '../../engine/claims/delivery.js'
 import { runHooks } from '../../engine/flow/work-hooks.js'
 import { advance } from './advance.js'

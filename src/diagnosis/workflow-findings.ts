@@ -4,7 +4,7 @@
 import type { Backend, QueueDriver, QueueStats } from '../contract/driver.js'
 import type { WorkflowFinding } from '../contract/finding.js'
 import { WORKFLOW } from '../contract/names.js'
-import { shellWord } from '../contract/safe-text.js'
+import { describeName } from '../contract/safe-text.js'
 import { CANCELS, isOver, SWEEPS, sentId } from '../workflow/runs/record.js'
 import { firstLine } from './errors.js'
 import { onDriver } from './open.js'
@@ -34,7 +34,7 @@ async function findNoWorker(driver: QueueDriver, before: QueueStats): Promise<Wo
   // A busy worker may have been between two claims.
   const after = await driver.stats()
   if (after.claimed > 0 || endsOf(after) > endsOf(before)) return undefined
-  const run = turn?.key === undefined ? '' : ` Run ${shellWord(turn.key)} waits for one.`
+  const run = turn?.key === undefined ? '' : ` Run ${describeName(turn.key)} waits for one.`
   return {
     code: 'no-consumer',
     severity: 'alarm',
@@ -55,7 +55,7 @@ function findBlocked(workflow: string, sample: RunSample): WorkflowFinding | und
   return {
     code: 'stuck',
     severity: 'alarm',
-    sentence: `${others}Run ${shellWord(id)} cannot go on: ${firstLine(record.error ?? '')}`,
+    sentence: `${others}Run ${describeName(id)} cannot go on: ${firstLine(record.error ?? '')}`,
     remedy: { text: 'Repair the cause. Look at the run.', action: { verb: 'why-run', workflow, id } },
   }
 }
@@ -71,7 +71,7 @@ function findFailed(workflow: string, sample: RunSample): WorkflowFinding | unde
   return {
     code: 'failing',
     severity: 'warning',
-    sentence: `${others}Run ${shellWord(id)} failed ${ago(endedAt)}: ${firstLine(reason)}`,
+    sentence: `${others}Run ${describeName(id)} failed ${ago(endedAt)}: ${firstLine(reason)}`,
     remedy: { text: 'Look at the run.', action: { verb: 'why-run', workflow, id } },
   }
 }
@@ -99,7 +99,7 @@ async function findWaiting(
   return {
     code: 'waiting',
     severity: 'note',
-    sentence: `${others}Run ${shellWord(id)} has waited${time} for the value ${shellWord(name)}.`,
+    sentence: `${others}Run ${describeName(id)} has waited${time} for the value ${describeName(name)}.`,
     remedy: { text: 'Send the value.', action: { verb: 'send', workflow, id, name } },
   }
 }

@@ -47,12 +47,12 @@ it('names a blocked run, the latest failure and the oldest run that waits for a 
   const run = { workflow: 'order', verb: 'why-run' }
   expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([
     { code: 'stuck', severity: 'alarm', remedy: { action: { ...run, id: 'block-0' } } },
-    { code: 'failing', sentence: expect.stringMatching(/^Run fail-0 failed .* ago: Error: no stock$/) },
+    { code: 'failing', sentence: expect.stringMatching(/^Run "fail-0" failed .* ago: Error: no stock$/) },
     {
       code: 'waiting',
       severity: 'note',
       sentence: expect.stringMatching(
-        /^2 runs wait for a value\. Run wait-0 has waited for \d+ s for the value approval/,
+        /^2 runs wait for a value\. Run "wait-0" has waited for \d+ s for the value "approval"/,
       ),
       remedy: { action: { verb: 'send', workflow: 'order', id: 'wait-0', name: 'approval' } },
     },
@@ -79,7 +79,7 @@ describe('as time passes', () => {
     vi.advanceTimersByTime(86_400_000 + 600_000)
     expect(await diagnoseWorkflow(backend, 'lonely')).toMatchObject([{ code: 'no-consumer', severity: 'alarm' }])
     expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([
-      { code: 'no-consumer', sentence: expect.stringContaining('Run sleep-0 waits') },
+      { code: 'no-consumer', sentence: expect.stringContaining('Run "sleep-0" waits') },
     ])
   })
 
@@ -105,7 +105,7 @@ it.each(sampleOf(['redis', 'sqlite'] as const, 2))('finds troubles behind many o
   const { count, counted } = counting(backend)
   expect(await diagnoseWorkflow(counted, 'order')).toMatchObject([
     { code: 'failing', sentence: expect.stringMatching(/^At least 2 runs have failed/) },
-    { code: 'waiting', sentence: expect.stringMatching(/^At least 3 runs .* Run 'wait a while-0'/) },
+    { code: 'waiting', sentence: expect.stringMatching(/^At least 3 runs .* Run "wait a while-0"/) },
   ])
   expect(count.messages).toBeLessThanOrEqual(300)
 })

@@ -175,6 +175,16 @@ export interface RunDetail {
   readonly advice: Advice
   /** Why each of the first open steps waits. */
   readonly waits: readonly { readonly step: string; readonly advice: Advice }[]
+  /** How the steps have ended. It lacks a `mapSettled`, and a step with a large result. */
+  readonly ends: readonly StepEnd[]
+  /** Absent with `hidePayloads`, and once the run has ended. */
+  readonly input?: Content
+}
+
+export interface StepEnd {
+  readonly step: string
+  readonly state: 'done' | 'failed' | 'cancelled'
+  readonly reason?: string
 }
 
 /** `GET /schedules` */

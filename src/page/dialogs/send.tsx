@@ -3,6 +3,7 @@ import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
 import { send } from '../state/actions.js'
 import { closeDialog, dialog } from '../state/overlays.js'
+import { links } from '../text/address.js'
 import { quoted } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
@@ -15,8 +16,8 @@ function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', s
   const [text, setText] = useState('')
   const [isInvalid, setInvalid] = useState(false)
   const onSubmit = () => {
-    const json = text.trim()
-    if (json && !isJson(json)) return setInvalid(true)
+    const json = text.trim() || 'null'
+    if (!isJson(json)) return setInvalid(true)
     closeDialog()
     return send(workflow, id, name, json)
   }
@@ -35,11 +36,13 @@ function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', s
   return (
     <Dialog title={`Send ${quoted(name)}`} buttons={buttons} onSubmit={onSubmit}>
       <p>
-        <Text>{`Run ${quoted(id)} of ${quoted(workflow)} goes on with this value. Only the first value counts.`}</Text>
+        <Text>{`Run ${quoted(id)} of ${quoted(workflow)} goes on with this value. Only the first value counts.`}</Text>{' '}
+        {location.hash !== links.run(workflow, id) && <a href={links.run(workflow, id)}>Show the run</a>}
       </p>
       <label class="field">
         Value, as JSON
         <textarea
+          autofocus
           rows={4}
           spellcheck={false}
           autocapitalize="off"
@@ -52,7 +55,7 @@ function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', s
       <p id="value-hint" class={isInvalid ? 'hint invalid' : 'hint'} aria-live="polite">
         {isInvalid
           ? 'This is not JSON. Text needs double quotes: "yes".'
-          : 'Such as true, "yes" or {"by": "Ada"}. An empty field sends undefined.'}
+          : 'Such as true, "yes" or {"by": "Ada"}. An empty field sends null.'}
       </p>
     </Dialog>
   )

@@ -89,7 +89,7 @@ export function Statement({ sentence, remedy, notes = [], severity, badge }: Sta
           {badge}
           <Text>{sentence}</Text>
         </p>
-        {[...notes, remedy?.text ?? ''].filter(Boolean).map((line, index) => (
+        {[...notes, textOf(remedy)].filter(Boolean).map((line, index) => (
           <p key={index} class="remedy">
             <Text>{line}</Text>
           </p>
@@ -98,6 +98,11 @@ export function Statement({ sentence, remedy, notes = [], severity, badge }: Sta
       {remedy?.action && <RemedyButton action={remedy.action} />}
     </>
   )
+}
+
+/** The text of a `send` leads to a line of the command. Here it would only repeat the button. */
+function textOf(remedy: Remedy | undefined): string {
+  return remedy?.action?.verb === 'send' ? 'The run goes on as soon as you send the value.' : (remedy?.text ?? '')
 }
 
 function RemedyButton({ action }: { action: RemedyAction }) {

@@ -46,9 +46,9 @@ export function retryStep(workflow: string, id: string, step: string): Promise<v
   return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
 }
 
-/** `json` goes into the body as the user has typed it. An empty one sends no value. */
+/** `json` goes into the body as the user has typed it.  */
 export function send(workflow: string, id: string, name: string, json: string): Promise<void> {
-  const body = `${JSON.stringify({ id, name }).slice(0, -1)}${json ? `,"value":${json}` : ''}}`
+  const body = `${JSON.stringify({ id, name }).slice(0, -1)},"value":${json}}`
   return change(['workflows', workflow, 'send'], body, byState(results.sent(`Run ${quoted(id)}`)))
 }
 

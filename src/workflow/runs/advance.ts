@@ -20,6 +20,9 @@ import { answersOf, endWait } from './results.js'
 import { sendStep } from './sending.js'
 import { sweepMessage } from './sweep.js'
 
+/** An ended run keeps so many characters of the reason of a step. */
+const MAX_KEPT_REASON = 200
+
 /** The pauses before a run that cannot go on is replayed again. */
 const FIRST_PAUSE_MS = 100
 const MAX_PAUSE_MS = 60_000
@@ -155,5 +158,12 @@ export function finish(draft: Draft, end: End): void {
   delete record.input
   delete record.headers
   record.journal.length = 0
-  for (const step of record.steps) delete step.end
+  for (const step of record.steps) {
+    if (step.end) step.endedAs = withoutDetails(step.end)
+    delete step.end
+  }
+}
+
+function withoutDetails(end: End): NonNullable<Step['endedAs']> {
+  return end.state === 'done' ? { state: 'done' } : { state: end.state, reason: end.reason.slice(0, MAX_KEPT_REASON) }
 }

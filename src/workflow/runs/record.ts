@@ -88,6 +88,8 @@ export interface Step {
   failedAt?: number
   /** The end of each input, if no stored report holds it. */
   end?: End
+  /** Takes the place of `end` when the run ends, for the dashboard. No replay reads it. */
+  endedAs?: { readonly state: 'done' } | Exclude<End, { state: 'done' }>
 }
 
 /** Stands in the journal where the cancel came. No step has this name. */

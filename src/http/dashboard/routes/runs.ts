@@ -3,17 +3,14 @@
  * the open runs, and then back in time through ever wider windows. `diagnosis/run-sample.ts` draws the order of the records.
  */
 import type { StoredMessage } from '../../../contract/driver.js'
-import { describeValue } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
 import { firstLine } from '../../../diagnosis/errors.js'
-import { adviseOnRun } from '../../../diagnosis/run-advice.js'
 import { keepMsOf } from '../../../diagnosis/run-sample.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
 import { Records } from '../../../workflow/records.js'
 import { MAX_RECORD_DELAY_MS, OPEN } from '../../../workflow/runs/record.js'
 import { runsIn, summaryOf } from '../../../workflow/runs/status.js'
-import { Refusal } from '../../errors.js'
-import type { RunDetail, RunList } from '../answers.js'
+import type { RunList } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { DEFAULT_ROWS } from './messages.js'
 import { Scan } from './scan.js'
@@ -132,16 +129,6 @@ function shortened(run: RunSummary): RunSummary {
   }
 }
 
-function withoutResult<R extends RunSummary>(run: R): R {
+export function withoutResult<R extends RunSummary>(run: R): R {
   return run.end?.state === 'done' ? { ...run, end: { state: 'done', result: undefined } } : run
-}
-
-export function describeRun(context: RouteContext, { id }: { id: string }): Promise<RunDetail> {
-  const { backend, name, hidePayloads } = context
-  return readsOf(context).share(context, ['run', id], async () => {
-    const { status, advice, waits } = await adviseOnRun(backend, name, id, { hidesPayloads: hidePayloads })
-    if (!status) throw new Refusal('NOT_FOUND', `workflow ${describeValue(name)} has no such run`)
-    const shown = hidePayloads ? withoutResult(status) : status
-    return { status: shown, advice, waits: waits.map(({ step, advice }) => ({ step, advice })) }
-  })
 }

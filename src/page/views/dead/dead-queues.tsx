@@ -1,4 +1,5 @@
 /** The queues that have dead letters. */
+import { escaped } from '../../../contract/safe-text.js'
 import type { Overview } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
@@ -44,7 +45,7 @@ function DeadQueues({ queues }: Overview) {
               title: 'Queue',
               width: 'wide',
               cell: ({ name }) => (
-                <a href={links.deadLetters(name)} title={name}>
+                <a href={links.deadLetters(name)} title={escaped(name)}>
                   <Text>{queueTitle(name)}</Text>
                 </a>
               ),

@@ -1,4 +1,5 @@
 /** One message: why it is where it is, its errors, its payload and its headers. */
+import type { Advice } from '../../../contract/finding.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
 import { confirmCancel, confirmPurge } from '../../dialogs/confirm.js'
 import { Code, describeContent, Stored } from '../../parts/code.js'
@@ -33,7 +34,7 @@ export function MessageView({ queue, id }: { queue: string; id: string }) {
           <>
             <Why
               subject="This message"
-              advice={advice}
+              advice={withoutKeyNote(advice)}
               tone={MESSAGE_STATES[explanation.state][1]}
               except={['retry', 'cancel']}
             />
@@ -43,6 +44,14 @@ export function MessageView({ queue, id }: { queue: string; id: string }) {
       </Loaded>
     </>
   )
+}
+
+/** The details show the key. The note stays if it also names the message that holds that key. */
+function withoutKeyNote(advice: Advice): Advice {
+  return {
+    ...advice,
+    notes: advice.notes.filter((note) => !note.startsWith('Its key is') || note.endsWith('that key.')),
+  }
 }
 
 function Actions({ queue, message: { id, state } }: { queue: string; message: Message }) {

@@ -1,5 +1,7 @@
 /** A list of messages. */
+
 import { useRef } from 'preact/hooks'
+import { escaped } from '../../../contract/safe-text.js'
 import type { Message, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
 import { Table } from '../../parts/table.js'
 import { Badge, None, Text, When } from '../../parts/text.js'
@@ -59,7 +61,7 @@ function useEver(isTrue: boolean): boolean {
 
 export function MessageLink({ queue, id }: { queue: string; id: string }) {
   return (
-    <a class="mono" href={links.message(queue, id)} title={id}>
+    <a class="mono" href={links.message(queue, id)} title={escaped(id)}>
       <Text>{id}</Text>
     </a>
   )
@@ -69,7 +71,7 @@ export function MessageLink({ queue, id }: { queue: string; id: string }) {
 export function Snippet({ text }: { text: string | undefined }) {
   if (text === undefined) return <None />
   return (
-    <span class="mono soft" title={text}>
+    <span class="mono soft" title={escaped(text)}>
       <Text>{text}</Text>
     </span>
   )

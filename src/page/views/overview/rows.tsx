@@ -1,5 +1,7 @@
 /** The rows of the overview. Each has its numbers on the first line, and its findings below. */
+
 import { Fragment } from 'preact'
+import { escaped } from '../../../contract/safe-text.js'
 import type { QueueSummary } from '../../../http/dashboard/answers.js'
 import { labelOf, Statement, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
@@ -71,7 +73,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
     <tr class={`${tone} ${topic === undefined ? '' : 'group'} ${isTroubled(entry) ? 'troubled' : ''}`}>
       <th scope="row" class="name">
         <Icon name={tone} />
-        <a href={kind === 'queue' ? links.queue(name) : links.workflow(name)} title={title}>
+        <a href={kind === 'queue' ? links.queue(name) : links.workflow(name)} title={escaped(title)}>
           <Text>{title}</Text>
         </a>
         <span class={isWordShown ? 'badge' : 'unseen'}>{word}</span>

@@ -20,6 +20,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
   const fresh = answer.error ? undefined : answer.steady
   const [gravest] = fresh?.findings ?? []
   const isPaused = fresh?.stats.paused
+  const isResumeOffered = isPaused && fresh?.findings.some(({ remedy }) => remedy.action?.verb === 'resume')
   return (
     <>
       <Heading
@@ -30,9 +31,9 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
         {answer.data && (
           <SearchField label="Find by id" button="Find" onSearch={(id) => id && goTo(links.message(queue, id))} />
         )}
-        {fresh && (
+        {fresh && !isResumeOffered && (
           <Action icon={isPaused ? 'play' : 'pause'} onClick={() => (isPaused ? resume(queue) : pause(queue))}>
-            {isPaused ? 'Resume' : 'Pause'}
+            {isPaused ? 'Resume queue' : 'Pause queue'}
           </Action>
         )}
       </Heading>

@@ -2,7 +2,7 @@
 import type { RunDetail } from '../../../http/dashboard/answers.js'
 import type { RunStatus } from '../../../workflow/index.js'
 import { confirmCancelRun } from '../../dialogs/confirm.js'
-import { Code } from '../../parts/code.js'
+import { Code, describeContent, Stored } from '../../parts/code.js'
 import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, Facts, Heading } from '../../parts/layout.js'
@@ -36,7 +36,7 @@ export function RunView({ workflow, id }: { workflow: string; id: string }) {
   )
 }
 
-function Run({ workflow, status, advice, waits }: RunDetail & { workflow: string }) {
+function Run({ workflow, status, advice, waits, ends, input }: RunDetail & { workflow: string }) {
   // The only open step says more than the run does, so its sentence comes first.
   const only = status.steps.filter(({ isOver }) => !isOver).length === 1 ? waits[0] : undefined
   // With several open steps, each has its own remedy in the picture.
@@ -53,10 +53,15 @@ function Run({ workflow, status, advice, waits }: RunDetail & { workflow: string
       />
       <div class="columns top">
         <Card title="Steps" hint="In the order in which they began">
-          <Steps workflow={workflow} status={status} waits={only ? [] : waits} hasSendButtons={!only} />
+          <Steps workflow={workflow} status={status} waits={only ? [] : waits} ends={ends} hasSendButtons={!only} />
         </Card>
         <div class="stack">
           <Details {...status} />
+          {input && (
+            <Card title="Input" hint={describeContent(input)}>
+              <Stored content={input} />
+            </Card>
+          )}
           {status.end?.state === 'done' && status.end.result !== undefined && (
             <Card title="Result">
               <Code text={JSON.stringify(status.end.result)} isJson />

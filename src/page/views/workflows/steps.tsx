@@ -1,8 +1,8 @@
 /** The steps of a run as a picture: one node for each, on a line from the start to the end. */
 import type { ComponentChildren } from 'preact'
 import type { Advice } from '../../../contract/finding.js'
-import type { RunDetail } from '../../../http/dashboard/answers.js'
-import type { RunStatus, StepStatus } from '../../../workflow/index.js'
+import type { RunDetail, StepEnd } from '../../../http/dashboard/answers.js'
+import type { StepStatus } from '../../../workflow/index.js'
 import { askForValue } from '../../dialogs/send.js'
 import { Action, LinkButton } from '../../parts/controls.js'
 import { Statement } from '../../parts/findings.js'
@@ -23,15 +23,22 @@ const OPEN: Record<StepStatus['kind'], Look> = {
   wait: ['Waiting', 'busy', 'pause'],
 }
 
-interface StepsProps extends Omit<RunDetail, 'advice'> {
+const ENDED: Record<StepEnd['state'], Look> = {
+  done: ['Done', 'good', 'check'],
+  failed: ['Failed', 'alarm', 'close'],
+  cancelled: ['Cancelled', 'idle', 'close'],
+}
+
+interface StepsProps extends Pick<RunDetail, 'status' | 'waits' | 'ends'> {
   workflow: string
   /** False if the sentence above the picture has the button. */
   hasSendButtons: boolean
 }
 
-export function Steps({ workflow, status, waits, hasSendButtons }: StepsProps) {
+export function Steps({ workflow, status, waits, ends, hasSendButtons }: StepsProps) {
   const { startedAt, endedAt, state, steps, end } = status
   const [word, tone] = RUN_STATES[state]
+  const endOf = new Map(ends.map((each) => [each.step, each]))
   return (
     <ol class="steps">
       <Node
@@ -43,6 +50,7 @@ export function Steps({ workflow, status, waits, hasSendButtons }: StepsProps) {
         <Step
           key={`${step.isUndo} ${step.name}`}
           {...{ workflow, status, step, hasSendButtons }}
+          end={step.isOver ? endOf.get(step.name) : undefined}
           advice={step.isOver ? undefined : waits.find((wait) => wait.step === step.name)?.advice}
         />
       ))}
@@ -92,19 +100,26 @@ function Node({ look: [word, tone, icon], title, aside, isOpen, isLast, children
   )
 }
 
-interface StepProps extends Omit<StepsProps, 'waits'> {
+interface StepProps extends Omit<StepsProps, 'waits' | 'ends'> {
+  end: StepEnd | undefined
   step: StepStatus
   advice: Advice | undefined
 }
 
-function Step({ workflow, status, step, advice, hasSendButtons }: StepProps) {
+function Step({ workflow, status, step, end, advice, hasSendButtons }: StepProps) {
   const { name, isUndo, isOver, ended, total } = step
   const action = advice?.remedy.action
   // The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's.
-  const remedy = advice && (action?.verb === 'resume' ? advice.remedy : { text: advice.remedy.text })
+  const remedy =
+    advice && (action?.verb === 'resume' ? advice.remedy : { text: action?.verb === 'send' ? '' : advice.remedy.text })
   const title = <Text>{isUndo ? `Undo ${name}` : name}</Text>
   return (
-    <Node look={lookOf(step, status)} title={title} aside={<Target {...step} />} isOpen={!isOver}>
+    <Node look={lookOf(step, end)} title={title} aside={<Target {...step} />} isOpen={!isOver}>
+      {end?.reason && (
+        <p class="mono soft">
+          <Text>{end.reason}</Text>
+        </p>
+      )}
       {total > 1 && (
         <div class="step-progress">
           <progress max={total} value={ended} aria-label="Inputs that have ended" />
@@ -125,16 +140,10 @@ function Step({ workflow, status, step, advice, hasSendButtons }: StepProps) {
   )
 }
 
-/**
- * The store keeps that a step has ended, but not how. So only a step of a run that went well gets a tick, and the reason of
- * a failed run names its step.
- */
-function lookOf({ name, kind, isOver, isUndo, ended, total }: StepStatus, { state, end, undoFailed }: RunStatus): Look {
+/** The server does not know the end of each step. Such a step gets no tick. */
+function lookOf({ kind, isOver }: StepStatus, end: StepEnd | undefined): Look {
   if (!isOver) return OPEN[kind]
-  const isCause = end?.state === 'failed' && end.reason.startsWith(`StepError: step ${JSON.stringify(name)}`)
-  if (isUndo ? undoFailed.includes(name) : isCause) return ['Failed', 'alarm', 'close']
-  if (ended < total) return ['Stopped', 'idle', 'close']
-  return isUndo || state === 'running' || state === 'done' ? ['Ended', 'good', 'check'] : ['Ended', 'idle', 'minus']
+  return end ? ENDED[end.state] : ['Ended', 'idle', 'minus']
 }
 
 function Target({ kind, queue = '' }: StepStatus) {

@@ -1,4 +1,5 @@
 /** One workflow: its findings, and its runs by state. */
+import { escaped } from '../../../contract/safe-text.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
 import { Refresh, SearchField, Tabs } from '../../parts/controls.js'
@@ -80,7 +81,7 @@ function Runs({ workflow, state }: { workflow: string; state: RunState | undefin
 
 function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSummary[] }) {
   const link = ({ id }: RunSummary) => (
-    <a class="mono" href={links.run(workflow, id)} title={id}>
+    <a class="mono" href={links.run(workflow, id)} title={escaped(id)}>
       <Text>{id}</Text>
     </a>
   )

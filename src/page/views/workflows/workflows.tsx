@@ -1,4 +1,5 @@
 /** All workflows, the troubled ones first. */
+import { escaped } from '../../../contract/safe-text.js'
 import type { Overview, WorkflowSummary } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { labelOf, Statements } from '../../parts/findings.js'
@@ -48,7 +49,7 @@ function Row({ name, findings }: WorkflowSummary) {
       <div class="row apart">
         <div class="name">
           <Icon name={tone} />
-          <a href={links.workflow(name)} title={name}>
+          <a href={links.workflow(name)} title={escaped(name)}>
             <Text>{name}</Text>
           </a>
           <span class={findings[0] ? 'badge' : 'kind'}>{word}</span>

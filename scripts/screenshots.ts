@@ -79,7 +79,7 @@ async function shootShop(): Promise<void> {
     // An open tab keeps the server sampling.
     const overview = await open('', { deviceScaleFactor: 1.5 })
     await sleep(WARM_UP_MS)
-    if (words.length === 0) await shootForReadme(overview)
+    if (isWanted('overview')) await shootForReadme(overview)
     for (const [name, [address, button]] of views) {
       const page = await open(address)
       if (button) await page.getByRole('button', { name: button }).click()

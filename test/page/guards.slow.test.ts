@@ -23,12 +23,12 @@ async function fillShop() {
   await new Schedules('shop', { backend }).set('sales', queue, 'secret-schedule', { cron: '0 0 29 2 *' })
   const { orders, payments } = workOnOrders(backend)
   for (const id of ['done', 'waiting']) {
-    await orders.start(1, { id })
+    await orders.start('secret-input', { id })
     await (await claim(payments)).ack('secret-step')
   }
   await orders.send('done', 'approval', 'secret-result')
   await orders.outcome('done')
-  await orders.start(1, { id: 'working' })
+  await orders.start('secret-input', { id: 'working' })
   await (await claim(payments)).progress('secret-progress')
   return { watched, queue }
 }
@@ -37,7 +37,7 @@ const VIEWS = Object.entries({
   '': 'queue is paused',
   'queues/orders': 'ready-1',
   'queues/orders?search=stock': 'dead-1',
-  'queues/orders/messages/ready-1': 'Its key is ada',
+  'queues/orders/messages/ready-1': 'its queue is paused',
   'queues/orders/messages/held-1': 'has been with packer-1',
   'queues/orders/messages/dead-0': 'no stock for item 7',
   dead: 'Show dead letters',
@@ -121,7 +121,7 @@ describe('access', () => {
     const tab = await newTab(`${site}/login`)
     await tab.load()
     await tab.follow('orders')
-    await tab.press('Pause')
+    await tab.press('Pause queue')
     await tab.sees('“orders” is paused')
     await expectStats(queue, { paused: true })
     expect(tab.requests.filter((url) => !url.startsWith(`${site}/admin/ops`))).toEqual([`${site}/login`])
@@ -226,7 +226,7 @@ describe("users' text", () => {
       await tab.sees('has sent its message')
       await tab.follow(shown)
       await tab.follow(shown, tab.get('table', /^Queues/))
-      await tab.press('Pause')
+      await tab.press('Pause queue')
       await tab.sees('queue is paused')
       await expectStats(group, { ready: 1, paused: true })
 

@@ -60,11 +60,11 @@ export async function idsOf(messages: AsyncIterable<{ id: string }>): Promise<st
 /** A workflow that charges, waits for an approval, and answers with it. The test itself handles `payments`. */
 export function workOnOrders(backend: Backend, { name = 'order', step = 'charge', value = 'approval' } = {}) {
   const payments = new Task('payments', { backend })
-  const orders = new Workflow<number, unknown>(name, { backend })
+  const orders = new Workflow<unknown, unknown>(name, { backend })
   const stop = new AbortController()
   const working = orders.work(
-    async (run, cents) => {
-      await run.step(step, payments, cents)
+    async (run, input) => {
+      await run.step(step, payments, input)
       return await run.waitFor(value)
     },
     { signal: stop.signal },

@@ -84,11 +84,11 @@ describe('one queue', () => {
     await tab.sees(/held-1 packer-1 {"step":"secret-progress"} 1 (.* ago|.*now)/, tab.get('table', 'Claims'))
     await tab.sees(/Max attempts 7 Max backlog 500 messages/, tab.get('region', 'Settings'))
 
-    await tab.press('Pause')
+    await tab.press('Pause queue')
     await tab.sees('queue is paused', tab.get('list', 'Findings'))
     await expectStats(queue, { paused: true })
-    await tab.press('Resume')
-    await tab.get('button', 'Pause').waitFor()
+    await tab.press('Resume queue')
+    await tab.get('button', 'Pause queue').waitFor()
     await expectStats(queue, { paused: false })
   })
 
@@ -162,7 +162,8 @@ describe('one message', () => {
     const tab = await open(await serve(watched), 'queues/orders/messages/ready-1')
     const stateOf = async (id: string) => (await queue.explain(id)).state
 
-    await tab.sees(/is the next one to be delivered. Its key is ada/)
+    await tab.sees('is the next one to be delivered')
+    await tab.sees('Key ada', tab.get('region', 'Details'))
     await tab.sees('"card": "secret-ready"', tab.get('region', 'Payload'))
     await tab.sees(/token secret-header/, tab.get('region', 'Headers'))
     await tab.press('Cancel')
@@ -298,7 +299,7 @@ describe('schedules and workflows', () => {
     const again = await claim(payments)
     expect([again.id, await hung.ack()]).toEqual([hung.id, 'stale'])
     await again.ack()
-    await tab.sees(/charge Ended.*approval Waiting/, steps)
+    await tab.sees(/charge Done.*approval Waiting/, steps)
     await tab.press('Send value')
     await tab.page.getByLabel('Value, as JSON').fill('{"by": "Ada"}')
     await tab.confirm('Send value')

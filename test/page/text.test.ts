@@ -76,6 +76,7 @@ describe('formats', () => {
   })
 
   it('name a group by its topic', () => {
+    expect(queueTitle('@topic/news/eu/a%2Fb')).toBe('news › eu/a%2Fb')
     expect(['@topic/eu%2Fnews/mail', 'eu%2Forders'].map(queueTitle)).toEqual(['eu/news › mail', 'eu%2Forders'])
   })
 })

@@ -1,11 +1,10 @@
 /** Names of the store, as people read them. */
-import { topicOf } from '../../contract/names.js'
+import { partsOfTopic } from '../../contract/names.js'
 
 /** `@topic/news/mail` becomes `news › mail`. */
 export function queueTitle(queue: string): string {
-  if (topicOf(queue) === undefined) return queue
-  const parts = queue.split('/').slice(1)
-  return parts.map((part) => part.replace(/%(25|2F)/g, decodeURIComponent)).join(' › ')
+  const { topic = queue, group } = partsOfTopic(queue) ?? {}
+  return group === undefined ? topic : `${topic} › ${group}`
 }
 
 /** Quotes users' text inside a sentence. It cuts a long one, which would push the sentence out of sight. */

@@ -92,8 +92,10 @@ async function findWaiting(
   const waiting = waits.filter((_, at) => !stored[2 * at] && !stored[2 * at + 1])
   if (!waiting[0]) return undefined
   const { id, name, record, turnAt = (await driver.inspect?.(id))?.enqueuedAt } = waiting[0]
-  // The record has no instant for the begin of a step. It is the last turn, unless another step has caused a later one.
-  const bound = record.steps.at(-1)?.name === name && record.steps.filter((each) => !isOver(each)).length === 1
+  // The record has no instant for the begin of a step. It is the last turn, unless another step or value has caused a later one.
+  const hasSpare = record.received?.some((value) => !record.steps.some((each) => each.name === value))
+  const bound =
+    !hasSpare && record.steps.at(-1)?.name === name && record.steps.filter((each) => !isOver(each)).length === 1
   const time = turnAt === undefined ? '' : ` for ${bound ? '' : 'at least '}${age(turnAt)}`
   const others = othersOf(waiting.length, sample, 'wait for a value')
   return {

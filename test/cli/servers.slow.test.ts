@@ -1,5 +1,6 @@
 /** The command reaches servers as production has them, by a URL in `MILLRACE_URL`. */
 import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -109,4 +110,17 @@ describe.runIf(IS_WHOLE)('Redis', () => {
     await expectNoSecret(`redis+sentinel://ada:s3cr3t@${rest}`, redisBackend)
     await expectNoSecret(`redis+sentinel://${rest}?sentinelUsername=ada&sentinelPassword=s3cr3t`, redisBackend)
   })
+})
+
+it('watches through a restart of Redis, and says that it was away', async () => {
+  const server = await started(startRedis())
+  const url = `redis://127.0.0.1:${server.port}`
+  const { child } = start(process.execPath, [program, 'status', url, '--watch'])
+  await once(child.stdout, 'data')
+  const complaint = once(child.stderr, 'data')
+  await server.kill()
+  expect(String(await complaint)).toContain('cannot be reached')
+  const table = Promise.race([once(child.stdout, 'data'), once(child, 'exit')])
+  await server.restart()
+  expect(String(await table)).toBe('The store has no queues.\n')
 })

@@ -293,3 +293,45 @@ it('rejects at once when its signal aborts, and after a close', () =>
     await queue.close()
     await expect(queue.diagnose()).rejects.toMatchObject({ code: 'ERR_MILLRACE_CLOSED' })
   }))
+
+it('sees no trouble in bursts that the workers clear in time', () =>
+  scene({}, async ({ queue, send, work }) => {
+    work(1, () => frames(160))
+    for (let burst = 0; burst < 3; burst += 1) {
+      const watching = watch(queue, 6)
+      await frames(4_500)
+      await send(30)
+      expect(await watching).toEqual([])
+      await frames(2 * SECOND)
+    }
+  }))
+
+it('advises no more workers where they cannot help', () =>
+  scene({ limits: { maxClaimed: 1, maxLength: 100 } }, async ({ queue, send, work }) => {
+    await send(80, { delayMs: 60 * MINUTE })
+    await send(20)
+    work(4, () => frames(300))
+    const findings = await queue.diagnose()
+    expect(findings.map(({ code }) => code)).toEqual(['nearly-full', 'catching-up', 'limited'])
+    for (const { remedy } of findings)
+      expect(remedy).toEqual({ text: expect.stringMatching(/^(?!.*workers).*configure/) })
+  }))
+
+it('does not tell a worker that a retried message is lost', () =>
+  scene({}, async () => {
+    const warnings: string[] = []
+    const queue = new Queue('jobs', { backend: memoryBackend(), onWarning: ({ message }) => warnings.push(message) })
+    const hang = ({ signal, deliveryCount }) =>
+      deliveryCount > 1 ||
+      new Promise((_, reject) =>
+        signal.addEventListener('abort', () => reject(new Error('aborted', { cause: signal.reason }))),
+      )
+    await queue.enqueue(0, { id: 'job-1' })
+    const working = consume(queue.source({ until: 'idle' }), hang)
+    await frames(SECOND)
+    await queue.retry('job-1')
+    expect(await working).toMatchObject({ acked: 1 })
+    expect(warnings).toEqual([
+      expect.stringContaining('This worker had lost it before, so the failure does not count.'),
+    ])
+  }))

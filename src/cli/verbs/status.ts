@@ -12,7 +12,13 @@ import { onDriver } from '../../diagnosis/open.js'
 import { diagnoseQueue } from '../../diagnosis/sampling.js'
 import { duration } from '../../diagnosis/words.js'
 import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
-import type { Backend, Finding, QueueStats, SharedSettings } from '../../index.js'
+import {
+  type Backend,
+  BackendUnavailableError,
+  type Finding,
+  type QueueStats,
+  type SharedSettings,
+} from '../../index.js'
 import { verb } from '../arguments.js'
 import { type OutputOptions, print, styled, table } from '../output.js'
 import { nextLine } from '../remedy.js'
@@ -62,10 +68,16 @@ export function addStatus(program: Command): void {
 
 async function status(backend: Backend, options: StatusOptions): Promise<void> {
   const histories = new Map<string, History>()
+  let hasAnswered = false
+  // A store that has never answered may have a mistyped address.
+  const outlast = (error: unknown) =>
+    hasAnswered && error instanceof BackendUnavailableError ? error : Promise.reject(error)
   do {
-    const report = await readStore(backend, options, histories)
+    const report = await readStore(backend, options, histories).catch(outlast)
+    hasAnswered = true
     if (options.watch && process.stdout.isTTY) process.stdout.write(CLEAR)
-    print(options.workflows ? report.workflows : report.queues, options, () => textOf(report, options))
+    if (report instanceof Error) process.stderr.write(`millrace: ${printable(report.message)}\n`)
+    else print(options.workflows ? report.workflows : report.queues, options, () => textOf(report, options))
     if (options.watch) await sleep(REFRESH_MS)
   } while (options.watch)
 }

@@ -5,7 +5,7 @@ import type { Finding } from '../../contract/finding.js'
 import type { Sample } from '../evidence.js'
 import { type Trend, trafficBetween } from '../trend.js'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
-import { type Facts, FEW, WAIT_MS, waiting } from './facts.js'
+import { type Facts, FEW, raise, WAIT_MS, waiting } from './facts.js'
 
 /** A shorter wait may be a burst, or a deploy. */
 const LONG_WAIT_MS = 10_000
@@ -16,9 +16,17 @@ export function backlog(facts: Facts): Finding | undefined {
   if (isAbandoned(facts, trend)) return noConsumer(facts)
   if (isHeldOnPurpose(facts, trend)) return undefined
   const { arrived, finished, lanes } = trend
-  const noise = stats.oldestReadyAgeMs < LONG_WAIT_MS ? Math.max(FEW, arrived / 10) : 1
-  if (arrived - finished >= noise && finished + lanes > 0) return fallingBehind(facts, trend)
-  return finished - arrived >= noise ? catchingUp(facts, trend) : undefined
+  const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
+  const noise = isLong ? 1 : Math.max(FEW, arrived / 10)
+  if (finished - arrived >= noise) return catchingUp(facts, trend)
+  const isGrowing = arrived - finished >= noise && finished + lanes > 0 && (isLong || isSteady(trend))
+  return isGrowing ? fallingBehind(facts, trend) : undefined
+}
+
+/** The backlog grows between most samples. A burst makes it grow only once. */
+function isSteady({ samples }: Trend): boolean {
+  const steps = samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
+  return 2 * steps.filter(({ arrived, finished }) => arrived > finished).length >= steps.length
 }
 
 /** No sample shows a consumer or a limit, or the last such sign is long ago. */
@@ -63,18 +71,18 @@ function fallingBehind({ stats, hold }: Facts, { arrived, finished, seconds, lan
     sentence: `The queue falls behind: each second ${amount(arrived / seconds)} messages arrive, ${outlook}.`,
     remedy: {
       text: isCapped
-        ? 'Raise limits.maxClaimed, and then add lanes.'
+        ? `First ${raise('maxClaimed')}, and then add lanes.`
         : 'Start more workers, or raise their concurrency.',
     },
   }
 }
 
-function catchingUp({ stats }: Facts, { arrived, finished, seconds }: Trend): Finding {
+function catchingUp({ stats, hold }: Facts, { arrived, finished, seconds }: Trend): Finding {
   const leftMs = 1_000 * Math.max(1, (stats.ready * seconds) / (finished - arrived))
   return {
     code: 'catching-up',
     severity: 'note',
     sentence: `The backlog of ${count(stats.ready, 'message')} shrinks, and will be gone in about ${duration(leftMs)}.`,
-    remedy: { text: 'Wait, or start more workers.' },
+    remedy: { text: `Wait, or ${hold?.limit === 'maxClaimed' ? raise('maxClaimed') : 'start more workers'}.` },
   }
 }

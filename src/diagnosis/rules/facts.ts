@@ -22,3 +22,8 @@ export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {
   const wait = duration(oldestReadyAgeMs)
   return ready === 1 ? `1 message has waited for ${wait}.` : `${amount(ready)} messages wait, the oldest for ${wait}.`
 }
+
+/** `configure` is both the method and the verb of the command. */
+export function raise(limit: 'maxClaimed' | 'maxLength' | 'maxBytes'): string {
+  return `raise limits.${limit} with configure`
+}

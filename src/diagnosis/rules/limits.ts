@@ -4,7 +4,7 @@
 import type { Finding } from '../../contract/finding.js'
 import { describeName } from '../../contract/safe-text.js'
 import { age, count, countIs } from '../words.js'
-import { type Facts, WAIT_MS, waiting } from './facts.js'
+import { type Facts, raise, WAIT_MS, waiting } from './facts.js'
 
 const NEARLY_FULL = 0.9
 
@@ -32,7 +32,10 @@ export function limited({ queue, now, stats, hold, settings }: Facts): Finding |
   const { limit, key = '', id, until } = hold
   if (until === undefined && stats.oldestReadyAgeMs < WAIT_MS) return undefined
   const { cause, text } = {
-    maxClaimed: { cause: `limits.maxClaimed is ${settings.limits.maxClaimed}`, text: 'Wait, or raise the limit.' },
+    maxClaimed: {
+      cause: `limits.maxClaimed is ${settings.limits.maxClaimed}`,
+      text: `Wait, or ${raise('maxClaimed')}.`,
+    },
     perKey: {
       cause: `perKey.concurrency is ${settings.perKey?.concurrency}, and key ${describeName(key)} is busy`,
       text: 'Wait, or see which message blocks the key.',
@@ -44,7 +47,7 @@ export function limited({ queue, now, stats, hold, settings }: Facts): Finding |
     code: 'limited',
     severity: 'note',
     sentence: `${countIs(stats.limited, 'message')} held back ${end}, because ${cause}.`,
-    remedy: { text, action: { verb: 'why', queue, id } },
+    remedy: { text, ...(limit === 'perKey' && { action: { verb: 'why', queue, id } }) },
   }
 }
 
@@ -60,6 +63,8 @@ export function nearlyFull({ stats, settings: { limits }, usedBytes = 0 }: Facts
     code: 'nearly-full',
     severity: share >= 1 ? 'alarm' : 'warning',
     sentence: `The queue uses ${use}. When it is full, it ${effect}.`,
-    remedy: { text: `Start more workers, or raise limits.${name}.` },
+    remedy: {
+      text: `${stats.ready > stats.delayed ? 'Start more workers' : 'Purge delayed messages that you do not need'}, or ${raise(name)}.`,
+    },
   }
 }

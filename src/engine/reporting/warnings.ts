@@ -1,7 +1,7 @@
 /**
  * Turns the events that show a problem into warnings: once a minute for each queue and kind.
  */
-import { describeValue } from '../../contract/errors.js'
+import { describeValue, LeaseLostError } from '../../contract/errors.js'
 import type { MillraceWarning, SourceEvent } from '../../contract/events.js'
 import { describeName, printable } from '../../contract/safe-text.js'
 import type { Clock } from '../async/clock.js'
@@ -37,10 +37,11 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
   switch (event.type) {
     case 'failed': {
       const { id, attempt, error, next, delayMs } = event
+      const wasLost = [error, (error as Error | undefined)?.cause].some((each) => each instanceof LeaseLostError)
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
-        none: 'It gets no other attempt.',
+        none: wasLost ? 'This worker had lost it before, so the failure does not count.' : 'It gets no other attempt.',
       }
       const text = `message ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.

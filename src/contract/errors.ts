@@ -51,14 +51,17 @@ export class InvalidOptionError extends MillraceError {
 /** A payload or a result cannot be stored as it is. `field` is the path to the value at fault. */
 export class PayloadError extends MillraceError {
   readonly code = 'ERR_MILLRACE_PAYLOAD'
+  readonly field: string
+  readonly value: unknown
 
-  constructor(
-    readonly field: string,
-    readonly value: unknown,
-    problem: string,
-    options?: ErrorOptions,
-  ) {
-    super(`${field} ${problem}`, options)
+  /** Refuses a payload in your own words, as a middleware may. `field` is then `'payload'`. */
+  constructor(message: string, options?: ErrorOptions)
+  constructor(field: string, value: unknown, problem: string, options?: ErrorOptions)
+  constructor(first: string, second?: unknown, problem?: string, options?: ErrorOptions) {
+    const hasField = problem !== undefined
+    super(hasField ? `${first} ${problem}` : first, hasField ? options : (second as ErrorOptions | undefined))
+    this.field = hasField ? first : 'payload'
+    this.value = hasField ? second : undefined
   }
 }
 

@@ -49,6 +49,7 @@ export interface Middleware {
    *
    * `next` settles when the handler has ended, also one that returns a stream. An error that you throw is the handler's failure.
    * If you return without calling `next`, or catch its error, the message is handled. A value that you return is its result.
+   * But a function that you return without calling `next` fails the message with a `MiddlewareError`.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
 }

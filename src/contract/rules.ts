@@ -2,7 +2,7 @@
  * The rules for the options of queues, sources, policies and sinks.
  */
 import { checkRetention } from './checks.js'
-import { InvalidOptionError } from './errors.js'
+import { describeValue, InvalidOptionError } from './errors.js'
 import type { SinkOptions } from './flow.js'
 import type { Backoff, HandlerOptions } from './handler.js'
 import { FOLLOW_UP, holdsRecords, REQUEST, SCHEDULES, STEP, WORKFLOW } from './names.js'
@@ -107,10 +107,17 @@ export const middleware: Rule = (value, field) => {
   if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
   for (const [index, item] of value.entries()) {
     const kinds = ['enqueue', 'work'].filter((kind) => item?.[kind] !== undefined)
-    if (kinds.length === 0)
-      throw new InvalidOptionError(`${field}[${index}]`, item, 'an object with the function enqueue, work, or both')
+    if (kinds.length === 0) throw noMiddleware(item, `${field}[${index}]`)
     for (const kind of kinds) callable(item[kind], `${field}[${index}].${kind}`)
   }
+}
+
+function noMiddleware(item: unknown, field: string): InvalidOptionError {
+  const expected = 'an object with the function enqueue, work, or both'
+  if (typeof item !== 'object' || item === null) return new InvalidOptionError(field, item, expected)
+  const names = Object.keys(item).map(describeValue).join(', ')
+  const found = `has neither enqueue nor work${names && `, only ${names}`}`
+  return new InvalidOptionError(field, item, expected, `${field} ${found}. It must be ${expected}`)
 }
 
 const shared = { codec, maxDeliveries: integer(1, 1_000), limits, retention }

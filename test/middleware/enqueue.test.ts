@@ -2,7 +2,17 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import { bytes, consume, type Middleware, MiddlewareError, Queue, QueueFullError, Topic, toQueue } from 'millrace'
+import {
+  bytes,
+  consume,
+  type Middleware,
+  MiddlewareError,
+  PayloadError,
+  Queue,
+  QueueFullError,
+  Topic,
+  toQueue,
+} from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -111,6 +121,16 @@ describe('every way to store passes enqueue', () => {
     expect(Buffer.from(stored?.bytes ?? []).toString()).toBe('{"n":12345678901234567890}')
   })
 
+  it('a push over HTTP, which a PayloadError refuses in its own words', async () => {
+    const error = new PayloadError('an order needs a sku', { cause: 'why' })
+    expect(error).toMatchObject({ field: 'payload', value: undefined, cause: 'why' })
+    const { call } = await served(queueWith({ enqueue: () => Promise.reject(error) }))
+    expect(await call('push', { payload: {} })).toMatchObject({
+      status: 400,
+      body: { code: 'ERR_MILLRACE_PAYLOAD', message: 'an order needs a sku' },
+    })
+  })
+
   it('a push of bytes over HTTP', async () => {
     const { middleware, payloads } = stamping()
     const { call } = await served(new Queue('files', { backend: backendOfTest(), codec: bytes(), middleware }))
@@ -175,6 +195,8 @@ describe('a mistake in enqueue', () => {
     [{}, 'an array'],
     [[stamping], 'middleware[0]'],
     [[null], 'middleware[0]'],
+    [[{ worker: 1 }], 'middleware[0] has neither enqueue nor work, only "worker"'],
+    [[{}], 'middleware[0] has neither enqueue nor work'],
     [[{ work: 1 }], 'middleware[0].work'],
   ])('the option %j is refused', (middleware, text) => {
     expect(() => new Queue('q', { backend: backendOfTest(), middleware: middleware as never })).toThrow(text)

@@ -146,6 +146,8 @@ describe('the end of work', () => {
     ['a forgotten await before a long wait', (_, next) => void next() ?? turn().then(turn), 'no'],
     ['a catch that is not awaited', async (_, next) => void next().catch(() => {}), 'no'],
     ['a second call of next', (_, next) => next().catch(next), 'middleware[0].work called next() twice'],
+    ['a return of next itself', (_, next) => next as never, 'middleware[0].work returned a function'],
+    ['a promise of a function', async (_, next) => () => next(), 'middleware[0].work returned a function'],
   ])('fails the attempt after %s', async (_, work, text) => {
     const { queue, source } = await filled(work)
     let runs = 0
@@ -153,6 +155,18 @@ describe('the end of work', () => {
     expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining(text)])
     expect(runs).toBeLessThan(2)
     await expectStats(queue, { delayed: 1 })
+  })
+
+  it('names the first error in the dead letter after a second call of next', async () => {
+    const { queue, source } = await filled((_, next) => next().catch(next))
+    await queue.configure({ maxDeliveries: 1 })
+    const error = new Error('out of stock')
+    const [failure] = await errorsOf(source, () => Promise.reject(error))
+    expect(failure?.cause).toBe(error)
+    expect(await queue.explain('a')).toMatchObject({
+      state: 'dead',
+      reason: expect.stringMatching(/twice.*retryInPlace.*out of stock/),
+    })
   })
 
   it('lets no handler begin later, and warns of the try', async () => {

@@ -18,12 +18,14 @@ const ignore = () => {}
  * Fulfils when `hook` has, and rejects with its error. The first call of `next` calls `inner`, which must not throw.
  *
  * `onLate` gets the error of a call that comes after the end of `hook`, because no caller may wait for that one.
+ * The error of a second call ends with `repeatAdvice`, and its cause is the error of the first.
  */
 export async function around<A, R>(
   name: string,
   hook: (next: (argument: A) => Promise<R>) => unknown,
   inner: (argument: A) => Promise<R>,
   onLate: (error: Error) => void,
+  repeatAdvice = '',
 ): Promise<Passage<R>> {
   let running: Promise<R> | undefined
   let given: WatchedPromise<R> | undefined
@@ -31,7 +33,8 @@ export async function around<A, R>(
   const next = (argument: A): Promise<R> => {
     const isRepeat = running !== undefined
     if (isOver || isRepeat) {
-      const error = new MiddlewareError(`${name} called next() ${isRepeat ? 'twice' : 'after it had ended'}`)
+      const how = isRepeat ? `twice${repeatAdvice}` : 'after it had ended'
+      const error = new MiddlewareError(`${name} called next() ${how}`, given?.failure)
       if (isOver) onLate(error)
       return WatchedPromise.of(Promise.reject(error))
     }
@@ -49,8 +52,8 @@ export async function around<A, R>(
 
 /** Tells an error that was caught from one that was never awaited. Otherwise a forgotten `await` would ack a failed message. */
 class WatchedPromise<R> extends Promise<R> {
+  failure: { readonly cause: unknown } | undefined
   #isAwaited = false
-  #hasFailed = false
 
   static override get [Symbol.species]() {
     return Promise
@@ -60,7 +63,7 @@ class WatchedPromise<R> extends Promise<R> {
   static of<R>(promise: Promise<R>): WatchedPromise<R> {
     const watched: WatchedPromise<R> = new WatchedPromise<R>((resolve, reject) => {
       promise.then(resolve, (error) => {
-        watched.#hasFailed = true
+        watched.failure = { cause: error }
         void Promise.prototype.then.call(watched, undefined, ignore)
         reject(error)
       })
@@ -69,7 +72,7 @@ class WatchedPromise<R> extends Promise<R> {
   }
 
   get isCaught(): boolean {
-    return this.#hasFailed && this.#isAwaited
+    return this.failure !== undefined && this.#isAwaited
   }
 
   // biome-ignore lint/suspicious/noThenProperty: this is a promise

@@ -5,12 +5,15 @@
  * own messages.
  */
 import { AsyncResource } from 'node:async_hooks'
+import { MiddlewareError } from '../../contract/errors.js'
 import type { HandlerRun } from '../../contract/middleware.js'
 import { around } from '../async/around.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import type { Hook, Hooks } from '../store/hooks.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
+
+const REPEAT_ADVICE = ' (to run a handler again, use retryInPlace)'
 
 export function hasWorkHooks(deliveries: Deliveries): boolean {
   for (const { held } of deliveries) if (held.queue.hooks.work) return true
@@ -62,7 +65,11 @@ export function runHooks(
     return new AsyncResource('millrace.work').runInAsyncScope(guard, undefined, hook, inner)
   }
   const guard = async ({ name, call }: Hook<'work'>, next: () => Promise<unknown>) => {
-    const { returned, inner, hasCaught } = await around<void, unknown>(name, (given) => call(run, given), next, warn)
+    const hook = (given: () => Promise<unknown>) => call(run, given)
+    const { returned, inner, hasCaught } = await around<void, unknown>(name, hook, next, warn, REPEAT_ADVICE)
+    // Otherwise `(_, next) => next` would ack each message, and run no handler.
+    if (!inner && typeof returned === 'function')
+      throw new MiddlewareError(`${name} returned a function, and did not call next(). Write next(), not next`)
     if (!inner || (hasCaught && mayCatch())) return returned
     const result = await inner
     return returned === undefined ? result : returned

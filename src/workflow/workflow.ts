@@ -11,6 +11,7 @@ import { callable, checkOptions, duration, has, integer, oneOf, type Rules, reco
 import type { ReceiveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
+import { reportLanes } from '../engine/store/hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
 import { consume } from '../sinks/consume.js'
 import { Records, type RecordsOptions, recipients } from './records.js'
@@ -156,11 +157,11 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     callable(work, 'work.function')
     checkOptions(options, 'work', WORK_RULES)
     const handler = (delivery: Delivery<unknown>) => takeTurn(this.#host, work, delivery)
-    return consume(this.#records.source(), handler, {
-      ...options,
-      concurrency: options?.concurrency ?? 16,
-      retry: RETRY,
-    })
+    const concurrency = options?.concurrency ?? 16
+    const working = consume(this.#records.source(), handler, { ...options, concurrency, retry: RETRY })
+    // `consume` cannot report them, because the queue of the records has no middleware.
+    reportLanes(this.#records, concurrency, working)
+    return working
   }
 
   /**

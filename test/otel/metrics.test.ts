@@ -75,6 +75,19 @@ describe('openTelemetry', () => {
     expect(await lanes()).toEqual([0, 0])
   })
 
+  it('shows the lanes of a workflow, and none after the stop', async () => {
+    const { collect } = startSdk()
+    const workflow = new Workflow('lanes', { backend: backendOfTest(), middleware: [openTelemetry()] })
+    const limit = async () =>
+      (await collect())['millrace.lanes.limit']?.find((point) => point[NAME] === '@workflow/lanes')?.value
+    const stop = new AbortController()
+    const working = workflow.work(() => {}, { concurrency: 7, signal: stop.signal })
+    expect(await limit()).toBe(7)
+    stop.abort()
+    await Promise.allSettled([working])
+    expect(await limit()).toBe(0)
+  })
+
   it('gives all ephemeral queues and all requests one series', async () => {
     const { collect, spans } = startSdk()
     const backend = backendOfTest()

@@ -9,7 +9,7 @@ import type { StopBounds } from '../../contract/source.js'
 import { consumerOptions } from '../claims/context.js'
 import type { EventSink } from '../reporting/events.js'
 import { addUp, NOTHING_DONE } from '../reporting/reporter.js'
-import type { HookedQueue } from '../store/hooks.js'
+import { reportLanes } from '../store/hooks.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { Consumer } from './consumer.js'
 import { Drain } from './drain.js'
@@ -93,7 +93,7 @@ export class Scope {
 
   /** Starts a consumer. The options of the sink take the place of those of the source. */
   start<T>(queue: OpenQueue<T>, source: SourceOptions, events: EventSink): Consumer<T> {
-    const { lanes = 1, loop } = this.route
+    const { lanes = 1, loop, concurrency } = this.route
     const throttles = loop ? [loop.throttleFor(source.credit), ...this.route.throttles] : this.route.throttles
     const { untilEmpty, drainMs, graceMs, onFailure } = this.options
     const { consumers, drain, isStopped } = this.#shared
@@ -105,7 +105,7 @@ export class Scope {
     })
     const consumer = new Consumer(queue, options, events, { throttles, lanes, onFailure, drain, isStopped })
     consumers.add(consumer)
-    this.#reportLanes(queue, consumer.closed)
+    if (concurrency !== undefined) reportLanes(queue, concurrency, consumer.closed)
     return consumer
   }
 
@@ -128,14 +128,5 @@ export class Scope {
   get summary(): Summary {
     const accounts = [...this.#shared.consumers].map(({ summary }) => summary)
     return addUp(NOTHING_DONE, accounts)
-  }
-
-  #reportLanes(queue: HookedQueue, closed: Promise<unknown>): void {
-    const { concurrency } = this.route
-    if (concurrency === undefined) return
-    for (const watcher of queue.hooks.watchers ?? []) {
-      watcher.onLanes(queue, concurrency)
-      void closed.then(() => watcher.onLanes(queue, -concurrency))
-    }
   }
 }

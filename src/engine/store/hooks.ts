@@ -59,6 +59,15 @@ export class Hooks {
   }
 }
 
+/** Counts the lanes of a queue until `ended` settles. */
+export function reportLanes(queue: HookedQueue, lanes: number, ended: Promise<unknown>): void {
+  for (const watcher of queue.hooks.watchers ?? []) {
+    const end = () => watcher.onLanes(queue, -lanes)
+    watcher.onLanes(queue, lanes)
+    void ended.then(end, end)
+  }
+}
+
 function hooksOf<K extends keyof Middleware>(middleware: readonly Middleware[], kind: K): Hook<K>[] | undefined {
   const hooks = middleware.map((each, index) => ({
     name: `middleware[${index}].${kind}`,

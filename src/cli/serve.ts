@@ -6,7 +6,7 @@ import { once } from 'node:events'
 import { shellWord } from '../contract/safe-text.js'
 import { type DashboardAccess, dashboard } from '../http/index.js'
 import { listen } from '../http/transport/listen.js'
-import type { Backend } from '../index.js'
+import { type Backend, MillraceError } from '../index.js'
 import { type OutputOptions, print } from './output.js'
 
 const MIN_KEY_LENGTH = 8
@@ -25,7 +25,7 @@ export async function serveStore(backend: Backend, options: ServeOptions, signal
   const givenKey = process.env['MILLRACE_KEY']
   const key = givenKey === undefined ? randomBytes(24).toString('base64url') : checkKey(givenKey)
   const allowHosts = /^[a-z][\w.-]*$/i.test(host) ? [host, ...allowHost] : allowHost
-  const ops = dashboard({ backend, authorize: hasKey(key), readOnly, hidePayloads, allowHosts })
+  const ops = dashboard({ backend, authorize: requireKey(key), readOnly, hidePayloads, allowHosts })
   const server = await listen(ops.listener, ops.close, { host, port }).catch((error) => {
     throw new Error(whyNotListening(error, options))
   })
@@ -51,13 +51,20 @@ function checkKey(given: string): string {
   return key
 }
 
+/** The dashboard answers this code with status 403, and shows the message. */
+class KeyError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_FORBIDDEN'
+}
+
 /** Compares digests, so that the time shows neither the length of the key nor how much of it is right. */
-function hasKey(key: string): (access: DashboardAccess) => boolean {
+function requireKey(key: string): (access: DashboardAccess) => true {
   const digestOf = (text: string) => createHash('sha256').update(text).digest()
   const expected = digestOf(key)
   return ({ action, request }) => {
     const [, given = ''] = /^Bearer +(.*)$/i.exec(request.headers.get('authorization') ?? '') ?? []
-    return action === 'page' || timingSafeEqual(digestOf(given), expected)
+    if (action === 'page' || timingSafeEqual(digestOf(given), expected)) return true
+    const cause = given === '' ? 'this server needs its key' : 'the key is wrong'
+    throw new KeyError(`${cause}. Send the header Authorization: Bearer KEY`)
   }
 }
 

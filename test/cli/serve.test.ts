@@ -40,6 +40,17 @@ it('prints its address with a new key, and shows only the page without it', asyn
   expect(errors).not.toHaveBeenCalled()
 })
 
+it.each([
+  [{}, 'this server needs its key'],
+  [{ authorization: 'Bearer open-sesame' }, 'the key is wrong'],
+])('says how to send the key to a request with the headers %j', async (headers, cause) => {
+  const response = await fetch(`${(await started()).origin}/queues`, { headers })
+  expect([response.status, await response.json()]).toEqual([
+    403,
+    { code: 'ERR_MILLRACE_FORBIDDEN', message: `${cause}. Send the header Authorization: Bearer KEY` },
+  ])
+})
+
 it('takes MILLRACE_KEY, and does not print it', async () => {
   vi.stubEnv('MILLRACE_KEY', 'open-sesame\n')
   const { line, origin, statusOf } = await started()

@@ -20,6 +20,7 @@
 import type { Observable, SchedulerLike } from 'rxjs'
 import { TokenExpiredError } from './errors.js'
 import type { DriverFeatures } from './features.js'
+import type { Hint } from './hints.js'
 import type {
   Explanation,
   InspectedMessage,
@@ -33,6 +34,7 @@ import type {
 import type { SharedSettings } from './settings.js'
 
 export * from './features.js'
+export type * from './hints.js'
 export * from './listings.js'
 export * from './settings.js'
 
@@ -268,31 +270,6 @@ export interface RenewResult {
   readonly leaseExpiresAt: number
 }
 
-/**
- * The state of the one lease that keeps all claims of a driver alive, where a store has such a lease (etcd).
- *
- * - `'expired'`: it has ended, and the claims with it.
- * - `'restored'`: the driver has a new lease for its next claims.
- * - `'failed'`: the driver cannot get a new lease now.
- */
-export type LeaseState = 'expired' | 'restored' | 'failed'
-
-/** Says that something has changed, so that the engine reads the store again. Hints may be lost, repeated or late. */
-export type Hint =
-  /** A message became ready, the queue was resumed, or a limit has room again. */
-  | { readonly kind: 'ready' }
-  /** A delay, a lease, a time to live or a rest ends in so many milliseconds. */
-  | { readonly kind: 'due'; readonly inMs: number }
-  /** A claimed message was cancelled, or a retry has ended its claim. */
-  | { readonly kind: 'cancel'; readonly id: string }
-  /** A request has ended, or a message whose outcome was read with `watch`. `result` saves the requester a read. */
-  | { readonly kind: 'outcome'; readonly id: string; readonly result?: Uint8Array }
-  | { readonly kind: 'lease'; readonly state: LeaseState }
-  /** The store cannot be reached. The stream of hints goes on. */
-  | { readonly kind: 'down'; readonly error: Error }
-  /** The driver receives hints from now on. It may have missed earlier ones. */
-  | { readonly kind: 'up' }
-
 export interface SweepReply {
   /** How many messages changed their state, and how many keys can go on. If this equals the limit, more may be due. */
   readonly moved: number
@@ -302,7 +279,7 @@ export interface SweepReply {
 export type CancelReply = 'cancelled' | 'cancelling' | 'finished' | 'unknown'
 
 /**
- * What a retry did. The message is ready after the first four answers.
+ * The effect of a retry. The message is ready after the first four answers.
  *
  * - `'ready'`: it was ready before, and nothing changed.
  * - `'promoted'`: it was delayed, and has lost its delay.

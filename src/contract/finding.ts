@@ -1,5 +1,5 @@
 /**
- * What a diagnosis says. Code, the command, the page and the alert rules share these codes.
+ * The findings of a diagnosis. Code, the command, the page and the alert rules share these codes.
  */
 
 export type FindingCode =

@@ -1,4 +1,4 @@
-/** What `queue.retry` does to the consumer that holds the message. The conformance suite has what it does in the store. */
+/** The effect of `queue.retry` on the consumer that holds the message. The conformance suite has its effect in the store. */
 import {
   batch,
   consume,

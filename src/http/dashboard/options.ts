@@ -37,7 +37,7 @@ export type OperatingAction =
 /** `'page'` stands for the page's files, which hold no data. Later releases may add actions. */
 export type DashboardAction = HttpAction | OperatingAction
 
-/** What a client wants to do. The names are decoded, and the store may not have them. */
+/** The request of a client. The names are decoded, and the store may not have them. */
 export interface DashboardAccess {
   /** The method, the URL and the headers, as in `HttpAccess`. It has no body. */
   readonly request: Request

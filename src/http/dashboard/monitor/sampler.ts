@@ -19,7 +19,7 @@ const READS_AT_ONCE = 50
 /** After this time, and after the first `READS_AT_ONCE` queues, a round begins to read no more details. */
 const DETAILS_BUDGET_MS = 250
 
-/** What an update reads besides the list. */
+/** The reads of an update, besides the list. */
 export interface Scope {
   /** The counts and the details of these names. */
   readonly changed: ReadonlySet<string>

@@ -75,7 +75,7 @@ export default defineConfig({
         test: {
           name: 'conformance',
           include: conformance,
-          exclude: slow,
+          exclude: IS_WHOLE ? slow : [...slow, 'test/sources/etcd-3.test.ts'],
           // Scenarios that wait for a lease or a delay run side by side.
           maxConcurrency: 8,
           testTimeout: 60_000,

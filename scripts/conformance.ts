@@ -34,7 +34,7 @@ const servers = (args.length > 0 ? args : KINDS.flatMap(({ variable }) => proces
 if (servers.length === 0) refuse('name the binaries of the servers: npm run conformance -- PATH...')
 
 const results = servers.map(({ binary, variable, tests, version }) => {
-  const env = { ...process.env, [variable]: binary }
+  const env = { ...process.env, MILLRACE_WHOLE: '1', [variable]: binary }
   const { status } = spawnSync('vitest', ['run', '--project=conformance', tests], { env, stdio: 'inherit' })
   if (status !== 0) process.exitCode = 1
   return `${status === 0 ? 'passed' : 'FAILED'}  ${version}  ${binary}`

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { IS_WHOLE } from '../support/whole.js'
 import { CLIENTS, Project } from './project.js'
 import { ROOT } from './run.js'
 
@@ -51,7 +52,7 @@ it('a worker that is not bundled works with the clients, and says what to instal
   expect(await bare.run('node', 'worker.mjs', ...WAYS)).toBe(WITHOUT_CLIENTS)
 })
 
-it('a file tracer finds all that the worker needs', async () => {
+it.runIf(IS_WHOLE)('a file tracer finds all that the worker needs', async () => {
   const trace = `require('@vercel/nft').nodeFileTrace(['worker.mjs']).then(({ fileList }) => console.log([...fileList].join('\\n')))`
   const files = (await full.run('node', '--eval', trace)).trim().split('\n')
   const traced = new Project({ node })

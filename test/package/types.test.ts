@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, inject, it } from 'vitest'
-import { sampleOf } from '../support/whole.js'
+import { IS_WHOLE } from '../support/whole.js'
 import { BARE_ENTRIES, CLIENTS, ENTRIES, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
@@ -22,7 +22,9 @@ const COMPILERS = { 5: 'node_modules/typescript/bin/tsc', 7: join(ROOT, 'node_mo
 
 const bare = Project.bare()
 const full = new Project()
-beforeAll(() => full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'typescript@5.9.3', '@types/node@20'))
+beforeAll(
+  async () => IS_WHOLE && full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'typescript@5.9.3', '@types/node@20'),
+)
 
 /** Compiles and runs a program that imports the entries. Returns the output of both. */
 async function compileAndRun(project: Project, tsc: string, entries: string[], file: string, settings: object) {
@@ -33,7 +35,6 @@ async function compileAndRun(project: Project, tsc: string, entries: string[], f
   return (await project.run('node', tsc)) + (await project.run('node', file.replace(/ts$/, 'js')))
 }
 
-/** The sample has each compiler and each kind of file. */
 const SETTINGS = [
   [5, 'main.cts', 'commonjs', 'node10'],
   [5, 'main.cts', 'nodenext', 'nodenext'],
@@ -42,7 +43,7 @@ const SETTINGS = [
   [7, 'main.mts', 'esnext', 'bundler'],
 ] as const
 
-it.each(sampleOf(SETTINGS, 3))(
+it.runIf(IS_WHOLE).each(SETTINGS)(
   'TypeScript %i compiles %s as %s, resolving as %s',
   async (version, file, module, moduleResolution) => {
     // TypeScript 5 takes seconds to check the libraries, so it does that once.

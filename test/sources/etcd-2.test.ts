@@ -1,3 +1,3 @@
 import { etcdConformance } from './etcd/conformance.js'
 
-await etcdConformance({ first: 1, every: 3 })
+await etcdConformance({ first: 2, every: 4 })

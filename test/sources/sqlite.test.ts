@@ -17,7 +17,7 @@ const builtIn = process.getBuiltinModule?.('node:sqlite') as { readonly Database
 // At least one of the two must run. Without `node:sqlite`, the suite fails if the package does not load.
 if (!builtIn || loads(Database)) suite('sqlite', Database, ALL)
 // Both clients run the same statements.
-if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, sampled({ first: 0, every: 5 }))
+if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, sampled({ first: 0, every: 15 }))
 
 it.skipIf(!builtIn).each([':memory:', 'options.db'])(
   'the options of a connection to %s change no answer (node:sqlite)',

@@ -24,6 +24,13 @@ const embeddedPage: Plugin = {
       : undefined,
 }
 
+/** A bundle has no package.json above it. */
+const embeddedVersion: Plugin = {
+  name: 'embedded-version',
+  load: async (id) =>
+    id.endsWith('/dashboard/version.ts') ? `export const VERSION = '${(await import(id)).VERSION}'` : undefined,
+}
+
 /**
  * Bundles each program into one JavaScript file, which is deleted when this test file ends. A bundle starts five times
  * as fast as the sources, which each process would compile again.
@@ -36,7 +43,7 @@ export async function allBundled(programs: readonly URL[]): Promise<string[]> {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    plugins: [embeddedScripts, embeddedPage],
+    plugins: [embeddedScripts, embeddedPage, embeddedVersion],
     // RxJS has two hundred files, which take as long to load as everything else. Its ES modules shed what is not used.
     ssr: { noExternal: ['rxjs', 'tslib', 'abort-controller-x'], resolve: { conditions: ['es2015', 'module'] } },
     resolve: { tsconfigPaths: true },

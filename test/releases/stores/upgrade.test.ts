@@ -46,7 +46,7 @@ describe.each(KINDS)('an upgrade on %s', (kind) => {
     expect(await upgrade(empty(kind).backend())).toBeUndefined()
   })
 
-  it('may run in several processes at once', async () => {
+  it.runIf(IS_WHOLE || kind !== 'etcd')('may run in several processes at once', async () => {
     const store = await written('6f59bc4', kind)
     await Promise.all([1, 2, 3].map(() => upgrade(store.backend())))
     await expectEveryKind(store.backend(), { keepsClaims: kind === 'sqlite' })

@@ -87,7 +87,7 @@ describe('eight consumers of one queue', () => {
     },
   )
 
-  it('that wait get each message once, and do not all try to claim it', async () => {
+  it.runIf(IS_WHOLE)('that wait get each message once, and do not all try to claim it', async () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
     const ids = idsOf(IS_WHOLE ? 300 : 200)

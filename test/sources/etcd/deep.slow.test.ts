@@ -153,19 +153,22 @@ describe('a queue of ten thousand messages', () => {
     for (const { key } of looks) expect(key >= (keys[800] as string)).toBe(true)
   })
 
-  it('is read in short ranges, because the server walks over all keys of a range whatever the limit', async () => {
-    const proxy = await rig.use(startEtcdProxy(server.port))
-    const filler = rig.queue(rig.backend(server.url))
-    await fill(filler, MANY)
-    const ready = `millrace/${filler.name}/r/`
-    const keys = await server.gateway.keys(ready)
-    const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
-    for (let left = 100; left > 0; left -= 1) expect(await queue.tryTake()).toBe('x')
-    expect(await queue.size()).toBe(MANY - 100)
-    const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
-    expect(Math.max(...walked)).toBeGreaterThan(0)
-    expect(Math.max(...walked)).toBeLessThan(MANY / 2)
-  })
+  it.runIf(IS_WHOLE)(
+    'is read in short ranges, because the server walks over all keys of a range whatever the limit',
+    async () => {
+      const proxy = await rig.use(startEtcdProxy(server.port))
+      const filler = rig.queue(rig.backend(server.url))
+      await fill(filler, MANY)
+      const ready = `millrace/${filler.name}/r/`
+      const keys = await server.gateway.keys(ready)
+      const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
+      for (let left = 100; left > 0; left -= 1) expect(await queue.tryTake()).toBe('x')
+      expect(await queue.size()).toBe(MANY - 100)
+      const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
+      expect(Math.max(...walked)).toBeGreaterThan(0)
+      expect(Math.max(...walked)).toBeLessThan(MANY / 2)
+    },
+  )
 
   it('shows its last dead letters without a walk over the others', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
@@ -193,7 +196,7 @@ describe('a queue of ten thousand messages', () => {
     for (const payload of ['urgent', 'first', 'second', 'x']) expect(await other.tryTake()).toBe(payload)
   })
 
-  it('keeps an idle consumer no busier than an empty queue if they are all delayed', async () => {
+  it.runIf(IS_WHOLE)('keeps an idle consumer no busier than an empty queue if they are all delayed', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url))
     await fill(filler, 500, { delayMs: 3_600_000 })
@@ -209,40 +212,43 @@ describe('a queue of ten thousand messages', () => {
 })
 
 describe('waiting', () => {
-  it('costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue', async () => {
-    const own = await rig.use(startEtcd())
-    const proxy = await rig.use(startEtcdProxy(own.port))
-    const backend = rig.backend(proxy.url)
-    const queues = Array.from({ length: 20 }, (_, index) => rig.queue(backend, {}, `idle-${index}`))
-    const seen: Delivery<string>[] = []
-    for (const queue of queues) {
-      for (let count = 0; count < 10; count += 1) {
-        queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
+  it.runIf(IS_WHOLE)(
+    'costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue',
+    async () => {
+      const own = await rig.use(startEtcd())
+      const proxy = await rig.use(startEtcdProxy(own.port))
+      const backend = rig.backend(proxy.url)
+      const queues = Array.from({ length: 20 }, (_, index) => rig.queue(backend, {}, `idle-${index}`))
+      const seen: Delivery<string>[] = []
+      for (const queue of queues) {
+        for (let count = 0; count < 10; count += 1) {
+          queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
+        }
       }
-    }
-    await until('all watch', async () => (await own.gateway.watchers()) >= 20, 10_000)
-    // A queue answers in order, so its first claims are over after this.
-    for (const queue of queues) await queue.stats()
-    await quiet(proxy)
-    const cost = await costOf(proxy, () => pause(6_000))
-    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
-    expect(cost.calls).toBeGreaterThan(0)
-    expect(await own.gateway.watchers()).toBeLessThanOrEqual(20)
-    expect(proxy.connections).toBeLessThanOrEqual(2)
+      await until('all watch', async () => (await own.gateway.watchers()) >= 20, 10_000)
+      // A queue answers in order, so its first claims are over after this.
+      for (const queue of queues) await queue.stats()
+      await quiet(proxy)
+      const cost = await costOf(proxy, () => pause(6_000))
+      expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
+      expect(cost.calls).toBeGreaterThan(0)
+      expect(await own.gateway.watchers()).toBeLessThanOrEqual(20)
+      expect(proxy.connections).toBeLessThanOrEqual(2)
 
-    // One message for each queue reaches one of its sources, and costs a few calls.
-    proxy.forget()
-    const producers = queues.map((_, index) => rig.queue(rig.backend(own.url), {}, `idle-${index}`))
-    await Promise.all(producers.map((queue) => queue.enqueue('a')))
-    await until('all have come', () => seen.length === 20)
-    await pause(500)
-    expect(proxy.count(isUnary)).toBeLessThanOrEqual(20 * 6)
-    await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
-    await until('no connection stays', () => proxy.connections === 0, 1_000)
-    await Promise.all(producers.map((queue) => queue.close()))
-    await until('nobody watches', async () => (await own.gateway.watchers()) === 0)
-    expect(await own.gateway.leases()).toEqual([])
-  })
+      // One message for each queue reaches one of its sources, and costs a few calls.
+      proxy.forget()
+      const producers = queues.map((_, index) => rig.queue(rig.backend(own.url), {}, `idle-${index}`))
+      await Promise.all(producers.map((queue) => queue.enqueue('a')))
+      await until('all have come', () => seen.length === 20)
+      await pause(500)
+      expect(proxy.count(isUnary)).toBeLessThanOrEqual(20 * 6)
+      await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
+      await until('no connection stays', () => proxy.connections === 0, 1_000)
+      await Promise.all(producers.map((queue) => queue.close()))
+      await until('nobody watches', async () => (await own.gateway.watchers()) === 0)
+      expect(await own.gateway.leases()).toEqual([])
+    },
+  )
 
   it('leaves no watch and no lease after a thousand waits that were given up', async () => {
     const own = await rig.use(startEtcd())
@@ -259,7 +265,7 @@ describe('waiting', () => {
     expect(await own.gateway.leases()).toEqual([])
   })
 
-  it('costs an idle consumer that has claimed once only a rare keepalive', async () => {
+  it.runIf(IS_WHOLE)('costs an idle consumer that has claimed once only a rare keepalive', async () => {
     const LEASE_MS = 3_000
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue(rig.backend(proxy.url), { leaseMs: LEASE_MS })

@@ -197,7 +197,7 @@ describe('a backend with several open queues', () => {
 })
 
 describe('a transaction', () => {
-  it('is never too large for what is stored', { timeout: 60_000 }, async () => {
+  it.runIf(IS_WHOLE)('is never too large for what is stored', { timeout: 60_000 }, async () => {
     const [queue] = rig.pair(server.url, { maxDeliveries: 6 })
     const reason = 'é'.repeat(12_000)
     // All their errors together are too large for one request.

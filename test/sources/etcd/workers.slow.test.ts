@@ -1,4 +1,5 @@
 /** Workers in separate processes, some of which die. */
+
 import type { Queue } from 'millrace'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
@@ -6,6 +7,7 @@ import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import { pause, until } from '../../support/wait.js'
+import { IS_WHOLE } from '../../support/whole.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import type { Blocked } from './children/block.js'
 import { Rig } from './rig.js'
@@ -141,28 +143,31 @@ describe('workers in separate processes', () => {
     await expectStats(queue, { ackedTotal: 1, ready: 0, claimed: 0 })
   })
 
-  it('are killed again and again under load: no message is lost, and few are handled twice', async () => {
-    // On a busy machine, the shortest lease of a worker that lives may end too.
-    const all = await Promise.all([1, 2, 3].map(() => worker('handle', 3 * LEASE_MS)))
-    const enqueuing = enqueue(600)
-    const killed = all.slice(1)
-    for (const child of killed) {
-      await child.hear(({ id }) => id !== undefined)
-      await child.kill()
-    }
-    expect((await queue.stats()).ackedTotal).toBeLessThan(600)
-    const ids = await enqueuing
-    await until(
-      'all are handled',
-      async () => {
-        const { ackedTotal, dead } = await queue.stats()
-        return ackedTotal + dead === 600
-      },
-      30_000,
-    )
-    expect(new Set(begun(all))).toEqual(new Set(ids))
-    // Each killed worker may have begun five messages, which others handled again.
-    expect(begun(all).length - 600).toBeLessThanOrEqual(5 * killed.length)
-    await expectStats(queue, { ackedTotal: 600, claimed: 0, ready: 0, dead: 0, enqueuedTotal: 600 })
-  })
+  it.runIf(IS_WHOLE)(
+    'are killed again and again under load: no message is lost, and few are handled twice',
+    async () => {
+      // On a busy machine, the shortest lease of a worker that lives may end too.
+      const all = await Promise.all([1, 2, 3].map(() => worker('handle', 3 * LEASE_MS)))
+      const enqueuing = enqueue(600)
+      const killed = all.slice(1)
+      for (const child of killed) {
+        await child.hear(({ id }) => id !== undefined)
+        await child.kill()
+      }
+      expect((await queue.stats()).ackedTotal).toBeLessThan(600)
+      const ids = await enqueuing
+      await until(
+        'all are handled',
+        async () => {
+          const { ackedTotal, dead } = await queue.stats()
+          return ackedTotal + dead === 600
+        },
+        30_000,
+      )
+      expect(new Set(begun(all))).toEqual(new Set(ids))
+      // Each killed worker may have begun five messages, which others handled again.
+      expect(begun(all).length - 600).toBeLessThanOrEqual(5 * killed.length)
+      await expectStats(queue, { ackedTotal: 600, claimed: 0, ready: 0, dead: 0, enqueuedTotal: 600 })
+    },
+  )
 })

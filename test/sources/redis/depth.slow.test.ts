@@ -207,7 +207,7 @@ describe('large numbers', () => {
     expect(many.cpuUs).toBeLessThan(5 * few.cpuUs)
   })
 
-  it('of delayed messages, one for each millisecond, cost an idle consumer few commands', async () => {
+  it.runIf(IS_WHOLE)('of delayed messages, one for each millisecond, cost an idle consumer few commands', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = new Client(backendOn(server.url), 'q')
@@ -226,7 +226,7 @@ describe('large numbers', () => {
     expect(Number(calls)).toBeLessThan(12)
   })
 
-  it('of idle sources share their traffic: two hundred cost as much as one', async () => {
+  it.runIf(IS_WHOLE)('of idle sources share their traffic: two hundred cost as much as one', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = queueOn(backendOn(server.url), {}, 'q')

@@ -37,11 +37,12 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
   switch (event.type) {
     case 'failed': {
       const { id, attempt, error, next, delayMs } = event
-      const wasLost = [error, (error as Error | undefined)?.cause].some((each) => each instanceof LeaseLostError)
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
-        none: wasLost ? 'This worker had lost it before, so the failure does not count.' : 'It gets no other attempt.',
+        none: isLostLease(error)
+          ? 'This worker had lost it before, so the failure does not count.'
+          : 'It gets no other attempt.',
       }
       const text = `message ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
@@ -113,5 +114,14 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
       return ['MILLRACE_ERROR', describeReason(event.error)]
     default:
       return undefined
+  }
+}
+
+/** A handler may throw anything, also a proxy that throws at each access. */
+function isLostLease(error: unknown): boolean {
+  try {
+    return error instanceof LeaseLostError || (error as Error).cause instanceof LeaseLostError
+  } catch {
+    return false
   }
 }

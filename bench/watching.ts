@@ -46,15 +46,13 @@ const peer = await bullmq()
 const products = [millraceWith(TRACED, [openTelemetry()]), ...(peer ? [peer] : [])]
 
 function traced(title: string, run: typeof enqueueAtOnce, ratio?: number): Scenario {
-  const { contenders, ...rest } = scenario(server, `OpenTelemetry: Redis, ${title}`, products, 5_000, run, 1)
+  const { contenders, ...rest } = scenario(server, `OpenTelemetry: Redis, ${title}`, products, 10_000, run, 1)
   const goal = rest.goal && ratio ? { contender: TRACED, ratio } : undefined
   return {
     ...rest,
     goal,
     baseline: peer?.name ?? TRACED,
     contenders: contenders.map(withOwnContext),
-    isCold: true,
-    rounds: Math.min(ROUNDS, 3),
   }
 }
 

@@ -160,6 +160,8 @@ await runBench({
 
 try {
   const isChosen = (name: string) => (process.argv.length > 2 ? process.argv.includes(name) : name !== 'etcd')
+  // First, because memory that the other parts free later would count against the baseline.
+  if (isChosen('heap')) await reportHeap()
   for (const store of STORES.filter(({ name }) => isChosen(name))) {
     const { name, url, connect, size } = store
     const backend = connect(url)
@@ -169,7 +171,6 @@ try {
     await reportTimes(store)
     await reportLoad(store)
   }
-  if (isChosen('heap')) await reportHeap()
 } finally {
   await Promise.all([redis.stop(), etcd.stop()])
   rmSync(folder, { recursive: true })

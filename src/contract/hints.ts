@@ -11,7 +11,7 @@
  */
 export type LeaseState = 'expired' | 'restored' | 'failed'
 
-/** Says that something has changed, so that the engine reads the store again. Hints may be lost, repeated or late. */
+/** Reports a change in the store, so that the engine reads it again. Hints may be lost, repeated or late. */
 export type Hint =
   /** A message became ready, the queue was resumed, or a limit has room again. */
   | { readonly kind: 'ready' }

@@ -58,7 +58,7 @@ async function list({ open, exchange }: Context, reads: readonly ReadPage[], lim
   await exchange.write(rest)
 }
 
-/** So many messages fit into a page, however large their payloads are. */
+/** The number of messages that fit into a page, even with the largest payloads. */
 export function safePageSize(open: OpenQueue<unknown>): number {
   return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
 }

@@ -104,7 +104,7 @@ function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
   labels[OUTCOME] = endedAs
   instruments().attempts.add(1, labels)
   const processing = processingOf(delivery, attempt)
-  // A handler may go on after its own ack. But one whose messages were taken away may never end.
+  // A handler may go on after its own ack. But one that has lost its messages may never end.
   if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
   if (abortReason instanceof LeaseLostError) processing.fail(abortReason)
   processing.end(endedAs)

@@ -39,7 +39,7 @@ export interface Watcher {
   /** User code gets a message: a handler, a loop, a subscriber, or the caller of `receive`. */
   onDelivered(delivery: Delivery<unknown>): void
   onFailed(delivery: Delivery<unknown>, error: unknown): void
-  /** So many lanes begin to work on a queue, or end if the number is negative. */
+  /** A consumer adds lanes to a queue. A negative number removes them. */
   onLanes(queue: HookedQueue, change: number): void
 }
 

@@ -1,6 +1,6 @@
 /**
  * Answers a `Request` with a `Response`. Its body buffers nothing, so a chunk has left when the application's server reads it.
- * That is the last sign that a `Response` gives: the server may still hold the chunk in its own buffer.
+ * A `Response` gives no later sign, although the server may still hold the chunk in its own buffer.
  */
 import type { UnderlyingSource } from 'node:stream/web'
 import { deferred } from '../../engine/async/deferred.js'

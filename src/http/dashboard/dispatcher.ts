@@ -102,8 +102,10 @@ export class Dispatcher {
   }
 
   async #dispatch({ method, headers }: Request, place: Place, exchange: Exchange): Promise<object | undefined> {
-    const { found: endpoint, name } = this.#route(place.path)
+    const { found: endpoint, name: decoded } = this.#route(place.path)
     if (!endpoint) throw unknownPath()
+    // No URL keeps the names `.` and `..`, so they stand behind a comma. The comma of any other name is `%2C`.
+    const name = /^\/\w+\/,(\.\.?)\//.exec(place.path)?.[1] ?? decoded
     const { action, changes, path } = endpoint
     checkMethod(exchange, action, endpoint)
     if (changes) checkSite(exchange.transport, exchange.shared.options.allowOrigins)

@@ -44,9 +44,16 @@ export interface QueueHistory {
   readonly findings: readonly Finding[]
   readonly isDiagnosed: boolean
   readonly settings: SharedSettings
-  /** The last hour in columns of one length, oldest first. `null` marks a time in which the server took no sample. */
+  /**
+   * The last hour in columns of one length, oldest first. `null` marks a time in which the server took no sample.
+   *
+   * A delayed message arrives when it is due. `deferrals` is the rate at which new messages add to the delayed ones.
+   */
   readonly series: { readonly at: readonly number[] } & Readonly<
-    Record<'ready' | 'delayed' | 'claimed' | 'dead' | 'oldestMs' | 'arrivals' | 'finishes', readonly (number | null)[]>
+    Record<
+      'ready' | 'delayed' | 'claimed' | 'dead' | 'oldestMs' | 'arrivals' | 'finishes' | 'deferrals',
+      readonly (number | null)[]
+    >
   >
   /** The oldest claims, oldest first. */
   readonly claims: readonly Pick<Message, 'id' | 'key' | 'attempt' | 'consumer' | 'claimedAt' | 'progress'>[]
@@ -177,6 +184,8 @@ export interface RunDetail {
   readonly waits: readonly { readonly step: string; readonly advice: Advice }[]
   /** How the steps have ended. It lacks a `mapSettled`, and a step with a large result. */
   readonly ends: readonly StepEnd[]
+  /** The names of the steps that began together with the step before them. */
+  readonly alongside: readonly string[]
   /** Absent with `hidePayloads`, and once the run has ended. */
   readonly input?: Content
 }

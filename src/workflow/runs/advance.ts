@@ -97,13 +97,19 @@ async function beginSteps(draft: Draft, { calls, begun }: Replay): Promise<void>
   for (const call of fresh) {
     // Leaves the other steps to the next turn. Otherwise many large maps could be too much for one ack.
     if (draft.bytes > MAX_MAP_BYTES) record.timers.replay = draft.timerIn(0)
-    else await begin(draft, call)
+    else await begin(draft, call, call !== fresh[0])
   }
 }
 
-async function begin(draft: Draft, { inputs, ms, ...named }: Call): Promise<void> {
+async function begin(draft: Draft, { inputs, ms, ...named }: Call, isAlongside = false): Promise<void> {
   const { record } = draft
-  const step: Step = { ...named, queue: inputs?.queue.name ?? '', sent: 0, ended: 0 }
+  const step: Step = {
+    ...named,
+    queue: inputs?.queue.name ?? '',
+    sent: 0,
+    ended: 0,
+    ...(isAlongside && { isAlongside }),
+  }
   const messages = await inputs?.messages(draft.turn.delivery, async () => {
     await draft.turn.stored
     if (step.sent === 0 && !step.feeds) throw new StepError(step.name, 0, 'failed', 'its messages could not be stored')

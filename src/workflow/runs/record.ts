@@ -69,6 +69,8 @@ export interface Step {
   readonly total: number
   readonly isUndo?: true
   readonly stopsAtFailure?: true
+  /** It began together with the step before it. Only the dashboard reads this. */
+  readonly isAlongside?: true
   /** When a sleep ends, or a wait times out. */
   until?: number
   /** `sent` counts its stored messages, and `ended` their reports. */

@@ -55,6 +55,8 @@ export interface ListedSchedule {
   readonly options: ScheduleOptions
   /** The last slot that was sent. */
   readonly lastAt: number | undefined
+  /** The last message of `runNow`. It is no slot. */
+  readonly manual: { readonly queue: string; readonly id: string; readonly at: number } | undefined
   /** The next slot. It lies in the past while it is overdue. */
   readonly nextAt: number
   /** Why a worker could not send that slot: the queue is full, say. */
@@ -156,7 +158,20 @@ export class Schedules implements AsyncDisposable {
       if (!schedule) continue
       const { queue, options } = schedule.definition
       const lastAt = schedule.cursor.sent?.slotAt
-      listed.push({ name, queue, options, lastAt, nextAt: schedule.timetable.next(), lastError: names.get(name) })
+      const manual = schedule.manual && {
+        queue: schedule.manual.queue,
+        id: schedule.manual.id,
+        at: schedule.manual.slotAt,
+      }
+      listed.push({
+        name,
+        queue,
+        options,
+        lastAt,
+        manual,
+        nextAt: schedule.timetable.next(),
+        lastError: names.get(name),
+      })
     }
     return listed
   }

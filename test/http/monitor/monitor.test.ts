@@ -342,6 +342,18 @@ describe('the history of a queue', () => {
     expect((await visitAfter(2 * HOUR_MS)).series.ready).toEqual([1])
   })
 
+  it('counts a delayed message as deferred when it is stored, and as an arrival when it is due', async () => {
+    const { monitor, make, pass } = watchMemory()
+    const worker = await make('q')
+    await monitor.history('q')
+    await worker.add(10, { delayMs: 3_000 })
+    await worker.add(2)
+    pass(2_000)
+    await monitor.history('q')
+    pass(2_000)
+    expect((await monitor.history('q')).series).toMatchObject({ arrivals: [null, 1, 5], deferrals: [null, 5, 0] })
+  })
+
   it('keeps its trend through a burst of changes', async () => {
     const { monitor, make, pass, summaryOf } = watchMemory()
     const worker = await make('q')

@@ -50,3 +50,22 @@ it.each(['small', 'large'.repeat(1_000)])(
     expect(ended).not.toHaveProperty('input')
   },
 )
+
+it('names the steps that began together with the step before them, also after the run has ended', async () => {
+  const backend = storeOf('memory')
+  const stop = new AbortController()
+  const order = new Workflow('order', { backend })
+  const working = order.work(
+    async (run) => {
+      const all = (...names: string[]) => Promise.all(names.map((name) => run.sleep(name, 0)))
+      await all('a')
+      await all('b1', 'b2', 'b3')
+      await all('c1', 'c2')
+    },
+    { signal: stop.signal },
+  )
+  onTestFinished(async () => void (await Promise.all([stop.abort(), working])))
+  await order.start(0, { id: 'r' })
+  await order.outcome('r')
+  expect((await operatorOf(backend).ask('/workflows/order/run?id=r')).alongside).toEqual(['b2', 'b3', 'c2'])
+})

@@ -82,6 +82,8 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect((await ask('/queues/reports/messages')).messages).toEqual([])
     const { id } = await ask('/schedules/shop/run-now', { name: 'daily' })
     expect(idsOf((await ask('/queues/reports/messages')).messages)).toEqual([id])
+    const manual = { queue: 'reports', id, at: expect.closeTo(Date.now(), -5) }
+    expect(await ask('/schedules')).toEqual({ schedules: [{ ...listed, manual }] })
     expect(await call('/schedules/shop/run-now', { name: 'none' })).toMatchObject(refusal(404, 'NOT_FOUND'))
     await schedules.set('other', reports, 'a', { cron: '@daily' })
     expect(await schedules.list({ limit: 1 })).toHaveLength(1)

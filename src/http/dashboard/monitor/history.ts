@@ -1,7 +1,7 @@
 /**
  * The numbers of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
  *
- * The points lie in a ring of typed arrays. So a queue takes 13 kB from its first sample on, and never more.
+ * The points lie in a ring of typed arrays. So a queue takes 15 kB from its first sample on, and never more.
  */
 import type { Sample } from '../../../diagnosis/evidence.js'
 import { trafficBetween } from '../../../diagnosis/trend.js'
@@ -16,7 +16,7 @@ const MIN_STEP_MS = 1_000
 /** A scrape each minute leaves no gap. */
 const MAX_STEP_MS = 75_000
 
-const COLUMNS = ['ready', 'delayed', 'claimed', 'dead', 'oldestMs', 'arrivals', 'finishes'] as const
+const COLUMNS = ['ready', 'delayed', 'claimed', 'dead', 'oldestMs', 'arrivals', 'finishes', 'deferrals'] as const
 const ARRIVALS = COLUMNS.indexOf('arrivals')
 
 interface Point {
@@ -106,14 +106,15 @@ export class History {
 
 function valuesOf(sample: Sample, before: Sample | undefined): number[] {
   const { ready, delayed, claimed, dead, oldestReadyAgeMs } = sample.stats
-  const rates = before ? ratesBetween(before, sample) : [NaN, NaN]
+  const rates = before ? ratesBetween(before, sample) : [NaN, NaN, NaN]
   return [ready, delayed, claimed, dead, Math.round(oldestReadyAgeMs), ...rates]
 }
 
-function ratesBetween(from: Sample, to: Sample): [arrivals: number, finishes: number] {
+function ratesBetween(from: Sample, to: Sample): [arrivals: number, finishes: number, deferrals: number] {
   const { arrived, finished } = trafficBetween(from.stats, to.stats)
   const seconds = (to.at - from.at) / 1_000
-  return [arrived / seconds, finished / seconds]
+  const deferred = Math.max(0, to.stats.enqueuedTotal - from.stats.enqueuedTotal - arrived)
+  return [arrived / seconds, finished / seconds, deferred / seconds]
 }
 
 /** Puts a point without values into each gap. */

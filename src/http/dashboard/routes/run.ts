@@ -1,5 +1,5 @@
 /**
- * Shows one run: its status and advice, and two facts that only its record has: its input, and how its steps have ended.
+ * Shows one run: its status and advice, and the facts that only its record has: its input, and how its steps began and ended.
  */
 import { describeValue } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
@@ -30,18 +30,20 @@ export function describeRun(context: RouteContext, { id }: { id: string }): Prom
   })
 }
 
-async function readRecord(context: RouteContext, id: string): Promise<Pick<RunDetail, 'ends' | 'input'>> {
+async function readRecord(context: RouteContext, id: string): Promise<Pick<RunDetail, 'ends' | 'alongside' | 'input'>> {
   const records = new Records(WORKFLOW + context.name, { backend: context.backend }, 'workflow')
   try {
     const [record] = await records.read<RunRecord>([id])
-    const ends = (record?.steps ?? []).filter(isOver).flatMap((step) => {
+    const steps = record?.steps ?? []
+    const alongside = steps.filter(({ isAlongside }) => isAlongside).map(({ name }) => name)
+    const ends = steps.filter(isOver).flatMap((step) => {
       const end = endOf(step)
       return end ? [{ step: step.name, ...end }] : []
     })
-    if (!record || record.end || context.hidePayloads) return { ends }
+    if (!record || record.end || context.hidePayloads) return { ends, alongside }
     const [input] = record.isInputApart ? await records.read([new Ids(records.name, id, record).input]) : [record.input]
-    if (input === undefined) return { ends }
-    return { ends, input: contentOf(Buffer.from(JSON.stringify(input)), true, MAX_INPUT_BYTES) }
+    if (input === undefined) return { ends, alongside }
+    return { ends, alongside, input: contentOf(Buffer.from(JSON.stringify(input)), true, MAX_INPUT_BYTES) }
   } finally {
     await records.queue.close()
   }

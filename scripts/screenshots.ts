@@ -35,6 +35,7 @@ const WARM_UP_MS = 65_000
 const SHOP: Record<string, readonly [address: string, button?: string]> = {
   overview: [''],
   queue: ['queues/thumbnails'],
+  'queue-delayed': ['queues/review-reminders?state=delayed'],
   'queue-stuck': ['queues/invoices?state=claimed'],
   'queue-search': ['queues/payouts?search=CHF'],
   'message-claimed': ['queues/invoices/messages/invoice-1003'],

@@ -48,7 +48,7 @@ const VIEWS = Object.entries({
   'workflows/order': 'working',
   'workflows/order/runs/working': 'charge',
   'workflows/order/runs/waiting': 'approval',
-  'workflows/order/runs/done': '2 of 2 have ended',
+  'workflows/order/runs/done': '3 of 3 have ended',
 })
 
 describe('access', () => {
@@ -58,16 +58,26 @@ describe('access', () => {
     const address = await serve(watched)
     const [base = '', key = ''] = address.split('#key=')
     const tab = await open(base, 'queues/orders')
-    tab.expectFaults(/status of 403/)
+    tab.expectFaults(/status of 403|ERR_INTERNET_DISCONNECTED/)
     await tab.get('heading', 'Enter the key').waitFor()
     await tab.enter('Key', 'a-wrong-key')
     await tab.sees('refused the key', tab.get('alert'))
     expect(await tab.page.content()).not.toMatch(/ready-1|secret|SQLite/)
 
     await tab.enter('Key', key)
-    await tab.sees('ready-1')
+    await tab.follow('ready-1')
+    await tab.press('Cancel')
+    await tab.confirm('Cancel message')
+    await tab.sees('“ready-1” is cancelled')
+    // The page must hide its data and its notices by itself, because the server may be out of reach.
+    await tab.page.context().setOffline(true)
+    onTestFinished(() => tab.page.context().setOffline(false))
     await tab.press('Forget the key')
     await tab.confirm('Forget the key')
+    await tab.sees('The server cannot be reached')
+    expect(await tab.page.content()).not.toMatch(/ready-1|secret|SQLite/)
+    await tab.page.context().setOffline(false)
+    await tab.press('Try again')
     await tab.get('heading', 'Enter the key').waitFor()
     expect(await tab.page.content()).not.toMatch(/ready-1|secret|SQLite/)
 
@@ -243,11 +253,12 @@ describe("users' text", () => {
     },
   )
 
-  it('keeps each digit of a 64-bit number, shows bytes as Base64, and copes with .. as an id and a name', async () => {
+  it('keeps each digit of a 64-bit number, shows bytes as Base64, and takes .. as an id and a name', async () => {
     const { backend, watched } = onSqlite()
     await new Queue('blobs', { backend, codec: bytes() }).enqueue(Uint8Array.of(0, 255, 60, 128), { id: '..' })
     await new Queue('numbers', { backend }).enqueue(0)
-    await new Queue('..', { backend }).enqueue(0)
+    const dots = new Queue('..', { backend })
+    await dots.enqueue(0)
     const address = await serve(watched)
     const [base, key] = address.split('#key=')
     const pushed = await fetch(`${base}queues/numbers/push`, {
@@ -267,7 +278,8 @@ describe("users' text", () => {
 
     await tab.go('')
     await tab.follow('..')
-    await tab.sees('use the command', tab.get('alert'))
+    await tab.press('Pause queue')
+    await expectStats(dots, { paused: true })
   })
 })
 

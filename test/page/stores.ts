@@ -57,15 +57,15 @@ export async function idsOf(messages: AsyncIterable<{ id: string }>): Promise<st
   return ids
 }
 
-/** A workflow that charges, waits for an approval, and answers with it. The test itself handles `payments`. */
+/** A workflow that charges during a short sleep, waits for three hours for an approval, and answers with it. The test itself handles `payments`. */
 export function workOnOrders(backend: Backend, { name = 'order', step = 'charge', value = 'approval' } = {}) {
   const payments = new Task('payments', { backend })
   const orders = new Workflow<unknown, unknown>(name, { backend })
   const stop = new AbortController()
   const working = orders.work(
     async (run, input) => {
-      await run.step(step, payments, input)
-      return await run.waitFor(value)
+      await Promise.all([run.step(step, payments, input), run.sleep('settle', 0)])
+      return await run.waitFor(value, { timeoutMs: 3 * 3_600_000 })
     },
     { signal: stop.signal },
   )

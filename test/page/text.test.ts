@@ -1,4 +1,4 @@
-/** The pure parts of the page: addresses, formats, the layout of JSON, and the order of the overview. */
+/** The pure parts of the page: addresses, formats, the layout of JSON, the order of the overview, and the stages of a run. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Severity } from '../../src/contract/finding.js'
@@ -8,6 +8,7 @@ import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/
 import { layOut } from '../../src/page/text/json.js'
 import { queueTitle } from '../../src/page/text/names.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
+import { stagesOf } from '../../src/page/views/workflows/stages.js'
 
 const SEEDED = { seed: 1, numRuns: 200 }
 
@@ -110,5 +111,26 @@ describe('the overview', () => {
 
   it('filters by a part of a name or of a topic, in any case', () => {
     expect(namesOf(' NEW')).toEqual(['news/sms', 'news/mail', 'news/app'])
+  })
+})
+
+describe('the stages of a run', () => {
+  /** A step whose name has a capital letter is open. */
+  const stages = (names: string, alongside = '') =>
+    stagesOf(
+      [...names].map((name) => ({ name, isOver: name === name.toLowerCase() })),
+      [...alongside],
+    ).map((stage) => stage.map(({ name }) => name).join(''))
+
+  it('hold the steps that began together', () => {
+    expect(stages('abcdeF', 'cdF')).toEqual(['a', 'bcd', 'eF'])
+  })
+
+  it('hold steps that are all open, although the record does not say how they began', () => {
+    expect(stages('aBC')).toEqual(['a', 'BC'])
+  })
+
+  it('never put a step beside one that may have ended before it began', () => {
+    expect(stages('aBC', 'B')).toEqual(['aB', 'C'])
   })
 })

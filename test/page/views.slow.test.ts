@@ -79,7 +79,7 @@ describe('one queue', () => {
 
     await tab.sees(/Ready 1 Delayed 1 Dead 2/, tab.get('region', 'Depth'))
     await tab.sees(/Oldest ready message (< )?\d+ s/, tab.get('region', 'Age'))
-    await tab.sees(/Finishes 0.* Arrivals 0/, tab.get('region', 'Rates'))
+    await tab.sees(/Finishes 0.* Arrivals 0.* For later 0/, tab.get('region', 'Rates'))
     expect(await tab.get('img', /^Chart/).count()).toBe(3)
     await tab.sees(/held-1 packer-1 {"step":"secret-progress"} 1 (.* ago|.*now)/, tab.get('table', 'Claims'))
     await tab.sees(/Max attempts 7 Max backlog 500 messages/, tab.get('region', 'Settings'))
@@ -227,6 +227,11 @@ describe('dead letters', () => {
     await tab.confirm('Purge 2 dead letters')
     await tab.sees('Purged 2 dead letters.')
     expect((await idsOf(queue.deadLetters)).sort()).toEqual(['dead-5', 'late'])
+
+    await queue.enqueue(0, { id: 'mute' })
+    await (await claim(queue)).deadLetter('')
+    await tab.go('queues/payouts/dead')
+    await tab.sees(/1 letter No error text Died/)
   })
 
   it('requeues at a rate, shows its progress, stops when the user says so, and loses none', async () => {
@@ -280,8 +285,11 @@ describe('schedules and workflows', () => {
     expect(instants).toEqual([tick?.lastAt, tick?.nextAt])
     await tab.press('Run now', row)
     await tab.sees('has sent its message')
+    await tab.sees(/Queue (just now|\d+ s ago) .* Sent by hand in \d/, row)
+    await tab.follow('Sent by hand', row)
+    await tab.sees('"all sales"', tab.get('region', 'Payload'))
     expect(await reports.tryTake()).toBe('all sales')
-    expect(await schedules.list()).toContainEqual(sales)
+    expect(await schedules.list()).toContainEqual({ ...sales, manual: expect.anything() })
   })
 
   it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {
@@ -300,7 +308,14 @@ describe('schedules and workflows', () => {
     expect([again.id, await hung.ack()]).toEqual([hung.id, 'stale'])
     await again.ack()
     await tab.sees(/charge Done.*approval Waiting/, steps)
+    const topOf = async (step: string) => (await steps.getByText(step, { exact: true }).boundingBox())?.y ?? Number.NaN
+    expect(await topOf('settle')).toBe(await topOf('charge'))
+    expect(await topOf('approval')).toBeGreaterThan(await topOf('charge'))
     await tab.press('Send value')
+    await tab.sees(
+      /Run order › order-1 Waits for approval Times out in [23] h.*empty field sends null/,
+      tab.get('dialog'),
+    )
     await tab.page.getByLabel('Value, as JSON').fill('{"by": "Ada"}')
     await tab.confirm('Send value')
     expect(await orders.outcome('order-1')).toMatchObject({ state: 'done', result: { by: 'Ada' } })

@@ -1,10 +1,12 @@
 import { useState } from 'preact/hooks'
+import type { RunDetail } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
-import { Text } from '../parts/text.js'
+import { Facts } from '../parts/layout.js'
+import { Instant, NameLink, None, Text } from '../parts/text.js'
 import { send } from '../state/actions.js'
 import { closeDialog, dialog } from '../state/overlays.js'
-import { links } from '../text/address.js'
-import { quoted } from '../text/names.js'
+import { useAnswer } from '../state/use-answer.js'
+import { links, urlOf } from '../text/address.js'
 import { Dialog } from './dialog.js'
 
 /** Asks for the value that a run waits for, and sends it. */
@@ -12,7 +14,9 @@ export function askForValue(workflow: string, id: string, name: string): void {
   dialog.value = <SendDialog workflow={workflow} id={id} name={name} />
 }
 
-function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', string>) {
+type WaitProps = Record<'workflow' | 'id' | 'name', string>
+
+function SendDialog({ workflow, id, name }: WaitProps) {
   const [text, setText] = useState('')
   const [isInvalid, setInvalid] = useState(false)
   const onSubmit = () => {
@@ -34,11 +38,8 @@ function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', s
     </>
   )
   return (
-    <Dialog title={`Send ${quoted(name)}`} buttons={buttons} onSubmit={onSubmit}>
-      <p>
-        <Text>{`Run ${quoted(id)} of ${quoted(workflow)} goes on with this value. Only the first value counts.`}</Text>{' '}
-        {location.hash !== links.run(workflow, id) && <a href={links.run(workflow, id)}>Show the run</a>}
-      </p>
+    <Dialog title="Send a value" buttons={buttons} onSubmit={onSubmit}>
+      <Wait {...{ workflow, id, name }} />
       <label class="field">
         Value, as JSON
         <textarea
@@ -58,6 +59,34 @@ function SendDialog({ workflow, id, name }: Record<'workflow' | 'id' | 'name', s
           : 'Such as true, "yes" or {"by": "Ada"}. An empty field sends null.'}
       </p>
     </Dialog>
+  )
+}
+
+/** Says all that the store knows of a wait. The type of its value stands only in the code of the workflow. */
+function Wait({ workflow, id, name }: WaitProps) {
+  const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
+  const step = data?.status.steps.find((each) => each.name === name)
+  const deadline = step?.until === undefined ? 'Never' : <Instant at={step.until} />
+  return (
+    <>
+      <Facts
+        facts={[
+          ['Run', <NameLink key="run" href={links.run(workflow, id)} name={`${workflow} › ${id}`} />],
+          ['Waits for', <Text key="name">{name}</Text>],
+          ['Times out', step && !step.isOver ? deadline : <None key="none" />],
+        ]}
+      />
+      {step?.isOver || step?.isValuePending ? (
+        <p class="invalid" role="alert">
+          The run does not wait for this value any more.
+        </p>
+      ) : (
+        <p>
+          Only the first value counts. Millrace does not check its type, so see what the workflow does with the result
+          of <code>run.waitFor()</code>.
+        </p>
+      )}
+    </>
   )
 }
 

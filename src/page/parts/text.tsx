@@ -3,6 +3,7 @@ import { escaped } from '../../contract/safe-text.js'
 import { serverNow } from '../state/api.js'
 import { useCell } from '../state/cell.js'
 import { isPaused, pausedAt, ticks } from '../state/live.js'
+import { links } from '../text/address.js'
 import { count, dateAndTime, duration, isDate, relative } from '../text/format.js'
 import type { Label } from '../text/labels.js'
 import { Icon } from './icon.js'
@@ -10,6 +11,25 @@ import { Icon } from './icon.js'
 /** Users' text. Its control characters show as escapes, and its direction does not reach the text around it. */
 export function Text({ children }: { children: string }) {
   return <bdi>{escaped(children)}</bdi>
+}
+
+/** A link whose text is a name or an id. Its cell may cut the text, so the tooltip has all of it. */
+export function NameLink({ href, name, isId }: { href: string; name: string; isId?: boolean }) {
+  return (
+    <a class={isId ? 'mono' : undefined} href={href} title={escaped(name)}>
+      <Text>{name}</Text>
+    </a>
+  )
+}
+
+/** One line of users' text. Its cell cuts it. */
+export function Snippet({ text }: { text: string | undefined }) {
+  if (text === undefined) return <None />
+  return (
+    <span class="mono soft" title={escaped(text)}>
+      <Text>{text}</Text>
+    </span>
+  )
 }
 
 /** As `escaped`, but keeps line breaks and tabs. */
@@ -20,6 +40,11 @@ export function withLines(text: string): string {
 /** A zero is quiet, so the eye finds the other numbers. */
 export function Count({ value }: { value: number }) {
   return <span class={value === 0 ? 'zero' : undefined}>{count(value)}</span>
+}
+
+export function DeadCount({ queue, value }: { queue: string; value: number }) {
+  const shown = <Count value={value} />
+  return value === 0 ? shown : <a href={links.deadLetters(queue)}>{shown}</a>
 }
 
 export function Age({ ms }: { ms: number }) {
@@ -44,6 +69,16 @@ export function When({ at, from }: { at: number | undefined; from?: number }) {
     <time dateTime={isDate(at) ? new Date(at).toISOString() : undefined} title={dateAndTime(at)}>
       {relative(at, from ?? now)}
     </time>
+  )
+}
+
+/** As `When`, with the date below it. */
+export function Instant(props: { at: number; from?: number }) {
+  return (
+    <>
+      <When {...props} />
+      <span class="hint block">{dateAndTime(props.at)}</span>
+    </>
   )
 }
 

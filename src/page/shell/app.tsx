@@ -32,7 +32,7 @@ export function App() {
       </button>
       <TopBar section={section} about={about.data} />
       <main class="stack">
-        {isLocked && <KeyForm refusedKey={about.error?.key} />}
+        {isLocked && <KeyForm />}
         {about.error && !isLocked && !about.data && <Heading title="Dashboard" />}
         {!isLocked && !about.data && <Loaded answer={about}>{() => null}</Loaded>}
         {about.data && (

@@ -6,10 +6,10 @@ import { readAgain } from '../state/live.js'
 import { key } from '../state/navigation.js'
 import { keyIn } from '../text/address.js'
 
-/** Asks for the key. The address stays, so the view that the user wanted follows. */
-export function KeyForm({ refusedKey }: { refusedKey: string | undefined }) {
+/** Asks for the key after the server has refused the present one. The address stays, so the view that the user wanted follows. */
+export function KeyForm() {
   const field = useRef<HTMLInputElement>(null)
-  const isWrong = useCell(key) !== '' && key.value === refusedKey
+  const isWrong = useCell(key) !== ''
   useLayoutEffect(() => {
     document.title = 'Enter the key · Millrace'
     field.current?.focus()

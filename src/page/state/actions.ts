@@ -46,7 +46,7 @@ export function retryStep(workflow: string, id: string, step: string): Promise<v
   return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
 }
 
-/** `json` goes into the body as the user has typed it.  */
+/** `json` goes into the body as the user has typed it, so that no number is rounded. */
 export function send(workflow: string, id: string, name: string, json: string): Promise<void> {
   const body = `${JSON.stringify({ id, name }).slice(0, -1)},"value":${json}}`
   return change(['workflows', workflow, 'send'], body, byState(results.sent(`Run ${quoted(id)}`)))

@@ -17,8 +17,6 @@ export function serverNow(): number {
 /** `status` is 0 if no answer came. */
 export class RequestError extends Error {
   readonly status: number
-  /** The key that the page had when the request failed. */
-  readonly key = key.value
 
   constructor(status: number, message: string) {
     super(message)
@@ -54,13 +52,11 @@ export function post<T>(url: string, body: object | string): Promise<T> {
 async function request<T>(url: string, init: RequestInit): Promise<T> {
   const headers = new Headers(init.headers)
   if (/[^ -~]/.test(key.value)) throw new RequestError(401, 'a key has only ASCII characters')
-  if (/^[^?]*\/\.\.?\//.test(url)) throw new RequestError(400, 'no URL can hold the name . or .., so use the command')
   if (key.value) headers.set('authorization', `Bearer ${key.value}`)
   const response = await fetch(new URL(url, import.meta.url), { ...init, headers, cache: 'no-store' }).catch(noAnswer)
-  const text = await response.text().catch(noAnswer)
   const skew = Date.parse(response.headers.get('date') ?? '') + 500 - Date.now()
   skewMs = Math.abs(skew) > MIN_SKEW_MS ? skew : 0
-  const body = parse(text)
+  const body = parse(await response.text().catch(noAnswer))
   if (response.ok && body) return body as T
   // A host application answers with its login page when its session is over.
   if (response.ok) throw new RequestError(401, 'the server has answered with a page, so you may have to sign in again')

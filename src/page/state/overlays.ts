@@ -2,6 +2,7 @@
 import type { VNode } from 'preact'
 import type { Label } from '../text/labels.js'
 import { Cell } from './cell.js'
+import { key } from './navigation.js'
 
 const NOTICE_MS = 10_000
 const MAX_NOTICES = 3
@@ -24,3 +25,8 @@ export function closeDialog(): void {
 }
 
 addEventListener('hashchange', closeDialog)
+// Dialogs and notices name queues and messages, so they must not outlast the key.
+key.subscribe(() => {
+  closeDialog()
+  notices.value = []
+})

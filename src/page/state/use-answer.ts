@@ -1,8 +1,8 @@
 /**
  * Reads one URL for a view, and keeps it fresh.
  *
- * The next request begins only after the last has ended, so requests never pile up. An answer carries its URL, and a view
- * that leaves aborts its request, so a late answer never shows under another view.
+ * The next request begins only after the last has ended, so requests never pile up. An answer carries its URL and its key,
+ * and a view that leaves aborts its request. So no answer shows under another view, or after the key is gone.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
@@ -20,32 +20,32 @@ export interface Answer<T> {
 }
 
 interface Reading<T> extends Omit<Answer<T>, 'steady'> {
-  readonly url: string
+  /** The key and the URL of the request. */
+  readonly source: string
   /** The count of changes when the request began. */
   readonly change?: number
 }
 
 /** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or with a new `round`. */
 export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round = 0): Answer<T> {
-  const [last, setLast] = useState<Reading<T>>({ url })
+  const source = `${useCell(key)} ${url}`
+  const [last, setLast] = useState<Reading<T>>({ source })
   const change = useCell(changes)
-  const currentKey = useCell(key)
 
   useLayoutEffect(() => {
     const left = new AbortController()
     const read = async () => {
-      const reading = { url, change, ...(await load<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS)) }
+      const reading = { source, change, ...(await load<T>(url, left.signal, mode === 'live' ? QUICK_MS : SLOW_MS)) }
       if (left.signal.aborted) return
       const isOutage = reading.error?.isOutage
-      setLast((before) => (isOutage && before.url === url ? { ...before, ...reading } : reading))
-
+      setLast((before) => (isOutage && before.source === source ? { ...before, ...reading } : reading))
       if (mode === 'live' || isOutage) afterInterval(() => void read(), left.signal)
     }
     void read()
     return () => left.abort()
-  }, [url, mode, change, currentKey, round])
+  }, [source, mode, change, round])
 
-  const reading = last.url === url ? last : { url }
+  const reading = last.source === source ? last : { source }
   useOutage(reading.error?.isOutage === true)
   const { data: steady } = useSteady(reading)
   return steady === undefined ? reading : { ...reading, steady }
@@ -87,8 +87,8 @@ function afterInterval(callback: () => void, signal: AbortSignal): void {
 /** The first answer for a URL and the first after a change always pass: the user has asked for them. */
 function useSteady<T>(reading: Reading<T>): Reading<T> {
   const held = useRef(reading)
-  const { url, change, data } = held.current
-  const mayHold = url === reading.url && change === reading.change && data !== undefined
+  const { source, change, data } = held.current
+  const mayHold = source === reading.source && change === reading.change && data !== undefined
   if (!(useCell(isAiming) && mayHold)) held.current = reading
   return held.current
 }

@@ -2,6 +2,8 @@
  * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the page works under any path and the
  * server needs no route for a view.
  */
+import { queueTitle } from './names.js'
+
 export type Query = Readonly<Record<string, string | undefined>>
 
 export interface Address {
@@ -21,14 +23,27 @@ export const links = {
   schedules: () => hrefOf(['schedules']),
 }
 
-export function hrefOf(path: readonly string[], query?: Query): string {
-  return `#/${urlOf(path, query)}`
+/** The breadcrumbs of a view below a queue. */
+export function trailTo(queue: string): [title: string, href: string][] {
+  return [
+    ['Queues', links.queues()],
+    [queueTitle(queue), links.queue(queue)],
+  ]
 }
 
-/** Makes a relative URL. It leaves out the parameters that have no value. */
-export function urlOf(path: readonly string[], query: Query = {}): string {
+export function hrefOf(path: readonly string[], query?: Query): string {
+  return `#/${path.map(encodeURIComponent).join('/')}${searchOf(query)}`
+}
+
+/** The relative URL of a route. A browser would resolve the names `.` and `..`, so the server takes them behind a comma. */
+export function urlOf(path: readonly string[], query?: Query): string {
+  return path.map((part) => encodeURIComponent(part).replace(/^\.\.?$/, ',$&')).join('/') + searchOf(query)
+}
+
+/** Leaves out the parameters that have no value. */
+function searchOf(query: Query = {}): string {
   const search = new URLSearchParams(Object.entries(query).filter((pair): pair is [string, string] => !!pair[1]))
-  return path.map(encodeURIComponent).join('/') + (search.size > 0 ? `?${search}` : '')
+  return search.size > 0 ? `?${search}` : ''
 }
 
 export function parseAddress(hash: string): Address {

@@ -5,13 +5,13 @@ import { Action, Refresh, SearchField } from '../parts/controls.js'
 import { Heading } from '../parts/layout.js'
 import { Empty, Loaded } from '../parts/states.js'
 import { Table } from '../parts/table.js'
-import { Badge, Text, When } from '../parts/text.js'
+import { Badge, Instant, NameLink, Text, When } from '../parts/text.js'
 import { useAbout } from '../state/about.js'
 import { runNow } from '../state/actions.js'
 import { setFilters } from '../state/navigation.js'
 import { useAnswer } from '../state/use-answer.js'
 import { links, type Query } from '../text/address.js'
-import { counted, dateAndTime, exactDuration } from '../text/format.js'
+import { counted, exactDuration } from '../text/format.js'
 import { queueTitle } from '../text/names.js'
 
 /** A slot that is later than this has met no worker. */
@@ -48,12 +48,6 @@ export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
 
 /** The list is not polled. So its times count from `now`, when it was read: otherwise each next run would soon look overdue. */
 function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
-  const instant = (at: number | undefined) => (
-    <>
-      {at === undefined ? <span class="zero">Never</span> : <When at={at} from={now} />}
-      {at !== undefined && <span class="hint block">{dateAndTime(at)}</span>}
-    </>
-  )
   return (
     <Table
       label="Schedules"
@@ -63,8 +57,8 @@ function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
         { title: 'Schedule', cell: (schedule) => <Name schedule={schedule} now={now} /> },
         { title: 'When', width: 'wide', cell: ({ options }) => <Timing {...options} /> },
         { title: 'Sends to', width: 'wide', cell: ({ queue }) => <Target queue={queue} /> },
-        { title: 'Last run', width: 'wide', cell: ({ lastAt }) => instant(lastAt) },
-        { title: 'Next run', width: 'wide', cell: ({ nextAt }) => instant(nextAt) },
+        { title: 'Last run', width: 'wide', cell: (schedule) => <LastRun schedule={schedule} now={now} /> },
+        { title: 'Next run', width: 'wide', cell: ({ nextAt }) => <Instant at={nextAt} from={now} /> },
         !useAbout().isReadOnly && {
           title: 'Actions',
           width: 'medium',
@@ -93,6 +87,23 @@ function Name({ schedule: { name, owner, nextAt, lastError }, now }: { schedule:
   )
 }
 
+/** The link to the message of "Run now" stays after the next slot, which may come within a second. */
+function LastRun({ schedule: { lastAt = 0, manual }, now }: { schedule: Schedule; now: number }) {
+  const at = Math.max(lastAt, manual?.at ?? 0)
+  if (at === 0) return <span class="zero">Never</span>
+  return (
+    <>
+      <Instant at={at} from={now} />
+      {manual && (
+        <span class="hint block">
+          <a href={targetOf(manual.queue).hrefOfSent(manual.id)}>Sent by hand</a>{' '}
+          {manual.at < at && <When at={manual.at} from={now} />}
+        </span>
+      )}
+    </>
+  )
+}
+
 function Timing({ cron, timeZone = 'UTC', everyMs }: Schedule['options']) {
   if (everyMs !== undefined) return <>Every {exactDuration(everyMs)}</>
   return (
@@ -104,15 +115,24 @@ function Timing({ cron, timeZone = 'UTC', everyMs }: Schedule['options']) {
 }
 
 function Target({ queue }: { queue: string }) {
-  const workflow = queue.startsWith(WORKFLOW) ? queue.slice(WORKFLOW.length) : undefined
-  const title = workflow ?? queueTitle(queue)
-  const [kind, href] = isTopic(queue) ? ['Topic', links.queues({ filter: title })] : ['Queue', links.queue(queue)]
+  const { kind, title, href } = targetOf(queue)
   return (
     <>
-      <a href={workflow ? links.workflow(workflow) : href}>
-        <Text>{title}</Text>
-      </a>
-      <span class="hint block">{workflow ? 'Workflow' : kind}</span>
+      <NameLink href={href} name={title} />
+      <span class="hint block">{kind}</span>
     </>
   )
+}
+
+function targetOf(queue: string): Record<'kind' | 'title' | 'href', string> & { hrefOfSent: (id: string) => string } {
+  if (queue.startsWith(WORKFLOW)) {
+    const title = queue.slice(WORKFLOW.length)
+    return { kind: 'Workflow', title, href: links.workflow(title), hrefOfSent: (id) => links.run(title, id) }
+  }
+  const title = queueTitle(queue)
+  if (!isTopic(queue))
+    return { kind: 'Queue', title, href: links.queue(queue), hrefOfSent: (id) => links.message(queue, id) }
+  // A topic keeps no message. Its groups have the copies.
+  const href = links.queues({ filter: title })
+  return { kind: 'Topic', title, href, hrefOfSent: () => href }
 }

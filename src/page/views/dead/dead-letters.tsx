@@ -6,9 +6,8 @@ import { Empty, Loaded } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
-import { links, type Query, urlOf } from '../../text/address.js'
+import { links, type Query, trailTo, urlOf } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
-import { queueTitle } from '../../text/names.js'
 import { Found } from '../messages/messages.js'
 import { BulkButtons, Group } from './group.js'
 
@@ -16,15 +15,11 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
   const { error } = query
   const text = (!error && query['text']) || undefined
   const answer = useAnswer<DeadGroups>(urlOf(['queues', queue, 'dead-groups'], { text }), 'once')
-  const trail = [
-    ['Queues', links.queues()],
-    [queueTitle(queue), links.queue(queue)],
-  ] as const
   const selection: DeadSelection = text ? { text } : { all: true }
   const hasLetters = !answer.error && (answer.data?.total ?? 0) > 0
   return (
     <>
-      <Heading title="Dead letters" trail={trail}>
+      <Heading title="Dead letters" trail={trailTo(queue)}>
         {error && <LinkButton href={links.deadLetters(queue)}>Show all errors</LinkButton>}
         {!error && hasLetters && (
           <BulkButtons queue={queue} selection={selection} suffix={text ? ' all that match' : ' all'} />

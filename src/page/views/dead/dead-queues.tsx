@@ -1,15 +1,17 @@
 /** The queues that have dead letters. */
-import { escaped } from '../../../contract/safe-text.js'
 import type { Overview } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
-import { Count, None, Text } from '../../parts/text.js'
+import { Count, NameLink, None, Text } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links } from '../../text/address.js'
 import { counted } from '../../text/format.js'
 import { queueTitle } from '../../text/names.js'
+
+const ALL_CLEAR = { icon: 'good', tone: 'good', title: 'No dead letters' } as const
+const UNSURE = { icon: 'search', title: 'None found in the readable queues' } as const
 
 export function DeadQueuesView() {
   const answer = useAnswer<Overview>('queues')
@@ -32,9 +34,7 @@ function DeadQueues({ queues }: Overview) {
     <div class="card">
       {unreadable > 0 && <p class="card-note">This list lacks {counted(unreadable, 'queue')} that cannot be read.</p>}
       {rows.length === 0 ? (
-        <Empty icon="good" tone="good" title="No dead letters">
-          A message that fails its last attempt appears here.
-        </Empty>
+        <Empty {...(unreadable === 0 ? ALL_CLEAR : UNSURE)}>A message that fails its last attempt appears here.</Empty>
       ) : (
         <Table
           label="Queues with dead letters"
@@ -44,11 +44,7 @@ function DeadQueues({ queues }: Overview) {
             {
               title: 'Queue',
               width: 'wide',
-              cell: ({ name }) => (
-                <a href={links.deadLetters(name)} title={escaped(name)}>
-                  <Text>{queueTitle(name)}</Text>
-                </a>
-              ),
+              cell: ({ name }) => <NameLink href={links.deadLetters(name)} name={queueTitle(name)} />,
             },
             {
               title: 'Lately',

@@ -7,26 +7,25 @@ import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { Badge, Text, When } from '../../parts/text.js'
+import { Badge, Instant, Text } from '../../parts/text.js'
 import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
-import { links, urlOf } from '../../text/address.js'
-import { count, dateAndTime } from '../../text/format.js'
+import { trailTo, urlOf } from '../../text/address.js'
+import { count } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
-import { queueTitle } from '../../text/names.js'
 
 const RETRY_VERBS = { ready: undefined, delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
 export function MessageView({ queue, id }: { queue: string; id: string }) {
   const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id }))
   const fresh = answer.error ? undefined : answer.steady
-  const trail = [
-    ['Queues', links.queues()],
-    [queueTitle(queue), links.queue(queue)],
-  ] as const
   return (
     <>
-      <Heading title={id} trail={trail} badge={fresh && <Badge label={MESSAGE_STATES[fresh.explanation.state]} />}>
+      <Heading
+        title={id}
+        trail={trailTo(queue)}
+        badge={fresh && <Badge label={MESSAGE_STATES[fresh.explanation.state]} />}
+      >
         {fresh?.message && <Actions queue={queue} message={fresh.message} />}
       </Heading>
       <Loaded answer={answer}>
@@ -115,13 +114,7 @@ function Body({ message }: { message: Message }) {
 
 function factsOf({ state, attempt, priority, key, consumer, ...instants }: Message): Fact[] {
   const text = (value: string | undefined) => (value === undefined ? undefined : <Text>{value}</Text>)
-  const instant = (at: number | undefined) =>
-    at === undefined ? undefined : (
-      <>
-        <When at={at} />
-        <span class="hint block">{dateAndTime(at)}</span>
-      </>
-    )
+  const instant = (at: number | undefined) => (at === undefined ? undefined : <Instant at={at} />)
   return [
     [state === 'dead' ? 'Attempts' : 'Attempt', count(attempt)],
     ['Priority', count(priority)],

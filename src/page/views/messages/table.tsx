@@ -1,10 +1,8 @@
 /** A list of messages. */
-
 import { useRef } from 'preact/hooks'
-import { escaped } from '../../../contract/safe-text.js'
 import type { Message, MessageState, SearchResult } from '../../../http/dashboard/answers.js'
 import { Table } from '../../parts/table.js'
-import { Badge, None, Text, When } from '../../parts/text.js'
+import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { links } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
@@ -60,21 +58,7 @@ function useEver(isTrue: boolean): boolean {
 }
 
 export function MessageLink({ queue, id }: { queue: string; id: string }) {
-  return (
-    <a class="mono" href={links.message(queue, id)} title={escaped(id)}>
-      <Text>{id}</Text>
-    </a>
-  )
-}
-
-/** One line of users' text. Its cell cuts it. */
-export function Snippet({ text }: { text: string | undefined }) {
-  if (text === undefined) return <None />
-  return (
-    <span class="mono soft" title={escaped(text)}>
-      <Text>{text}</Text>
-    </span>
-  )
+  return <NameLink href={links.message(queue, id)} name={id} isId />
 }
 
 /** A search is bounded, so it says how far it has read. */

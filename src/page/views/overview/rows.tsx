@@ -1,12 +1,10 @@
 /** The rows of the overview. Each has its numbers on the first line, and its findings below. */
-
 import { Fragment } from 'preact'
-import { escaped } from '../../../contract/safe-text.js'
 import type { QueueSummary } from '../../../http/dashboard/answers.js'
 import { labelOf, Statement, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
 import { Sparkline } from '../../parts/sparkline.js'
-import { Age, Count, Text } from '../../parts/text.js'
+import { Age, Count, DeadCount, NameLink, Text } from '../../parts/text.js'
 import { links } from '../../text/address.js'
 import { sentence } from '../../text/format.js'
 import type { Label } from '../../text/labels.js'
@@ -33,7 +31,7 @@ export function QueueTable({ label, entries, numbers }: TableProps) {
               {title}
             </th>
           ))}
-          <th scope="col" class="traffic">
+          <th scope="col" class="traffic" title="Arrivals and finishes. A delayed message arrives when it is due.">
             <i class="swatch arrivals" /> In <i class="swatch finishes" /> Out
           </th>
           <th scope="col" class="unseen">
@@ -57,7 +55,7 @@ function TopicRow({ topic }: { topic: string }) {
   return (
     <tr class="topic">
       <th scope="row" colSpan={8} class="name">
-        <Icon name="topic" />
+        <Icon name="fork" />
         <Text>{topic}</Text>
         <span class="kind">Topic</span>
       </th>
@@ -73,9 +71,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
     <tr class={`${tone} ${topic === undefined ? '' : 'group'} ${isTroubled(entry) ? 'troubled' : ''}`}>
       <th scope="row" class="name">
         <Icon name={tone} />
-        <a href={kind === 'queue' ? links.queue(name) : links.workflow(name)} title={escaped(title)}>
-          <Text>{title}</Text>
-        </a>
+        <NameLink href={kind === 'queue' ? links.queue(name) : links.workflow(name)} name={title} />
         <span class={isWordShown ? 'badge' : 'unseen'}>{word}</span>
         {kind === 'workflow' && <span class="kind">Workflow</span>}
       </th>
@@ -101,13 +97,12 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
 }
 
 function Numbers({ name, stats, arrivals, finishes }: Extract<QueueSummary, { stats: object }>) {
-  const dead = <Count value={stats.dead} />
   const values = [
     <Count key="ready" value={stats.ready} />,
     <Age key="oldest" ms={stats.oldestReadyAgeMs} />,
     <Count key="claimed" value={stats.claimed} />,
     <Count key="delayed" value={stats.delayed} />,
-    stats.dead === 0 ? dead : <a href={links.deadLetters(name)}>{dead}</a>,
+    <DeadCount key="dead" queue={name} value={stats.dead} />,
   ]
   return (
     <>

@@ -28,6 +28,8 @@ export function Charts({ series }: Pick<QueueHistory, 'series'>) {
   const rates = [
     { title: 'Finishes', look: 'finishes', values: series.finishes },
     { title: 'Arrivals', look: 'arrivals', values: series.arrivals },
+    // A delayed message arrives when it is due. Without this line, a queue that collects reminders would look unused.
+    { title: 'For later', look: 'delayed', values: series.deferrals, isDashed: true },
   ]
   return (
     <div class="charts">

@@ -2,10 +2,10 @@ import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { Card } from '../../parts/layout.js'
 import { Empty } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
-import { When } from '../../parts/text.js'
+import { Snippet, When } from '../../parts/text.js'
 import { useAbout } from '../../state/about.js'
 import { count } from '../../text/format.js'
-import { MessageLink, Snippet } from '../messages/table.js'
+import { MessageLink } from '../messages/table.js'
 
 /** The card has room for so many rows, and keeps its height. The list of messages has the others. */
 const ROWS = 5

@@ -4,7 +4,7 @@ import { Action, SearchField } from '../../parts/controls.js'
 import { AllClear, Findings, labelOf } from '../../parts/findings.js'
 import { Heading } from '../../parts/layout.js'
 import { Loaded } from '../../parts/states.js'
-import { Age, Badge, Count } from '../../parts/text.js'
+import { Age, Badge, Count, DeadCount } from '../../parts/text.js'
 import { pause, resume } from '../../state/actions.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
@@ -69,13 +69,12 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
 }
 
 function Numbers({ queue, stats }: { queue: string; stats: QueueHistory['stats'] }) {
-  const dead = <Count value={stats.dead} />
   const numbers = Object.entries({
     Ready: <Count value={stats.ready} />,
     Oldest: <Age ms={stats.oldestReadyAgeMs} />,
     'At work': <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
-    Dead: stats.dead === 0 ? dead : <a href={links.deadLetters(queue)}>{dead}</a>,
+    Dead: <DeadCount queue={queue} value={stats.dead} />,
     Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
   })
   return (

@@ -7,7 +7,7 @@ import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, Facts, Heading } from '../../parts/layout.js'
 import { Loaded } from '../../parts/states.js'
-import { Badge, Text, When } from '../../parts/text.js'
+import { Badge, NameLink, When } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, urlOf } from '../../text/address.js'
 import { RUN_STATES } from '../../text/labels.js'
@@ -36,7 +36,7 @@ export function RunView({ workflow, id }: { workflow: string; id: string }) {
   )
 }
 
-function Run({ workflow, status, advice, waits, ends, input }: RunDetail & { workflow: string }) {
+function Run({ workflow, status, advice, waits, ends, alongside, input }: RunDetail & { workflow: string }) {
   // The only open step says more than the run does, so its sentence comes first.
   const only = status.steps.filter(({ isOver }) => !isOver).length === 1 ? waits[0] : undefined
   // With several open steps, each has its own remedy in the picture.
@@ -53,7 +53,7 @@ function Run({ workflow, status, advice, waits, ends, input }: RunDetail & { wor
       />
       <div class="columns top">
         <Card title="Steps" hint="In the order in which they began">
-          <Steps workflow={workflow} status={status} waits={only ? [] : waits} ends={ends} hasSendButtons={!only} />
+          <Steps {...{ workflow, status, ends, alongside }} waits={only ? [] : waits} hasSendButtons={!only} />
         </Card>
         <div class="stack">
           <Details {...status} />
@@ -76,9 +76,7 @@ function Run({ workflow, status, advice, waits, ends, input }: RunDetail & { wor
 function Details(status: RunStatus) {
   const { startedAt, endedAt, parent, steps } = status
   const parentLink = parent && (
-    <a href={links.run(parent.workflow, parent.id)}>
-      <Text>{`${parent.workflow} › ${parent.id}`}</Text>
-    </a>
+    <NameLink href={links.run(parent.workflow, parent.id)} name={`${parent.workflow} › ${parent.id}`} />
   )
   return (
     <Card title="Details">

@@ -1,4 +1,4 @@
-/** The steps of a run as a picture: one node for each, on a line from the start to the end. */
+/** The steps of a run as a picture: a line from the start to the end, with one node for each stage. */
 import type { ComponentChildren } from 'preact'
 import type { Advice } from '../../../contract/finding.js'
 import type { RunDetail, StepEnd } from '../../../http/dashboard/answers.js'
@@ -7,14 +7,19 @@ import { askForValue } from '../../dialogs/send.js'
 import { Action, LinkButton } from '../../parts/controls.js'
 import { Statement } from '../../parts/findings.js'
 import { Icon, type IconName } from '../../parts/icon.js'
-import { Text, When } from '../../parts/text.js'
+import { NameLink, Text, When } from '../../parts/text.js'
 import { retryStep } from '../../state/actions.js'
 import { links } from '../../text/address.js'
 import { count } from '../../text/format.js'
 import { RUN_STATES, type Tone } from '../../text/labels.js'
 import { queueTitle } from '../../text/names.js'
+import { stagesOf } from './stages.js'
 
 type Look = readonly [word: string, tone: Tone, icon: IconName]
+
+type ShownStep = StepStatus & { readonly end?: StepEnd | undefined; readonly advice?: Advice | undefined }
+
+const STAGE_TONES: readonly Tone[] = ['busy', 'alarm', 'idle']
 
 const OPEN: Record<StepStatus['kind'], Look> = {
   queue: ['Open', 'busy', 'play'],
@@ -29,38 +34,36 @@ const ENDED: Record<StepEnd['state'], Look> = {
   cancelled: ['Cancelled', 'idle', 'close'],
 }
 
-interface StepsProps extends Pick<RunDetail, 'status' | 'waits' | 'ends'> {
+interface StepsProps extends Pick<RunDetail, 'status' | 'waits' | 'ends' | 'alongside'> {
   workflow: string
   /** False if the sentence above the picture has the button. */
   hasSendButtons: boolean
 }
 
-export function Steps({ workflow, status, waits, ends, hasSendButtons }: StepsProps) {
-  const { startedAt, endedAt, state, steps, end } = status
+export function Steps({ workflow, status, waits, ends, alongside, hasSendButtons }: StepsProps) {
+  const { id, startedAt, endedAt, state, end } = status
   const [word, tone] = RUN_STATES[state]
   const endOf = new Map(ends.map((each) => [each.step, each]))
+  const steps = status.steps.map((step): ShownStep => {
+    if (step.isOver) return { ...step, end: endOf.get(step.name) }
+    return { ...step, advice: waits.find((wait) => wait.step === step.name)?.advice }
+  })
   return (
     <ol class="steps">
-      <Node
-        look={['', 'idle', 'flag']}
-        title={startedAt === undefined ? 'Not started' : 'Started'}
-        aside={<When at={startedAt} />}
-      />
-      {steps.map((step) => (
-        <Step
-          key={`${step.isUndo} ${step.name}`}
-          {...{ workflow, status, step, hasSendButtons }}
-          end={step.isOver ? endOf.get(step.name) : undefined}
-          advice={step.isOver ? undefined : waits.find((wait) => wait.step === step.name)?.advice}
-        />
+      <Node tone="idle" icon="flag">
+        <Milestone title={startedAt === undefined ? 'Not started' : 'Started'} at={startedAt} />
+      </Node>
+      {stagesOf(steps, alongside).map((stage) => (
+        <Stage key={stage[0]?.name} steps={stage}>
+          {stage.map((step) => (
+            <Step key={step.name} {...{ workflow, id, step, hasSendButtons }} />
+          ))}
+        </Stage>
       ))}
       {end ? (
-        <Node
-          look={['', tone, state === 'done' ? 'check' : 'close']}
-          title={word}
-          aside={<When at={endedAt} />}
-          isLast
-        />
+        <Node tone={tone} icon={state === 'done' ? 'check' : 'close'} isFilled>
+          <Milestone title={word} at={endedAt} />
+        </Node>
       ) : (
         <li class="ahead">
           <span class="node" />
@@ -72,49 +75,74 @@ export function Steps({ workflow, status, waits, ends, hasSendButtons }: StepsPr
 }
 
 interface NodeProps {
-  look: Look
-  title: ComponentChildren
-  aside?: ComponentChildren
-  isOpen?: boolean
-  isLast?: boolean
-  children?: ComponentChildren
+  tone: Tone
+  icon: IconName
+  isFilled?: boolean
+  children: ComponentChildren
 }
 
-function Node({ look: [word, tone, icon], title, aside, isOpen, isLast, children }: NodeProps) {
+function Node({ tone, icon, isFilled, children }: NodeProps) {
   return (
-    <li class={`${tone} ${isOpen ? 'open' : ''} ${isLast ? 'last' : ''}`}>
-      <span class="node">
+    <li class={tone}>
+      <span class={isFilled ? 'node filled' : 'node'}>
         <Icon name={icon} />
       </span>
-      <div class={word ? 'step boxed' : 'step'}>
-        <div class="row apart">
-          <p class="row">
-            <b>{title}</b>
-            {word && <span class="badge">{word}</span>}
-          </p>
-          <span class="hint">{aside}</span>
-        </div>
-        {children}
-      </div>
+      {children}
     </li>
   )
 }
 
-interface StepProps extends Omit<StepsProps, 'waits' | 'ends'> {
-  end: StepEnd | undefined
-  step: StepStatus
-  advice: Advice | undefined
+function Milestone({ title, at }: { title: string; at: number | undefined }) {
+  return (
+    <p class="milestone row apart">
+      <b>{title}</b>
+      <span class="hint">
+        <When at={at} />
+      </span>
+    </p>
+  )
 }
 
-function Step({ workflow, status, step, end, advice, hasSendButtons }: StepProps) {
-  const { name, isUndo, isOver, ended, total } = step
+/** The node of several steps is a fork, and has the tone of the step that matters most. */
+function Stage({ steps, children }: { steps: readonly ShownStep[]; children: ComponentChildren }) {
+  const looks = steps.map(lookOf)
+  const tone = STAGE_TONES.find((each) => looks.some((look) => look[1] === each)) ?? 'good'
+  const [, , icon = 'fork'] = (steps.length === 1 && looks[0]) || []
+  return (
+    <Node tone={tone} icon={icon} isFilled={tone === 'busy'}>
+      <div class="stage">
+        {steps.length > 1 && <p class="unseen">{count(steps.length)} steps side by side:</p>}
+        {children}
+      </div>
+    </Node>
+  )
+}
+
+interface StepProps extends Pick<StepsProps, 'workflow' | 'hasSendButtons'> {
+  id: string
+  step: ShownStep
+}
+
+function Step({ workflow, id, step, hasSendButtons }: StepProps) {
+  const { name, isUndo, isOver, ended, total, end, advice } = step
+  const [word, tone] = lookOf(step)
   const action = advice?.remedy.action
   // The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's.
   const remedy =
     advice && (action?.verb === 'resume' ? advice.remedy : { text: action?.verb === 'send' ? '' : advice.remedy.text })
-  const title = <Text>{isUndo ? `Undo ${name}` : name}</Text>
   return (
-    <Node look={lookOf(step, end)} title={title} aside={<Target {...step} />} isOpen={!isOver}>
+    <div class={`step ${tone}`}>
+      <div class="row apart">
+        <p class="row">
+          <b>
+            <Text>{isUndo ? `Undo ${name}` : name}</Text>
+          </b>
+          <span class="badge">{word}</span>
+        </p>
+        <span class="hint">
+          <Target {...step} />
+        </span>
+      </div>
       {end?.reason && (
         <p class="mono soft">
           <Text>{end.reason}</Text>
@@ -133,15 +161,13 @@ function Step({ workflow, status, step, end, advice, hasSendButtons }: StepProps
           <Statement sentence={`It ${advice.reason}`} notes={advice.notes} remedy={remedy} />
         </div>
       )}
-      {!isOver && (step.kind !== 'wait' || hasSendButtons) && (
-        <StepButtons workflow={workflow} id={status.id} step={step} />
-      )}
-    </Node>
+      {!isOver && (step.kind !== 'wait' || hasSendButtons) && <StepButtons workflow={workflow} id={id} step={step} />}
+    </div>
   )
 }
 
 /** The server does not know the end of each step. Such a step gets no tick. */
-function lookOf({ kind, isOver }: StepStatus, end: StepEnd | undefined): Look {
+function lookOf({ kind, isOver, end }: ShownStep): Look {
   if (!isOver) return OPEN[kind]
   return end ? ENDED[end.state] : ['Ended', 'idle', 'minus']
 }
@@ -151,9 +177,7 @@ function Target({ kind, queue = '' }: StepStatus) {
   return (
     <>
       {kind === 'queue' ? 'Queue ' : 'Workflow '}
-      <a href={kind === 'queue' ? links.queue(queue) : links.workflow(queue)}>
-        <Text>{queueTitle(queue)}</Text>
-      </a>
+      <NameLink href={kind === 'queue' ? links.queue(queue) : links.workflow(queue)} name={queueTitle(queue)} />
     </>
   )
 }

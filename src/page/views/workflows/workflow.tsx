@@ -1,5 +1,4 @@
 /** One workflow: its findings, and its runs by state. */
-import { escaped } from '../../../contract/safe-text.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
 import { Refresh, SearchField, Tabs } from '../../parts/controls.js'
@@ -7,7 +6,7 @@ import { Findings } from '../../parts/findings.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded, Problem } from '../../parts/states.js'
 import { Table } from '../../parts/table.js'
-import { Badge, None, Text, When } from '../../parts/text.js'
+import { Badge, NameLink, None, Snippet, When } from '../../parts/text.js'
 import { RequestError } from '../../state/api.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
@@ -15,7 +14,6 @@ import { links, type Query, urlOf } from '../../text/address.js'
 import { counted, duration } from '../../text/format.js'
 import { RUN_STATES } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
-import { Snippet } from '../messages/table.js'
 import { useWorkflows } from './workflows.js'
 
 const STATES = Object.keys(RUN_STATES) as RunState[]
@@ -80,18 +78,13 @@ function Runs({ workflow, state }: { workflow: string; state: RunState | undefin
 }
 
 function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSummary[] }) {
-  const link = ({ id }: RunSummary) => (
-    <a class="mono" href={links.run(workflow, id)} title={escaped(id)}>
-      <Text>{id}</Text>
-    </a>
-  )
   return (
     <Table
       label="Runs"
       rows={runs}
       keyOf={({ id }) => id}
       columns={[
-        { title: 'Run', cell: link },
+        { title: 'Run', cell: ({ id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
         { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={RUN_STATES[state]} /> },
         runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },

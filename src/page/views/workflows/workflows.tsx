@@ -1,12 +1,11 @@
 /** All workflows, the troubled ones first. */
-import { escaped } from '../../../contract/safe-text.js'
 import type { Overview, WorkflowSummary } from '../../../http/dashboard/answers.js'
 import { LinkButton } from '../../parts/controls.js'
 import { labelOf, Statements } from '../../parts/findings.js'
 import { Icon } from '../../parts/icon.js'
 import { Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { Text } from '../../parts/text.js'
+import { NameLink } from '../../parts/text.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links } from '../../text/address.js'
 
@@ -49,9 +48,7 @@ function Row({ name, findings }: WorkflowSummary) {
       <div class="row apart">
         <div class="name">
           <Icon name={tone} />
-          <a href={links.workflow(name)} title={escaped(name)}>
-            <Text>{name}</Text>
-          </a>
+          <NameLink href={links.workflow(name)} name={name} />
           <span class={findings[0] ? 'badge' : 'kind'}>{word}</span>
         </div>
         <LinkButton href={links.workflow(name)}>Show runs</LinkButton>

@@ -3,7 +3,10 @@
  */
 
 const MARK = '#'
+const NO_REASON = '(no reason)'
 const MAX_LENGTH = 300
+/** A group is cut after its numbers have gone. Otherwise their lengths would move the cut, and split the group. */
+const MAX_GROUPED_LENGTH = 1_000
 /** A part of a UUID may have no digit. */
 const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi
 const WORD = /[a-z\d]+/gi
@@ -11,23 +14,31 @@ const WORD = /[a-z\d]+/gi
 const NO_ID = /^(?:.{0,6}|\D+|\d+[a-z]{1,3}|[a-z]*[g-z][a-z]*\d+)$/i
 /** A time, an address or a decimal is one number. */
 const NUMBERS = /[\d#]+(?:[-.,:+][\d#]+)*/g
+/** A number from 100 to 599 directly behind `HTTP`, `HTTP/1.1`, `HTTP Error`, `status`, `status code` or `response code`. */
+const STATUS = /(?<=(?:http(?:\/[\d.#]+| ?error)?|status(?:[ _]?code)?|response code)"?[:=]? ?)[1-5]\d\d(?!\w| ms\b)/iy
 
 /**
- * The first line of an error, with a `#` in place of each number and id.
+ * The first line of an error, with a `#` in place of each number and id. A status stays, because it names the cause.
  *
  * @example
- * groupOf('Error: order-17 timed out after 250 ms') // 'Error: order-# timed out after # ms'
+ * groupOf('Error: HTTP 503 for order-17 after 250 ms') // 'Error: HTTP 503 for order-# after # ms'
  */
 export function groupOf(error: string): string {
-  return firstLine(error)
+  const group = firstLine(error, MAX_GROUPED_LENGTH)
     .replace(UUID, MARK)
     .replace(WORD, (word) => (NO_ID.test(word) ? word : MARK))
-    .replace(NUMBERS, MARK)
+    .replace(NUMBERS, (number, at, line) => (isStatus(number, at, line) ? number : MARK))
+  // No filter takes an empty text.
+  return firstLine(group) || NO_REASON
 }
 
-/** At most 300 characters. */
-export function firstLine(error: string): string {
-  const [line = ''] = /[^\r\n]+/.exec(error.trimStart().slice(0, MAX_LENGTH + 1)) ?? []
+function isStatus(number: string, at: number, line: string): boolean {
+  STATUS.lastIndex = at
+  return STATUS.exec(line)?.[0] === number
+}
+
+export function firstLine(error: string, maxLength = MAX_LENGTH): string {
+  const [line = ''] = /[^\r\n]+/.exec(error.trimStart().slice(0, maxLength + 1)) ?? []
   // Without the copy, the piece would keep the whole string in memory.
-  return structuredClone(line.length > MAX_LENGTH ? `${line.slice(0, MAX_LENGTH - 1).replace(/\p{Cs}$/u, '')}…` : line)
+  return structuredClone(line.length > maxLength ? `${line.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…` : line)
 }

@@ -10,6 +10,13 @@ it.each([
   ['no commit 3f9a1c07be', 'no commit deadbeef42'],
   ['late at 2026-12-26T09:15:00.000Z', 'late at 2027-01-01T23:59:59.999Z'],
   ['worker7 has paid 1,200.50', 'worker12 has paid 3'],
+  ['order 404 not found', 'order 503 not found'],
+  ['HTTP 503 for order 404 after 250 ms', 'HTTP 503 for order 500 after 301 ms'],
+  ['no answer over HTTP 250 ms later', 'no answer over HTTP 500 ms later'],
+  ['no route for HTTP 192.168.0.1', 'no route for HTTP 172.16.0.9'],
+  ['cannot post status 1048576', 'cannot post status 2097152'],
+  ['no file /status/404', 'no file /status/503'],
+  [`order 7: ${'too long, '.repeat(40)}`, `order 123456: ${'too long, '.repeat(40)}`],
   ['Error: boom\n    at one (a.js:1:1)', '\nError: boom\r\n    at other (b.js:2:2)'],
 ])('makes one group of %j and %j', (one, other) => {
   expect(groupOf(one)).toBe(groupOf(other))
@@ -22,6 +29,21 @@ it.each([
   ['Fehler: Größe 3', 'Fehler: Höhe 3'],
 ])('tells %j from %j', (one, other) => {
   expect(groupOf(one)).not.toBe(groupOf(other))
+})
+
+it.each([
+  'Error: HTTP 404',
+  'HTTPError: 404 Client Error',
+  'HTTP Error 404',
+  'HTTP/1.1 404',
+  'AxiosError: Request failed with status code 404',
+  'Response code 404.',
+  'Error: status: 404, try later',
+  '{"statusCode":404}',
+  'upstream_status=404',
+])('keeps the status in %j', (error) => {
+  expect(groupOf(error)).toContain('404')
+  expect(groupOf(groupOf(error))).toBe(groupOf(error))
 })
 
 it('keeps the words of an error, and leaves the text of a group as it is', () => {

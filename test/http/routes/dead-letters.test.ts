@@ -30,6 +30,14 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect((await ask('/queues/q/dead-groups?text=timeout')).groups).toMatchObject([{ count: 3 }])
   })
 
+  it('changes each group by its text, also that of a status and that of an empty reason', async () => {
+    const { queue, ask } = await setUp(['HTTP 404', 'HTTP 503', '', ' \n'])
+    const { groups } = await ask('/queues/q/dead-groups')
+    expect(groups).toHaveLength(3)
+    for (const { error, count } of groups) expect(await ask('/queues/q/purge-dead', { error })).toMatchObject({ count })
+    await expectStats(queue, { dead: 0 })
+  })
+
   it('counts without a change, and then changes the chosen letters in steps of the given size', async () => {
     const { queue, ask, steps } = await setUp(mixed(150))
     const error = 'Timeout after # ms'

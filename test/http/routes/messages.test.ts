@@ -79,7 +79,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
 
   it('searches ids, keys, errors, payloads and headers, in any case', async () => {
     const { queue, ask } = setUp()
-    await bury(queue, ['Status 404'])
+    await bury(queue, ['Order 404'])
     await queue.enqueueAll([
       { id: 'Needle', payload: '' },
       { id: 'key', payload: '', key: 'a needle' },
@@ -91,7 +91,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await found('text=needle')).toEqual(['Needle', 'key', 'payload', 'header'])
     expect(await found('text=a "needle')).toEqual(['payload'])
     expect(await found('text=404')).toEqual(['d0'])
-    expect(await found('error=Status %23&text=')).toEqual(['d0'])
+    expect(await found('error=Order %23&text=')).toEqual(['d0'])
     expect(await ask('/queues/q/search?text=404&state=ready')).toEqual({ messages: [], searched: 5, total: 5 })
   })
 

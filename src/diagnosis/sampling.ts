@@ -9,6 +9,8 @@ import { findingsOf } from './findings.js'
 
 const SAMPLES = 5
 const STEP_MS = 500
+/** How long a diagnosis waits between its samples, in all. */
+export const WATCH_MS = (SAMPLES - 1) * STEP_MS
 
 /** Runs a read on the driver of the queue. */
 export type ReadQueue = <R>(read: (driver: QueueDriver) => Promise<R>) => Promise<R>

@@ -13,6 +13,7 @@ import { outcomeOf } from '../queue/outcome.js'
 import { OutcomeWatch } from '../queue/outcome-watch.js'
 import { pages } from '../queue/paging.js'
 import type { Context } from './exchange.js'
+import { withoutQuotes } from './hidden-quotes.js'
 import { showMessage } from './wire.js'
 
 const DEFAULT_LIMIT = 20
@@ -82,7 +83,7 @@ function showItem(open: OpenQueue<unknown>, { progress, ...message }: Listed): o
 
 /** Leaves out all that `hidePayloads` hides. */
 function withoutContent(value: object): object {
-  return Object.fromEntries(Object.entries(value).filter(([field]) => !CONTENT.has(field)))
+  return withoutQuotes(Object.fromEntries(Object.entries(value).filter(([field]) => !CONTENT.has(field))))
 }
 
 export async function explain({ queue, exchange }: Context, { id }: { id: string }): Promise<object> {

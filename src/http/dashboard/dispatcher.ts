@@ -10,6 +10,7 @@ import { ACTIONS } from '../actions.js'
 import { Refusal } from '../errors.js'
 import { type Exchange, formatJson } from '../exchange.js'
 import { Gateway } from '../gateway.js'
+import { withoutQuotes } from '../hidden-quotes.js'
 import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from '../input/access.js'
 import { readArguments } from '../input/arguments.js'
 import type { HttpAction } from '../options.js'
@@ -147,7 +148,7 @@ export class Dispatcher {
     // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
     const invalidate = () => call.target && this.#monitor.invalidate(name)
     const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
-    return beginDocument(exchange, 'application/json', formatJson(body))
+    return beginDocument(exchange, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
   }
 
   async #openQueue({ exchange, access, target }: Call): Promise<Queue> {

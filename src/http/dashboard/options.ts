@@ -65,7 +65,10 @@ export interface DashboardOptions extends HttpLimits {
   readonly basePath?: string
   /** Refuses each action that `changes`, with status 403. Default false. */
   readonly readOnly?: boolean
-  /** No payload, header, progress or result leaves by any route, so `receive` and `stream` get status 403. Default false. */
+  /**
+   * No payload, header, progress or result leaves by any route, so `receive` and `stream` get status 403. An error ends where
+   * Millrace or `JSON.parse` quotes a value. Ids, keys and the text of a handler's own error still show. Default false.
+   */
   readonly hidePayloads?: boolean
   /**
    * The names that the `Host` header may have besides `localhost` and IP addresses: `'ops.example.com'`, `'*.example.com'`,

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { Workflow } from 'millrace/workflow'
+import { describe, expect, it, vi } from 'vitest'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { turn } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
@@ -99,6 +100,47 @@ it('refuses a seventeenth scan at once, and takes it later', async () => {
   reads.release()
   await Promise.all(searches)
   expect(await ask('/queues/q/search?text=a')).toMatchObject({ searched: 1 })
+})
+
+it.each(['count-dead', 'requeue-dead', 'purge-dead'])('counts a step of %s among the scans', async (action) => {
+  const { backend, queue, call } = setUp()
+  await bury(queue, ['a'])
+  const reads = backend.inject({ verb: 'deadLetters', kind: 'hold-reply', times: 16 })
+  const steps = times(17, () => call(`/queues/q/${action}`, { text: 'b' }))
+  expect(await Promise.race(steps)).toMatchObject(refusal(429, 'BUSY'))
+  reads.release()
+  await Promise.all(steps)
+  expect((await call(`/queues/q/${action}`, { text: 'b' })).status).toBe(200)
+})
+
+it('cancels a run while sixteen scans are running', async () => {
+  const { backend, queue, call } = setUp()
+  await queue.enqueue('a')
+  await new Workflow('order', { backend }).start(1, { id: 'r' })
+  const reads = backend.inject({ verb: 'list', kind: 'hold-reply', times: 16 })
+  const searches = times(17, (at) => call(`/queues/q/search?state=ready&text=${at}`))
+  await Promise.race(searches)
+  const cancelled = await call('/workflows/order/cancel-run', { id: 'r' })
+  reads.release()
+  await Promise.all(searches)
+  expect(cancelled.status).toBe(200)
+})
+
+it('keeps a diagnosis for a second only, although it has watched for two', async () => {
+  const { backend, queue, ask } = setUp()
+  await queue.pause()
+  await ask('/queues/q/stats')
+  const now = performance.now.bind(performance)
+  const pass = (ms: number) => vi.spyOn(performance, 'now').mockImplementation(() => now() + ms)
+  const read = backend.inject({ verb: 'stats', kind: 'hold-reply' })
+  const first = ask('/queues/q/diagnose')
+  await read.reached
+  pass(2_000)
+  read.release()
+  expect((await first).findings).toMatchObject([{ code: 'paused' }])
+  await queue.resume()
+  pass(3_001)
+  expect((await ask('/queues/q/diagnose')).findings).toEqual([])
 })
 
 it.each([['dead-groups'], ['search?text=b'], ['purge-dead', { all: true }]])(

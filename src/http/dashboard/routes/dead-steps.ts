@@ -16,6 +16,7 @@ import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
 import { filledText, fitsError } from './matching.js'
 import { Scan } from './scan.js'
+import { readsOf } from './shared-reads.js'
 
 const MAX_STEP_LETTERS = 1_000
 
@@ -56,16 +57,16 @@ interface Candidate {
 }
 
 /** Without a verb it only counts. */
-export async function takeStep(
-  context: RouteContext,
-  selection: DeadSelection,
-  verb?: DeadLetterVerb,
-): Promise<DeadStep> {
+export function takeStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
+  return readsOf(context).admit(() => runStep(context, selection, verb))
+}
+
+async function runStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
   const { ids, error, text, after, limit = verb ? MAX_STEP_LETTERS : Number.POSITIVE_INFINITY } = selection
   // The cursor of a count stands behind letters that a change must still meet.
   const listing = [context.name, verb, ids, error, text]
   const given = after === undefined ? undefined : decodeCursor<Place>(listing, after)
-  const scan = new Scan(insideOf(await context.queue()), context.signal)
+  const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
   const course = new Course(scan, selection, verb, given ?? (await startOf(scan.open, ids)))
   try {
     do await course.takePage(limit - course.count)

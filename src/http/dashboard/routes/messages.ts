@@ -107,7 +107,8 @@ export async function describeMessage(context: RouteContext, { id }: { id: strin
 
 async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {
   const open = insideOf(await context.queue())
-  return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal), viewOf(open, context)))
+  const view = viewOf(open, context)
+  return readsOf(context).share(context, key, (signal) => read(new Scan(open, signal, view.hidePayloads), view))
 }
 
 function viewOf({ codec }: OpenQueue<unknown>, { hidePayloads }: RouteContext): View {

@@ -5,6 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from '../../../contract/driver.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
 import { PAGE_SIZE } from '../../../queue/paging.js'
+import { withoutQuotes } from '../../hidden-quotes.js'
 import { PAGE_BYTES, safePageSize } from '../../reads.js'
 import type { MessageState } from '../answers.js'
 
@@ -28,6 +29,7 @@ export class Scan {
   constructor(
     readonly open: OpenQueue<unknown>,
     readonly signal: AbortSignal,
+    readonly hidePayloads = false,
   ) {}
 
   get isSpent(): boolean {
@@ -52,7 +54,7 @@ export class Scan {
     const paged = await this.open.request<Paged<Stored>>(list)
     this.#largestPayload = Math.max(this.#largestPayload ?? 1, ...paged.items.map(({ bytes }) => bytes.byteLength))
     await this.spend(paged.items)
-    return paged as Paged<S>
+    return { ...paged, items: this.#shown(paged.items) } as Paged<S>
   }
 
   /** Yields the messages of one state until the scan is spent. The queue has `count` of them. */
@@ -68,7 +70,13 @@ export class Scan {
     }
     const limit = Math.min(unread, NEWEST_LETTERS, this.#pageSize)
     if (state !== 'dead' || limit <= 0) return
-    yield* (await this.open.request(async (driver) => (await driver.lastDeadLetters?.(limit)) ?? [])).toReversed()
+    const newest = await this.open.request(async (driver) => (await driver.lastDeadLetters?.(limit)) ?? [])
+    yield* this.#shown(newest).toReversed()
+  }
+
+  /** Filters and groups must see errors as the client does. Otherwise it could guess a hidden payload letter by letter. */
+  #shown(items: readonly Stored[]): readonly Stored[] {
+    return this.hidePayloads ? withoutQuotes(items) : items
   }
 
   /** etcd fetches all payloads of a page, however large they are. So only small payloads get long pages. */

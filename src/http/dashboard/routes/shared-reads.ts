@@ -13,6 +13,8 @@ const MAX_KEPT_ANSWERS = 32
 const MIN_KEEP_MS = 1_000
 const MAX_KEEP_MS = 20_000
 
+type ReadStore<R> = (signal: AbortSignal) => Promise<R>
+
 interface Read {
   /** The queue, workflow or schedules that it reads. */
   readonly name: string
@@ -27,12 +29,16 @@ class SharedReads {
   readonly #reads = new Map<string, Read>()
   #running = 0
 
-  /** Fulfils with the answer of `read`, or of an earlier one with the same key. The read aborts when its last request has gone. */
-  async share<R>({ name, signal }: RouteContext, key: unknown, read: (signal: AbortSignal) => Promise<R>): Promise<R> {
+  /**
+   * Fulfils with the answer of `read`, or of an earlier one with the same key. The read aborts when its last request has gone.
+   *
+   * `waitMs` is the time in which the read only waits. That costs the store nothing, so it keeps the answer no longer.
+   */
+  async share<R>({ name, signal }: RouteContext, key: unknown, read: ReadStore<R>, waitMs = 0): Promise<R> {
     signal.throwIfAborted()
     this.#forgetOld()
     const id = JSON.stringify([name, key])
-    const shared = this.#reads.get(id) ?? this.#start(id, name, read)
+    const shared = this.#reads.get(id) ?? this.#start(id, name, read, waitMs)
     shared.waiters += 1
     try {
       return (await abortable(signal, shared.answer)) as R
@@ -45,24 +51,29 @@ class SharedReads {
     }
   }
 
+  /** Runs a scan, shared or not. Throws a `Refusal` at once if too many are running. */
+  admit<R>(scan: () => Promise<R>): Promise<R> {
+    if (this.#running >= MAX_RUNNING_READS)
+      throw new Refusal('BUSY', `${MAX_RUNNING_READS} other listings and searches are running: try again later`)
+    this.#running += 1
+    return scan().finally(() => this.#running--)
+  }
+
   /** Forgets the reads of one name, or all. Also the running ones, because they may have missed the change. */
   invalidate(name?: string): void {
     for (const [id, read] of this.#reads) if (name === undefined || read.name === name) this.#reads.delete(id)
   }
 
-  #start(id: string, name: string, read: (signal: AbortSignal) => Promise<unknown>): Read {
-    if (this.#running >= MAX_RUNNING_READS)
-      throw new Refusal('BUSY', `${MAX_RUNNING_READS} other listings and searches are running: try again later`)
+  #start(id: string, name: string, read: ReadStore<unknown>, waitMs: number): Read {
     const stop = new AbortController()
     const startedAt = performance.now()
     const run = async () => {
       const answer = await read(stop.signal)
       const now = performance.now()
-      shared.keptUntil = now + Math.min(Math.max(10 * (now - startedAt), MIN_KEEP_MS), MAX_KEEP_MS)
+      shared.keptUntil = now + Math.min(Math.max(10 * (now - startedAt - waitMs), MIN_KEEP_MS), MAX_KEEP_MS)
       return answer
     }
-    this.#running += 1
-    const shared: Read = { name, stop, waiters: 0, answer: run().finally(() => this.#running--) }
+    const shared: Read = { name, stop, waiters: 0, answer: this.admit(run) }
     this.#reads.set(id, shared)
     return shared
   }

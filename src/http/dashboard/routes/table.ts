@@ -5,6 +5,7 @@
  *   messages.ts      pages, searches, groups of dead letters, one message
  *   dead-steps.ts    counts, requeues and purges dead letters
  *   runs.ts          the runs of a workflow
+ *   run.ts           one run
  *   schedules.ts     the schedules
  *   scan.ts          bounds the reads of one request
  *   shared-reads.ts  lets requests share a scan
@@ -18,6 +19,7 @@ import { WORKFLOW } from '../../../contract/names.js'
 import { integer, name, oneOf } from '../../../contract/options.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
 import { retryStep } from '../../../diagnosis/retry-step.js'
+import { WATCH_MS } from '../../../diagnosis/sampling.js'
 import { Refusal } from '../../errors.js'
 import { anyJson, text } from '../../input/arguments.js'
 import { parseExactly } from '../../input/json.js'
@@ -137,10 +139,12 @@ function routesOf(prefix: string, definitions: Definitions): Route[] {
 function onExistingWorkflow(route: Route): Route {
   const run: Route['run'] = async (context, args) => {
     const { backend, monitor, name } = context
-    await readsOf(context).share(context, 'workflow', async () => {
+    const check = async () => {
       if (!(await exists(backend, WORKFLOW + name)))
         throw new Refusal('NOT_FOUND', `the store has no workflow ${describeValue(name)}`)
-    })
+    }
+    // A shared read may be refused while others scan. A change must not.
+    await (route.changes ? check() : readsOf(context).share(context, 'workflow', check))
     return route.run(context, args).finally(() => route.changes && monitor.invalidate(WORKFLOW + name))
   }
   return { ...route, run }
@@ -160,7 +164,8 @@ async function about({ backend, readOnly, hidePayloads }: RouteContext): Promise
 
 async function diagnose(context: RouteContext) {
   const queue = await context.queue()
-  return { findings: await readsOf(context).share(context, 'diagnose', (signal) => queue.diagnose({ signal })) }
+  const watch = (signal: AbortSignal) => queue.diagnose({ signal })
+  return { findings: await readsOf(context).share(context, 'diagnose', watch, WATCH_MS) }
 }
 
 async function history({ monitor, name, hidePayloads }: RouteContext): Promise<QueueHistory> {

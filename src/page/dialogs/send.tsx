@@ -9,6 +9,9 @@ import { useAnswer } from '../state/use-answer.js'
 import { links, urlOf } from '../text/address.js'
 import { Dialog } from './dialog.js'
 
+/** The last text outlasts its dialog. Otherwise a failed request, or a look at the run, would lose it. */
+let draft = { wait: '', text: '' }
+
 /** Asks for the value that a run waits for, and sends it. */
 export function askForValue(workflow: string, id: string, name: string): void {
   dialog.value = <SendDialog workflow={workflow} id={id} name={name} />
@@ -17,7 +20,8 @@ export function askForValue(workflow: string, id: string, name: string): void {
 type WaitProps = Record<'workflow' | 'id' | 'name', string>
 
 function SendDialog({ workflow, id, name }: WaitProps) {
-  const [text, setText] = useState('')
+  const wait = JSON.stringify([workflow, id, name])
+  const [text, setText] = useState(draft.wait === wait ? draft.text : '')
   const [isInvalid, setInvalid] = useState(false)
   const onSubmit = () => {
     const json = text.trim() || 'null'
@@ -26,6 +30,7 @@ function SendDialog({ workflow, id, name }: WaitProps) {
     return send(workflow, id, name, json)
   }
   const onInput = (typed: string) => {
+    draft = { wait, text: typed }
     setText(typed)
     setInvalid(false)
   }
@@ -66,12 +71,16 @@ function SendDialog({ workflow, id, name }: WaitProps) {
 function Wait({ workflow, id, name }: WaitProps) {
   const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
   const step = data?.status.steps.find((each) => each.name === name)
+  const [run, href] = [`${workflow} › ${id}`, links.run(workflow, id)]
   const deadline = step?.until === undefined ? 'Never' : <Instant at={step.until} />
   return (
     <>
       <Facts
         facts={[
-          ['Run', <NameLink key="run" href={links.run(workflow, id)} name={`${workflow} › ${id}`} />],
+          [
+            'Run',
+            location.hash === href ? <Text key="run">{run}</Text> : <NameLink key="run" href={href} name={run} />,
+          ],
           ['Waits for', <Text key="name">{name}</Text>],
           ['Times out', step && !step.isOver ? deadline : <None key="none" />],
         ]}

@@ -89,17 +89,14 @@ function Name({ schedule: { name, owner, nextAt, lastError }, now }: { schedule:
 
 /** The link to the message of "Run now" stays after the next slot, which may come within a second. */
 function LastRun({ schedule: { lastAt = 0, manual }, now }: { schedule: Schedule; now: number }) {
-  const at = Math.max(lastAt, manual?.at ?? 0)
-  if (at === 0) return <span class="zero">Never</span>
+  if (!manual) return lastAt ? <Instant at={lastAt} from={now} /> : <span class="zero">Never</span>
   return (
     <>
-      <Instant at={at} from={now} />
-      {manual && (
-        <span class="hint block">
-          <a href={targetOf(manual.queue).hrefOfSent(manual.id)}>Sent by hand</a>{' '}
-          {manual.at < at && <When at={manual.at} from={now} />}
-        </span>
-      )}
+      <When at={Math.max(lastAt, manual.at)} from={now} />
+      <span class="hint block">
+        <a href={targetOf(manual.queue).hrefOfSent(manual.id)}>Manual run</a>{' '}
+        {manual.at < lastAt && <When at={manual.at} from={now} />}
+      </span>
     </>
   )
 }

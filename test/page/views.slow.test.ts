@@ -227,11 +227,6 @@ describe('dead letters', () => {
     await tab.confirm('Purge 2 dead letters')
     await tab.sees('Purged 2 dead letters.')
     expect((await idsOf(queue.deadLetters)).sort()).toEqual(['dead-5', 'late'])
-
-    await queue.enqueue(0, { id: 'mute' })
-    await (await claim(queue)).deadLetter('')
-    await tab.go('queues/payouts/dead')
-    await tab.sees(/1 letter No error text Died/)
   })
 
   it('requeues at a rate, shows its progress, stops when the user says so, and loses none', async () => {

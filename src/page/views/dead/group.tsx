@@ -11,18 +11,14 @@ import { MessageLink } from '../messages/table.js'
 /** The dead letters with one error: how many, since when, and the newest as an example. */
 export function Group({ queue, group, isOpen }: { queue: string; group: DeadGroup; isOpen?: boolean }) {
   const { error, firstDeadAt, lastDeadAt, newest } = group
-  const title = <Text>{error || 'No error text'}</Text>
-  // The server selects no group by an empty text.
-  const isSelectable = error !== ''
+  const title = <Text>{error}</Text>
   return (
     <li>
       <p class="group-count">
         {count(group.count)} <span class="hint block">{group.count === 1 ? 'letter' : 'letters'}</span>
       </p>
       <div class="group-text">
-        <p class="group-error">
-          {isOpen || !isSelectable ? title : <a href={links.deadLetters(queue, { error })}>{title}</a>}
-        </p>
+        <p class="group-error">{isOpen ? title : <a href={links.deadLetters(queue, { error })}>{title}</a>}</p>
         <p class="group-facts">
           {group.count > 1 && (
             <span>
@@ -52,7 +48,7 @@ export function Group({ queue, group, isOpen }: { queue: string; group: DeadGrou
           )
         )}
       </div>
-      {isSelectable && <BulkButtons queue={queue} selection={{ error }} />}
+      <BulkButtons queue={queue} selection={{ error }} />
     </li>
   )
 }

@@ -52,12 +52,14 @@ async function settlesOnce(bench: Bench, name: string, kind: FaultKind, times: n
 async function confirmedAfterTheLease(bench: Bench): Promise<void> {
   const leaseMs = shortLeaseMs(bench, 100)
   const queue = bench.queue({ leaseMs })
+  const peer = await bench.peer(queue)
   await queue.enqueue('x')
   const delivery = await receive(queue)
-  const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-reply' })
+  // Without an answer the queue repeats the ack and reports an outage. So the fault holds all answers, and a peer waits.
+  const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
   const acked = delivery.ack()
   await soon('the ack is applied', fault.reached)
-  assert.equal(await queue.receive({ timeoutMs: leaseMs + 100 }), undefined)
+  assert.equal(await peer.receive({ timeoutMs: leaseMs + 100 }), undefined)
   fault.release()
   assert.equal(await soon('the ack', acked), 'settled')
   await assertDepths(queue, { ackedTotal: 1 })

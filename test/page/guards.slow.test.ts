@@ -178,7 +178,16 @@ describe('access', () => {
 
 describe("users' text", () => {
   const MIXED = `<img src=x onerror=alert(1)>"'../a//b/..?c=d&e#f%2F%+ \\שלום`
-  const PLAIN = ['</script>&amp;', '18446744073709551615', 'null', '__proto__', '%2E%2E', '#key=x', 'W'.repeat(60)]
+  const PLAIN = [
+    '</script>&amp;',
+    '18446744073709551615',
+    'null',
+    '__proto__',
+    '..',
+    '%2E%2E',
+    '#key=x',
+    'W'.repeat(60),
+  ]
   /** The page writes each `text` as `shown`. The default run takes the first. */
   const TEXTS = sampleOf(
     [

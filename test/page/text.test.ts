@@ -8,6 +8,7 @@ import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/
 import { layOut } from '../../src/page/text/json.js'
 import { queueTitle } from '../../src/page/text/names.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
+import { latestRate } from '../../src/page/views/queue/rates.js'
 import { stagesOf } from '../../src/page/views/workflows/stages.js'
 
 const SEEDED = { seed: 1, numRuns: 200 }
@@ -132,5 +133,15 @@ describe('the stages of a run', () => {
 
   it('never put a step beside one that may have ended before it began', () => {
     expect(stages('aBC', 'B')).toEqual(['aB', 'C'])
+  })
+})
+
+describe('the latest rate', () => {
+  it('is not zero for a slow queue whose last sample had no message', () => {
+    expect(latestRate([9, 0.5, 0.5, 0, 1, 0])).toBe(0.4)
+  })
+
+  it('counts no sample from before a gap', () => {
+    expect([[9, null, 1, 2], [9, null], []].map(latestRate)).toEqual([1.5, undefined, undefined])
   })
 })

@@ -24,6 +24,8 @@ export interface Scale {
   readonly formatTick: (value: number) => string
   /** The distances that two ticks may have. The first is also the least height of the scale. */
   readonly steps: readonly number[]
+  /** The value for the legend while the user points at no sample. Default: the last. */
+  readonly latest?: (values: Line['values']) => number | undefined
 }
 
 interface ChartProps {
@@ -55,7 +57,10 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
   useLayoutEffect(() => plot.current?.setData([[...at], ...lines.map(drawnValues)]), [at, theme])
 
   const pointedAt = pointed === undefined ? undefined : at[pointed]
-  const shownOf = ({ values }: Line) => values.at(pointed ?? -1) ?? undefined
+  const legendOf = ({ values }: Line) => {
+    const value = pointed === undefined && scale.latest ? scale.latest(values) : values.at(pointed ?? -1)
+    return typeof value === 'number' ? scale.format(value) : '–'
+  }
   return (
     <Card
       title={title}
@@ -67,7 +72,7 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
           {lines.map((line) => (
             <li key={line.title}>
               <i class={`swatch ${line.look}`} />
-              {line.title} <b>{shownOf(line) === undefined ? '–' : scale.format(shownOf(line) ?? 0)}</b>
+              {line.title} <b>{legendOf(line)}</b>
             </li>
           ))}
         </ul>

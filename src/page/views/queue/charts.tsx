@@ -1,6 +1,7 @@
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { Chart, type Scale } from '../../parts/chart.js'
 import { count, duration, exactDuration, rate, shortCount } from '../../text/format.js'
+import { latestRate } from './rates.js'
 
 const ROUND_NUMBERS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat()
 const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 43_200]
@@ -10,7 +11,7 @@ const COUNTS: Scale = {
   formatTick: shortCount,
   steps: ROUND_NUMBERS,
 }
-const RATES: Scale = { format: rate, formatTick: shortCount, steps: [0.5, ...ROUND_NUMBERS] }
+const RATES: Scale = { format: rate, formatTick: shortCount, steps: [0.5, ...ROUND_NUMBERS], latest: latestRate }
 const AGES: Scale = {
   format: duration,
   formatTick: exactDuration,

@@ -139,15 +139,16 @@ it.each(sampleOf(['etcd', 'sqlite', 'redis'] as const, 3))('lists schedules on %
     cron: '30 2 1 7 *',
     timeZone: 'Asia/Tokyo',
   })
-  const [listed, status, typo, sent] = await Promise.all([
+  const [listed, status, typo] = await Promise.all([
     millrace('schedules', store.url),
     millrace('status', store.url, '--json'),
     millrace('run-now', store.url, 'shops', 'report'),
-    millrace('run-now', store.url, 'shop', 'report'),
   ])
+  const sent = await millrace('run-now', store.url, 'shop', 'report')
   expect(listed.out).toMatch(/\nshop +report +30 2 1 7 \* Asia\/Tokyo +reports +- +in /)
   expect(JSON.parse(status.out)).toMatchObject([{ queue: 'reports', delayed: 0 }])
   expect(typo).toMatchObject({ code: 1, err: expect.stringContaining('The store has: shop') })
   expect(sent.out).toContain('Sent shop/report/')
   expect(await reports.tryTake()).toBe('yearly')
+  expect((await millrace('schedules', store.url)).out).toMatch(/reports +\S.* ago +in /)
 })

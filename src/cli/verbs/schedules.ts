@@ -31,11 +31,11 @@ async function schedules(backend: Backend, options: OutputOptions): Promise<void
   print(found, options, () => (found.length === 0 ? 'No schedules.' : table(HEAD, found.map(rowOf))))
 }
 
-function rowOf({ schedules, name, queue, options, lastAt, nextAt, lastError }: Listed): string[] {
+function rowOf({ schedules, name, queue, options, lastAt = 0, manual, nextAt, lastError }: Listed): string[] {
   const when =
     options.cron === undefined ? `every ${options.everyMs} ms` : `${options.cron} ${options.timeZone ?? 'UTC'}`
   const note = lastError === undefined ? (nextAt < Date.now() ? 'overdue' : '') : `last error: ${cut(lastError)}`
-  const last = lastAt === undefined ? '-' : ago(lastAt)
+  const last = lastAt || manual ? ago(Math.max(lastAt, manual?.at ?? 0)) : '-'
   return [shellWord(schedules), shellWord(name), when, shellWord(queue), last, ago(nextAt), note]
 }
 

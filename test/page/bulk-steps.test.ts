@@ -38,3 +38,14 @@ it('keeps a rate, and stops without another step', async () => {
   expect(await end).toBe(false)
   expect(totals).toEqual([5, 10, 15, 20])
 })
+
+it('repeats a step that a busy server has refused, and ends at any other error', async () => {
+  const { bulk, totals } = bulkOver(700)
+  const send = vi.fn(bulk.send).mockRejectedValueOnce({ code: 'ERR_MILLRACE_BUSY' })
+  const end = changeLetters({ ...bulk, send }, 250).catch((error) => error)
+  await vi.runAllTimersAsync()
+  expect([await end, totals]).toEqual([true, [200, 250]])
+
+  send.mockRejectedValueOnce({ code: 'ERR_MILLRACE_QUEUE_FULL' })
+  await expect(countLetters({ ...bulk, send })).rejects.toEqual({ code: 'ERR_MILLRACE_QUEUE_FULL' })
+})

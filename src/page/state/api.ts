@@ -17,10 +17,12 @@ export function serverNow(): number {
 /** `status` is 0 if no answer came. */
 export class RequestError extends Error {
   readonly status: number
+  readonly code: unknown
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, code?: unknown) {
     super(message)
     this.status = status
+    this.code = code
   }
 
   get isRefusal(): boolean {
@@ -63,6 +65,7 @@ async function request<T>(url: string, init: RequestInit): Promise<T> {
   throw new RequestError(
     response.status,
     String(body?.message ?? `the server has answered with status ${response.status}`),
+    body?.code,
   )
 }
 
@@ -70,7 +73,7 @@ function noAnswer({ name }: Error): never {
   throw new RequestError(0, name === 'TimeoutError' ? 'no answer came in time' : 'the connection has failed')
 }
 
-function parse(text: string): { readonly message?: unknown } | undefined {
+function parse(text: string): { readonly message?: unknown; readonly code?: unknown } | undefined {
   try {
     return JSON.parse(text)
   } catch {

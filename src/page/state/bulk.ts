@@ -8,6 +8,8 @@ import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
 const STEPS_PER_SECOND = 4
 /** The most letters of one step that changes them. A stop waits for the step that is under way. */
 const MAX_STEP = 200
+/** A busy server has changed nothing, so the step is repeated after this pause. Otherwise it could end a requeue of hours. */
+const BUSY_PAUSE_MS = 1000
 
 export interface Bulk {
   readonly selection: DeadSelection
@@ -53,7 +55,11 @@ export async function changeLetters(
 async function* steps({ selection, send, signal }: Bulk): AsyncGenerator<DeadStep> {
   let after: string | undefined
   while (!signal.aborted) {
-    const step = await send(after === undefined ? selection : { ...selection, after })
+    const step = await send(after === undefined ? selection : { ...selection, after }).catch((error) => {
+      if (error.code !== 'ERR_MILLRACE_BUSY') throw error
+      return sleep(BUSY_PAUSE_MS, signal)
+    })
+    if (!step) continue
     yield step
     if (step.isDone) return
     after = step.after

@@ -19,7 +19,8 @@ export function listSchedules(context: RouteContext): Promise<ScheduleList> {
     const schedules: ScheduleList['schedules'][number][] = []
     for (const owner of owners.slice(0, MAX_OWNERS)) {
       const limit = MAX_SCHEDULES + 1 - schedules.length
-      const listed = limit > 0 ? await onSchedules({ ...context, signal }, owner, (each) => each.list({ limit })) : []
+      if (limit === 0) break
+      const listed = await onSchedules({ ...context, signal }, owner, (each) => each.list({ limit }))
       schedules.push(...listed.map((schedule) => ({ owner, ...shortened(schedule) })))
     }
     const hasMore = schedules.length > MAX_SCHEDULES || owners.length > MAX_OWNERS

@@ -47,16 +47,19 @@ export async function sampleRuns(driver: QueueDriver): Promise<RunSample> {
   }
 
   const now = Date.now()
-  if (await readFrom(0)) return { runs: [...runs.values()], isWhole: true }
-  for (const agoMs of ENDED_AGO_MS) await readFrom(now - agoMs + keepMsOf(runs.values()))
-  await Promise.all([0.5, 1.5].map((share) => readFrom(now + share * MAX_RECORD_DELAY_MS)))
+  const isWhole = await readFrom(0)
+  if (!isWhole) {
+    for (const agoMs of ENDED_AGO_MS) await readFrom(now - agoMs + keepMsOf(runs.values()))
+    await Promise.all([0.5, 1.5].map((share) => readFrom(now + share * MAX_RECORD_DELAY_MS)))
+  }
+  // A record that is due or claimed is not in the listing. So a blocked run would vanish around each of its tries.
   const unread = [...marked].filter((id) => !runs.has(id))
   const payloads = unread.length > 0 ? await driver.read?.(unread) : []
   for (const [at, id] of unread.entries()) {
     const bytes = payloads?.[at]
     if (bytes) runs.set(id, { id, record: recordIn(bytes) })
   }
-  return { runs: [...runs.values()], isWhole: false }
+  return { runs: [...runs.values()], isWhole }
 }
 
 export function recordIn(bytes: Uint8Array): RunRecord {

@@ -83,6 +83,15 @@ describe('as time passes', () => {
     ])
   })
 
+  it('still names a blocked run whose next try is due', async () => {
+    const backend = passing()
+    const { order, stop } = shop(backend)
+    await startAll(order, 'block', 1)
+    await stop()
+    vi.advanceTimersByTime(600_000)
+    expect((await diagnoseWorkflow(backend, 'order')).map(({ code }) => code)).toEqual(['no-consumer', 'stuck'])
+  })
+
   it('forgets a failure, and misses no worker for the clean-up of ended runs', async () => {
     const backend = passing()
     const { order, stop } = shop(backend)

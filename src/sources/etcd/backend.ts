@@ -32,6 +32,9 @@ const FEATURES: DriverFeatures = {
 /** How long a closing queue waits for its running steps. */
 const CLOSE_MS = 800
 
+/** A page of so many keys names several small queues. A larger one would cost each long queue more than its request does. */
+const KEYS_A_PAGE = 100
+
 /** The keys stay where each release has put them. Otherwise stored messages would be out of sight. */
 const GARBLED_PREFIX =
   'the namespace of the etcd client has bytes that are no UTF-8, and the keys have U+FFFD in their place. ' +
@@ -99,18 +102,17 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     this.#client = undefined
   }
 
-  /** Reads the first key of each queue, and then continues after all keys of that queue. */
+  /** Reads a page of keys, and then continues after all keys of the last queue in it. */
   async queueNames(): Promise<readonly string[]> {
-    const names: string[] = []
+    const names = new Set<string>()
     for (let get = ROOT; ; ) {
       const { found } = await this.openClient()
-        .txn([], [{ get, end: endOf(ROOT), limit: 1 }], [])
+        .txn([], [{ get, end: endOf(ROOT), limit: KEYS_A_PAGE, keysOnly: true }], [])
         .catch(explainDenial)
-      const [first] = found[0] ?? []
-      if (!first) return names
-      const [, name = ''] = first.key.split('/')
-      names.push(decodeURIComponent(name))
-      get = endOf(`${ROOT}${name}/`)
+      const page = (found[0] ?? []).map(({ key }) => key.split('/')[1] ?? '')
+      for (const name of page) names.add(decodeURIComponent(name))
+      if (page.length < KEYS_A_PAGE) return [...names]
+      get = endOf(`${ROOT}${page.at(-1)}/`)
     }
   }
 

@@ -24,6 +24,8 @@ export interface Get {
   /** Reads only to before here, which spares etcd a walk too. The rest of the range stays unknown. */
   readonly until?: string | undefined
   readonly limit?: number
+  /** The rows come without their values. */
+  readonly keysOnly?: boolean
   /** Counts the keys between `from` and this one instead. `get` is then only a name for the result. */
   readonly countTo?: string
   /** The size of the value, if the caller knows that it is large. The call gets more time. */
@@ -150,11 +152,12 @@ export class EtcdClient {
       return { request_put: { key: this.#key(op.put), value: op.value, ...(op.lease && { lease: op.lease }) } }
     }
     if ('delete' in op) return { request_delete_range: { key: this.#key(op.delete) } }
-    const { get, from = get, until: end = op.end, limit = 0, countTo } = op
+    const { get, from = get, until: end = op.end, limit = 0, keysOnly = false, countTo } = op
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }
     }
-    return { request_range: { key: this.#key(from), limit, ...(end !== undefined && { range_end: this.#key(end) }) } }
+    const range = { key: this.#key(from), ...(end !== undefined && { range_end: this.#key(end) }) }
+    return { request_range: { ...range, limit, keys_only: keysOnly } }
   }
 
   #keyValue({ key, value, mod_revision }: IKeyValue): KeyValue {

@@ -1,11 +1,12 @@
 /**
  * Takes the samples for one diagnosis.
  */
-import type { QueueDriver, QueueStats } from '../contract/driver.js'
+import type { QueueDriver, QueueStats, SharedSettings } from '../contract/driver.js'
 import type { Finding } from '../contract/finding.js'
 import { type Clock, clockOf } from '../engine/async/clock.js'
 import { readDetails, type Sample } from './evidence.js'
 import { findingsOf } from './findings.js'
+import { trafficBetween } from './trend.js'
 
 const SAMPLES = 5
 const STEP_MS = 500
@@ -18,6 +19,7 @@ export type ReadQueue = <R>(read: (driver: QueueDriver) => Promise<R>) => Promis
 export interface Diagnosis {
   /** The last sample. */
   readonly stats: QueueStats
+  readonly settings: SharedSettings
   readonly findings: Finding[]
 }
 
@@ -35,12 +37,18 @@ export async function diagnoseQueue(queue: string, read: ReadQueue, options: Sam
     signal?.throwIfAborted()
     const stats = await read((driver) => driver.stats())
     const sample = { at: clock.now(), stats }
-    const isLast = samples.push(sample) === SAMPLES
+    const isLast = samples.push(sample) === SAMPLES || hasSeenEnough(samples[0] ?? sample, sample)
     if (isLast || (samples.length === 1 && stats.ready + stats.claimed === 0)) {
       const details = await read((driver) => readDetails(driver, sample))
       const isDying = details.deaths !== undefined && sample.at - details.deaths.at < SAMPLES * STEP_MS
-      if (isLast || !isDying) return { stats, findings: findingsOf(queue, samples, details) }
+      if (isLast || !isDying)
+        return { stats, settings: details.settings, findings: findingsOf(queue, samples, details) }
     }
     await new Promise<void>((resolve) => clock.after(STEP_MS, resolve))
   }
+}
+
+/** Among many queues, each read waits for its turn. Only arrivals need all samples then, to tell a burst from a trend. */
+function hasSeenEnough(first: Sample, last: Sample): boolean {
+  return last.at - first.at >= WATCH_MS && trafficBetween(first.stats, last.stats).arrived === 0
 }

@@ -1,4 +1,4 @@
-/** The command in a process of its own, on real stores. */
+/** The command on real stores. It gets a process of its own where the exit, a signal or a terminal is the point. */
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,21 +7,26 @@ import { type Backend, type Codec, json, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { EtcdClient } from '../../src/sources/etcd/client/client.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
+import { reservePort } from '../support/servers/free-ports.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { IS_WHOLE } from '../support/whole.js'
+import { millrace } from './in-process.js'
 import { bundleCommand, start } from './running.js'
 
 const HOUR_MS = 3_600_000
-const { program, millrace, atTerminal } = await bundleCommand()
+const { program, millrace: inChild, atTerminal } = await bundleCommand()
 const redis = await startRedis()
 const etcd = await startEtcd()
+const unused = await reservePort()
+const DOWN = `127.0.0.1:${unused.port}`
 const folder = mkdtempSync(join(tmpdir(), 'millrace-command-'))
 let stores = 0
 
 afterAll(async () => {
-  await Promise.all([redis.stop(), etcd.stop()])
+  await Promise.all([redis.stop(), etcd.stop(), unused.release()])
   rmSync(folder, { recursive: true })
 })
 
@@ -62,14 +67,16 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     await orders.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c', delayMs: HOUR_MS }])
     await orders.tryReceive()
     await new Queue('mail', { backend }).pause()
-    const { code, out, err } = await millrace('status', urlOf())
+    const [{ code, out, err }, { out: json }] = await Promise.all([
+      inChild('status', urlOf()),
+      millrace('status', urlOf(), '--json'),
+    ])
     expect({ code, err }).toEqual({ code: 0, err: '' })
     const [head, mail, shown] = out.split('\n').map((line) => line.trim().split(/ {2,}/))
     expect(head).toEqual(['QUEUE', 'READY', 'OLDEST', 'CLAIMED', 'DELAYED', 'DEAD'])
     expect(mail).toEqual(['mail', '0', '-', '0', '0', '0', 'paused'])
     expect(shown).toEqual(['orders', '1', expect.stringMatching(/^\d+ s$/), '1', '1', '0'])
-    const asJson = JSON.parse((await millrace('status', urlOf(), '--json')).out)
-    expect(asJson).toMatchObject([
+    expect(JSON.parse(json)).toMatchObject([
       { queue: 'mail', paused: true },
       { queue: 'orders', ready: 1, enqueuedTotal: 3 },
     ])
@@ -234,6 +241,19 @@ async function leftIn(): Promise<unknown> {
   return { files, connections, keys: await etcd.gateway.keys(`t${stores}/`) }
 }
 
+it('status needs two requests for each queue at rest on etcd, and few for their names', async () => {
+  const [, urlOf, open] = STORES[2]
+  const backend = opened(open)
+  const names = Array.from({ length: 20 }, (_, at) => `q${at + 10}`)
+  await Promise.all(names.map((name) => new Queue(name, { backend }).pause()))
+  // The keys of this queue fill more than one page.
+  await new Queue('q20', { backend }).enqueueAll(Array.from({ length: 100 }, () => ({ payload: 1, delayMs: HOUR_MS })))
+  const txn = vi.spyOn(EtcdClient.prototype, 'txn')
+  const shown = JSON.parse((await millrace('status', urlOf(), '--json')).out)
+  expect(shown.map(({ queue }) => queue)).toEqual(names)
+  expect(txn.mock.calls.length).toBeLessThanOrEqual(2 * names.length + 10)
+})
+
 it('says how far an import has come when Ctrl-C ends it', async () => {
   const queue = new Queue<number>('orders', { backend: opened(() => sqliteBackend(file())) })
   await queue.pause()
@@ -250,12 +270,13 @@ describe('an error', () => {
     ['a file that does not exist', ['status', `sqlite:${folder}/missing.db`], /there is no file .*missing\.db/],
     ['a URL of another kind', ['status', 'amqp://127.0.0.1'], /must begin with sqlite:, redis:\/\/ or etcd:\/\/$/m],
     ['a path without a scheme', ['status', 'jobs.db'], /write sqlite:jobs\.db/],
-    ['a server that is down', ['status', 'redis://127.0.0.1:1'], /ECONNREFUSED 127\.0\.0\.1:1/],
-    ['an etcd that is down', ['status', 'etcd://127.0.0.1:1'], /127\.0\.0\.1:1/],
+    ['a server that is down', ['status', `redis://${DOWN}`], `ECONNREFUSED ${DOWN}`],
+    ['an etcd that is down', ['status', `etcd://${DOWN}`], DOWN],
     ['an unknown option', ['status', `sqlite:${folder}`, '--wach'], /unknown option '--wach'/],
     ['no database', ['status', `sqlite:${program}`], /is not a SQLite database/],
   ])('says what is wrong with %s', async (_, args, message) => {
-    const { code, out, err } = await millrace(...args)
+    // A client that keeps trying would keep its process alive.
+    const { code, out, err } = await (args[1]?.includes(DOWN) ? inChild : millrace)(...args)
     expect({ code, out }).toEqual({ code: 1, out: '' })
     expect(err).toMatch(message)
     expect(existsSync(`${folder}/missing.db`)).toBe(false)
@@ -276,10 +297,10 @@ describe('at a terminal', () => {
 
   it('prints colours, and none into a pipe or with NO_COLOR', async () => {
     const backend = opened(() => sqliteBackend(file()))
-    await new Queue('\x1b[31mred', { backend }).enqueue('a')
+    await new Queue('\x1b[31mred', { backend }).enqueue('a', { delayMs: HOUR_MS })
     const args = ['status', `sqlite:${file()}`]
     expect(await atTerminal(args)).toContain('\x1b[1mQUEUE')
     expect(await atTerminal(args, { env: { NO_COLOR: '1' } })).not.toContain('\x1b')
-    expect((await millrace(...args)).out).not.toContain('\x1b')
+    expect((await inChild(...args)).out).not.toContain('\x1b')
   })
 })

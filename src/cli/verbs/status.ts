@@ -104,8 +104,7 @@ async function readStore(backend: Backend, options: StatusOptions, histories: Ma
 /** Reads from the driver, because a `Queue` would need the codec. */
 function diagnose(backend: Backend, queue: string, inSlot: InSlot): Promise<Status> {
   return onDriver(backend, queue, async (driver) => {
-    const { stats, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)))
-    const settings = await inSlot(() => driver.settings({}))
+    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)))
     return { queue, ...stats, settings, findings }
   })
 }

@@ -3,7 +3,8 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
-import { shellWord } from '../contract/safe-text.js'
+import { printable, shellWord } from '../contract/safe-text.js'
+import { OutageProbe } from '../http/dashboard/monitor/outage-probe.js'
 import { type DashboardAccess, dashboard } from '../http/index.js'
 import { listen } from '../http/transport/listen.js'
 import { type Backend, MillraceError } from '../index.js'
@@ -25,7 +26,14 @@ export async function serveStore(backend: Backend, options: ServeOptions, signal
   const givenKey = process.env['MILLRACE_KEY']
   const key = givenKey === undefined ? randomBytes(24).toString('base64url') : checkKey(givenKey)
   const allowHosts = /^[a-z][\w.-]*$/i.test(host) ? [host, ...allowHost] : allowHost
-  const ops = dashboard({ backend, authorize: requireKey(key), readOnly, hidePayloads, allowHosts })
+  const outages = new OutageProbe(backend, printChange)
+  const checkAccess = requireKey(key)
+  const authorize = (access: DashboardAccess) => {
+    checkAccess(access)
+    if (access.action !== 'page') outages.probeSoon()
+    return true
+  }
+  const ops = dashboard({ backend, authorize, readOnly, hidePayloads, allowHosts })
   const server = await listen(ops.listener, ops.close, { host, port }).catch((error) => {
     throw new Error(whyNotListening(error, options))
   })
@@ -38,8 +46,15 @@ export async function serveStore(backend: Backend, options: ServeOptions, signal
   // A browser sends no fragment, so the key is in no log of a proxy.
   const url = givenKey === undefined ? `${base}/#key=${key}` : `${base}/`
   print({ url }, options, () => url)
+  outages.probeSoon(0)
   if (!signal.aborted) await once(signal, 'abort')
+  outages.stop()
   await server.close()
+}
+
+function printChange(outage: Error | undefined): void {
+  const state = outage ? `down: ${printable(outage.message)}` : 'back'
+  process.stderr.write(`millrace: ${new Date().toISOString()} the store is ${state}\n`)
 }
 
 function checkKey(given: string): string {
@@ -57,12 +72,12 @@ class KeyError extends MillraceError {
 }
 
 /** Compares digests, so that the time shows neither the length of the key nor how much of it is right. */
-function requireKey(key: string): (access: DashboardAccess) => true {
+function requireKey(key: string): (access: DashboardAccess) => void {
   const digestOf = (text: string) => createHash('sha256').update(text).digest()
   const expected = digestOf(key)
   return ({ action, request }) => {
     const [, given = ''] = /^Bearer +(.*)$/i.exec(request.headers.get('authorization') ?? '') ?? []
-    if (action === 'page' || timingSafeEqual(digestOf(given), expected)) return true
+    if (action === 'page' || timingSafeEqual(digestOf(given), expected)) return
     const cause = given === '' ? 'this server needs its key' : 'the key is wrong'
     throw new KeyError(`${cause}. Send the header Authorization: Bearer KEY`)
   }

@@ -1,9 +1,12 @@
 import { once } from 'node:events'
 import { get } from 'node:http'
+import { type Backend, BackendUnavailableError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { faultyBackend } from 'millrace/testing'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
-import { gate } from '../support/wait.js'
+import { watchMemory } from '../http/monitor/rig.js'
+import { gate, turn } from '../support/wait.js'
 
 beforeEach(() => void vi.stubEnv('MILLRACE_KEY', undefined))
 afterEach(() => {
@@ -11,12 +14,12 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-async function started(options: Partial<ServeOptions> = {}) {
+async function started(options: Partial<ServeOptions> = {}, backend: Backend = memoryBackend()) {
   const printed = gate<string>()
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => !void printed.open(String(text)))
   const errors = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   const interrupt = new AbortController()
-  const ended = serveStore(memoryBackend(), { host: '127.0.0.1', port: 0, ...options }, interrupt.signal)
+  const ended = serveStore(backend, { host: '127.0.0.1', port: 0, ...options }, interrupt.signal)
   onTestFinished(async () => {
     interrupt.abort()
     await ended.catch(() => {})
@@ -87,4 +90,43 @@ it('passes its flags on', async () => {
   const statusFor = async (host: string) =>
     (await once(get(origin, { headers: { host } }), 'response'))[0].resume().statusCode
   expect([await statusFor('ops.example'), await statusFor('other.example')]).toEqual([200, 403])
+})
+
+describe('its store', () => {
+  const error = new BackendUnavailableError('no answer from redis://me:sesame@store:6379')
+
+  async function watched() {
+    const { store, pass } = watchMemory()
+    const backend = faultyBackend(store)
+    const server = await started({}, backend)
+    const wait = async (seconds: number) => {
+      for (let at = 0; at < 2 * seconds; at += 1) await turn().then(() => pass(500))
+    }
+    return { ...server, backend, wait, lines: () => server.errors.mock.calls.map(([line]) => line) }
+  }
+
+  it.each(['fail-request', 'hold-request'] as const)('gets one line for each change: %s', async (kind) => {
+    const { backend, key, statusOf, wait, lines } = await watched()
+    for (const _ of [1, 2]) {
+      await wait(10)
+      const outage = backend.inject({ verb: '*', kind, error, times: Infinity })
+      for (let requests = 0; requests < 3; requests += 1) await statusOf('/about', key).then(() => wait(10))
+      outage.remove()
+      outage.release()
+    }
+    await wait(10)
+    const down = expect.stringMatching(/^millrace: \S+Z the store is down: (?!.*sesame).*answer.*\n$/)
+    const back = expect.stringMatching(/^millrace: \S+Z the store is back\n$/)
+    expect(lines()).toEqual([down, back, down, back])
+  })
+
+  it('has no load without a request that has the key', async () => {
+    const { backend, key, statusOf, wait, lines } = await watched()
+    await statusOf('/about', key)
+    await wait(10)
+    const before = backend.calls.length
+    await Promise.all([statusOf('/about'), statusOf('/')])
+    await wait(60)
+    expect([backend.calls.length, lines()]).toEqual([before, []])
+  })
 })

@@ -10,6 +10,7 @@
  *   history.ts           the last hour of one queue
  *   totals.ts            the numbers that only rise
  *   watchdog.ts          ends reads when the store is silent
+ *   outage-probe.ts      notices when the store goes down or comes back
  *   metrics.ts           the same in the text format of Prometheus
  */
 import type { Backend } from '../../../contract/driver.js'

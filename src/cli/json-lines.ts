@@ -4,7 +4,9 @@
  * It takes UTF-8, and UTF-16 as Windows tools write it, each with or without a byte order mark, and any line ending.
  */
 import { isUtf8 } from 'node:buffer'
+import { itemsAsLines } from './json-array.js'
 
+export const ADD_ARRAY = 'Add --array to store each item of an array'
 /** A carriage return at the end of a chunk may be the first half of a line ending. */
 const LINE_END = /\r{0,2}\n|\r(?!\r?$)/
 
@@ -15,8 +17,15 @@ export interface Line {
   readonly text: string | undefined
 }
 
-/** Yields the lines that each chunk completes, without the blank ones. Throws for a line of more than `maxBytes`. */
-export async function* linesOf(input: AsyncIterable<Buffer>, maxBytes: number): AsyncGenerator<Line[]> {
+/**
+ * Yields the lines that each chunk completes, without the blank ones. Throws for a line of more than `maxBytes`.
+ * With `isArray`, each item of the input is a line.
+ */
+export async function* linesOf(
+  input: AsyncIterable<Buffer>,
+  maxBytes: number,
+  isArray = false,
+): AsyncGenerator<Line[]> {
   let count = 0
   // One character for each byte, because a chunk may end inside a character.
   let rest = ''
@@ -28,7 +37,7 @@ export async function* linesOf(input: AsyncIterable<Buffer>, maxBytes: number): 
     count += 1
     return text === '' ? [] : [{ number: count, text }]
   }
-  for await (const chunk of asUtf8(input)) {
+  for await (const chunk of isArray ? itemsAsLines(asUtf8(input)) : asUtf8(input)) {
     const text = chunk.toString('latin1')
     rest += text
     // A long line would otherwise be searched again with each chunk.
@@ -38,9 +47,23 @@ export async function* linesOf(input: AsyncIterable<Buffer>, maxBytes: number): 
       hasReturn = rest.endsWith('\r')
       yield lines.flatMap(numbered)
     }
-    if (rest.length > maxBytes) throw new Error(`line ${count + 1} has more bytes than maxPayloadBytes allows`)
+    if (rest.length <= maxBytes) continue
+    const advice = !isArray && count === 0 && /^(\xef\xbb\xbf)?\s*\[/.test(rest) ? `. ${ADD_ARRAY}` : ''
+    throw new Error(`${isArray ? 'item' : 'line'} ${count + 1} has more bytes than maxPayloadBytes allows${advice}`)
   }
   yield numbered(rest)
+}
+
+/** An input of one line with an array may mean one message or many. So a first line with an array waits for a second line. */
+export async function* refusingLoneArray(chunks: AsyncIterable<Line[]>): AsyncGenerator<Line[]> {
+  let held: Line[] | undefined = []
+  for await (const chunk of chunks) {
+    const lines: Line[] = [...(held ?? []), ...chunk]
+    held = held && lines.length <= 1 && lines.every(({ text }) => /^\[.*]$/s.test(text ?? '')) ? lines : undefined
+    if (!held) yield lines
+  }
+  if (held?.length)
+    throw new Error(`the input is one JSON array. ${ADD_ARRAY}, or --no-array to store it as one message`)
 }
 
 async function* asUtf8(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

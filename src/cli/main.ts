@@ -9,6 +9,7 @@
  *   arguments.ts   takes the URL from the environment, and tells ids from options
  *   values.ts      reads numbers, durations and JSON from the command line
  *   json-lines.ts  reads a file or a pipe
+ *   json-array.ts  makes lines of an array
  *   store.ts       opens a backend and its queues, and closes them whatever happens
  *   confirm.ts     asks before a change
  *   output.ts      text for people, plain text for pipes, JSON

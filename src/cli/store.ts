@@ -23,6 +23,8 @@ export const MEMORY = 'memory:'
 interface BackendOptions {
   /** A missing SQLite file is no error. */
   readonly mayCreate?: boolean
+  /** Ends the error for a missing SQLite file. */
+  readonly hint?: string
   /** After Ctrl-C the command waits for `work`, which must follow the signal. A second Ctrl-C ends the process at once. */
   readonly endsItself?: boolean
   /** It ends itself, and a signal is its normal end. Its store may be in memory. */
@@ -33,7 +35,7 @@ interface BackendOptions {
 export async function onBackend(
   url: string,
   work: (backend: Backend, signal: AbortSignal) => Promise<void>,
-  { mayCreate = false, isServer = false, endsItself = isServer }: BackendOptions = {},
+  { mayCreate = false, hint = '', isServer = false, endsItself = isServer }: BackendOptions = {},
 ): Promise<void> {
   const interrupted = new AbortController()
   const interrupt = (name: NodeJS.Signals) => interrupted.abort(name)
@@ -42,7 +44,7 @@ export async function onBackend(
   process.stdout.on('error', () => interrupted.abort('SIGPIPE'))
   let backend: Backend | undefined
   try {
-    backend = isServer && url === MEMORY ? memoryBackend() : backendOf(url, mayCreate)
+    backend = isServer && url === MEMORY ? memoryBackend() : backendOf(url, mayCreate, hint)
     // An open driver keeps the connection until the end.
     const driver = backend.open('', { close: () => driver.close() })
     const working = work(backend, interrupted.signal)
@@ -108,19 +110,19 @@ export async function checkQueue(backend: Backend, name: string, hint = ''): Pro
   if (holdsRecords(name)) throw new Error(`${shellWord(name)} is no queue. The verbs runs and schedules show it`)
 }
 
-function backendOf(url: string, mayCreate: boolean): Backend {
+function backendOf(url: string, mayCreate: boolean, hint: string): Backend {
   const store = storeOf(url)
-  if (store === 'sqlite') return mayCreate ? sqliteBackend(url) : sqliteOf(url)
+  if (store === 'sqlite') return mayCreate ? sqliteBackend(url) : sqliteOf(url, hint)
   if (store === 'redis') return redisOf(url)
   if (store === 'etcd') return etcdBackend(url)
   const forFile = /^[^:@=]+$/.test(url) ? `. For a file, write ${shellWord(`sqlite:${url}`)}` : ''
   throw new Error(`the URL must begin with sqlite:, redis:// or etcd://${forFile}`)
 }
 
-function sqliteOf(url: string): Backend {
+function sqliteOf(url: string, hint: string): Backend {
   const { database } = readPath(url)
   // The backend would create the file.
-  if (!existsSync(database)) throw new Error(`there is no file ${shellWord(database)}`)
+  if (!existsSync(database)) throw new Error(`there is no file ${shellWord(database)}${hint}`)
   return sqliteBackend(url)
 }
 

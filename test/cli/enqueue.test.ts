@@ -34,6 +34,8 @@ it.each([
   [['q', 'package.json'], /write --file package\.json/],
   [['q', '1', '--file', 'package.json'], /--file is for lines/],
   [['q', '--file', 'missing.jsonl'], /there is no file missing\.jsonl/],
+  [['q', '--file', 'src'], /src is a folder/],
+  [['q', '[1]', '--array'], /--array is for lines/],
   [['q', '1', '--delay', '30'], /--delay.*such as 30s/],
   [['q', '1', '--priority', '65536'], /--priority.*from 0 to 65535/],
   [['q', '1', '-H', 'a'], /NAME=VALUE/],
@@ -50,7 +52,7 @@ it.each([
 it('makes a queue and its file only with --create', async () => {
   const { folder } = await openStore()
   const words = ['enqueue', `sqlite:${folder}/new.db`, 'orders', '1']
-  await millrace(...words)
+  expect((await millrace(...words)).err).toMatch(/there is no file \S+new\.db\. Add --create to make it\n$/)
   expect(existsSync(`${folder}/new.db`)).toBe(false)
   expect(JSON.parse((await millrace(...words, '--create', '--json')).out)).toMatchObject({ status: 'enqueued' })
 })
@@ -96,6 +98,65 @@ it.each([
   writeFileSync(file, all.join('\n'))
   expect(await run(...(/--from-line \d+/.exec(stopped.err)?.[0].split(' ') ?? []))).toMatchObject({ code: 0 })
   expect(await texts()).toEqual(all)
+})
+
+it.each([
+  ['one array', '\ufeff[{"a":1},{"a":2}]\n\n', /one JSON array\. Add --array .* or --no-array/],
+  ['an indented array', '[\n  {"a":1}\n]', /Add --array/],
+  ['an array with an item in each line', '[{"a":1},\n{"a":2}]', /Add --array/],
+  ['a long array', `[${'1,'.repeat(1_000)}1]`, /Add --array/],
+  ['an indented object', '{\n  "a": 1\n}', /each value on a line of its own/],
+  ['two values in a line', '{"a":1}{"a":2}', /each value on a line of its own/],
+  ['commas between its lines', '{"a":1},\n{"a":2}', /No comma may end a line/],
+  ['CSV', 'id,name\n1,Ann', /looks like CSV/],
+  ['a comment', '// orders\n1', /no comments/],
+  ['a fence of Markdown', '```json\n1\n```', /Markdown/],
+  ["Python's NaN", '{"a": NaN}', /no NaN/],
+  ["Python's quotes", "{'a': 1}", /double quotes/],
+])('stores nothing of a file with %s, and names the cause', async (_, text, cause) => {
+  const { run, texts } = await withLines([text], { limits: { maxPayloadBytes: 50 } })
+  const { code, err } = await run()
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(cause) })
+  expect(err).not.toContain('--from-line')
+  expect(await texts()).toEqual([])
+})
+
+it('stores lines that are arrays, and a single one with --no-array', async () => {
+  const { file, run, texts } = await withLines(['[1]', '', '[2]'])
+  await run()
+  writeFileSync(file, '[3]')
+  await run('--no-array')
+  expect(await texts()).toEqual(['[1]', '[2]', '[3]'])
+})
+
+it('stores each item of an array digit for digit, and goes on behind a bad one', async () => {
+  const array = (bad: string) =>
+    `[\r\n {\r\n  "n": 12345678901234567890\r\n },\r\n ${bad}, [1.10, "a ]\\", b"]\r\n]\r\n`
+  const { file, run, texts } = await withLines([array('1 2')])
+  expect((await run('--array')).err).toMatch(/item 2: it is no JSON.* No item from 2 on is stored.*--from-line 2\n$/)
+  writeFileSync(file, array('12'))
+  expect(await run('--array', '--from-line', '2')).toEqual({ code: 0, out: 'Stored 2 in q.\n', err: '' })
+  expect(await texts()).toEqual(['{"n":12345678901234567890}', '12', '[1.10,"a ]\\", b"]'])
+})
+
+it.each([
+  ['[1,23', ['1'], /ends inside the array/],
+  ['[1]\n[2]', ['1'], /goes on behind the array/],
+  ['{"a":[1]}', [], /begin with \[/],
+  ['[1,,2]', ['1'], /item 2 is missing/],
+])('stores with --array only the whole items of %j', async (text, stored, cause) => {
+  const { run, texts } = await withLines([text])
+  expect(await run('--array')).toMatchObject({ code: 1, err: expect.stringMatching(cause) })
+  expect(await texts()).toEqual(stored)
+})
+
+it('refuses a --from-line past the end, but not the one that a finished import would name', async () => {
+  const { run } = await withLines([...numbers(3), ''])
+  expect(await run('--from-line', '4')).toEqual({ code: 0, out: 'Stored 0 in q. No line is left to store.\n', err: '' })
+  expect(await run('--from-line', '5')).toMatchObject({
+    code: 1,
+    err: 'millrace: --from-line 5 is past the end, because the last line is 3\n',
+  })
 })
 
 it('fills a bounded queue, and names the first line without room', async () => {

@@ -2,12 +2,12 @@ import { Readable } from 'node:stream'
 import { expect, it } from 'vitest'
 import { type Line, linesOf } from '../../src/cli/json-lines.js'
 
-async function read(bytes: Buffer, size: number, maxBytes = 100) {
+async function read(bytes: Buffer, size: number, maxBytes = 100, isArray = false) {
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
     bytes.subarray(at * size, (at + 1) * size),
   )
   const lines: Line[] = []
-  for await (const some of linesOf(Readable.from(chunks), maxBytes)) lines.push(...some)
+  for await (const some of linesOf(Readable.from(chunks), maxBytes, isArray)) lines.push(...some)
   return lines.map(({ number, text }) => [number, text])
 }
 
@@ -28,6 +28,16 @@ it.each(Object.entries(ENCODINGS))('reads %s with any mark, line ending and size
           [4, '3'],
         ])
       }
+})
+
+it.each(Object.entries(ENCODINGS))('reads the items of an array in %s, in chunks of any size', async (_, encode) => {
+  const items = ['à😀 ,]"\\', -1e21, { a: [1, { '[': null }], b: {} }, []]
+  const expected = items.map((item, at) => [at + 1, JSON.stringify(item)])
+  for (const mark of ['', '\ufeff'])
+    for (const size of [1, 3, 1_000]) {
+      expect(await read(encode(mark + JSON.stringify(items, null, '\t')), size, 100, true)).toEqual(expected)
+      expect(await read(encode(`${mark} [ ] `), size, 100, true)).toEqual([])
+    }
 })
 
 it('reads an input of one byte, and an empty one', async () => {

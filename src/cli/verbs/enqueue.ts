@@ -1,7 +1,7 @@
 /**
  * Stores one JSON value, or the lines of a file or a pipe. `import.ts` sends the lines.
  */
-import { createReadStream, existsSync } from 'node:fs'
+import { createReadStream, existsSync, statSync } from 'node:fs'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { holdsRecords, isReserved, isTopic, topicOf, topicQueue } from '../../contract/names.js'
 import { shellWord } from '../../contract/safe-text.js'
@@ -22,13 +22,22 @@ interface EnqueueOptions extends OutputOptions, Omit<ImportOptions, 'envelope'> 
   readonly create?: true
 }
 
-const ONLY_FOR_LINES = { file: '--file', idField: '--id-field', keyField: '--key-field', fromLine: '--from-line' }
+const ADD_CREATE = '. Add --create to make it'
+const ONLY_FOR_LINES = {
+  file: '--file',
+  array: '--array',
+  idField: '--id-field',
+  keyField: '--key-field',
+  fromLine: '--from-line',
+}
 
 export function addEnqueue(program: Command): void {
   verb(program, 'enqueue', 'store a JSON value, or JSON Lines from a file or a pipe')
     .argument('<queue>', 'a queue, or a topic')
     .argument('[json]', 'the payload. Without it, each line of the input is one')
     .option('-f, --file <path>', 'read the lines from this file')
+    .option('--array', 'the input is one JSON array, and each item counts as a line')
+    .option('--no-array', 'an input of one line is one message, also if it is an array')
     .option('--id <id>', 'its id. A line gets this, a dash and its number')
     .addOption(new Option('--id-field <name>', 'take the id of each line from this field').conflicts('id'))
     .option('--key <key>', 'its key')
@@ -41,6 +50,7 @@ export function addEnqueue(program: Command): void {
     .action((url, name, json, options) =>
       onBackend(url, (backend, signal) => enqueue(backend, name, json, options, signal), {
         mayCreate: options.create,
+        hint: ADD_CREATE,
         endsItself: true,
       }),
     )
@@ -64,6 +74,7 @@ async function enqueue(
   if (json === undefined) {
     if (file === '-' && process.stdin.isTTY) throw new Error('give a JSON value, --file, or lines through a pipe')
     if (file !== '-' && !existsSync(file)) throw new Error(`there is no file ${shellWord(file)}`)
+    if (file !== '-' && statSync(file).isDirectory()) throw new Error(`${shellWord(file)} is a folder. Name a file`)
     const opened = await openTarget(backend, name, options)
     return importLines(opened, file === '-' ? process.stdin : createReadStream(file), { ...options, envelope }, signal)
   }
@@ -104,7 +115,6 @@ async function targetOf(backend: Backend, given: string, mayCreate = false): Pro
   const topic = isTopic(given) ? given : topicQueue(given)
   if ((await backend.queues()).some((queue) => topicOf(queue) === topic)) return topic
   if (isTopic(given)) throw new Error(`${shellWord(given)} has no group, so its messages would be lost`)
-  if (isReserved(given) || !mayCreate)
-    await checkQueue(backend, given, isReserved(given) ? '' : '. Add --create to make it')
+  if (isReserved(given) || !mayCreate) await checkQueue(backend, given, isReserved(given) ? '' : ADD_CREATE)
   return given
 }

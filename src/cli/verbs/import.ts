@@ -8,11 +8,12 @@ import { randomUUID } from 'node:crypto'
 import { addAbortSignal, type Readable } from 'node:stream'
 import type { Encoded } from '../../contract/codec.js'
 import { shellWord } from '../../contract/safe-text.js'
+import { adviceOn, MISTAKES, type Mistake } from '../../http/input/mistakes.js'
 import { type EnqueueOptions, type Entry, InvalidOptionError, LimitError, QueueFullError } from '../../index.js'
-import { type Line, linesOf } from '../json-lines.js'
+import { ADD_ARRAY, type Line, linesOf, refusingLoneArray } from '../json-lines.js'
 import { CLEAR_LINE, type OutputOptions, print } from '../output.js'
 import { fail, type OpenedQueue } from '../store.js'
-import { parseJson } from '../values.js'
+import { type Json, parseJson } from '../values.js'
 
 /** A larger batch is no faster, and keeps the workers of the store waiting. */
 const MAX_BATCH = 1_000
@@ -20,7 +21,18 @@ const MAX_BATCH = 1_000
 const SLACK_BYTES = 1_024
 const PROGRESS_MS = { terminal: 100, log: 2_000 }
 
+const LINE_MISTAKES: readonly Mistake[] = [
+  [/^```/, 'Remove the fences of Markdown'],
+  ...MISTAKES,
+  [/^\[/, ADD_ARRAY],
+  [/^{$|}\s*,?\s*{/, 'Put each value on a line of its own, as `jq -c .` does'],
+  [/,$/, 'No comma may end a line'],
+  [/^[^{]*[,;\t]/, 'It looks like CSV. Convert it to JSON Lines'],
+]
+
 export interface ImportOptions extends OutputOptions {
+  /** The input is one array, and its items count as lines. `false` allows an input whose only line is an array. */
+  readonly array?: boolean
   readonly id?: string
   readonly idField?: string
   readonly keyField?: string
@@ -43,9 +55,10 @@ export async function importLines(
 ): Promise<void> {
   const lines = new Import(target, options, signal)
   const maxBytes = target.settings.limits.maxPayloadBytes + SLACK_BYTES
+  const chunks = linesOf(addAbortSignal(signal, input), maxBytes, options.array)
   let problem: string | undefined
   try {
-    for await (const chunk of linesOf(addAbortSignal(signal, input), maxBytes)) await lines.store(chunk)
+    for await (const chunk of options.array === undefined ? refusingLoneArray(chunks) : chunks) await lines.store(chunk)
   } catch (error) {
     problem = signal.aborted ? 'interrupted' : (error as Error).message
   }
@@ -57,9 +70,11 @@ class Import {
   readonly #options: ImportOptions
   readonly #signal: AbortSignal
   readonly #idPrefix: string
+  readonly #unit: 'line' | 'item'
   readonly #counts = { enqueued: 0, duplicates: 0 }
   /** All lines before it are stored, blank or skipped. */
   #nextLine: number
+  #lastLine = 0
   /** The last line of a batch that the store has not answered. */
   #doubtUntil: number | undefined
   #shownAt = performance.now()
@@ -69,6 +84,7 @@ class Import {
     this.#options = options
     this.#signal = signal
     this.#idPrefix = options.id ?? randomUUID().replaceAll('-', '').slice(0, 16)
+    this.#unit = options.array ? 'item' : 'line'
     this.#nextLine = options.fromLine ?? 1
   }
 
@@ -77,6 +93,7 @@ class Import {
     const size = Math.min(MAX_BATCH, this.#target.backend.features.maxBatch)
     const batch: Numbered[] = []
     for (const line of lines) {
+      this.#lastLine = line.number
       if (line.number < this.#nextLine) continue
       try {
         batch.push({ line: line.number, entry: this.#entryOf(line) })
@@ -92,7 +109,9 @@ class Import {
   report(problem: string | undefined): void {
     const { name: queue } = this.#target.queue
     const { enqueued, duplicates } = this.#counts
-    const others = duplicates > 0 ? ` Skipped ${duplicates} whose id is taken.` : ''
+    const skipped = duplicates > 0 ? ` Skipped ${duplicates} whose id is taken.` : ''
+    const others =
+      problem === undefined && enqueued + duplicates === 0 ? ` No ${this.#unit} is left to store.` : skipped
     const stop = problem !== undefined && { nextLine: this.#nextLine, inDoubtUntil: this.#doubtUntil }
     if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE)
     print(
@@ -100,22 +119,24 @@ class Import {
       this.#options,
       () => `Stored ${enqueued} in ${shellWord(queue)}.${others}`,
     )
-    if (problem !== undefined) fail(`${problem}. ${this.#wayOn()}`)
+    if (problem !== undefined) fail(problem + this.#wayOn())
+    // An import that stops behind its last line names the next one. So only a later line is a mistake.
+    else if (this.#nextLine > this.#lastLine + 1)
+      fail(`--from-line ${this.#nextLine} is past the end, because the last ${this.#unit} is ${this.#lastLine}`)
   }
 
   #wayOn(): string {
     const from = `--from-line ${this.#nextLine}`
-    if (this.#doubtUntil === undefined) return `No line from ${this.#nextLine} on is stored. Go on with ${from}`
+    if (this.#doubtUntil === undefined)
+      return this.#nextLine === 1 ? '' : `. No ${this.#unit} from ${this.#nextLine} on is stored. Go on with ${from}`
     const ids = this.#options.idField === undefined ? ` --id ${shellWord(this.#idPrefix)}` : ''
-    return `Lines ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Go on with ${from}${ids}, which skips a stored id`
+    return `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Go on with ${from}${ids}, which skips a stored id`
   }
 
   #entryOf({ number, text }: Line): Entry<Encoded> {
-    if (text === undefined) throw new Error('it is no UTF-8. Save the file as UTF-8')
-    if (text === '[' || text === '{')
-      throw new Error("it is no whole JSON value. `jq -c '.[]'` makes lines of an array")
+    if (text === undefined) throw new Error('it is no UTF-8. Save the file as UTF-8, and not compressed')
     const { envelope, idField, keyField } = this.#options
-    const { value, encoded: payload } = parseJson(text)
+    const { value, encoded: payload } = parseLine(text, this.#options.array ? MISTAKES : LINE_MISTAKES)
     const id = idField === undefined ? `${this.#idPrefix}-${number}` : fieldOf(value, idField)
     return { ...envelope, id, payload, ...(keyField !== undefined && { key: fieldOf(value, keyField) }) }
   }
@@ -143,7 +164,7 @@ class Import {
 
   #refuse(line: number, error: unknown): Error {
     this.#nextLine = line
-    return new Error(`line ${line}: ${(error as Error).message.replace('entries[0].', 'its ')}`)
+    return new Error(`${this.#unit} ${line}: ${(error as Error).message.replace('entries[0].', 'its ')}`)
   }
 
   /** Rewrites one line at a terminal. Writes few lines into a log. */
@@ -151,8 +172,16 @@ class Import {
     const { isTTY } = process.stderr
     if (performance.now() - this.#shownAt < PROGRESS_MS[isTTY ? 'terminal' : 'log']) return
     this.#shownAt = performance.now()
-    const progress = `${this.#counts.enqueued} stored, up to line ${this.#nextLine - 1}`
+    const progress = `${this.#counts.enqueued} stored, up to ${this.#unit} ${this.#nextLine - 1}`
     process.stderr.write(isTTY ? CLEAR_LINE + progress : `${progress}\n`)
+  }
+}
+
+function parseLine(text: string, mistakes: readonly Mistake[]): Json {
+  try {
+    return parseJson(text)
+  } catch (error) {
+    throw new Error((error as Error).message + adviceOn(text, mistakes))
   }
 }
 

@@ -5,16 +5,11 @@
 import { MAX_DEPTH, tooDeep } from '../../contract/codec.js'
 import { describeValue, PayloadError } from '../../contract/errors.js'
 import { Refusal } from '../errors.js'
+import { adviceOn, endOfString, MISTAKES, type Mistake } from './mistakes.js'
 
-/** Each pattern runs on a text whose strings are empty. */
-const MISTAKES: readonly (readonly [RegExp, string])[] = [
+const BODY_MISTAKES: readonly Mistake[] = [
   [/^[^{"]*=/, 'It looks like a form'],
-  [/'/, 'Strings need double quotes'],
-  [/\/[/*]/, 'JSON has no comments'],
-  [/[{,]\s*\w+\s*:/, 'Names need double quotes, and your shell may have removed them'],
-  [/\b(NaN|Infinity)\b/, 'JSON has no NaN and no Infinity: send null or a string'],
-  [/\b(True|False|None)\b/, 'Write true, false and null'],
-  [/,\s*[}\]]/, 'No comma may follow the last item'],
+  ...MISTAKES,
   [/}\s*{/, 'Send one object with each request'],
 ]
 
@@ -110,13 +105,6 @@ function withName(names: Set<string>, token: string, field: string): Set<string>
   return names.add(token)
 }
 
-/** A regular expression would need stack for each escape. */
-function endOfString(text: string, begin: number): number {
-  let at = begin + 1
-  while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1
-  return at + 1
-}
-
 /** Shows no part of the text, because a body that is no JSON may be a form with a key in it. */
 function checkSyntax(text: string): void {
   let problem = 'it is another kind of value'
@@ -126,17 +114,5 @@ function checkSyntax(text: string): void {
   } catch (error) {
     problem = (error as Error).message.replace(/, (\.\.\.)?".*|^".*/s, '') || 'it is no JSON'
   }
-  const outline = outlineOf(text)
-  const advice = MISTAKES.find(([pattern]) => pattern.test(outline))?.[1]
-  throw new Refusal('INVALID_OPTION', `the body must be a JSON object: ${problem}${advice ? `. ${advice}` : ''}`)
-}
-
-function outlineOf(text: string): string {
-  const parts: string[] = []
-  let from = 0
-  for (let at = text.indexOf('"'); at !== -1; at = text.indexOf('"', from)) {
-    parts.push(text.slice(from, at))
-    from = endOfString(text, at)
-  }
-  return [...parts, text.slice(from)].join('""')
+  throw new Refusal('INVALID_OPTION', `the body must be a JSON object: ${problem}${adviceOn(text, BODY_MISTAKES)}`)
 }

@@ -134,12 +134,12 @@ export async function takeCourse(backend: FaultyBackend): Promise<void> {
   if (hasRuns) await startRuns(backend)
 
   const hiding = clientOf(backend, { hidePayloads: true })
-  await readAll(hiding.use, hasRuns)
+  const { use, unused } = clientOf(backend)
+  // Side by side, because each first scrape waits for a second round of samples.
+  await Promise.all([readAll(hiding.use, hasRuns), readAll(use, hasRuns)])
   expect((await hiding.use('search', { text: SECRET })).messages).toEqual([])
   expect(hiding.texts.filter((text) => text.includes(SECRET) || text.includes(IN_BASE64))).toEqual([])
 
-  const { use, unused } = clientOf(backend)
-  await readAll(use, hasRuns)
   expect((await use('search', { text: SECRET })).messages).toHaveLength(4)
   await steer(use, hasRuns)
   expect([...unused]).toEqual([])

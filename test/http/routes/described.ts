@@ -27,6 +27,7 @@ const strict = JSON.parse(JSON.stringify(file), (name, value) =>
   name !== 'properties' && value?.properties ? { additionalProperties: false, ...value } : value,
 )
 const ajv = new Ajv2020({ strict: false, validateSchema: false, inlineRefs: false }).addSchema(strict, 'file')
+const compiled = new Map<string, ReturnType<typeof ajv.compile>>()
 
 export const OPERATIONS = Object.entries<Record<string, Operation>>(strict.paths).flatMap(([path, methods]) =>
   Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method: method.toUpperCase() })),
@@ -46,7 +47,9 @@ export function argumentsOf({ parameters, requestBody }: Operation): Schema {
 
 /** Returns the reasons why a value does not fit a schema of the file. */
 export function faultsOf(schema: Schema, value: unknown): string[] {
-  const validate = ajv.compile(JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"file#/')))
+  const text = JSON.stringify(schema).replaceAll('"#/', '"file#/')
+  const validate = compiled.get(text) ?? ajv.compile(JSON.parse(text))
+  compiled.set(text, validate)
   return validate(value)
     ? []
     : (validate.errors ?? []).map((error) => `${error.instancePath} ${error.message} ${JSON.stringify(error.params)}`)

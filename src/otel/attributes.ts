@@ -2,15 +2,19 @@
  * The attributes of queues and errors. Labels are the attributes of metrics, so they have few values.
  */
 import { type Attributes, type Span, SpanStatusCode } from '@opentelemetry/api'
+import type { SettledAs } from '../contract/events.js'
 import { isTopic, partsOfGroup, topicOf } from '../contract/names.js'
 import { describeReason } from '../engine/reporting/describe.js'
 
-export const DESTINATION = 'messaging.destination.name'
-export const GROUP = 'messaging.consumer.group.name'
+const DESTINATION = 'messaging.destination.name'
+const GROUP = 'messaging.consumer.group.name'
 export const MESSAGE_ID = 'messaging.message.id'
 export const BATCH_SIZE = 'messaging.batch.message_count'
+export const OUTCOME = 'messaging.millrace.outcome'
 /** Programs make ephemeral queues for each tab or connection, so all of them have this name in labels and span names. */
 const EPHEMERAL = '(ephemeral)'
+/** A program may send to any number of queues. Beyond this many, their labels are made again. */
+const MAX_KEPT = 1_000
 
 export interface Destination {
   /** The store's name of the queue. */
@@ -20,19 +24,36 @@ export interface Destination {
 
 type Operation = 'send' | 'process'
 
-export function labelsOf({ name, isEphemeral }: Destination, operation?: Operation): Attributes {
-  const labels = isEphemeral ? { [DESTINATION]: EPHEMERAL } : namesOf(name)
-  labels['messaging.system'] = 'millrace'
-  if (operation) {
-    labels['messaging.operation.name'] = operation
-    labels['messaging.operation.type'] = operation
+type Labels = Readonly<Attributes>
+
+const labelsByQueue = new Map<string, Partial<Record<Operation | SettledAs | 'queue', Labels>>>()
+
+/** Queues that have the same key have the same labels. */
+export function keyOf({ name, isEphemeral }: Destination): string {
+  return isEphemeral ? '' : name
+}
+
+/** The labels of a queue, of an operation on it, or of its deliveries that have ended in one way. Calls share the object. */
+export function labelsOf(queue: Destination, kind: Operation | SettledAs | 'queue' = 'queue'): Labels {
+  let kept = labelsByQueue.get(keyOf(queue))
+  if (!kept) {
+    if (labelsByQueue.size === MAX_KEPT) labelsByQueue.clear()
+    kept = {}
+    labelsByQueue.set(keyOf(queue), kept)
   }
-  return labels
+  kept[kind] ??= {
+    ...(queue.isEphemeral ? { [DESTINATION]: EPHEMERAL } : namesOf(queue.name)),
+    'messaging.system': 'millrace',
+    ...(kind === 'send' || kind === 'process'
+      ? { 'messaging.operation.name': kind, 'messaging.operation.type': kind }
+      : kind !== 'queue' && { [OUTCOME]: kind }),
+  }
+  return kept[kind]
 }
 
 /** The name and the attributes of a span. Only they show the real name of an ephemeral queue. */
 export function describeSpan(queue: Destination, operation: Operation): { name: string; attributes: Attributes } {
-  const attributes = labelsOf(queue, operation)
+  const attributes = Object.assign<Attributes, Labels>({}, labelsOf(queue, operation))
   const name = `${operation} ${attributes[DESTINATION]}`
   if (!queue.isEphemeral) return { name, attributes }
   const ephemeral = { 'messaging.destination.template': EPHEMERAL, 'messaging.destination.temporary': true }

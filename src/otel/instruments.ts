@@ -4,8 +4,8 @@
  * The API has no proxy for meters: an instrument that is made before its provider records nothing, for ever. So each use
  * compares the provider with the last one.
  */
-import { type Attributes, type Meter, metrics, type Tracer, trace, ValueType } from '@opentelemetry/api'
-import { DESTINATION, GROUP } from './attributes.js'
+import { type Attributes, type Counter, type Meter, metrics, type Tracer, trace, ValueType } from '@opentelemetry/api'
+import { type Destination, keyOf, labelsOf } from './attributes.js'
 
 export const SCOPE = 'millrace'
 
@@ -34,11 +34,10 @@ export const instruments = ofProvider(
 )
 
 /** The lanes of this process for a queue. The SDK reads them when it collects. */
-export function lanesOf(labels: Attributes): Lanes {
+export function lanesOf(queue: Destination): Lanes {
   instruments()
-  const key = `${labels[DESTINATION]}\0${labels[GROUP] ?? ''}`
-  const lanes = lanesByQueue.get(key) ?? { labels, all: 0, busy: 0 }
-  lanesByQueue.set(key, lanes)
+  const lanes = lanesByQueue.get(keyOf(queue)) ?? { labels: labelsOf(queue), all: 0, busy: 0 }
+  lanesByQueue.set(keyOf(queue), lanes)
   return lanes
 }
 
@@ -46,7 +45,7 @@ function instrumentsOf(meter: Meter) {
   const seconds = (name: string, description: string, explicitBucketBoundaries = DURATIONS) =>
     meter.createHistogram(name, { description, unit: 's', advice: { explicitBucketBoundaries } })
   const counter = (name: string, description: string, unit = '{message}') =>
-    meter.createCounter(name, { description, unit, valueType: ValueType.INT })
+    gathering(meter.createCounter(name, { description, unit, valueType: ValueType.INT }))
   const observeLanes = (name: string, description: string, field: 'all' | 'busy') =>
     meter
       .createObservableUpDownCounter(name, { description, unit: '{lane}', valueType: ValueType.INT })
@@ -62,6 +61,25 @@ function instrumentsOf(meter: Meter) {
     sent: counter('messaging.client.sent.messages', 'The messages that producers have tried to store'),
     consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
     attempts: counter('millrace.attempts', 'The deliveries that have ended, by how', '{attempt}'),
+  }
+}
+
+/**
+ * Adds the counts of messages that come together in one call, because the SDK sorts and serialises the labels in each.
+ *
+ * An observable counter would cost less. But if a view drops a label, the SDK keeps the last of its series, and not their sum.
+ */
+function gathering(counter: Counter): { add(count: number, labels: Attributes): void } {
+  const counts = new Map<Attributes, number>()
+  const flush = () => {
+    for (const [labels, count] of counts) counter.add(count, labels)
+    counts.clear()
+  }
+  return {
+    add(count, labels) {
+      if (counts.size === 0) void Promise.resolve().then(flush)
+      counts.set(labels, (counts.get(labels) ?? 0) + count)
+    },
   }
 }
 

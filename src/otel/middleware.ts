@@ -1,7 +1,6 @@
 import type { Middleware } from '../contract/middleware.js'
 import { boolean, checkOptions, type Rules } from '../contract/options.js'
 import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.js'
-import { labelsOf } from './attributes.js'
 import { lanesOf } from './instruments.js'
 import { onDelivered, onFailed, traceWork } from './processing.js'
 import { traceEnqueue } from './sending.js'
@@ -36,7 +35,7 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
       onDelivered: (delivery) => onDelivered(delivery, parent),
       onFailed: (delivery, error) => onFailed(delivery, error, parent),
       onLanes(queue, change) {
-        lanesOf(labelsOf(queue)).all += change
+        lanesOf(queue).all += change
       },
     },
   }

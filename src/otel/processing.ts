@@ -19,12 +19,11 @@ import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
-import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
+import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, OUTCOME, recordError } from './attributes.js'
 import { instruments, lanesOf, tracer } from './instruments.js'
 
 /** A claim does not say when its message became ready. So the producer writes the delay into this header. */
 export const DELAY_HEADER = 'millrace-delay-ms'
-const OUTCOME = 'messaging.millrace.outcome'
 
 type Deliveries = readonly Delivery<unknown>[]
 
@@ -62,8 +61,7 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
   const attempt: Attempt = { deliveredAt: performance.now(), isChild }
   attempts.set(held, attempt)
   const { consumed, waitDuration } = instruments()
-  const labels = labelsOf(held.queue, 'process')
-  consumed.add(1, labels)
+  consumed.add(1, labelsOf(held.queue, 'process'))
   const { deliveryCount, enqueuedAt, leaseExpiresAt, leaseMs } = held.claim
   if (deliveryCount === 1) {
     // Both instants are by the store's clock.
@@ -100,9 +98,7 @@ export async function traceWork(deliveries: Deliveries, next: () => Promise<unkn
 
 function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
   const { queue, endedAs = 'lost', abortReason } = heldOf(delivery)
-  const labels = labelsOf(queue)
-  labels[OUTCOME] = endedAs
-  instruments().attempts.add(1, labels)
+  instruments().attempts.add(1, labelsOf(queue, endedAs))
   const processing = processingOf(delivery, attempt)
   // A handler may go on after its own ack. But one that has lost its messages may never end.
   if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
@@ -146,7 +142,7 @@ class Processing {
     const start = this.#startTime === undefined ? {} : { startTime: this.#startTime }
     this.#span = tracer().startSpan(name, { kind: SpanKind.CONSUMER, attributes, links, ...start }, parent)
     this.context = trace.setSpan(parent, this.#span)
-    this.#lanes = this.isHandler ? lanesOf(labelsOf(queue)) : undefined
+    this.#lanes = this.isHandler ? lanesOf(queue) : undefined
     if (this.#lanes) this.#lanes.busy += 1
   }
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { hinted } from '../../src/testing/conformance/hinted.js'
 import { frames } from '../marbles/handlers.js'
 import { eventsOf } from '../support/events.js'
-import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
+import { expectStats, memoryQueue } from '../support/queues.js'
 import { block, gate, until } from '../support/wait.js'
 
 describe('leases while handling', () => {
@@ -24,40 +24,43 @@ describe('leases while handling', () => {
     expect(await queue.receive()).toMatchObject({ attempt: 2 })
   })
 
-  it('a handler that drains for two leases keeps its message, which is acked once', async () => {
-    const { queue } = memoryQueue({ leaseMs: 300 })
-    await queue.enqueue('a')
-    const started = gate()
-    const stop = new AbortController()
-    const running = consume(
-      queue.source(),
-      async () => {
-        started.open()
-        await new Promise((resolve) => setTimeout(resolve, 700))
-      },
-      { signal: stop.signal, drainMs: 2_000 },
-    )
-    await started.promise
-    stop.abort()
-    expect(await running).toMatchObject({ acked: 1, settledDuringGrace: 1, released: 0 })
-    await expectStats(queue, { ackedTotal: 1, ready: 0 })
-  })
+  it('a handler that drains for two leases keeps its message, which is acked once', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, { leaseMs: 300 })
+      await queue.enqueue('a')
+      const started = gate()
+      const stop = new AbortController()
+      const running = consume(
+        queue.source(),
+        async () => {
+          started.open()
+          await frames(700)
+        },
+        { signal: stop.signal, drainMs: 2_000 },
+      )
+      await started.promise
+      stop.abort()
+      expect(await running).toMatchObject({ acked: 1, settledDuringGrace: 1, released: 0 })
+      await expectStats(queue, { ackedTotal: 1, ready: 0 })
+    }))
 
-  it('a renewal that fails, or finds its message purged, does not stop the consumer', async () => {
-    const { queue, backend } = memoryQueue({ leaseMs: 300 })
-    await queue.enqueue('a')
-    const source = queue.source()
-    const events = eventsOf(source)
-    const { value } = await source[Symbol.asyncIterator]().next()
-    backend.inject({ verb: 'renew', kind: 'fail-request', error: new Error('vanished') })
-    await until('the source reports the failed renewal', () => events.some(({ type }) => type === 'error'))
-    await until('a later one restores it', () => events.some(({ type }) => type === 'lease-restored'))
-    await queue.purge({ state: 'claimed' })
-    await until('the source reports the loss', () => events.some(({ type }) => type === 'lease-lost'))
-    expect(value?.signal.aborted).toBe(true)
-    expect(await value?.ack()).toBe('stale')
-    await source.stop()
-  })
+  it('a renewal that fails, or finds its message purged, does not stop the consumer', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, { leaseMs: 300 })
+      await queue.enqueue('a')
+      const source = queue.source()
+      const events = eventsOf(source)
+      const { value } = await source[Symbol.asyncIterator]().next()
+      queue.backend.inject({ verb: 'renew', kind: 'fail-request', error: new Error('vanished') })
+      await frames(300)
+      expect(events.map(({ type }) => type)).toEqual(expect.arrayContaining(['error', 'lease-restored']))
+      await queue.purge({ state: 'claimed' })
+      await frames(300)
+      expect(events.map(({ type }) => type)).toContain('lease-lost')
+      expect(value?.signal.aborted).toBe(true)
+      expect(await value?.ack()).toBe('stale')
+      await source.stop()
+    }))
 
   it('a cancel aborts the signal although an older renewal is still on its way', async () => {
     // The next regular renewal comes too late for this test. Only the renewal after the cancel can abort the signal.
@@ -97,49 +100,52 @@ describe('leases while handling', () => {
     expect(await queue.tryReceive()).toMatchObject({ attempt: 1, deliveryCount: 2 })
   })
 
-  it('a handler that hangs loses its lease after maxLeaseMs, and its signal aborts', async () => {
-    const { queue } = memoryQueue({ leaseMs: 60 })
-    await queue.enqueue('a')
-    const source = queue.source({ maxLeaseMs: 100 })
-    const events = eventsOf(source)
-    const { value } = await source[Symbol.asyncIterator]().next()
-    await until('the source reports the cap', () => events.some(({ type }) => type === 'stuck'))
-    await until('the signal aborts', () => value?.signal.aborted === true)
-    expect(value?.signal.reason).toMatchObject({ why: 'capped' })
-    expect(await queue.receive()).toMatchObject({ attempt: 2 })
-    await source.stop()
-  })
+  it('a handler that hangs loses its lease after maxLeaseMs, and its signal aborts', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, { leaseMs: 60 })
+      await queue.enqueue('a')
+      const source = queue.source({ maxLeaseMs: 100 })
+      const events = eventsOf(source)
+      const { value } = await source[Symbol.asyncIterator]().next()
+      await frames(200)
+      expect(events.map(({ type }) => type)).toContain('stuck')
+      expect(value?.signal.reason).toMatchObject({ why: 'capped' })
+      expect(await queue.receive()).toMatchObject({ attempt: 2 })
+      await source.stop()
+    }))
 
-  it('hints do not renew the lease of a handler that hangs', async () => {
-    const hints = hinted(memoryQueue().backend)
-    const queue = new Queue<string>('q', { backend: hints.backend, leaseMs: 60 })
-    await queue.enqueue('a')
-    const source = queue.source({ maxLeaseMs: 100 })
-    const { value } = await source[Symbol.asyncIterator]().next()
-    await until('the signal aborts', () => {
-      hints.tell({ kind: 'up' })
-      return value?.signal.aborted === true
-    })
-    expect(value?.signal.reason).toMatchObject({ why: 'capped' })
-    await source.stop()
-  })
+  it('hints do not renew the lease of a handler that hangs', () =>
+    marbles(async ({ testQueue }) => {
+      const hints = hinted(testQueue('').backend)
+      const queue = new Queue<string>('q', { backend: hints.backend, leaseMs: 60 })
+      await queue.enqueue('a')
+      const source = queue.source({ maxLeaseMs: 100 })
+      const { value } = await source[Symbol.asyncIterator]().next()
+      for (let hint = 0; hint < 40; hint += 1) {
+        hints.tell({ kind: 'up' })
+        await frames(5)
+      }
+      expect(value?.signal.reason).toMatchObject({ why: 'capped' })
+      await source.stop()
+    }))
 
-  it('a handler that takes two leases and then forwards stores one message', async () => {
-    const { queue, backend } = memoryQueue({ leaseMs: 300 })
-    const next = queueOn(backend)
-    await queue.enqueue('a')
-    await drain(
-      pipe(
-        queue.source(),
-        mergeMap(async (delivery) => {
-          await new Promise((resolve) => setTimeout(resolve, 650))
-          await delivery.forward(next, 'b')
-        }, 1),
-      ),
-    )
-    expect(await next.size()).toBe(1)
-    await expectStats(queue, { forwardedTotal: 1 })
-  })
+  it('a handler that takes two leases and then forwards stores one message', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, { leaseMs: 300 })
+      const next = new Queue<string>('next', { backend: queue.backend })
+      await queue.enqueue('a')
+      await drain(
+        pipe(
+          queue.source(),
+          mergeMap(async (delivery) => {
+            await frames(650)
+            await delivery.forward(next, 'b')
+          }, 1),
+        ),
+      )
+      expect(await next.size()).toBe(1)
+      await expectStats(queue, { forwardedTotal: 1 })
+    }))
 
   it('a source reports a handler that forgets to settle', () =>
     marbles(async ({ testQueue }) => {

@@ -149,8 +149,8 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
       this.#calls.claimant.onAnswer()
       if (!wasDown) reporter.emit({ type: 'reconnecting', error: hint.error })
     } else if (hint.kind === 'up') {
-      // The driver may have missed a cancel. The answer to a renewal says so.
-      void this.#renewals.renewNow(workload.claims)
+      // The driver may have missed a cancel. The answer to a renewal says so. A capped lease must end all the same.
+      void this.#renewals.renewNow(workload.claims.filter(({ lease }) => !lease.isCapped))
       if (this.#isDown) reporter.emit({ type: 'reconnected' })
       this.#isDown = false
     }

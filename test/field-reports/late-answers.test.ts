@@ -98,23 +98,25 @@ it('a settlement that the store refuses leaves the message claimed', async () =>
   expect(await delivery?.ack()).toBe('settled')
 })
 
-it('a lane goes on when the store refuses the ack and the requeue of its message', async () => {
-  const { queue, backend } = memoryQueue({ leaseMs: 400 })
-  await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-  backend.inject({ verb: 'settle', kind: 'fail-request', times: 2, error: new BackendError('out of room') })
-  const seen: string[] = []
-  const source = queue.source()
-  const running = run(
-    pipe(
-      source,
-      mergeMap(({ payload, attempt }) => void seen.push(`${payload}${attempt}`), 1),
-    ),
-  )
-  await expect.poll(() => seen).toEqual(['a1', 'b1', 'a2'])
-  await expect.poll(async () => (await queue.stats()).ackedTotal).toBe(2)
-  await source.stop()
-  expect(await running).toMatchObject({ acked: 2, lost: 1, abandoned: 0 })
-})
+it('a lane goes on when the store refuses the ack and the requeue of its message', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('', undefined, { leaseMs: 400 })
+    await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+    queue.backend.inject({ verb: 'settle', kind: 'fail-request', times: 2, error: new BackendError('out of room') })
+    const seen: string[] = []
+    const source = queue.source()
+    const running = run(
+      pipe(
+        source,
+        mergeMap(({ payload, attempt }) => void seen.push(`${payload}${attempt}`), 1),
+      ),
+    )
+    await frames(1_000)
+    expect(seen).toEqual(['a1', 'b1', 'a2'])
+    expect((await queue.stats()).ackedTotal).toBe(2)
+    await source.stop()
+    expect(await running).toMatchObject({ acked: 2, lost: 1, abandoned: 0 })
+  }))
 
 it.each(['take', 'autoAck'])(
   'a taken message is never delivered again, although its ack was refused (%s)',

@@ -5,6 +5,7 @@ import {
   type Delivery,
   mergeMap,
   pipe,
+  Queue,
   mergeMapSettled as settling,
 } from 'millrace'
 import { type Fault, type MarbleHelpers, marbles, type TestQueue } from 'millrace/testing'
@@ -12,7 +13,7 @@ import { NEVER, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, takes } from '../marbles/handlers.js'
 import { revocable } from '../support/clients.js'
-import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
+import { expectStats } from '../support/queues.js'
 import { gate } from '../support/wait.js'
 
 /** Makes all calls fail for so many frames. */
@@ -150,29 +151,29 @@ describe('leases while the backend cannot be reached', () => {
       expect(queue.inspect().stats.ackedTotal).toBe(2)
     }))
 
-  it('when all leases are revoked at once, every signal aborts, and every message comes again', async () => {
-    const { backend } = memoryQueue()
-    const store = revocable(backend)
-    const queue = queueOn<number>(store.backend, { leaseMs: 300 })
-    await queue.enqueueAll(Array.from({ length: 20 }, (_, payload) => ({ payload })))
-    const all = gate()
-    const reasons: unknown[] = []
-    let started = 0
-    const handler = async ({ signal, deliveryCount }: Delivery<number>) => {
-      if (deliveryCount > 1) return
-      started += 1
-      if (started === 20) all.open()
-      await new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()))
-      reasons.push(signal.reason.why)
-      throw signal.reason
-    }
-    const ends = collect(pipe(queue.source({ until: 'idle' }), settling(handler, 20)))
-    await all.promise
-    await store.revokeAll()
-    const outcomes = (await ends).map(({ outcome }) => outcome)
-    expect(reasons).toEqual(Array.from({ length: 20 }, () => 'taken'))
-    expect(outcomes.filter((outcome) => outcome === 'lost')).toHaveLength(20)
-    expect(outcomes.filter((outcome) => outcome === 'acked')).toHaveLength(20)
-    await expectStats(queue, { ackedTotal: 20, ready: 0, claimed: 0, dead: 0 })
-  })
+  it('when all leases are revoked at once, every signal aborts, and every message comes again', () =>
+    marbles(async ({ testQueue }) => {
+      const store = revocable(testQueue('').backend)
+      const queue = new Queue<number>('revoked', { backend: store.backend, leaseMs: 300 })
+      await queue.enqueueAll(Array.from({ length: 20 }, (_, payload) => ({ payload })))
+      const all = gate()
+      const reasons: unknown[] = []
+      let started = 0
+      const handler = async ({ signal, deliveryCount }: Delivery<number>) => {
+        if (deliveryCount > 1) return
+        started += 1
+        if (started === 20) all.open()
+        await new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()))
+        reasons.push(signal.reason.why)
+        throw signal.reason
+      }
+      const ends = collect(pipe(queue.source({ until: 'idle' }), settling(handler, 20)))
+      await all.promise
+      await store.revokeAll()
+      const outcomes = (await ends).map(({ outcome }) => outcome)
+      expect(reasons).toEqual(Array.from({ length: 20 }, () => 'taken'))
+      expect(outcomes.filter((outcome) => outcome === 'lost')).toHaveLength(20)
+      expect(outcomes.filter((outcome) => outcome === 'acked')).toHaveLength(20)
+      await expectStats(queue, { ackedTotal: 20, ready: 0, claimed: 0, dead: 0 })
+    }))
 })

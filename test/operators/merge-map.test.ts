@@ -1,8 +1,10 @@
 import { collect, concatMap, type Delivery, mergeMap, pipe, mergeMapSettled as processed, run } from 'millrace'
+import { marbles } from 'millrace/testing'
 import { map, NEVER, of, take, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { gate, turn, until } from '../support/wait.js'
+import { frames } from '../marbles/handlers.js'
+import { expectStats, filled } from '../support/queues.js'
+import { gate, turn } from '../support/wait.js'
 
 describe('mergeMap', () => {
   it('accepts a value, an array, a promise, an Observable or an async iterable from its handler', async () => {
@@ -145,26 +147,27 @@ describe('mergeMap', () => {
     await expectStats(queue, { ready: 2, claimed: 0 })
   })
 
-  it('unsubscribes from an Observable whose lease is lost, and frees its lane', async () => {
-    const { queue } = memoryQueue({ leaseMs: 60 })
-    await queue.enqueueAll([{ payload: 'endless' }, { payload: 'next' }])
-    const source = queue.source()
-    const seen: string[] = []
-    const handled = pipe(
-      source,
-      mergeMap(({ payload, attempt }) => {
-        seen.push(`${payload} ${attempt}`)
-        return payload === 'endless' && attempt === 1 ? NEVER : of(payload)
-      }, 1),
-    )
-    const subscription = handled.subscribe()
-    await until('it is handled', () => seen.length === 1)
-    await queue.purge({ state: 'claimed' })
-    await until('the lane takes the next', () => seen.length === 2)
-    expect(seen).toEqual(['endless 1', 'next 1'])
-    subscription.unsubscribe()
-    await source.stop()
-  })
+  it('unsubscribes from an Observable whose lease is lost, and frees its lane', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('', undefined, { leaseMs: 60 })
+      await queue.enqueueAll([{ payload: 'endless' }, { payload: 'next' }])
+      const source = queue.source()
+      const seen: string[] = []
+      const handled = pipe(
+        source,
+        mergeMap(({ payload, attempt }) => {
+          seen.push(`${payload} ${attempt}`)
+          return payload === 'endless' && attempt === 1 ? NEVER : of(payload)
+        }, 1),
+      )
+      const subscription = handled.subscribe()
+      await frames(1)
+      await queue.purge({ state: 'claimed' })
+      await frames(60)
+      expect(seen).toEqual(['endless 1', 'next 1'])
+      subscription.unsubscribe()
+      await source.stop()
+    }))
 
   it('works on the results of another mergeMap, and fails the stream when its handler fails', async () => {
     const { source } = await filled(1, 2, 3)

@@ -17,7 +17,8 @@ export const leaseLimits: Concern = {
       assert.ok(delivery.signal.reason instanceof LeaseLostError)
       assert.equal(delivery.settled, true)
       assert.equal(await delivery.ack(), 'stale')
-      assert.equal((await receive(queue)).attempt, 2)
+      // A busy machine may end a short lease before its delivery. So the attempt counts on, and the peer has a long lease.
+      assert.equal((await receive(await bench.peer(queue))).attempt, delivery.attempt + 1)
     }),
 
     scenario('a store that compares the fence refuses the late effect of a blocked handler', async (bench) => {

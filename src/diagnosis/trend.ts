@@ -28,8 +28,11 @@ export interface Trend extends Traffic {
 /** A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. */
 export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
   const done = to.ackedTotal + to.forwardedTotal - from.ackedTotal - from.forwardedTotal
+  const removed = to.purgedTotal + to.cancelledTotal - from.purgedTotal - from.cancelledTotal
+  // The totals do not say in which state a message was removed. So this takes it for delayed, as far as there were any.
+  const neverDue = Math.min(Math.max(0, removed), from.delayed)
   return {
-    arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed)),
+    arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed) - neverDue),
     finished: Math.max(0, done) + Math.max(0, to.dead - from.dead),
   }
 }

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { trafficBetween } from '../../src/diagnosis/trend.js'
+import { memoryQueue } from '../support/queues.js'
+
+it('counts no delayed message as an arrival that is cancelled or purged before it is due', async () => {
+  const { queue } = memoryQueue()
+  await queue.enqueueAll(['a', 'b', 'c'].map((id) => ({ id, payload: id, delayMs: 60_000 })))
+  const before = await queue.stats()
+  await queue.cancel('a')
+  await queue.purge({ state: 'delayed' })
+  await queue.enqueue('now')
+  expect(trafficBetween(before, await queue.stats())).toEqual({ arrived: 1, finished: 0 })
+})
+
+it('counts a ready message as an arrival although it is purged', async () => {
+  const { queue } = memoryQueue()
+  const before = await queue.stats()
+  await queue.enqueue('now')
+  await queue.purge()
+  expect(trafficBetween(before, await queue.stats())).toEqual({ arrived: 1, finished: 0 })
+})

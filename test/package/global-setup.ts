@@ -29,15 +29,18 @@ declare module 'vitest' {
 
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-tarball-'))
+  const nodes = mkdtempSync(join(tmpdir(), 'millrace-nodes-'))
   const [older, node24, tarball] = await Promise.all([
-    IS_WHOLE && findNode('22.24.0').then((node) => ({ 22: node })),
-    findNode('24.24.0'),
+    IS_WHOLE && findNode('22.24.0', nodes).then((node) => ({ 22: node })),
+    findNode('24.24.0', nodes),
     packAndInstall(folder),
   ])
   project.provide('tarball', tarball)
   project.provide('bareModules', join(folder, 'node_modules'))
   project.provide('nodes', { ...older, 24: node24, [Number.parseInt(process.versions.node, 10)]: process.execPath })
-  return () => rmSync(folder, { recursive: true, force: true })
+  return () => {
+    for (const each of [folder, nodes]) rmSync(each, { recursive: true, force: true })
+  }
 }
 
 /** Returns the path of the tarball. */
@@ -49,10 +52,25 @@ async function packAndInstall(folder: string): Promise<string> {
   return tarball
 }
 
-/** npm keeps the program in its cache. */
-async function findNode(version: string): Promise<string> {
-  const node = ['node', '--print', 'process.version + process.execPath']
-  const found = await run(tmpdir(), ['npx', '--yes', '--prefer-offline', `--package=node@${version}`, '--', ...node])
-  if (!found.startsWith(`v${version}`)) throw new Error(`npm did not install Node ${version}, but ran ${found}`)
-  return found.slice(`v${version}`.length).trim()
+/** Takes conda-forge's build where micromamba is installed. Otherwise takes the copy on npm, which Node's makers do not publish. */
+async function findNode(version: string, folder: string): Promise<string> {
+  const [major] = version.split('.')
+  const prefix = join(folder, `node-${major}`)
+  const fromCondaForge = [
+    'micromamba',
+    'create',
+    '--yes',
+    '--prefix',
+    prefix,
+    '--override-channels',
+    '-c',
+    'conda-forge',
+  ]
+  const program = await run(tmpdir(), [...fromCondaForge, `nodejs=${major}`]).then(
+    () => [join(prefix, 'bin/node')],
+    () => ['npx', '--yes', '--prefer-offline', `--package=node@${version}`, '--', 'node'],
+  )
+  const found = await run(tmpdir(), [...program, '--print', 'process.version + " " + process.execPath'])
+  if (!found.startsWith(`v${major}.`)) throw new Error(`Node ${major} was not installed, and this ran: ${found}`)
+  return found.slice(found.indexOf(' ')).trim()
 }

@@ -4,8 +4,8 @@
  */
 import { MAX_DEPTH, tooDeep } from '../../contract/codec.js'
 import { describeValue, PayloadError } from '../../contract/errors.js'
+import { adviceOn, endOfString, MISTAKES, type Mistake } from '../../contract/json-mistakes.js'
 import { Refusal } from '../errors.js'
-import { adviceOn, endOfString, MISTAKES, type Mistake } from './mistakes.js'
 
 const BODY_MISTAKES: readonly Mistake[] = [
   [/^[^{"]*=/, 'It looks like a form'],

@@ -1,5 +1,5 @@
 /**
- * Names the usual mistakes in a text that is no JSON. The command uses it too, so this file imports nothing.
+ * Names the usual mistakes in a text that is no JSON. The HTTP server and the command share it.
  */
 
 /** The pattern runs on a text whose strings are empty. */

@@ -78,7 +78,8 @@ export default defineConfig({
           exclude: IS_WHOLE ? slow : [...slow, 'test/sources/etcd-3.test.ts'],
           // Scenarios that wait for a lease or a delay run side by side.
           maxConcurrency: 8,
-          testTimeout: 60_000,
+          // The longest scenarios take half a minute on etcd, and on a busy machine five times as long.
+          testTimeout: 180_000,
           hookTimeout: 60_000,
           ...inRealTime,
         },

@@ -129,6 +129,13 @@ it('stores lines that are arrays, and a single one with --no-array', async () =>
   expect(await texts()).toEqual(['[1]', '[2]', '[3]'])
 })
 
+it('gives no advice that the options have ruled out', async () => {
+  const { file, run } = await withLines(['[', '  1', ']'])
+  expect((await run('--no-array')).err).toMatch(/Put each value on a line of its own.*\n$/)
+  writeFileSync(file, '[1, 2]')
+  expect((await run('--from-line', '2')).err).toMatch(/to store it as one message\n$/)
+})
+
 it('stores each item of an array digit for digit, and goes on behind a bad one', async () => {
   const array = (bad: string) =>
     `[\r\n {\r\n  "n": 12345678901234567890\r\n },\r\n ${bad}, [1.10, "a ]\\", b"]\r\n]\r\n`

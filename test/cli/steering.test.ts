@@ -141,6 +141,7 @@ describe('dead', () => {
 
   it('requeues only that group, and says that other errors contain its text', async () => {
     const { url, queue } = await withDead()
+    expect((await millrace('dead', url, 'q', '--error', 'TIMEOUT')).out).toBe('No dead letters with this error.\n')
     const { out } = await millrace('dead', url, 'q', '--error', 'timeout')
     expect(out).toContain('Left out: 3 of other groups')
     await paste(out, '--yes')

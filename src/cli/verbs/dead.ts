@@ -74,7 +74,7 @@ function textOf(found: Found, options: DeadOptions): string {
   const { count, groups, ungrouped, others, letter } = found
   const { id, requeue, purge } = options
   if (count === 0) {
-    if (id === undefined) return 'No dead letters.'
+    if (id === undefined) return options.error === undefined ? 'No dead letters.' : 'No dead letters with this error.'
     return [`${shellWord(id)} is not among the dead letters.`, ...maskNotes(id)].join('\n')
   }
   const rows = groups.map((group) => [group.count, ago(group.deadAt), shellWord(group.id), group.error])

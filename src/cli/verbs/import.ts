@@ -24,8 +24,7 @@ const PROGRESS_MS = { terminal: 100, log: 2_000 }
 const LINE_MISTAKES: readonly Mistake[] = [
   [/^```/, 'Remove the fences of Markdown'],
   ...MISTAKES,
-  [/^\[/, ADD_ARRAY],
-  [/^{$|}\s*,?\s*{/, 'Put each value on a line of its own, as `jq -c .` does'],
+  [/^[{[]$|}\s*,?\s*{/, 'Put each value on a line of its own, as `jq -c .` does'],
   [/,$/, 'No comma may end a line'],
   [/^[^{]*[,;\t]/, 'It looks like CSV. Convert it to JSON Lines'],
 ]
@@ -127,8 +126,9 @@ class Import {
 
   #wayOn(): string {
     const from = `--from-line ${this.#nextLine}`
+    const hasBegun = this.#nextLine > (this.#options.fromLine ?? 1)
     if (this.#doubtUntil === undefined)
-      return this.#nextLine === 1 ? '' : `. No ${this.#unit} from ${this.#nextLine} on is stored. Go on with ${from}`
+      return hasBegun ? `. No ${this.#unit} from ${this.#nextLine} on is stored. Go on with ${from}` : ''
     const ids = this.#options.idField === undefined ? ` --id ${shellWord(this.#idPrefix)}` : ''
     return `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Go on with ${from}${ids}, which skips a stored id`
   }
@@ -136,7 +136,7 @@ class Import {
   #entryOf({ number, text }: Line): Entry<Encoded> {
     if (text === undefined) throw new Error('it is no UTF-8. Save the file as UTF-8, and not compressed')
     const { envelope, idField, keyField } = this.#options
-    const { value, encoded: payload } = parseLine(text, this.#options.array ? MISTAKES : LINE_MISTAKES)
+    const { value, encoded: payload } = parseLine(text, mistakesFor(this.#options))
     const id = idField === undefined ? `${this.#idPrefix}-${number}` : fieldOf(value, idField)
     return { ...envelope, id, payload, ...(keyField !== undefined && { key: fieldOf(value, keyField) }) }
   }
@@ -175,6 +175,11 @@ class Import {
     const progress = `${this.#counts.enqueued} stored, up to ${this.#unit} ${this.#nextLine - 1}`
     process.stderr.write(isTTY ? CLEAR_LINE + progress : `${progress}\n`)
   }
+}
+
+function mistakesFor({ array }: ImportOptions): readonly Mistake[] {
+  if (array === undefined) return [[/^\[/, ADD_ARRAY], ...LINE_MISTAKES]
+  return array ? MISTAKES : LINE_MISTAKES
 }
 
 function parseLine(text: string, mistakes: readonly Mistake[]): Json {

@@ -78,8 +78,7 @@ export default defineConfig({
           exclude: IS_WHOLE ? slow : [...slow, 'test/sources/etcd-3.test.ts'],
           // Scenarios that wait for a lease or a delay run side by side.
           maxConcurrency: 8,
-          // The longest scenarios take half a minute on etcd, and on a busy machine five times as long.
-          testTimeout: 180_000,
+          testTimeout: 60_000,
           hookTimeout: 60_000,
           ...inRealTime,
         },

@@ -297,7 +297,7 @@ describe('at a terminal', () => {
 
   it('prints colours, and none into a pipe or with NO_COLOR', async () => {
     const backend = opened(() => sqliteBackend(file()))
-    await new Queue('\x1b[31mred', { backend }).enqueue('a', { delayMs: HOUR_MS })
+    await new Queue('\x1b[31mred', { backend }).enqueue('a')
     const args = ['status', `sqlite:${file()}`]
     expect(await atTerminal(args)).toContain('\x1b[1mQUEUE')
     expect(await atTerminal(args, { env: { NO_COLOR: '1' } })).not.toContain('\x1b')

@@ -109,7 +109,7 @@ describe('a server whose memory is full', () => {
 
   it('does not end a source, which delivers new messages when there is memory again', async () => {
     const server = await freshServer()
-    const queue = queueOn(backendOn(server.url), { leaseMs: 3_000 }, 'q')
+    const queue = queueOn(backendOn(server.url), { leaseMs: 300 }, 'q')
     for (const payload of ['a', 'b', 'c']) await queue.enqueue(payload)
     const payloads: string[] = []
     const errors: unknown[] = []

@@ -176,13 +176,13 @@ describe('a lock that is held for a moment', () => {
 
   it('delays a renewal, which still comes in time', async () => {
     const path = freshPath()
-    const queue = queueOn(backendOn(path), { leaseMs: 3_000 })
+    const queue = queueOn(backendOn(path), { leaseMs: 900 })
     await queue.enqueue('a')
     const delivery = await queue.receive()
     const leased = delivery?.leaseExpiresAt ?? 0
     const holder = lock(path)
     // The first renewal is due after a third of the lease.
-    await until('the renewal is overdue', () => leased - Date.now() < 1_800)
+    await until('the renewal is overdue', () => leased - Date.now() < 450)
     holder.release()
     await until('it is renewed', () => (delivery?.leaseExpiresAt ?? 0) > leased)
     expect(delivery?.signal.aborted).toBe(false)

@@ -11,14 +11,14 @@ export const leaseLimits: Concern = {
   name: 'limits of a lease',
   scenarios: [
     scenario('after the event loop was blocked for longer than the lease, the claim is lost at once', async (bench) => {
-      const { queue, delivery, leaseMs } = await claimed(bench, 100)
+      const { queue, delivery, leaseMs } = await claimed(bench, 500)
       block(2 * leaseMs)
       assert.equal(delivery.signal.aborted, true)
       assert.ok(delivery.signal.reason instanceof LeaseLostError)
       assert.equal(delivery.settled, true)
       assert.equal(await delivery.ack(), 'stale')
-      // A busy machine may end a short lease before its delivery. So the attempt counts on, and the peer has a long lease.
-      assert.equal((await receive(await bench.peer(queue))).attempt, delivery.attempt + 1)
+      // The lease of a peer is long, so a busy machine cannot end it too.
+      assert.equal((await receive(await bench.peer(queue))).attempt, 2)
     }),
 
     scenario('a store that compares the fence refuses the late effect of a blocked handler', async (bench) => {

@@ -23,10 +23,10 @@ export interface Destination {
 }
 
 type Operation = 'send' | 'process'
-
+type Kind = 'queue' | Operation | SettledAs
 type Labels = Readonly<Attributes>
 
-const labelsByQueue = new Map<string, Partial<Record<Operation | SettledAs | 'queue', Labels>>>()
+const labelsByQueue = new Map<string, Partial<Record<Kind, Labels>>>()
 
 /** Queues that have the same key have the same labels. */
 export function keyOf({ name, isEphemeral }: Destination): string {
@@ -34,21 +34,22 @@ export function keyOf({ name, isEphemeral }: Destination): string {
 }
 
 /** The labels of a queue, of an operation on it, or of its deliveries that have ended in one way. Calls share the object. */
-export function labelsOf(queue: Destination, kind: Operation | SettledAs | 'queue' = 'queue'): Labels {
+export function labelsOf(queue: Destination, kind: Kind = 'queue'): Labels {
   let kept = labelsByQueue.get(keyOf(queue))
   if (!kept) {
     if (labelsByQueue.size === MAX_KEPT) labelsByQueue.clear()
     kept = {}
     labelsByQueue.set(keyOf(queue), kept)
   }
-  kept[kind] ??= {
-    ...(queue.isEphemeral ? { [DESTINATION]: EPHEMERAL } : namesOf(queue.name)),
-    'messaging.system': 'millrace',
-    ...(kind === 'send' || kind === 'process'
-      ? { 'messaging.operation.name': kind, 'messaging.operation.type': kind }
-      : kind !== 'queue' && { [OUTCOME]: kind }),
-  }
+  kept[kind] ??= makeLabels(queue, kind)
   return kept[kind]
+}
+
+function makeLabels({ name, isEphemeral }: Destination, kind: Kind): Labels {
+  const labels = { ...(isEphemeral ? { [DESTINATION]: EPHEMERAL } : namesOf(name)), 'messaging.system': 'millrace' }
+  if (kind === 'queue') return labels
+  if (kind !== 'send' && kind !== 'process') return { ...labels, [OUTCOME]: kind }
+  return { ...labels, 'messaging.operation.name': kind, 'messaging.operation.type': kind }
 }
 
 /** The name and the attributes of a span. Only they show the real name of an ephemeral queue. */

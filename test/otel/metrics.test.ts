@@ -43,6 +43,18 @@ describe('openTelemetry', () => {
     })
   })
 
+  it('counts each of the messages that come together', async () => {
+    const { collect } = startSdk()
+    const orders = new Queue('orders', { backend: backendOfTest(), middleware: [openTelemetry()] })
+    await Promise.all(range(20).map((payload) => orders.enqueue(payload)))
+    await consume(orders.source({ until: 'empty' }), () => {}, { concurrency: 10 })
+    expect(await collect()).toMatchObject({
+      'messaging.client.sent.messages': [{ value: 20 }],
+      'messaging.client.consumed.messages': [{ value: 20 }],
+      'millrace.attempts': [{ value: 20 }],
+    })
+  })
+
   it('measures the wait from the end of the delay', async () => {
     const { collect } = startSdk()
     await marbles(

@@ -3,7 +3,6 @@ import { statSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import type { Loaded } from './children/load.js'
 import { backendOn, Client, connect, expectWhole, freshPath } from './rig.js'
 
@@ -30,7 +29,8 @@ it('work on a deep queue does not block the event loop, and the numbers stay rig
   const path = freshPath()
   const client = new Client(backendOn(path), 'deep')
   await fill(client, 100_000)
-  const child = new Child<Loaded>(load, [path, IS_WHOLE ? '10000' : '2000'])
+  // With fewer messages, the gaps would measure the compiler's warm-up.
+  const child = new Child<Loaded>(load, [path, '10000'])
   const { gaps, stats } = await child.hear()
   await child.end()
   const [half, high] = [quantile(gaps, 0.5), quantile(gaps, 0.99)]

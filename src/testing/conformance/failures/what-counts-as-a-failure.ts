@@ -40,7 +40,8 @@ export const whatCountsAsAFailure: Concern = {
         run(
           pipe(
             queue.source({ until: 'idle' }),
-            filter(({ payload }) => payload % 2 === kind, { otherwise: 'requeue' }),
+            // Chance decides which consumer gets a message. Without the last clause, the wrong one may get it for ever.
+            filter(({ payload, deliveryCount }) => payload % 2 === kind || deliveryCount > 3, { otherwise: 'requeue' }),
             mergeMap(({ attempt }) => void attempts.push(attempt), 2),
           ),
         ),

@@ -82,6 +82,28 @@ describe('hints that do not come', () => {
       expect(hints.opened).toBe(1 + 3 + 1)
     }))
 
+  it.each(['before', 'after'])(
+    'a cancel without a hint aborts the signal, if hints begin %s the claim is answered',
+    (when) =>
+      marbles(async ({ scheduler }) => {
+        const store = faultyBackend(memoryBackend({ scheduler }))
+        const hints = hinted(store)
+        const queue = new Queue<string>('hints', { backend: hints.backend })
+        await queue.enqueue('a', { id: 'a' })
+        hints.mute(true)
+        const reply = store.inject({ verb: 'claim', kind: 'hold-reply' })
+        const receiving = queue.receive()
+        await frames(1)
+        expect(await queue.cancel('a')).toBe('cancelling')
+        if (when === 'before') hints.tell({ kind: 'up' })
+        reply.release()
+        const delivery = await receiving
+        if (when === 'after') hints.tell({ kind: 'up' })
+        await frames(101)
+        expect(delivery?.signal.aborted).toBe(true)
+      }),
+  )
+
   it('a thousand waits share one stream of hints, and leave none open', async () => {
     const hints = hinted(faultyBackend(memoryBackend()))
     const queue = queueOn(faultyBackend(hints.backend))

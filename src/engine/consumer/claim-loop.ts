@@ -88,7 +88,7 @@ export class ClaimLoop {
     return this.#hasSecondClaim && !isClaiming && wanted >= MANY_LANES ? Math.ceil(wanted / 2) : wanted
   }
 
-  /** After a cancel hint, claims go one by one until the inbox has forgotten it. Otherwise it would remember them for ever. */
+  /** While the inbox expects cancels, claims go one by one. Otherwise it could never forget them. */
   get #mayClaimTwice(): boolean {
     const { hasBacklog, inbox } = this.calls
     if (!hasBacklog || !this.context.queue.backend.features.pipelined) return false

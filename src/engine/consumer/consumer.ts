@@ -140,7 +140,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   }
 
   onHint(hint: Hint): void {
-    const { reporter, workload } = this.#context
+    const { reporter } = this.#context
     if (hint.kind === 'lease') reporter.emit({ type: 'lease', state: hint.state })
     else if (hint.kind === 'cancel') this.#calls.inbox.onCancelHint(hint.id)
     else if (hint.kind === 'down') {
@@ -149,8 +149,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
       this.#calls.claimant.onAnswer()
       if (!wasDown) reporter.emit({ type: 'reconnecting', error: hint.error })
     } else if (hint.kind === 'up') {
-      // The driver may have missed a cancel. The answer to a renewal says so. A capped lease must end all the same.
-      void this.#renewals.renewNow(workload.claims.filter(({ lease }) => !lease.isCapped))
+      this.#calls.inbox.onHintsUp()
       if (this.#isDown) reporter.emit({ type: 'reconnected' })
       this.#isDown = false
     }

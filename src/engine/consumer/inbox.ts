@@ -13,9 +13,14 @@ import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { isSuspect, type Quarantine } from './quarantine.js'
 
+/** A claim that may have missed a cancel is renewed after this time. Not at once: most first claims on a server are such claims. */
+const CANCEL_CHECK_MS = 100
+
 export class Inbox<T> {
   /** Messages that were cancelled while a claim was on its way. The claim may have granted them. */
   readonly #cancelled = new Set<string>()
+  /** Hints were missing while a claim was on its way. So any message that it grants may have been cancelled. */
+  #hasMissedHints = false
 
   constructor(
     readonly context: Context,
@@ -26,7 +31,7 @@ export class Inbox<T> {
   ) {}
 
   get expectsCancels(): boolean {
-    return this.#cancelled.size > 0
+    return this.#cancelled.size > 0 || this.#hasMissedHints
   }
 
   /** The answer to a renewal says whether the message was cancelled. */
@@ -35,13 +40,22 @@ export class Inbox<T> {
     void this.renewals.renewNow(this.context.workload.claims.filter(({ claim }) => claim.id === id))
   }
 
+  /** Hints come again, or for the first time. The driver may have missed a cancel. A capped lease must end all the same. */
+  onHintsUp(): void {
+    this.#hasMissedHints = true
+    void this.renewals.renewNow(this.context.workload.claims.filter(({ lease }) => !lease.isCapped))
+  }
+
   /** Call it while no claim is on its way. A later claim cannot grant a message that was cancelled before it. */
   forgetCancels(): void {
-    if (this.expectsCancels) this.#cancelled.clear()
+    if (!this.expectsCancels) return
+    this.#cancelled.clear()
+    this.#hasMissedHints = false
   }
 
   hold(claim: Claim, sentAt: number): HeldClaim {
     const held = new HeldClaim(claim, this.context, sentAt)
+    if (this.#hasMissedHints) held.lease.renewBy(this.queue.clock.now() + CANCEL_CHECK_MS)
     this.renewals.watch(held)
     return held
   }

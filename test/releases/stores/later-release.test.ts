@@ -183,19 +183,25 @@ describe('the fields of a later release stay', () => {
     const store = await storeWithMessage('etcd')
     const keys = etcdOf(store)
     const read = async (prefix: string) => Object.entries(await keys.getAll().prefix(prefix).buffers())
-    async function change(prefix: string, changed = (value) => ({ ...value, later: 7 })): Promise<void> {
-      for (const [key, stored] of await read(prefix)) {
+    const changes = async (prefix: string, changed = (value) => ({ ...value, later: 7 })) =>
+      (await read(prefix)).map(([key, stored]) => {
         const { value, bytes } = decode(stored)
-        await keys.put(key).value(encode(changed(value), bytes))
-      }
-    }
-    for (const prefix of ['m/', 'r/', 'w/head']) await change(prefix)
+        return keys.put(key).value(encode(changed(value), bytes))
+      })
+    const atOnce = async (...parts: ReturnType<typeof changes>[]) =>
+      keys
+        .if('w/head', 'Version', '>', 0)
+        .then(...(await Promise.all(parts)).flat())
+        .commit()
+    await atOnce(changes('m/'), changes('r/'), changes('w/head'))
     await useQueue(store)
     const queue = new Queue('q', { backend: store.backend(), leaseMs: 60_000 })
     const delivery = await queue.receive()
-    await change('s/', (record) => ({ ...record, claims: record.claims.map((claim) => ({ ...claim, later: 7 })) }))
-    // Each change of a queue writes its head.
-    await change('w/head', (head) => head)
+    await atOnce(
+      changes('s/', (record) => ({ ...record, claims: record.claims.map((claim) => ({ ...claim, later: 7 })) })),
+      // Each change of a queue writes its head.
+      changes('w/head', (head) => head),
+    )
     await delivery.progress(2)
     await delivery.extend(90_000)
     const [[head], [message], [holder]] = await Promise.all(

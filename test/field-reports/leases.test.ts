@@ -44,6 +44,23 @@ describe('leases while handling', () => {
       await expectStats(queue, { ackedTotal: 1, ready: 0 })
     }))
 
+  it('reports no restored lease for a message whose renewals have never failed', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('a 399ms b', undefined, { leaseMs: 300 })
+      const source = queue.source()
+      const events = eventsOf(source)
+      const iterator = source[Symbol.asyncIterator]()
+      const { value: first } = await iterator.next()
+      queue.backend.inject({ verb: 'renew', kind: 'fail-request', error: new Error('vanished') })
+      await frames(110)
+      expect(events.map(({ type }) => type)).toContain('error')
+      await first?.ack()
+      await iterator.next()
+      await frames(300)
+      expect(events.map(({ type }) => type)).not.toContain('lease-restored')
+      await source.stop({ graceMs: 0 })
+    }))
+
   it('a renewal that fails, or finds its message purged, does not stop the consumer', () =>
     marbles(async ({ testQueue }) => {
       const queue = testQueue('', undefined, { leaseMs: 300 })

@@ -14,8 +14,8 @@ export class Renewals {
   readonly #alarm: Alarm
   /** The renewals on their way. Extensions are not among them, because their callers wait for the store's answer. */
   readonly #calls = new Set<StoreCall<readonly RenewResult[]>>()
-  /** The last renewal has failed. */
-  #isFailing = false
+  /** The claims whose last renewal has failed. */
+  readonly #failing = new WeakSet<HeldClaim>()
 
   /** Calls `onTick` a few times in each lease while the consumer holds a claim. */
   constructor(context: Context, onTick: (now: number) => void) {
@@ -35,7 +35,6 @@ export class Renewals {
   /** The consumer holds no claim any more. So a renewal that has failed must not be repeated. */
   stop(): void {
     this.#alarm.stop()
-    this.#isFailing = false
     for (const call of this.#calls) call.abandon([])
   }
 
@@ -70,10 +69,10 @@ export class Renewals {
     if (held.length === 0) return
     try {
       await this.#renew(held)
-      if (this.#isFailing) for (const { claim } of held) reporter.emit({ type: 'lease-restored', id: claim.id })
-      this.#isFailing = false
+      const restored = held.filter((claim) => this.#failing.delete(claim) && claim.isHeld)
+      for (const { claim } of restored) reporter.emit({ type: 'lease-restored', id: claim.id })
     } catch (error) {
-      this.#isFailing = true
+      for (const claim of held) this.#failing.add(claim)
       reporter.onError(error)
     }
   }

@@ -104,6 +104,21 @@ describe('hints that do not come', () => {
       }),
   )
 
+  it('a poll that fails is not repeated after the last consumer has left', () =>
+    marbles(async ({ scheduler }) => {
+      const store = faultyBackend(memoryBackend({ scheduler }))
+      const queue = new Queue<string>('hints', { backend: hinted(store, { exactHints: false }).backend })
+      const sweeps = () => store.calls.filter((verb) => verb === 'sweep').length
+      await queue.enqueue('a')
+      const delivery = await queue.receive()
+      store.inject({ verb: 'sweep', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
+      await frames(POLL_MS + 1)
+      expect(sweeps()).toBe(1)
+      await delivery?.ack()
+      await frames(10_000)
+      expect(sweeps()).toBe(1)
+    }))
+
   it('a thousand waits share one stream of hints, and leave none open', async () => {
     const hints = hinted(faultyBackend(memoryBackend()))
     const queue = queueOn(faultyBackend(hints.backend))

@@ -10,6 +10,7 @@ import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Released } from '../../contract/events.js'
 import { Alarm, type Clock } from '../async/clock.js'
 import type { EventSink } from '../reporting/events.js'
+import type { StoreCall } from './store-call.js'
 
 const SWEEP_LIMIT = 256
 /** How often a waiting queue is read without a hint, if the backend can lose hints. */
@@ -42,7 +43,7 @@ export class Hints {
   #subscription: Subscription | undefined
   /** The driver has ended the stream of hints. */
   #hasEnded = false
-  #isSweeping = false
+  #sweeping: StoreCall<SweepReply> | undefined
   /** How many store calls have failed and are being repeated. */
   #failing = 0
 
@@ -50,7 +51,7 @@ export class Hints {
     readonly backend: Backend,
     readonly driver: QueueDriver,
     readonly clock: Clock,
-    readonly sweep: (limit: number) => Promise<SweepReply>,
+    readonly sweep: (limit: number) => StoreCall<SweepReply>,
   ) {
     this.#due = new Alarm(clock, () => this.#onDue())
   }
@@ -73,6 +74,8 @@ export class Hints {
     this.#subscription?.unsubscribe()
     this.#subscription = undefined
     this.#due.stop()
+    // In an outage its repeats would keep the process alive.
+    this.#sweeping?.abandon({ moved: 0 })
     polling.get(this.backend)?.delete(this)
   }
 
@@ -125,21 +128,21 @@ export class Hints {
     // A woken consumer may not claim, because its circuit is open, say. The poll must go on all the same.
     if (this.idleMs !== undefined) this.expectDue()
     if (this.waiting.size > 0) this.wake()
-    else if (!this.#isSweeping) void this.#sweep()
+    else if (!this.#sweeping && !this.#isClosed) void this.#sweep()
   }
 
   async #sweep(): Promise<void> {
-    this.#isSweeping = true
+    this.#sweeping = this.sweep(SWEEP_LIMIT)
     let nextDueMs: number | undefined
     try {
-      const reply = await this.sweep(SWEEP_LIMIT)
+      const reply = await this.#sweeping.answer
       if (reply.moved > 0) this.wake()
       nextDueMs = reply.moved >= SWEEP_LIMIT ? 0 : reply.nextDueMs
     } catch (error) {
       this.#notify({ kind: 'down', error: error as Error })
       nextDueMs = POLL_MS
     }
-    this.#isSweeping = false
+    this.#sweeping = undefined
     this.expectDue(nextDueMs)
   }
 

@@ -85,7 +85,7 @@ export class OpenQueue<T> implements Closable {
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     const { backend, driver, clock, session } = this
-    this.hints = new Hints(backend, driver, clock, (limit) => this.request(() => driver.sweep(limit)))
+    this.hints = new Hints(backend, driver, clock, (limit) => this.send(() => driver.sweep(limit), CALL_BOUND_MS))
     this.#context = { clock, driver, session, hints: this.hints, timer: new SharedTimer(clock) }
     this.calls = new CallOrder(this.#context, {
       whenReady: () => (this.isReady ? undefined : this.ready()),

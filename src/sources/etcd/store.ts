@@ -294,6 +294,7 @@ export class Store {
   async #pause(failures: number, cause: BackendUnavailableError): Promise<void> {
     const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + Math.random() / 2)
     await sleep(pauseMs, undefined, { ref: false })
+    while (!this.#isClosed && this.client().holdsRepeats) await sleep(FIRST_PAUSE_MS, undefined, { ref: false })
     if (this.#isClosed) throw new BackendError('the queue was closed before etcd answered', { cause })
   }
 

@@ -20,7 +20,7 @@ const program = await bundled(new URL('children/leaving-late.ts', import.meta.ur
 
 const DEEDS = ['does nothing more', 'waits for a message']
 /** The driver of etcd repeats a write by itself, also after the engine has given up. */
-const WRITES = ['tries to ack', 'tries to ack, and closes']
+const WRITES = ['tries to ack', 'tries to ack, and closes', 'tries to ack in several queues']
 
 const MISHAPS: Readonly<Record<string, (proxy: TcpProxy) => unknown>> = {
   'a cut': (proxy) => proxy.resetAll(),

@@ -3,6 +3,7 @@
  *
  *   cluster.ts      chooses the member and the deadline of each call
  *   member.ts       logs in at one member
+ *   silence.ts      holds repeats back while no member answers
  *   options.ts      takes over a few of the user's options
  *   watch.ts        keeps one watch on a member that answers
  *   nesting.ts      fits many operations into one transaction
@@ -83,6 +84,11 @@ export class EtcdClient {
   /** The prefix was made from bytes that are no UTF-8. */
   get hasGarbledPrefix(): boolean {
     return this.#prefix.includes('\uFFFD')
+  }
+
+  /** Whether a call that repeats an unanswered one must wait. */
+  get holdsRepeats(): boolean {
+    return this.#cluster.silence.holdsRepeats
   }
 
   /**

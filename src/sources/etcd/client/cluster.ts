@@ -8,6 +8,7 @@ import type { Etcd3, IOptions } from 'etcd3'
 import { asBackendError, isLasting, isTimeout, isUnconnected } from './errors.js'
 import { Member, type Send } from './member.js'
 import { optionsOfMembers } from './options.js'
+import { Silence } from './silence.js'
 
 const DEADLINE_MS = 2_000
 /** The deadline when there is another member to try. */
@@ -30,6 +31,7 @@ interface Terms {
 }
 
 export class Cluster {
+  readonly silence = new Silence()
   readonly #name: string
   readonly #members: readonly Member[]
   readonly #deadlineMs: number
@@ -55,7 +57,7 @@ export class Cluster {
   async call<T>(send: Send<T>, terms: Terms = {}): Promise<T> {
     for (let triesLeft = terms.isOnce ? 1 : Math.max(2, this.#members.length); ; triesLeft -= 1) {
       try {
-        return await this.#try(send, terms)
+        return await this.silence.observe(this.#try(send, terms))
       } catch (error) {
         const failure = this.asError(error)
         if (triesLeft === 1 || isLasting(error)) throw failure

@@ -1,5 +1,7 @@
 /** Uses a backend, waits until the test has disturbed the connection, does one more thing, and ends. */
+import assert from 'node:assert'
 import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Cluster } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
@@ -29,16 +31,24 @@ async function tryToAck(queue: Queue<string>): Promise<void> {
   await delivery?.ack().catch(() => {})
 }
 
+/** The acks are apart, so that one of them is always on its way. */
+async function tryToAckInSeveral({ name }: Queue<string>): Promise<void> {
+  const queues = [0, 1, 2, 3].map((index) => new Queue<string>(`${name}-${index}`, { backend }))
+  const deliveries = await Promise.all(queues.map((queue) => queue.enqueue('b').then(() => queue.receive())))
+  await disturbed()
+  await Promise.allSettled(deliveries.map((delivery, index) => sleep(300 * index).then(() => delivery?.ack())))
+}
+
 const DEEDS: Readonly<Record<string, (queue: Queue<string>) => Promise<unknown>>> = {
   'does nothing more': disturbed,
   'waits for a message': (queue) => disturbed().then(() => queue.receive({ timeoutMs: 300 }).catch(() => {})),
   'tries to ack': tryToAck,
+  'tries to ack in several queues': tryToAckInSeveral,
   'tries to ack, and closes': (queue) => tryToAck(queue).then(() => queue.close()),
 }
 
 const [name = '', target = '', deed = ''] = process.argv.slice(2)
-const backend = BACKENDS[name]?.(target)
-if (!backend) throw new Error(`no backend ${name}`)
+const backend = BACKENDS[name]?.(target) ?? assert.fail(`no backend ${name}`)
 // The engine waits for an unanswered claim as long as its lease lasts.
 const leaseMs = deed === 'waits for a message' ? 1_000 : 30_000
 const queue = new Queue<string>(`late-${process.pid}`, { backend, leaseMs })

@@ -21,8 +21,11 @@ const checks = ['test/house/checks.test.ts']
 const packaged = ['test/package/*.test.ts']
 const conformance = ['test/sources/*.test.ts', 'test/engine/scenarios.test.ts']
 const slow = ['test/**/*.slow.test.ts']
-/** These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. */
-const inRealTime = { maxWorkers: 5, sequence: { groupOrder: 1 } }
+/**
+ * These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. Each
+ * worker has servers of its own. More workers save no time, and starve the tests that have time limits.
+ */
+const inRealTime = { maxWorkers: Math.min(5, availableParallelism() + 1), sequence: { groupOrder: 1 } }
 
 /** Node reads these certificates at each start, which takes 90 ms. The tests start hundreds of processes that need none. */
 const withoutCertificates = { NODE_EXTRA_CA_CERTS: '' }

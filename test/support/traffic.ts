@@ -84,7 +84,8 @@ export async function expectAllOnce(
     disturbing.over()
   }
   expect(await disturbing.times).toBeGreaterThan(0)
-  await untilAcked(first, count, withinMs)
+  // The error of a consumer says more than a count that stays too low.
+  await untilAcked(first, count, withinMs).catch((error) => consumers.stop().then(() => Promise.reject(error)))
   const summaries = await consumers.stop()
   expect([effects.size, effects.doubled]).toEqual([count, []])
   expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
@@ -126,5 +127,8 @@ export function followed(queue: Queue<string>, signal?: AbortSignal) {
       await delivery.ack()
     }
   })().then(() => 'complete', nameOf)
-  return { events, seen, ended, stop: () => source.stop() }
+  const acked = () => events.filter(({ type }) => type === 'settled').length
+  /** Wait for this before an outage. An ack gives up after 5 s, and that ends the loop. */
+  const confirmed = () => until('all acks are confirmed', () => acked() === seen.length, 15_000)
+  return { events, seen, ended, confirmed, stop: () => source.stop() }
 }

@@ -221,6 +221,7 @@ describe('a cluster without a majority', () => {
     const other = rig.queue(rig.backend(cluster.hosts))
     await queue.enqueue('a', { id: 'a' })
     await until('it has come', () => waiting.seen.length === 1)
+    await waiting.confirmed()
     await other.enqueue('held', { id: 'held' })
     const held = await other.receive()
     const [first, second] = cluster.servers

@@ -81,8 +81,9 @@ describe.concurrent('a half-open connection', () => {
   })
 })
 
-describe.concurrent('a watch', () => {
-  it('that dies while a consumer waits is opened again, and the messages of the gap are read', async ({
+// These keep the event loop busy, so they begin when the tests above have ended.
+describe('a watch', () => {
+  it.concurrent('that dies while a consumer waits is opened again, and the messages of the gap are read', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -104,7 +105,7 @@ describe.concurrent('a watch', () => {
     await expectStats(producer, { ackedTotal: 6, ready: 0, claimed: 0 })
   })
 
-  it('that would begin at a compacted revision begins at the present one, and misses or repeats nothing', async ({
+  it.concurrent('that would begin at a compacted revision begins at the present one, and misses or repeats nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -116,9 +117,7 @@ describe.concurrent('a watch', () => {
     await producer.enqueue('first', { id: 'first' })
     await until('it has come', () => waiting.seen.length === 1)
     for (let round = 0; round < 3; round += 1) {
-      // On a busy machine the cut lasts longer than an ack may wait for its answer.
-      const confirmed = () => waiting.events.filter(({ type }) => type === 'settled').length
-      await until('all acks are confirmed', () => confirmed() === 1 + 20 * round, LONG_BEFORE_A_POLL_MS)
+      await waiting.confirmed()
       await line.refuse()
       line.resetAll()
       for (const id of idsOf(20)) await producer.enqueue(id, { id: `${round}-${id}` })
@@ -133,7 +132,7 @@ describe.concurrent('a watch', () => {
     await waiting.stop()
   })
 
-  it('that is cut again and again while it catches up with hundreds of changes misses nothing', async ({
+  it.concurrent('that is cut again and again while it catches up with hundreds of changes misses nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -166,7 +165,7 @@ describe.concurrent('a watch', () => {
     await waiting.stop()
   })
 
-  it('whose server stays away lets a receive reject at its timeout', async ({ onTestFinished }) => {
+  it.concurrent('whose server stays away lets a receive reject at its timeout', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url))

@@ -27,7 +27,8 @@ describe.concurrent('a server that was restored from a backup', () => {
     ]
     const waiting = followed(queue)
     await producer.enqueue('before', { id: 'before' })
-    await until('it is acked', async () => (await producer.stats()).ackedTotal === 1)
+    await until('it has come', () => waiting.seen.length === 1)
+    await waiting.confirmed()
     await server.kill()
     const copy = `${server.dir}-copy`
     onTestFinished(() => rm(copy, { recursive: true, force: true }))
@@ -35,6 +36,7 @@ describe.concurrent('a server that was restored from a backup', () => {
     await server.restart()
     for (const id of idsOf(20)) await producer.enqueue(id, { id })
     await until('all have come', () => waiting.seen.length === 21, 8_000)
+    await waiting.confirmed()
 
     await server.kill()
     await rm(server.dir, { recursive: true })
@@ -97,8 +99,9 @@ describe.concurrent('a paused queue', () => {
   })
 })
 
-describe.concurrent('a server without free space', () => {
-  it('makes an enqueue reject with a typed error, lets consumers wait, and loses nothing', async ({
+// Filling the servers keeps the event loop busy, so these begin when the tests above have ended.
+describe('a server without free space', () => {
+  it.concurrent('makes an enqueue reject with a typed error, lets consumers wait, and loses nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -158,7 +161,7 @@ describe.concurrent('a server without free space', () => {
     expect(stats.ackedTotal + stats.ready + stats.claimed).toBe(3)
   })
 
-  it('raises its alarm although all enqueues are long batches, and keeps exactly those that it has confirmed', async ({
+  it.concurrent('raises its alarm although all enqueues are long batches, and keeps exactly those that it has confirmed', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -176,7 +179,9 @@ describe.concurrent('a server without free space', () => {
     await Promise.all(queues.map(fill))
   })
 
-  it('confirms the enqueue that it has stored while it reported the lack of space', async ({ onTestFinished }) => {
+  it.concurrent('confirms the enqueue that it has stored while it reported the lack of space', async ({
+    onTestFinished,
+  }) => {
     const rig = new Rig(onTestFinished)
     const proxy = await rig.use(startEtcdProxy((await rig.use(startEtcd())).port))
     const queue = rig.queue(rig.backend(proxy.url))

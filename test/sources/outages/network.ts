@@ -16,7 +16,7 @@ const RESETS = 5
 export function describeNetworkOutages<S extends Server>(store: Store<S>, server: S): void {
   const { load, withinMs } = store
 
-  // These have time limits, so they end before the load below begins.
+  // These have time limits, and so have later tests. So the load below runs alone.
   describe('a network', () => {
     it.concurrent('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
       onTestFinished,
@@ -108,8 +108,10 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
     })
   })
 
-  describe.concurrent('a network under load', () => {
-    it('that resets all connections again and again lets each message be handled once', async ({ onTestFinished }) => {
+  describe('a network under load', () => {
+    it.concurrent('that resets all connections again and again lets each message be handled once', async ({
+      onTestFinished,
+    }) => {
       const rig = new OutageRig(store, onTestFinished)
       const network = await rig.use(startTcpProxy(server.port))
       const queues = rig.rivalsAt(network)
@@ -140,7 +142,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0, dead: 0 })
     })
 
-    it('that delays replies by 50 ms costs time, and nothing else', async ({ onTestFinished }) => {
+    it.concurrent('that delays replies by 50 ms costs time, and nothing else', async ({ onTestFinished }) => {
       const rig = new OutageRig(store, onTestFinished)
       const network = await rig.use(startTcpProxy(server.port))
       network.delay(50)

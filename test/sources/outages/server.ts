@@ -196,8 +196,9 @@ export function describeServerOutages<S extends Server>(
     expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
   })
 
-  describe.concurrent('a server under load', () => {
-    it.for([...DISTURBANCES, ...disturbances])(
+  // These keep the event loop busy, so later tests with time limits begin after them.
+  describe('a server under load', () => {
+    it.concurrent.for([...DISTURBANCES, ...disturbances])(
       'delivers each message once, although it %s',
       async ([, everyMs, most, disturb], { onTestFinished }) => {
         const rig = new OutageRig(store, onTestFinished)

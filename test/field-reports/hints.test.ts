@@ -83,7 +83,7 @@ describe('hints that do not come', () => {
     }))
 
   it.each(['before', 'after'])(
-    'a cancel without a hint aborts the signal, if hints begin %s the claim is answered',
+    'a cancel in an outage aborts the signal, if hints come back %s the claim is answered',
     (when) =>
       marbles(async ({ scheduler }) => {
         const store = faultyBackend(memoryBackend({ scheduler }))
@@ -94,12 +94,13 @@ describe('hints that do not come', () => {
         const reply = store.inject({ verb: 'claim', kind: 'hold-reply' })
         const receiving = queue.receive()
         await frames(1)
+        hints.tell({ kind: 'down', error: new BackendUnavailableError('the connection was closed') })
         expect(await queue.cancel('a')).toBe('cancelling')
         if (when === 'before') hints.tell({ kind: 'up' })
         reply.release()
         const delivery = await receiving
         if (when === 'after') hints.tell({ kind: 'up' })
-        await frames(101)
+        await frames(1)
         expect(delivery?.signal.aborted).toBe(true)
       }),
   )

@@ -29,7 +29,7 @@ export class Lease {
   #isCapped = false
   #keptUntil = 0
   #progress: Uint8Array | undefined
-  #earlyDueAt = NEVER
+  #progressDueAt = NEVER
   #isBehindWork: (() => boolean) | undefined
 
   constructor(terms: Terms, grant: Grant, sentAt: number) {
@@ -60,10 +60,10 @@ export class Lease {
     return this.#isCapped
   }
 
-  /** When to renew the lease: after a third of it, or sooner after `renewBy`. A capped lease is due at its deadline. */
+  /** When to renew the lease: after a third of it, or sooner to store progress. A capped lease is due at its deadline. */
   get dueAt(): number {
     if (this.#isCapped) return this.deadline
-    return Math.min(this.#earlyDueAt, this.#grantedAt + this.#grant.leaseMs - (2 / 3) * this.#terms.leaseMs)
+    return Math.min(this.#progressDueAt, this.#grantedAt + this.#grant.leaseMs - (2 / 3) * this.#terms.leaseMs)
   }
 
   onRenewed(grant: Grant, sentAt: number): void {
@@ -77,12 +77,7 @@ export class Lease {
     this.#isCapped = false
     if (!progress) return
     this.#progress = progress
-    this.renewBy(now + PROGRESS_MS)
-  }
-
-  /** Makes the next renewal due at this instant at the latest. */
-  renewBy(at: number): void {
-    this.#earlyDueAt = Math.min(this.#earlyDueAt, at)
+    this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
   }
 
   /** The message waits in an operator of RxJS. `isBehindWork` says whether it waits for handlers, or may have been dropped. */
@@ -115,7 +110,7 @@ export class Lease {
 
   /** Returns the terms of a renewal. It takes the progress along, so that is not due any more. */
   beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
-    this.#earlyDueAt = NEVER
+    this.#progressDueAt = NEVER
     const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)
     return this.#progress ? { leaseMs, progress: this.#progress } : { leaseMs }
   }

@@ -149,7 +149,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
       this.#calls.claimant.onAnswer()
       if (!wasDown) reporter.emit({ type: 'reconnecting', error: hint.error })
     } else if (hint.kind === 'up') {
-      this.#calls.inbox.onHintsUp()
+      this.#calls.inbox.onHintsUp(this.#isDown)
       if (this.#isDown) reporter.emit({ type: 'reconnected' })
       this.#isDown = false
     }

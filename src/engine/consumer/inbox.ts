@@ -13,13 +13,10 @@ import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { isSuspect, type Quarantine } from './quarantine.js'
 
-/** A claim that may have missed a cancel is renewed after this time. Not at once: most first claims on a server are such claims. */
-const CANCEL_CHECK_MS = 100
-
 export class Inbox<T> {
   /** Messages that were cancelled while a claim was on its way. The claim may have granted them. */
   readonly #cancelled = new Set<string>()
-  /** Hints were missing while a claim was on its way. So any message that it grants may have been cancelled. */
+  /** An outage has ended while a claim was on its way. So any message that it grants may have been cancelled. */
   #hasMissedHints = false
 
   constructor(
@@ -41,8 +38,8 @@ export class Inbox<T> {
   }
 
   /** Hints come again, or for the first time. The driver may have missed a cancel. A capped lease must end all the same. */
-  onHintsUp(): void {
-    this.#hasMissedHints = true
+  onHintsUp(wasDown: boolean): void {
+    this.#hasMissedHints ||= wasDown
     void this.renewals.renewNow(this.context.workload.claims.filter(({ lease }) => !lease.isCapped))
   }
 
@@ -55,7 +52,6 @@ export class Inbox<T> {
 
   hold(claim: Claim, sentAt: number): HeldClaim {
     const held = new HeldClaim(claim, this.context, sentAt)
-    if (this.#hasMissedHints) held.lease.renewBy(this.queue.clock.now() + CANCEL_CHECK_MS)
     this.renewals.watch(held)
     return held
   }
@@ -69,6 +65,7 @@ export class Inbox<T> {
       return false
     }
     if (granted.length > 0 && reporter.events.isObserved) reporter.emit({ type: 'claimed', count: granted.length })
+    if (this.#hasMissedHints) void this.renewals.renewNow(granted)
     const index = granted.findIndex(isSuspect)
     if (index >= 0) return this.#deliverAlone(granted, index)
     quarantine.lift()

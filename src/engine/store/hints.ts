@@ -10,7 +10,6 @@ import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Released } from '../../contract/events.js'
 import { Alarm, type Clock } from '../async/clock.js'
 import type { EventSink } from '../reporting/events.js'
-import type { StoreCall } from './store-call.js'
 
 const SWEEP_LIMIT = 256
 /** How often a waiting queue is read without a hint, if the backend can lose hints. */
@@ -28,6 +27,11 @@ export interface Member {
   stop(options: { readonly graceMs?: number | undefined; readonly error?: () => unknown }): Promise<Released>
 }
 
+interface SweepCall {
+  readonly answer: Promise<SweepReply>
+  abandon(answer: SweepReply): void
+}
+
 export class Hints {
   /** Rises with every hint. If it rises while a claim is on its way, the claim may have missed a message. */
   count = 0
@@ -43,7 +47,7 @@ export class Hints {
   #subscription: Subscription | undefined
   /** The driver has ended the stream of hints. */
   #hasEnded = false
-  #sweeping: StoreCall<SweepReply> | undefined
+  #sweeping: SweepCall | undefined
   /** How many store calls have failed and are being repeated. */
   #failing = 0
 
@@ -51,7 +55,7 @@ export class Hints {
     readonly backend: Backend,
     readonly driver: QueueDriver,
     readonly clock: Clock,
-    readonly sweep: (limit: number) => StoreCall<SweepReply>,
+    readonly sweep: (limit: number) => SweepCall,
   ) {
     this.#due = new Alarm(clock, () => this.#onDue())
   }

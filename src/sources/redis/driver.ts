@@ -1,8 +1,11 @@
+import { setImmediate as endOfTurn, setTimeout as sleep } from 'node:timers/promises'
+import { concatMap, type Observable, of } from 'rxjs'
 import { isTransient } from '../../contract/checks.js'
 import type {
   CancelReply,
   ClaimRequest,
   EnqueueStatus,
+  Hint,
   NewMessage,
   Page,
   PurgeState,
@@ -106,6 +109,12 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...named('sweep', { limit: whole(limit) }), decode: replies.sweepReply, messages: limit })
   }
 
+  /** Hints have their own connection. `up` must not overtake the reply to a claim, whose cancel it may have missed. */
+  override arrivals(): Observable<Hint> {
+    const afterReplies = (hint: Hint) => this.#batcher.answered().then(() => endOfTurn(hint))
+    return super.arrivals().pipe(concatMap((hint) => (hint.kind === 'up' ? afterReplies(hint) : of(hint))))
+  }
+
   stats() {
     return this.#request({ ...named('stats_of'), decode: replies.statsIn })
   }
@@ -190,7 +199,8 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     const mayExpire = this.#isUser && this.#batcher.isOpened && !this.#batcher.isTransient
     if (mayExpire) this.#request({ ...named('begin_idle'), decode: () => {} }).catch(() => {})
     await this.#batcher.sent()
-    if (this.#host.isConnected) await this.#batcher.answered(CLOSE_MS)
+    if (this.#host.isConnected)
+      await Promise.race([this.#batcher.answered(), sleep(CLOSE_MS, undefined, { ref: false })])
     await super.close()
   }
 

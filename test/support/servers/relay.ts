@@ -1,4 +1,5 @@
 import { connect, createServer, type Socket } from 'node:net'
+import type { Direction } from './proxied-connection.js'
 
 const HOST = '127.0.0.1'
 
@@ -11,6 +12,8 @@ export interface Relay {
   readonly made: number
   /** Silences the matching open connections in both directions. New connections work. */
   deafen(fits?: (connection: RelayedConnection) => boolean): number
+  /** Holds back one direction of the matching open connections. Returns the function that passes the data on. */
+  hold(direction: Direction, fits: (connection: RelayedConnection) => boolean): () => void
   /** Resets the matching open connections. */
   reset(fits?: (connection: RelayedConnection) => boolean): number
   /** The number of working connections that have subscribed to a channel of Redis. */
@@ -69,6 +72,12 @@ export async function startRelay(targetPort: number): Promise<Relay> {
       return [...open].filter(({ subscribes, isDeaf }) => subscribes && !isDeaf).length
     },
     deafen: (fits = () => true) => chosen(fits).map((each) => ((each as Relayed).isDeaf = true)).length,
+    hold: (direction, fits) => {
+      const held = chosen(fits).map(({ sockets }) => sockets[direction === 'requests' ? 0 : 1].pause())
+      return () => {
+        for (const socket of held) socket.resume()
+      }
+    },
     reset: (fits = () => true) =>
       chosen(fits).map((each) => (each as Relayed).sockets.map((socket) => socket.resetAndDestroy())).length,
     stop: async () => {

@@ -1,7 +1,6 @@
 /**
  * Collects the requests of one queue object in one turn of the event loop, and sends them in order with few calls.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { RequestToken } from '../../../contract/driver.js'
 import { BackendError, BackendUnavailableError } from '../../../contract/errors.js'
 import type { Argument } from '../client.js'
@@ -85,9 +84,9 @@ export class Batcher {
     await NOW
   }
 
-  /** Fulfils when all calls so far have their replies, or after `boundMs`. */
-  async answered(boundMs: number): Promise<void> {
-    await Promise.race([Promise.all(this.#calls), sleep(boundMs, undefined, { ref: false })])
+  /** Fulfils when all calls so far have their replies, or have failed. */
+  async answered(): Promise<void> {
+    await Promise.all(this.#calls)
   }
 
   readonly #flush = (): void => {

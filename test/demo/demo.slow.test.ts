@@ -1,7 +1,7 @@
 /** Runs the demo as users do: in a process of its own, which is stopped and killed. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { once } from 'node:events'
+import { on, once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -38,10 +38,10 @@ function startDemo(folder: string): Run {
   return { child, ended: once(child, 'close').then(([code]) => ({ code, output })) }
 }
 
-/** Sends a signal when the first tenth is done. */
+/** Sends a signal when the next tenth is done. The warning about the poison message comes before that. */
 async function startAndSignal(folder: string, signal: NodeJS.Signals) {
   const { child, ended } = startDemo(folder)
-  await once(child.stderr as NodeJS.ReadableStream, 'data')
+  for await (const [text] of on(child.stderr as NodeJS.ReadableStream, 'data')) if (/\d+ of \d+/.test(text)) break
   child.kill(signal)
   return ended
 }

@@ -158,11 +158,16 @@ export class Leases {
   #check(kept: KeptLease): void {
     if (!this.isLive(kept.id) || !kept.isKeptAlive) return
     const now = performance.now()
-    const leftMs = kept.until - now
-    const mayTry = leftMs <= HURRY_MS || (now - kept.triedAt >= RETRY_MS && !this.client().holdsRepeats)
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
     // Does not wait for an earlier renewal, which may have gone to a member that is down. The next check repeats a failed one.
-    else if (leftMs <= (kept.ttlMs * 2) / 3 && mayTry) this.#renew(kept, RENEWAL_DEADLINE_MS).catch(() => {})
+    else this.#renewIfDue(kept, now).catch(() => {})
+  }
+
+  async #renewIfDue(kept: KeptLease, now: number): Promise<void> {
+    const leftMs = kept.until - now
+    if (leftMs > (kept.ttlMs * 2) / 3) return
+    const mayTry = leftMs <= HURRY_MS || (now - kept.triedAt >= RETRY_MS && !this.client().holdsRepeats)
+    if (mayTry) await this.#renew(kept, RENEWAL_DEADLINE_MS)
   }
 
   async #renew(kept: KeptLease, maxDeadlineMs?: number): Promise<void> {

@@ -23,7 +23,7 @@ const conformance = ['test/sources/*.test.ts', 'test/engine/scenarios.test.ts']
 const slow = ['test/**/*.slow.test.ts']
 /**
  * These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. Each
- * worker has servers of its own. More workers save no time, and starve the tests that have time limits.
+ * worker has servers of its own. More workers save little time, and starve the tests that have time limits.
  */
 const inRealTime = { maxWorkers: Math.min(5, availableParallelism() + 1), sequence: { groupOrder: 1 } }
 

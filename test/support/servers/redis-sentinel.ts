@@ -64,6 +64,10 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
     const second = await start({ args: ['--repl-diskless-sync-delay', '0', ...replicaOf] })
     // The sentinels start after the replica, so that they find it with their first request.
     await until('the replica is in touch', () => isReplica(second), FORM_DEADLINE_MS)
+    // The master may hold its writes back for another second, until the replica has reported.
+    await first.command('SET', 'probe', 1)
+    await until('the replica follows', async () => (await second.command('EXISTS', 'probe')) === 1, FORM_DEADLINE_MS)
+    await first.command('DEL', 'probe')
     const config = configFor(first, options)
     const sentinels = await Promise.all(Array.from({ length: count }, () => start({ config, args: ['--sentinel'] })))
     await Promise.all(sentinels.map(hurry))

@@ -8,7 +8,7 @@
  *
  * No timer connects to a lost sentinel again. The next request does, so an idle process can end.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as endOfTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
 import type { RedisClient } from '../client.js'
@@ -74,14 +74,17 @@ export class Sentinels {
    * Connects to the sentinels that have no connection. If all were lost, a failover may have passed unheard. A reply then
    * waits for a sentinel's answer, but only for a moment, because the master works without them.
    */
-  confirm<T>(reply: Promise<T>, timeouts: Timeouts): Promise<T> {
+  async confirm<T>(reply: Promise<T>, timeouts: Timeouts): Promise<T> {
     if (this.#retryAt !== NEVER && performance.now() >= this.#retryAt) {
       const mayHaveMissed =
         this.#known.every(({ client }) => !client) && this.#known.some(({ failures }) => failures === 1)
       this.#listen(timeouts)
       if (mayHaveMissed) this.#catchingUp = this.#catchUp(timeouts)
     }
-    return this.#catchingUp === undefined ? reply : Promise.all([reply, this.#catchingUp]).then(() => reply)
+    const [value] = await Promise.all([reply, this.#catchingUp])
+    // After a stall, a reply of the old master may be read before an older event. The second turn reads all sockets again.
+    await endOfTurn()
+    return endOfTurn(value)
   }
 
   connectToMaster(timeouts: Timeouts): RedisClient {

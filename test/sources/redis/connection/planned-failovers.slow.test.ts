@@ -5,7 +5,7 @@ import { describe, it } from 'vitest'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { isReplica, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
-import { until } from '../../../support/wait.js'
+import { block, until } from '../../../support/wait.js'
 import { IS_WHOLE } from '../../../support/whole.js'
 import { Rig } from '../rig.js'
 import { underLoad } from './load.js'
@@ -95,6 +95,26 @@ describe.concurrent('SENTINEL FAILOVER', () => {
       message: expect.stringContaining('WRONGPASS'),
     })
   })
+})
+
+it('a process that was blocked during SENTINEL FAILOVER takes no reply of the old master', async ({
+  expect,
+  onTestFinished,
+}) => {
+  const rig = new Rig(onTestFinished)
+  const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+  const queue = rig.queue(rig.backend(deployment.options))
+  await queue.enqueue('before')
+  await deployment.sentinels[0]?.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+  // Linux reports a socket that was just read before others. So the next reply comes before the sentinel's event.
+  await queue.size()
+  block(600)
+  const enqueued = queue.enqueue('after')
+  // The request goes out, and its reply arrives, before the event loop polls.
+  await new Promise((resolve) => process.nextTick(resolve))
+  block(100)
+  await Promise.all([enqueued, deployment.promoted()])
+  expect(await rig.queue(rig.backend(deployment.master.url), {}, queue.name).size()).toBe(2)
 })
 
 describe.runIf(IS_WHOLE).concurrent('no confirmed message is lost', () => {

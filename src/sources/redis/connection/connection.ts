@@ -65,6 +65,8 @@ export class Connection {
       const sent = send(client)
       const reply = await this.#silence.watch(this.target.sentinels?.confirm(sent, this.#timeouts) ?? sent, args)
       this.#hasWorked = true
+      // The master has died since. Its replica may lack the change, and the reply must not pass for the end of the outage.
+      if (this.target.sentinels && client.stream?.writable === false) throw new Error('the connection was closed')
       return reply
     } catch (error) {
       // Copy only the text of the failure. The request may have run, so it must count as unanswered.

@@ -12,7 +12,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { block, pause, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
@@ -143,6 +143,25 @@ describe('a failover by Sentinel', async () => {
     expect([stats.ready, conserved(stats)]).toEqual([0, true])
     expect(stats.claimed).toBeLessThanOrEqual(consumer.unknown.size)
   })
+})
+
+it('behind Sentinel, a call whose master dies after its reply is confirmed by the next master', async ({
+  onTestFinished,
+}) => {
+  const rig = new Rig(onTestFinished)
+  const sentinel = await rig.use(startSentinel())
+  const queue = rig.queue(rig.backend(sentinel.options))
+  const next = sentinel.replica
+  await queue.enqueue('before')
+  const enqueued = queue.enqueue('a', { id: 'a' })
+  // The request goes out. Its reply and the end of the connection arrive before the event loop polls.
+  await new Promise((resolve) => process.nextTick(resolve))
+  block(200)
+  const failingOver = sentinel.failover()
+  block(200)
+  expect(await enqueued).toEqual({ id: 'a', status: 'enqueued' })
+  expect(String(await next.command('INFO', 'replication'))).toContain('role:master')
+  await failingOver
 })
 
 describe('a master with one replica and no Sentinel', async () => {

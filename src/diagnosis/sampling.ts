@@ -1,9 +1,10 @@
 /**
  * Takes the samples for one diagnosis.
  */
+
+import { type Clock, clockOf } from '../contract/clock.js'
 import type { QueueDriver, QueueStats, SharedSettings } from '../contract/driver.js'
 import type { Finding } from '../contract/finding.js'
-import { type Clock, clockOf } from '../engine/async/clock.js'
 import { readDetails, type Sample } from './evidence.js'
 import { findingsOf } from './findings.js'
 import { trafficBetween } from './trend.js'

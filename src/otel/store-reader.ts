@@ -1,10 +1,11 @@
 /**
  * Reads the counts of all queues of a store, a few at a time, and within a bound of time.
  */
+
+import { clockOf, waitAtMost } from '../contract/clock.js'
 import type { Backend, QueueDriver, QueueStats } from '../contract/driver.js'
 import { BackendUnavailableError } from '../contract/errors.js'
 import { holdsRecords, isTopic } from '../contract/names.js'
-import { clockOf, waitAtMost } from '../engine/async/clock.js'
 import type { Destination } from './attributes.js'
 
 const AT_ONCE = 16

@@ -3,11 +3,12 @@
  *
  * A hint names one message, and only its waiters read. Hints can be lost, so one poll reads for all waiters in turn.
  */
+
+import { Alarm } from '../contract/clock.js'
 import type { Hint } from '../contract/driver.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { isRequest } from '../contract/names.js'
 import type { Outcome } from '../contract/queue.js'
-import { Alarm } from '../engine/async/clock.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { decodeResult } from '../engine/store/stored-result.js'

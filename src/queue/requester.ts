@@ -4,11 +4,12 @@
  * A request is a message, and its reply is the outcome of that message. Each request ends with a cancel, which removes what is
  * left of it: the waiting message, the claimed one, or the reply.
  */
+
+import { waitAtMost } from '../contract/clock.js'
 import { BackendUnavailableError, describeValue, RequestFailedError, RequestTimeoutError } from '../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { requestId } from '../contract/names.js'
 import type { Outcome, RequestOptions } from '../contract/queue.js'
-import { waitAtMost } from '../engine/async/clock.js'
 import { deferred } from '../engine/async/deferred.js'
 import { onAbort } from '../engine/async/signals.js'
 import type { Member } from '../engine/store/hints.js'

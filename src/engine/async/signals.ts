@@ -4,7 +4,7 @@
  * An application may pass one signal to thousands of waits. With a listener for each, Node warns from the eleventh, and
  * removing one gets slow.
  */
-import { keepProcessAlive } from './clock.js'
+import { keepProcessAlive } from '../../contract/clock.js'
 
 /** The functions that wait for a signal, and how to stop listening to it. */
 interface SharedListener {

@@ -9,12 +9,12 @@
  * taken it away from user code.
  */
 import { hasLines } from '../../contract/checks.js'
+import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
 import { CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
-import type { Timer } from '../async/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
 import { ACK, type Command, endOf, forClaim } from './commands.js'

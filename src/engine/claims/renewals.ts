@@ -1,8 +1,9 @@
 /**
  * Renews the leases of one consumer, and gives up the claims whose leases have ended. One timer serves all claims.
  */
+
+import { Alarm } from '../../contract/clock.js'
 import type { RenewResult } from '../../contract/driver.js'
-import { Alarm } from '../async/clock.js'
 import type { StoreCall } from '../store/store-call.js'
 import type { Context, HeldClaim } from './held-claim.js'
 

@@ -4,7 +4,7 @@
  * A message that kills its process ends the leases of all its neighbours too, and each of them counts an attempt. Nobody can tell
  * which one it was. When each suspect runs alone, only the message at fault becomes a dead letter.
  */
-import { waitAtMost } from '../async/clock.js'
+import { waitAtMost } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Context, HeldClaim } from '../claims/held-claim.js'
 import type { Claimant } from './throttles.js'

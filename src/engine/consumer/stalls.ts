@@ -1,7 +1,7 @@
 /**
  * Reports a stall: user code holds a message, and nothing was settled for a while. A busy handler or loop is no stall.
  */
-import type { Timer } from '../async/clock.js'
+import type { Timer } from '../../contract/clock.js'
 import type { Context } from '../claims/held-claim.js'
 
 /** How soon the first settlement should follow the first value that a pipeline emits. */

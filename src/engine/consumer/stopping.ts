@@ -6,8 +6,9 @@
  * While draining, handlers go on undisturbed. Then their signals abort, and during the grace they may still settle. Then the
  * engine releases the other messages, and late settlements answer `'stale'`.
  */
+
+import type { Timer } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
-import type { Timer } from '../async/clock.js'
 import { deferred } from '../async/deferred.js'
 import type { Context } from '../claims/held-claim.js'
 import type { ClaimCalls } from './claim-calls.js'

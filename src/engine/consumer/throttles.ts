@@ -5,8 +5,9 @@
  * Without a throttle, a consumer claims a message for each `next()` that waits. Such a request cannot be taken back. So an
  * operator that may not want the message any more, because another queue was faster, say, closes its throttle instead.
  */
+
+import type { Clock } from '../../contract/clock.js'
 import type { Channel } from '../async/channel.js'
-import type { Clock } from '../async/clock.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Waiter } from './waiter.js'
 

@@ -3,7 +3,7 @@
  *
  * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
  */
-import type { Timer } from '../async/clock.js'
+import type { Timer } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { AnyQueue } from '../claims/context.js'
 

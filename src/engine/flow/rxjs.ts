@@ -8,11 +8,11 @@
 
 import { ConnectableObservable, Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
 import { fromOtherCopy } from '../../contract/checks.js'
+import { type Clock, clockOf } from '../../contract/clock.js'
 import { defaultScheduler } from '../../contract/default-scheduler.js'
 import { CancelledError, ClosedError, PipelineError } from '../../contract/errors.js'
 import type { Flow, Operator } from '../../contract/flow.js'
 import { callable } from '../../contract/options.js'
-import { type Clock, clockOf } from '../async/clock.js'
 import { eachOf, type Reader } from '../async/reader.js'
 import { show } from '../claims/delivery.js'
 import { Scope } from '../consumer/scope.js'

@@ -2,7 +2,7 @@
  * Follows a chain of subscribers of RxJS, to find the sink at its end, and to end a chain that subscribes again and again.
  */
 import { type Observer, Subscriber, type Subscription } from 'rxjs'
-import type { Clock } from '../async/clock.js'
+import type { Clock } from '../../contract/clock.js'
 import { Scope } from '../consumer/scope.js'
 
 /** The scope of the sink that is subscribing now. */

@@ -1,5 +1,5 @@
+import type { Timer } from '../../contract/clock.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
-import type { Timer } from '../async/clock.js'
 import { deferred } from '../async/deferred.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 

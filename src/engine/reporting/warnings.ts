@@ -1,10 +1,11 @@
 /**
  * Turns the events that show a problem into warnings: once a minute for each queue and kind.
  */
+
+import type { Clock } from '../../contract/clock.js'
 import { describeValue, LeaseLostError } from '../../contract/errors.js'
 import type { MillraceWarning, SourceEvent } from '../../contract/events.js'
 import { describeName, printable } from '../../contract/safe-text.js'
-import type { Clock } from '../async/clock.js'
 import { describeReason } from './describe.js'
 import { callObserver } from './events.js'
 

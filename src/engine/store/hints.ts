@@ -5,10 +5,10 @@
  * next consumer. So one message costs one claim, however many consumers wait.
  */
 import type { Subscription } from 'rxjs'
+import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Backend, Hint, QueueDriver, SweepReply } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import type { Released } from '../../contract/events.js'
-import { Alarm, type Clock } from '../async/clock.js'
 import type { EventSink } from '../reporting/events.js'
 
 const SWEEP_LIMIT = 256

@@ -8,13 +8,13 @@
  */
 
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
+import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { AsyncCodec } from '../../contract/codec.js'
 import type { Backend, BackendOwner, Losses, QueueDriver, SharedSettings } from '../../contract/driver.js'
 import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
-import { type Clock, clockOf, waitAtMost } from '../async/clock.js'
 import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
 import { CallOrder } from './call-order.js'

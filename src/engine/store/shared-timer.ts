@@ -4,7 +4,7 @@
  * Nearly every call is answered long before it is due, and a native timer costs more than a call to the memory backend. So
  * the timer is set only for calls that outlast their turn of the program. When it fires, they get timers of their own.
  */
-import { Alarm, type Clock } from '../async/clock.js'
+import { Alarm, type Clock } from '../../contract/clock.js'
 
 interface Timed {
   readonly dueAt: number

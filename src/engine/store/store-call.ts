@@ -3,9 +3,10 @@
  *
  * The first answer counts, whichever try it belongs to. Without one, the store may or may not have carried out the call.
  */
+
+import { type Clock, clockOf, type Timer } from '../../contract/clock.js'
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
-import { type Clock, clockOf, type Timer } from '../async/clock.js'
 import type { Hints } from './hints.js'
 import { Session } from './session.js'
 import type { SharedTimer } from './shared-timer.js'

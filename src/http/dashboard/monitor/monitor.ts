@@ -13,11 +13,12 @@
  *   outage-probe.ts      notices when the store goes down or comes back
  *   metrics.ts           the same in the text format of Prometheus
  */
+
+import { type Clock, clockOf } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import { ClosedError } from '../../../contract/errors.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
-import { type Clock, clockOf } from '../../../engine/async/clock.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
 import { contentOf } from '../routes/show.js'

@@ -4,10 +4,11 @@
  * A probe of its own decides, because the answers to clients would flap: some come from memory, and one queue may fail alone.
  * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
  */
+
+import { type Clock, clockOf, type Timer } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
 import { onDriver } from '../../../diagnosis/open.js'
-import { type Clock, clockOf, type Timer } from '../../../engine/async/clock.js'
 import { withWatchdog } from './watchdog.js'
 
 const PAUSE_MS = 2_000

@@ -1,8 +1,9 @@
 /**
  * The names in a store. Reading them is costly: Redis walks all its keys, and etcd takes a request for each queue.
  */
+
+import { type Clock, waitAtMost } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
-import { type Clock, waitAtMost } from '../../../engine/async/clock.js'
 import { withWatchdog } from './watchdog.js'
 
 const USUAL_AGE_MS = 5_000

@@ -4,10 +4,11 @@
  * The counts of all queues come first. The details follow while there is time, and the next rounds go on with the rest. So
  * a thousand troubled queues do not hold up the answer.
  */
+
+import type { Clock } from '../../../contract/clock.js'
 import type { Backend, QueueDriver } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
 import { holdsRecords, WORKFLOW } from '../../../contract/names.js'
-import type { Clock } from '../../../engine/async/clock.js'
 import { QueueList } from './queue-list.js'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
 import { type Watchdog, withWatchdog } from './watchdog.js'

@@ -3,8 +3,9 @@
  *
  * It limits the silence and not the whole time, because a healthy store may need long for many queues.
  */
+
+import type { Clock, Timer } from '../../../contract/clock.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
-import type { Clock, Timer } from '../../../engine/async/clock.js'
 
 const MAX_SILENCE_MS = 3_000
 const CHECK_MS = 500

@@ -1,12 +1,12 @@
 /**
- * The clock of the engine. No other file uses native timers.
+ * The clock of the engine, and of the connections to Redis and etcd. They use no native timers, so a test can play their time.
  *
  * Real time never jumps: otherwise a correction of the system clock could end all leases at once. Instants look like epoch
  * milliseconds. In a marble test, time comes from the test's scheduler.
  */
+import type { Abortable } from 'node:events'
 import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
-import { deferred } from './deferred.js'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1
@@ -18,9 +18,14 @@ export interface Timer {
   stop(): void
 }
 
+export interface TimerOptions {
+  /** With `true`, the timer does not keep the process alive. Default `false`. */
+  readonly unref?: boolean
+}
+
 export interface Clock {
   now(): number
-  after(delayMs: number, work: () => void): Timer
+  after(delayMs: number, work: () => void, options?: TimerOptions): Timer
   /** Runs `work` when the promises of this turn have run, before any timer. In virtual time at once. */
   afterTurn(work: () => void): void
   /** Fulfils in the next turn, when all work that needs no I/O is done. */
@@ -42,7 +47,7 @@ export function keepProcessAlive(): Timer {
 
 const ORIGIN = performance.timeOrigin
 
-const REAL_CLOCK: Clock = {
+export const REAL_CLOCK: Clock = {
   now: () => ORIGIN + performance.now(),
   after: realTimer,
   afterTurn: (work) => process.nextTick(work),
@@ -51,11 +56,12 @@ const REAL_CLOCK: Clock = {
   random: Math.random,
 }
 
-function realTimer(delayMs: number, work: () => void): Timer {
+function realTimer(delayMs: number, work: () => void, options?: TimerOptions): Timer {
   let timeout: NodeJS.Timeout
   const arm = (leftMs: number) => {
     if (leftMs <= LONGEST_TIMER_MS) timeout = setTimeout(work, Math.ceil(leftMs))
     else timeout = setTimeout(arm, LONGEST_TIMER_MS, leftMs - LONGEST_TIMER_MS)
+    if (options?.unref) timeout.unref?.()
   }
   arm(delayMs)
   return {
@@ -80,12 +86,42 @@ function virtualClock(scheduler: SchedulerLike): Clock {
   }
 }
 
+/** Fulfils after `ms`. When the signal aborts, the timer stops and the promise rejects with the signal's reason. */
+export function sleep(clock: Clock, ms: number, { signal, ...options }: TimerOptions & Abortable = {}): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted()
+    const onAbort = () => {
+      timer.stop()
+      reject(signal?.reason)
+    }
+    const onTime = () => {
+      signal?.removeEventListener('abort', onAbort)
+      resolve()
+    }
+    const timer = clock.after(ms, onTime, options)
+    signal?.addEventListener('abort', onAbort, { once: true })
+  })
+}
+
+/** Runs `work` every `ms`, until the timer is stopped. */
+export function every(clock: Clock, ms: number, work: () => void, options?: TimerOptions): Timer {
+  const onTime = () => {
+    // Set the next timer first, so that `work` can stop it.
+    timer = clock.after(ms, onTime, options)
+    work()
+  }
+  let timer = clock.after(ms, onTime, options)
+  return { stop: () => timer.stop() }
+}
+
 /** Fulfils when the promise has settled, or when the time is up. */
 export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unknown>): Promise<void> {
-  const timeIsUp = deferred()
-  const timer = clock.after(ms, timeIsUp.resolve)
-  await Promise.race([promise.catch(() => {}), timeIsUp.promise])
-  timer.stop()
+  let timer: Timer | undefined
+  const timeIsUp = new Promise<void>((resolve) => {
+    timer = clock.after(ms, resolve)
+  })
+  await Promise.race([promise.catch(() => {}), timeIsUp])
+  timer?.stop()
 }
 
 /** One timer for many instants. It fires at the earliest of them. */

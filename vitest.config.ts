@@ -1,132 +1,83 @@
 /**
- * The lanes, told apart by where a file is:
+ * The name of a test file decides its project, and so the command that runs it:
  *
- * - checks: lint, types and unused code, each by its npm script.
- * - package: `test/package`: installs the package in each way, and uses it.
- * - types: `*.test-d.ts`: the compiler checks them, and nothing runs.
- * - conformance: `test/sources/*.test.ts` and the scenarios of the engine: real backends, real time.
- * - slow: `*.slow.test.ts`: crashes, soaks, whole processes.
- * - fast: all the rest, which is most of it: in virtual time, or quick on servers and files of their own.
+ *   npm test             quick     `*.test.ts`: no bound on real time, no browser, no registry
+ *                        types     `*.test-d.ts`: the compiler checks them, and nothing runs
+ *                        checks    lint, types and unused code
+ *   npm run test:system  system    `*.system.test.ts`: outages, kills, whole processes, the page
+ *                        package   `test/package`: installs the package in each way, and uses it
+ *                        releases  `test/releases/live`: runs the code of earlier releases
+ *                        timed     `*.timed.test.ts`: they measure real time, so they run last and alone
  *
- * `npx vitest run --project fast` runs one lane, `npx vitest run` all.
+ * `npx vitest run FILE` runs one file of any project.
  */
 import { availableParallelism } from 'node:os'
-import { defineConfig, type Plugin } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { HANG_MS } from './test/support/real-time.js'
 import { requiredSources } from './test/support/required-sources.js'
 import { SummaryReporter } from './test/support/summary-reporter.js'
-import { IS_WHOLE } from './test/support/whole.js'
 
-const checks = ['test/house/checks.test.ts']
-const packaged = ['test/package/*.test.ts']
-const conformance = ['test/sources/*.test.ts', 'test/engine/scenarios.test.ts']
-const slow = ['test/**/*.slow.test.ts']
-/**
- * These lanes wait much, for leases, delays and outages. They share their workers, so that no core idles between them. Each
- * worker has servers of its own. More workers save little time, and starve the tests that have time limits.
- */
-const inRealTime = { maxWorkers: Math.min(5, availableParallelism() + 1), sequence: { groupOrder: 1 } }
+const checks = 'test/house/checks.test.ts'
+const system = 'test/**/*.system.test.ts'
+const timed = 'test/**/*.timed.test.ts'
+const packaged = 'test/package/*.test.ts'
+const releases = 'test/releases/live/*.test.ts'
 
-/** Node reads these certificates at each start, which takes 90 ms. The tests start hundreds of processes that need none. */
-const withoutCertificates = { NODE_EXTRA_CA_CERTS: '' }
+/** Installs and builds can take minutes. */
+const installing = { testTimeout: 600_000, hookTimeout: 600_000 }
+/** These projects share their workers, and wait much: for leases, delays and outages. */
+const waiting = { maxWorkers: availableParallelism() + 2, sequence: { groupOrder: 1 } }
+/** One more worker than there are cores, because some tests wait for their server. */
+const computing = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 0 } }
 
-/** Some files compute for long. They begin first, and use the cores while the conformance suites wait. */
-class ComputingFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const computes = /\/test\/(package\/|house\/checks|marbles\/.*-sweep)/
-    const rankOf = ({ moduleId }: TestSpecification) => (computes.test(moduleId) ? 0 : 1)
-    return (await super.sort(files)).toSorted((one, other) => rankOf(one) - rankOf(other))
-  }
-}
-
-/** Coverage slows tests down by a third, so only the fast lane measures it, unless the run is whole. */
-const coverageOfFastLane: Plugin = {
-  name: 'coverage-of-fast-lane',
-  configureVitest: ({ project }) => {
-    if (IS_WHOLE || ['', 'fast'].includes(project.name)) return
-    project.config.coverage = { ...project.config.coverage, enabled: false }
-  },
+function project(name: string, test: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration {
+  return { extends: true, test: { name, ...test } }
 }
 
 export default defineConfig({
-  plugins: [coverageOfFastLane, requiredSources],
+  plugins: [requiredSources],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
   // By default, Vite leaves .cts files out.
   oxc: { include: /\.[cm]?ts$/ },
   test: {
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'fast',
-          include: ['test/**/*.test.ts'],
-          exclude: [...checks, ...packaged, ...conformance, ...slow],
-          // A timeout only ends a test that hangs. On a busy machine a test takes five times as long.
-          testTimeout: 30_000,
-          hookTimeout: 30_000,
-          // Most files take less time than a process of their own would; virtual time minds no neighbour.
-          isolate: false,
-          // One more than there are cores, because some tests wait for their server.
-          maxWorkers: availableParallelism() + 1,
-          env: withoutCertificates,
-          sequence: { groupOrder: 0 },
+      project('checks', { include: [checks], ...installing, ...computing }),
+      project('types', {
+        typecheck: {
+          enabled: true,
+          only: true,
+          include: ['test/**/*.test-d.ts'],
+          tsconfig: 'test/tsconfig.types.json',
         },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'conformance',
-          include: conformance,
-          exclude: IS_WHOLE ? slow : [...slow, 'test/sources/etcd-3.test.ts'],
-          // Scenarios that wait for a lease or a delay run side by side.
-          maxConcurrency: 8,
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-          ...inRealTime,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'slow',
-          include: slow,
-          testTimeout: IS_WHOLE ? 1_800_000 : 120_000,
-          hookTimeout: 120_000,
-          env: withoutCertificates,
-          // A file's imports cost as much as many of its tests.
-          isolate: false,
-          ...inRealTime,
-        },
-      },
-      { extends: true, test: { name: 'checks', include: checks, testTimeout: 600_000, ...inRealTime } },
-      {
-        extends: true,
-        test: {
-          name: 'package',
-          include: packaged,
-          globalSetup: 'test/package/global-setup.ts',
-          testTimeout: 600_000,
-          hookTimeout: 600_000,
-          ...inRealTime,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'types',
-          typecheck: {
-            enabled: true,
-            only: true,
-            include: ['test/**/*.test-d.ts'],
-            tsconfig: 'test/tsconfig.types.json',
-          },
-        },
-      },
+        ...computing,
+      }),
+      project('quick', { include: ['test/**/*.test.ts'], exclude: [checks, system, timed], ...computing }),
+      project('system', { include: [system], exclude: [packaged, releases], ...waiting }),
+      project('package', {
+        include: [packaged],
+        globalSetup: 'test/package/global-setup.ts',
+        ...installing,
+        ...waiting,
+      }),
+      project('releases', {
+        include: [releases],
+        globalSetup: 'test/releases/live/releases.ts',
+        ...installing,
+        ...waiting,
+      }),
+      project('timed', { include: [timed], maxWorkers: 1, sequence: { groupOrder: 2 } }),
     ],
     reporters: ['default', new SummaryReporter()],
     globalSetup: 'test/support/temporary-folder.ts',
-    sequence: { sequencer: ComputingFirst },
+    // These limits only end a test that hangs.
+    testTimeout: 2 * HANG_MS,
+    hookTimeout: 2 * HANG_MS,
+    expect: { poll: { timeout: HANG_MS } },
+    // A file's imports cost as much as many of its tests.
+    isolate: false,
+    // Scenarios that wait for a lease or a delay run side by side.
+    maxConcurrency: 8,
     execArgv: [
       // Thousands of tests fail a message on purpose, and each failure warns.
       '--no-warnings',
@@ -135,18 +86,15 @@ export default defineConfig({
       '--min-semi-space-size=64',
       '--max-semi-space-size=64',
     ],
-    env: { GOMAXPROCS: '1', GOGC: '400' },
-    // As for `until`: the deadline only ends a test that hangs.
-    expect: { poll: { timeout: 20_000 } },
+    // Node reads the extra certificates at each start, which takes 90 ms. The tests start hundreds of processes that need none.
+    env: { GOMAXPROCS: '1', GOGC: '400', NODE_EXTRA_CA_CERTS: '' },
     restoreMocks: true,
     unstubGlobals: true,
     coverage: {
       provider: 'v8',
       include: ['src/**/*.ts'],
-      // Of the fast lane alone, which runs none of the conformance suite, unless all is run.
-      exclude: IS_WHOLE ? [] : ['src/testing/conformance/**'],
       reporter: ['text-summary', 'html', 'json-summary'],
-      thresholds: { lines: IS_WHOLE ? 95 : 90 },
+      thresholds: { lines: 95 },
     },
   },
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { clockOf } from '../../src/contract/clock.js'
 import { diagnoseQueue } from '../../src/diagnosis/sampling.js'
-import { clockOf } from '../../src/engine/async/clock.js'
 import { watchMemory } from '../http/monitor/rig.js'
 
 it.each([

@@ -5,7 +5,8 @@ import { hinted } from '../../src/testing/conformance/hinted.js'
 import { frames } from '../marbles/handlers.js'
 import { eventsOf } from '../support/events.js'
 import { expectStats, memoryQueue } from '../support/queues.js'
-import { block, gate, until } from '../support/wait.js'
+import { block } from '../support/real-time.js'
+import { gate, until } from '../support/wait.js'
 
 describe('leases while handling', () => {
   it('a handler that blocks the event loop for two leases has lost its message, and its ack is stale', async () => {

@@ -94,7 +94,7 @@ async function inTheWrite({ enqueue, send, accepted, other }: Stage) {
   await enqueue(HUGE)
   await other.enqueue('behind it')
   await send()
-  await until('the socket is full', () => accepted.writableLength > HUGE.length, 20_000)
+  await until('the socket is full', () => accepted.writableLength > HUGE.length)
   await expectStats(other, { claimed: 1, ready: 1 })
 }
 

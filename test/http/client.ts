@@ -67,11 +67,11 @@ export async function socketPair(url: string): Promise<{ client: Socket; accepte
 }
 
 export function untilWaiting(queue: object, count = 1): Promise<void> {
-  return until(`${count} consumers wait`, () => openQueueOf(queue)?.hints.waiting.size === count, 20_000)
+  return until(`${count} consumers wait`, () => openQueueOf(queue)?.hints.waiting.size === count)
 }
 
 export function untilNoConsumer(queue: object): Promise<void> {
-  return until('all consumers have ended', () => openQueueOf(queue)?.hints.members.size === 0, 20_000)
+  return until('all consumers have ended', () => openQueueOf(queue)?.hints.members.size === 0)
 }
 
 export function refusal(status: number, code: string) {

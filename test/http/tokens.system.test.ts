@@ -92,7 +92,7 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
     await queue.enqueue('b')
     const stream = await listen()
     const { token } = await stream.next()
-    await until('it has polled twice', () => backend.calls.filter((verb) => verb === 'explain').length >= 2, 20_000)
+    await until('it has polled twice', () => backend.calls.filter((verb) => verb === 'explain').length >= 2)
     await expectStats(queue, { claimed: 1, ready: 1 })
     await (await served(other)).call('ack', { token })
     expect(await stream.next()).toMatchObject({ payload: 'b' })

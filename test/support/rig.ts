@@ -51,13 +51,6 @@ export class Effects {
   }
 }
 
-/** Fulfils with the milliseconds that the work took. */
-export async function timed(work: () => PromiseLike<unknown>): Promise<number> {
-  const began = performance.now()
-  await work()
-  return performance.now() - began
-}
-
 /** Runs `work` for each item, `atOnce` at the same time. */
 export async function inGroups<T>(
   items: readonly T[],

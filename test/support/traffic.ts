@@ -3,8 +3,8 @@ import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent, type 
 import { expect } from 'vitest'
 import { eventsOf } from './events.js'
 import { expectStats } from './queues.js'
+import { pause, within } from './real-time.js'
 import { Effects } from './rig.js'
-import { pause, until } from './wait.js'
 
 export const idsOf = (count: number) => Array.from({ length: count }, (_, index) => `m${index}`)
 
@@ -49,7 +49,7 @@ export function consume(
 
 /** A stop waits only a few seconds for acks. On a busy machine they may take longer, so wait for them first. */
 export function untilAcked(queue: Queue<string>, count: number, withinMs: number): Promise<void> {
-  return until('all are acked', async () => (await queue.stats()).ackedTotal === count, withinMs)
+  return within(withinMs, 'all are acked', async () => (await queue.stats()).ackedTotal === count)
 }
 
 /** How often the work is disturbed, and how much work there is. */
@@ -129,6 +129,6 @@ export function followed(queue: Queue<string>, signal?: AbortSignal) {
   })().then(() => 'complete', nameOf)
   const acked = () => events.filter(({ type }) => type === 'settled').length
   /** Wait for this before an outage. An ack gives up after 5 s, and that ends the loop. */
-  const confirmed = () => until('all acks are confirmed', () => acked() === seen.length, 15_000)
+  const confirmed = () => within(15_000, 'all acks are confirmed', () => acked() === seen.length)
   return { events, seen, ended, confirmed, stop: () => source.stop() }
 }

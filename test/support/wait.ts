@@ -1,19 +1,11 @@
+/** Ways to wait for an event. None of them bounds the time that a correct test may take. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers/promises'
+import { HANG_MS, within } from './real-time.js'
 
-/** Waits until the condition holds. Fails with its name after the deadline, which by default only ends a test that hangs. */
-export async function until(
-  what: string,
-  condition: () => boolean | Promise<boolean>,
-  deadlineMs = 20_000,
-): Promise<void> {
-  const begin = performance.now()
-  while (!(await condition())) {
-    const waitedMs = performance.now() - begin
-    if (waitedMs > deadlineMs) throw new Error(`not within ${deadlineMs} ms: ${what}`)
-    // The pauses grow, because the condition may call a slow server.
-    await pause(Math.min(100, Math.max(2, waitedMs / 8)))
-  }
+/** Waits until the condition holds. Only a test that hangs fails here, with the name of the condition. */
+export function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+  return within(HANG_MS, what, condition)
 }
 
 /** A promise that a test settles. */
@@ -25,16 +17,6 @@ export function gate<T = void>(): { readonly promise: Promise<T>; open(value: T)
     fail = reject
   })
   return { promise, open, fail }
-}
-
-/** Lets time pass. Only for checks that something does not happen. Everything else has an event to wait for. */
-export function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms))
-}
-
-/** Blocks the event loop, and leaves the processor to other tests. */
-export function block(ms: number): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
 /** Runs work while no new timer fires. So work that sleeps never ends, and slow work ends on any machine. */
@@ -51,7 +33,7 @@ export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
     () => new Promise(() => {}),
   )
   const hang = gate<never>()
-  const timer = setTimeout(() => hang.fail(new Error('the work waits for a timer')), 20_000)
+  const timer = setTimeout(() => hang.fail(new Error('the work waits for a timer')), HANG_MS)
   try {
     return await Promise.race([work(), hang.promise])
   } finally {

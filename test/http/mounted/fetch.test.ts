@@ -4,7 +4,8 @@ import type { DashboardOptions } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { turn, until } from '../../support/wait.js'
+import { within } from '../../support/real-time.js'
+import { turn } from '../../support/wait.js'
 import { refusal } from '../client.js'
 import { opened } from './mounts.js'
 
@@ -15,7 +16,7 @@ async function withMessages(payloads: readonly string[], options: Partial<Dashbo
   const queue = new Queue('orders', { backend })
   await queue.enqueueAll(payloads.map((payload, index) => ({ payload, id: `m${index}` })))
   const untilClaimed = (count: number) =>
-    until(`${count} are claimed`, async () => (await queue.stats()).claimed === count, 4_000)
+    within(4_000, `${count} are claimed`, async () => (await queue.stats()).claimed === count)
   return { ...opened({ ...options, backend }), backend, queue, untilClaimed }
 }
 

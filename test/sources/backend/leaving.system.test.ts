@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { timed } from '../../support/rig.js'
+import { timed } from '../../support/real-time.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 

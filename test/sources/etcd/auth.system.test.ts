@@ -8,10 +8,11 @@ import { MillraceError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { type Finished, timed } from '../../support/rig.js'
+import { pause, timed } from '../../support/real-time.js'
+import type { Finished } from '../../support/rig.js'
 import { type EtcdServer, ROOT, startEtcd, turnAuthOn } from '../../support/servers/etcd-server.js'
 import { followed } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 const auth = { username: ROOT.name, password: ROOT.password }

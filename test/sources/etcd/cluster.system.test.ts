@@ -3,11 +3,12 @@ import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { Effects, timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
+import { Effects } from '../../support/rig.js'
 import { type EtcdCluster, startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import type { EtcdServer } from '../../support/servers/etcd-server.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { Rig } from './rig.js'
 
@@ -146,7 +147,7 @@ describe('a cluster of three members under load', () => {
       await pause(BETWEEN_MS)
     }
     await troubling
-    await until('all are handled', () => effects.size === count, 20_000)
+    await until('all are handled', () => effects.size === count)
     cancel.abort()
     const summaries = await Promise.all(runs)
     expect(effects.doubled).toEqual([])
@@ -175,18 +176,18 @@ describe('a client that knows only one member', () => {
       ['a', false],
       ['b', false],
     ])
-    await until('both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted), 4_000)
+    await within(4_000, 'both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted))
     expect(deliveries.map(({ signal }) => signal.reason.why)).toEqual(['expired', 'expired'])
     const again = await Promise.all([1, 2].map(() => elsewhere.receive({ timeoutMs: 6_000 })))
     expect(again.map((delivery) => delivery?.attempt)).toEqual([2, 2])
     expect(await Promise.all(again.map((delivery) => delivery?.ack()))).toEqual(['settled', 'settled'])
     await expect(queue.receive({ timeoutMs: 500 })).rejects.toMatchObject({ name: 'BackendUnavailableError' })
-    await until('the source reports the outage', () => connects(events).includes('reconnecting'), 12_000)
+    await within(12_000, 'the source reports the outage', () => connects(events).includes('reconnecting'))
     cluster.mend()
     await cluster.ready()
     expect(await Promise.all(deliveries.map((delivery) => delivery.ack()))).toEqual(['stale', 'stale'])
     await elsewhere.enqueue('c', { id: 'c' })
-    await until('it goes on', () => deliveries.length === 3, 10_000)
+    await within(10_000, 'it goes on', () => deliveries.length === 3)
     expect(deliveries[2]).toMatchObject({ id: 'c', attempt: 1 })
     expect(await deliveries[2]?.ack()).toBe('settled')
     await source.stop()
@@ -210,7 +211,7 @@ describe('a client that knows only one member', () => {
     cluster.mend()
     await cluster.ready()
     const left = async () => (await lonely.gateway.leases()).filter((lease) => !before.includes(lease))
-    await until('no lease is left', async () => (await left()).length === 0, 6_000)
+    await within(6_000, 'no lease is left', async () => (await left()).length === 0)
   })
 })
 
@@ -228,14 +229,14 @@ describe('a cluster without a majority', () => {
     await Promise.all([first?.kill(), second?.kill()])
     expect(await queue.receive({ timeoutMs: 800 }).catch(nameOf)).toBe('BackendUnavailableError')
     await expect(queue.size()).rejects.toMatchObject({ name: 'BackendUnavailableError' })
-    await until('the source reports the outage', () => connects(waiting.events).at(-1) === 'reconnecting', 12_000)
+    await within(12_000, 'the source reports the outage', () => connects(waiting.events).at(-1) === 'reconnecting')
     const enqueued = queue.enqueue('b', { id: 'b' })
     await pause(1_000)
     await Promise.all([first?.restart(), second?.restart()])
     expect(await enqueued).toEqual({ id: 'b', status: 'enqueued' })
-    await until('it has come', () => waiting.seen.length === 2, 10_000)
+    await within(10_000, 'it has come', () => waiting.seen.length === 2)
     expect(await held?.ack()).toBe('settled')
-    await until('the source has reconnected', () => connects(waiting.events).at(-1) === 'reconnected', 10_000)
+    await within(10_000, 'the source has reconnected', () => connects(waiting.events).at(-1) === 'reconnected')
     expect(waiting.events.filter(({ type }) => type === 'error')).toEqual([])
     await waiting.stop()
     await expectStats(queue, { ackedTotal: 2, ready: 0, claimed: 0 })

@@ -59,7 +59,7 @@ async function share(
     ),
   )
   for (let handled = 0; handled < count; handled = effects.size)
-    await until('another one is handled', () => effects.size > handled, 30_000)
+    await until('another one is handled', () => effects.size > handled)
   cancel.abort()
   await Promise.all(runs)
   // With small claims, each consumer gets a part of the messages.
@@ -95,7 +95,7 @@ describe('eight consumers of one queue', () => {
     let started = 0
     const sharing = share(queues, ids.length, 1, async () => {
       started += 1
-      if (started < CONSUMERS) await until('each consumer has a message', () => started >= CONSUMERS, 30_000)
+      if (started < CONSUMERS) await until('each consumer has a message', () => started >= CONSUMERS)
     })
     for (const id of ids) await producer.enqueue(id, { id })
     const effects = await sharing

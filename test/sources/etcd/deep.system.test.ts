@@ -2,11 +2,11 @@
 import type { Delivery, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { followed } from '../../support/traffic.js'
-import { pause, turn, until } from '../../support/wait.js'
+import { turn, until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { isUnary, keysIn, rangesIn, startRig } from './rig.js'
 
@@ -225,7 +225,7 @@ describe('waiting', () => {
           queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
         }
       }
-      await until('all watch', async () => (await own.gateway.watchers()) >= 20, 10_000)
+      await within(10_000, 'all watch', async () => (await own.gateway.watchers()) >= 20)
       // A queue answers in order, so its first claims are over after this.
       for (const queue of queues) await queue.stats()
       await quiet(proxy)
@@ -243,7 +243,7 @@ describe('waiting', () => {
       await pause(500)
       expect(proxy.count(isUnary)).toBeLessThanOrEqual(20 * 6)
       await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
-      await until('no connection stays', () => proxy.connections === 0, 1_000)
+      await within(1_000, 'no connection stays', () => proxy.connections === 0)
       await Promise.all(producers.map((queue) => queue.close()))
       await until('nobody watches', async () => (await own.gateway.watchers()) === 0)
       expect(await own.gateway.leases()).toEqual([])

@@ -3,7 +3,8 @@ import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
 import { expectStats } from '../../support/queues.js'
-import { pause, until } from '../../support/wait.js'
+import { pause } from '../../support/real-time.js'
+import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { message } from '../memory/harness.js'
 import { startRig } from './rig.js'
@@ -32,7 +33,7 @@ describe('a hundred large messages', () => {
     await loseClaims(queue)
     await rig.client(server.url, queue.name).stats()
     const readyKeys = `millrace/${queue.name}/r/`
-    await until('all are ready', async () => (await server.gateway.count(readyKeys)) === COUNT, 20_000)
+    await until('all are ready', async () => (await server.gateway.count(readyKeys)) === COUNT)
   })
 
   it('that are due leave room for the largest enqueue', async () => {
@@ -93,7 +94,7 @@ it('the outcomes of more transactions than one step deletes are all deleted', as
   while (await queue.tryTake());
   await queue.configure({ retention: { outcomesMs: 1 } })
   const stored = () => queue.size().then(() => server.gateway.count(`millrace/${queue.name}/m/`))
-  await until('no outcome is stored', async () => (await stored()) === 0, 20_000)
+  await until('no outcome is stored', async () => (await stored()) === 0)
 })
 
 it('a forward to many queues does not delete the old outcomes of all of them at once', async () => {

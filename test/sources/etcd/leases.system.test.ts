@@ -4,10 +4,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { DriverClient } from '../../support/driver-client.js'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { type Finished, timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
+import type { Finished } from '../../support/rig.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { gate, pause, turn, until } from '../../support/wait.js'
+import { gate, turn, until } from '../../support/wait.js'
 import { leaseStates, Rig } from './rig.js'
 
 const LEASE_MS = 2_000
@@ -195,15 +196,15 @@ describe.concurrent('a lease that another client revokes', () => {
     const [first] = await ground.leases()
     await other.pause()
     await revokeAll(ground)
-    await until('both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted), 3_000)
+    await within(3_000, 'both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted))
     expect(deliveries.map(({ signal }) => signal.reason.code)).toEqual([
       'ERR_MILLRACE_LEASE_LOST',
       'ERR_MILLRACE_LEASE_LOST',
     ])
     expect(await Promise.all(deliveries.map((delivery) => delivery.ack()))).toEqual(['stale', 'stale'])
-    await until('they are back', async () => (await other.stats()).ready === 2, 3_000)
+    await within(3_000, 'they are back', async () => (await other.stats()).ready === 2)
     await other.resume()
-    await until('they came again', () => deliveries.length === 4, 5_000)
+    await within(5_000, 'they came again', () => deliveries.length === 4)
     expect(
       deliveries
         .slice(2)
@@ -290,8 +291,8 @@ describe.concurrent('a lease that another client revokes', () => {
     for (const each of runs) each.catch(() => {})
     await until('all are held', () => held === 30)
     await revokeAll(ground)
-    await until('all deliveries are aborted', () => aborted === 30, 5_000)
-    await until('all are handled', () => handled.size === 30, 10_000)
+    await within(5_000, 'all deliveries are aborted', () => aborted === 30)
+    await within(10_000, 'all are handled', () => handled.size === 30)
     await Promise.all(queues.map((each) => each.close()))
     expect([...handled.values()].every((times) => times === 1)).toBe(true)
     const after = rig.queue(rig.backend(server.url, { prefix }), {}, queue.name)
@@ -317,7 +318,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
     await queue.enqueueAll(entries('a', 'b'))
     const lie = proxy.lie({ code: 14, message: 'etcdserver: no leader', times: 1_000, match: isGrant })
     const receiving = queue.receive().catch(({ name }: Error) => name)
-    await until('it tries', () => proxy.count(isGrant) > 1, 8_000)
+    await within(8_000, 'it tries', () => proxy.count(isGrant) > 1)
     expect(await timed(() => queue.close({ graceMs: 0 }))).toBeLessThan(6_000)
     expect(await receiving).toBe('ClosedError')
     lie.end()
@@ -339,7 +340,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
       await receiving
       await each.close({ graceMs: 0 })
     }
-    await until('no lease is left', async () => (await server.gateway.leases()).length === 0, 3_000)
+    await within(3_000, 'no lease is left', async () => (await server.gateway.leases()).length === 0)
     await expectStats(queue, { ready: 3, claimed: 0 })
     expect(await held(queue)).toMatchObject({ attempt: 1 })
   })
@@ -415,7 +416,7 @@ describe('closing', () => {
       expect(await each.close({ graceMs: 0 })).toMatchObject({ abandoned: 0 })
       await expectStats(queue, { ready: 5, claimed: 0 })
     }
-    await until('no lease is left', async () => (await server.gateway.leases()).length === 0, 3_000)
+    await within(3_000, 'no lease is left', async () => (await server.gateway.leases()).length === 0)
     expect(await held(queue)).toMatchObject({ id: 'a', attempt: 1 })
   })
 })

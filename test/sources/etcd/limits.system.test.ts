@@ -3,7 +3,7 @@ import { bytes, LimitError, MillraceError, mergeMap, pipe, type Queue, run } fro
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
+import { timed } from '../../support/real-time.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'

@@ -10,7 +10,7 @@ import {
   lived,
   placesIn,
 } from '../../support/lost-replies.js'
-import { timed } from '../../support/rig.js'
+import { timed, within } from '../../support/real-time.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
@@ -103,7 +103,7 @@ describe('a lease whose grant got no answer', () => {
       expect(delivery).toMatchObject({ id: 'a', attempt: 1 })
       expect(await delivery?.ack()).toBe('settled')
       await queue.close()
-      await until('no lease is left', async () => (await own.gateway.leases()).length === 0, 6_000)
+      await within(6_000, 'no lease is left', async () => (await own.gateway.leases()).length === 0)
     },
   )
 })

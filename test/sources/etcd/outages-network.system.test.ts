@@ -2,13 +2,13 @@
 import type { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { followed, idsOf } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.js'
 import { ETCD } from './outage-store.js'
@@ -72,7 +72,7 @@ describe.concurrent('a half-open connection', () => {
     expect(relay.deafen()).toBeGreaterThan(0)
     const tookMs = await timed(async () => {
       await producer.enqueue('b', { id: 'b' })
-      await until('it has come', () => waiting.seen.length === 2, ETCD.withinMs.replacingHalfOpen)
+      await within(ETCD.withinMs.replacingHalfOpen, 'it has come', () => waiting.seen.length === 2)
     })
     expect(tookMs).toBeLessThan(ETCD.withinMs.replacingHalfOpen)
     expect(relay.made).toBeGreaterThan(made)
@@ -98,7 +98,7 @@ describe('a watch', () => {
       const putting = producer.enqueue('a', { id: `a${round}` })
       if (round % 2 === 1) proxy.resetAll()
       await putting
-      await until('it has come', () => waiting.seen.length === round + 1, LONG_BEFORE_A_POLL_MS)
+      await within(LONG_BEFORE_A_POLL_MS, 'it has come', () => waiting.seen.length === round + 1)
       await pause(300)
     }
     await waiting.stop()
@@ -123,11 +123,11 @@ describe('a watch', () => {
       for (const id of idsOf(20)) await producer.enqueue(id, { id: `${round}-${id}` })
       await own.gateway.compact()
       await line.accept()
-      await until('all have come', () => waiting.seen.length === 1 + 20 * (round + 1), LONG_BEFORE_A_POLL_MS)
+      await within(LONG_BEFORE_A_POLL_MS, 'all have come', () => waiting.seen.length === 1 + 20 * (round + 1))
     }
     // The watch works again.
     await producer.enqueue('last', { id: 'last' })
-    await until('it has come', () => waiting.seen.length === 62, LONG_BEFORE_A_POLL_MS)
+    await within(LONG_BEFORE_A_POLL_MS, 'it has come', () => waiting.seen.length === 62)
     expect(new Set(waiting.seen).size).toBe(62)
     await waiting.stop()
   })
@@ -159,7 +159,7 @@ describe('a watch', () => {
     await pause(500)
     isOver = true
     await cutting
-    await until('all have come', () => waiting.seen.length === count, 60_000)
+    await until('all have come', () => waiting.seen.length === count)
     expect(waiting.seen.filter((each) => !each.endsWith(' 1'))).toEqual([])
     expect(new Set(waiting.seen).size).toBe(count)
     await waiting.stop()

@@ -4,11 +4,11 @@ import { type Delivery, type Queue, run } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { connects, followed, idsOf, nameOf } from '../../support/traffic.js'
-import { pause, until, withoutTimers } from '../../support/wait.js'
+import { until, withoutTimers } from '../../support/wait.js'
 import { describeServerOutages } from '../outages/server.js'
 import { ETCD } from './outage-store.js'
 import { isWrite, Rig } from './rig.js'
@@ -35,7 +35,7 @@ describe.concurrent('a server that was restored from a backup', () => {
     await cp(server.dir, copy, { recursive: true })
     await server.restart()
     for (const id of idsOf(20)) await producer.enqueue(id, { id })
-    await until('all have come', () => waiting.seen.length === 21, 8_000)
+    await within(8_000, 'all have come', () => waiting.seen.length === 21)
     await waiting.confirmed()
 
     await server.kill()
@@ -44,7 +44,7 @@ describe.concurrent('a server that was restored from a backup', () => {
     await server.restart()
     const again = ['x', 'y', 'z']
     for (const id of again) await producer.enqueue(id, { id })
-    await until('these have too', () => waiting.seen.length === 24, 8_000)
+    await within(8_000, 'these have too', () => waiting.seen.length === 24)
     expect(waiting.seen.slice(21)).toEqual(again.map((id) => `${id} 1`))
     await waiting.stop()
     await expectStats(producer, { ready: 0, claimed: 0 })
@@ -67,7 +67,7 @@ describe.concurrent('a server that was down for longer than a lease', () => {
     await until('it is held', () => deliveries.length === 1)
     await server.kill()
     // The lease ends by the consumer's own clock, without an answer from the server.
-    await until('the delivery is aborted', () => deliveries[0]?.signal.aborted === true, 3_500)
+    await within(3_500, 'the delivery is aborted', () => deliveries[0]?.signal.aborted === true)
     expect(events.filter(({ type }) => type === 'lease-expired')).toHaveLength(1)
     await source.stop({ graceMs: 0 })
     await server.restart()
@@ -153,7 +153,7 @@ describe('a server without free space', () => {
       await delivery?.ack()
     }
     expect(left).toEqual(['b', 'c'])
-    await until('the late consumer has all messages', () => late.seen.length === 40, 20_000)
+    await until('the late consumer has all messages', () => late.seen.length === 40)
     await waiting.stop()
     expect(waiting.events.filter(({ type }) => type === 'reconnecting').length).toBeLessThan(3)
     await queue.close({ graceMs: 0 })
@@ -203,7 +203,7 @@ describe('closing a queue with an idle source', () => {
     await until('it watches', () => proxy.messagesIn('Watch/Watch') > 0)
     await withoutTimers(() => queue.close())
     expect(await running).toBe('ClosedError')
-    await until('no connection stays', () => proxy.connections === 0, 1_000)
+    await within(1_000, 'no connection stays', () => proxy.connections === 0)
   })
 })
 
@@ -223,7 +223,7 @@ describe('closing', () => {
       await queue.close({ graceMs: 0 })
       await backend.close()
     }
-    await until('nothing is open', () => resources() <= before, 3_000)
+    await within(3_000, 'nothing is open', () => resources() <= before)
     expect(await server.gateway.leases()).toEqual([])
     await until('nobody watches', async () => (await server.gateway.watchers()) === 0)
   })

@@ -2,7 +2,7 @@ import { Etcd3 } from 'etcd3'
 import { InvalidOptionError, type Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { pause } from '../../support/wait.js'
+import { pause } from '../../support/real-time.js'
 import { startRig } from './rig.js'
 
 const { server, rig } = await startRig()

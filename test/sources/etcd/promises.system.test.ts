@@ -1,11 +1,11 @@
 /** Promises that are harder to keep on etcd than on the other backends. */
 import { type Delivery, deadLetter, mergeMap, pipe, QueueFullError, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { timed } from '../../support/rig.js'
+import { pause, timed } from '../../support/real-time.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { nameOf } from '../../support/traffic.js'
-import { pause, until, withoutTimers } from '../../support/wait.js'
+import { until, withoutTimers } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { isClaim, isTxn, startRig } from './rig.js'
 
@@ -177,7 +177,7 @@ describe('a claim that another process has extended', () => {
     await extender.one({ leaseMs: 2_000 })
     expect(await extender.driver.renew([{ ...claim, leaseMs: 2_000 }])).toMatchObject([{ state: 'renewed' }])
     await holder.driver.close()
-    await until('it is ready again', async () => (await queue.explain('extended')).state === 'ready', 20_000)
+    await until('it is ready again', async () => (await queue.explain('extended')).state === 'ready')
   })
 })
 

@@ -3,9 +3,10 @@ import { type Delivery, deadLetter, InvalidOptionError, mergeMap, pipe, retryLat
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
+import { pause, within } from '../../support/real-time.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -144,7 +145,7 @@ describe('a work queue', () => {
     await until('the source reports the lost lease', () =>
       events.some(({ type }) => type === 'lease-expired' || type === 'lease-lost'),
     )
-    await until('it has come again', async () => (await queue.stats()).ackedTotal === 1, 5_000)
+    await within(5_000, 'it has come again', async () => (await queue.stats()).ackedTotal === 1)
     expect(reasons).toHaveLength(1)
     await source.stop()
   })

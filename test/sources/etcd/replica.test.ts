@@ -2,7 +2,8 @@
 import { QueueFullError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
-import { pause, until } from '../../support/wait.js'
+import { pause } from '../../support/real-time.js'
+import { until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 import { startRig } from './rig.js'
 

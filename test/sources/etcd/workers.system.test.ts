@@ -5,8 +5,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
+import { pause, within } from '../../support/real-time.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import type { Blocked } from './children/block.js'
@@ -89,7 +90,7 @@ describe('workers in separate processes', () => {
     }
     replaced = true
     await producing
-    await until('all are handled', async () => (await queue.stats()).ackedTotal === ids.length, 20_000)
+    await until('all are handled', async () => (await queue.stats()).ackedTotal === ids.length)
     for (const child of current) await stopped(child, () => child.tell('stop'))
     expect(begun(all).sort()).toEqual(ids.sort())
     await expectStats(queue, { ackedTotal: ids.length, claimed: 0, ready: 0, dead: 0 })
@@ -122,7 +123,7 @@ describe('workers in separate processes', () => {
     }
     expect(attempts).toEqual([1, 2])
     const consumer = queue.receive({ timeoutMs: 8_000 })
-    await until('it is dead', async () => (await queue.stats()).dead === 1, 6_000)
+    await within(6_000, 'it is dead', async () => (await queue.stats()).dead === 1)
     const letters: unknown[] = []
     for await (const { id, attempts: made } of queue.deadLetters) letters.push([id, made])
     expect(letters).toEqual([['poison', 2]])
@@ -156,14 +157,10 @@ describe('workers in separate processes', () => {
       }
       expect((await queue.stats()).ackedTotal).toBeLessThan(600)
       const ids = await enqueuing
-      await until(
-        'all are handled',
-        async () => {
-          const { ackedTotal, dead } = await queue.stats()
-          return ackedTotal + dead === 600
-        },
-        30_000,
-      )
+      await until('all are handled', async () => {
+        const { ackedTotal, dead } = await queue.stats()
+        return ackedTotal + dead === 600
+      })
       expect(new Set(begun(all))).toEqual(new Set(ids))
       // Each killed worker may have begun five messages, which others handled again.
       expect(begun(all).length - 600).toBeLessThanOrEqual(5 * killed.length)

@@ -3,11 +3,12 @@ import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { Effects, timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
+import { Effects } from '../../support/rig.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects, consume, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
-import { gate, pause, until } from '../../support/wait.js'
+import { gate, until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
 const RESETS = 5
@@ -49,7 +50,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const began = performance.now()
       const late = long.enqueue('late', { id: 'late' })
       late.catch(() => {})
-      await until('the short leases are over', () => reasons.length === 3, 3_500)
+      await within(3_500, 'the short leases are over', () => reasons.length === 3)
       expect(reasons).toEqual(['expired', 'expired', 'expired'])
       // Others take them over while our handlers go on.
       const taken = await Promise.all(ids.map(() => elsewhere.receive({ timeoutMs: 5_000 })))
@@ -122,7 +123,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
         for (let handled = 0; handled < load; resets += 1) {
           await pause(20 + Math.random() * 250)
           // On a slow machine, resets without progress would count as an outage and fail calls.
-          await until('the consumers have got on', () => effects.size > handled, 30_000)
+          await until('the consumers have got on', () => effects.size > handled)
           await Promise.all(queues.map((queue) => queue.stats()))
           handled = effects.size
           network.resetAll()
@@ -132,7 +133,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
         const left = idsOf(load)
         for (let part = 0; part < RESETS; part += 1) {
           await produce(queues, left.splice(0, load / RESETS))
-          await until('all was reset again', () => resets > part, 30_000)
+          await until('all was reset again', () => resets > part)
         }
       })()
       await Promise.all([resetting, producing])
@@ -150,7 +151,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const effects = new Effects()
       const consumers = consume(queues, effects)
       await produce(queues, idsOf(load))
-      await until('all are handled', () => effects.size === load, 30_000)
+      await until('all are handled', () => effects.size === load)
       await untilAcked(queues[0], load, 30_000)
       await consumers.stop()
       expect(effects.doubled).toEqual([])
@@ -175,7 +176,7 @@ export async function expectWorkDespiteRefusals(
   for (const [index, id] of idsOf(6).entries()) {
     const refusals = refuse(index % 2 === 0 ? 2 : 0)
     expect(await queue.enqueue(id, { id })).toEqual({ id, status: 'enqueued' })
-    await until(`${id} is handled`, () => effects.size === index + 1, 6_000)
+    await within(6_000, `${id} is handled`, () => effects.size === index + 1)
     await until('the proxy has sent its errors', () => refusals.left === 0)
   }
   await until('the source has reconnected', () => events.at(-1)?.type !== 'reconnecting')

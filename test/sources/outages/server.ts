@@ -2,11 +2,11 @@
 import { mergeMap, pipe, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/rig.js'
+import { pause, timed, within } from '../../support/real-time.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects, expectAllOnce, followed, nameOf } from '../../support/traffic.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
 /** What a server does, the pause before each time, and the highest number of times. A slow machine needs that limit to recover. */
@@ -58,7 +58,7 @@ export function describeServerOutages<S extends Server>(
       const downAt = performance.now()
       const size = queues[0].size().catch(nameOf)
       const reported = (count: number) => waiting.every(({ events }) => connects(events).length === count)
-      await until('each source reports the outage', () => reported(1), 4_000)
+      await within(4_000, 'each source reports the outage', () => reported(1))
       // `receive` does not report an empty queue, and keeps its timeout.
       const [received, receivedMs] = await Promise.all([
         queues[0].receive({ timeoutMs: 700 }).catch(nameOf),
@@ -78,7 +78,7 @@ export function describeServerOutages<S extends Server>(
       await server.restart()
       expect(await enqueued).toEqual({ id: 'd', status: 'enqueued' })
       await queues[1].enqueueAll([{ payload: 'x' }, { payload: 'y' }])
-      await until('all have come', () => waiting.flatMap(({ seen }) => seen).length + taken === 3, 8_000)
+      await within(8_000, 'all have come', () => waiting.flatMap(({ seen }) => seen).length + taken === 3)
       await iterated.return?.()
       await next
       await until('each source has reconnected', () => reported(2))
@@ -107,7 +107,7 @@ export function describeServerOutages<S extends Server>(
       expect(await Promise.race([waiting.ended, pause(1_000).then(() => 'waits')])).toBe('waits')
       await server.restart()
       await queue.enqueue('b', { id: 'b' })
-      await until('it has come', () => waiting.seen.length > 0, withinMs.deliveringAfterRestart)
+      await within(withinMs.deliveringAfterRestart, 'it has come', () => waiting.seen.length > 0)
       await waiting.stop()
       expect([waiting.seen.at(-1), connects(waiting.events)]).toEqual(['b 1', ['reconnecting', 'reconnected']])
     })
@@ -166,7 +166,7 @@ export function describeServerOutages<S extends Server>(
       // A close takes its grace, and at most five seconds for the releases.
       expect(closeMs).toBeLessThan(1_000 + 5_000)
       expect(await running).toBe('ClosedError')
-      await until('no connection stays', () => relay.connections === 0, 1_000)
+      await within(1_000, 'no connection stays', () => relay.connections === 0)
       // A renewal would be due in this time, and would need a new connection.
       const made = relay.made
       await pause(3_000)
@@ -192,7 +192,7 @@ export function describeServerOutages<S extends Server>(
     await pause(2_000)
     // Closes the queues at different instants of their pauses between tries.
     for (const queue of queues) await Promise.all([queue.close({ graceMs: 0 }), pause(1_500 / queues.length)])
-    await until('no timer is left', () => timers() <= before, withinMs.lastTimerAfterClose)
+    await within(withinMs.lastTimerAfterClose, 'no timer is left', () => timers() <= before)
     expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
   })
 

@@ -2,8 +2,8 @@
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
+import { pause } from '../../support/real-time.js'
 import { idsOf } from '../../support/traffic.js'
-import { pause } from '../../support/wait.js'
 import { backendOn, Client, freshServer, inspect } from './harness.js'
 
 async function ownQueue(): Promise<{ readonly queue: Client; readonly redis: Redis }> {

@@ -4,9 +4,10 @@ import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
+import { pause, within } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { pause, turn, until } from '../../support/wait.js'
+import { turn, until } from '../../support/wait.js'
 import { backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
 import { tour, VERBS } from './tour.js'
 
@@ -153,10 +154,10 @@ describe('a slot that moves to another node', () => {
     for (const each of [to, from, ...cluster.servers])
       await each.command('CLUSTER', 'SETSLOT', slot, 'NODE', String(toId))
     const atMove = handled.length
-    await until('work goes on behind the move', () => handled.length > atMove + 100, 15_000)
+    await within(15_000, 'work goes on behind the move', () => handled.length > atMove + 100)
     producing.on = false
     await work
-    await until('all is handled', () => handled.length >= produced, 15_000)
+    await within(15_000, 'all is handled', () => handled.length >= produced)
     expect(handled.toSorted()).toEqual(Array.from({ length: produced }, (_, index) => `m${index}`).toSorted())
     expect(errors).toEqual([])
     expect(await queue.stats()).toMatchObject({ enqueuedTotal: produced, ackedTotal: produced, ready: 0, claimed: 0 })

@@ -2,9 +2,10 @@
 import type { Delivery, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
+import { pause, within } from '../../support/real-time.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { isScript, Rig } from './rig.js'
 
 const BLOCKING = named('blpop', 'brpop', 'blmove', 'brpoplpush', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop', 'xread')
@@ -55,7 +56,7 @@ describe.concurrent('waiting', () => {
     // A source whose claim is filled wakes the next one, so a message costs a few claims. The other sources keep waiting.
     expect(claims() - quiet).toBeLessThanOrEqual(20 * 5)
     await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
-    await until('no connection stays', () => proxy.connections === 0, 1_000)
+    await within(1_000, 'no connection stays', () => proxy.connections === 0)
   })
 })
 
@@ -100,7 +101,7 @@ describe.concurrent('a lost hint', () => {
       const sentAt = performance.now()
       await producer.enqueue('a', { id: `a${round}` })
       await thrownOut
-      await until('it has come', () => seen.has(`a${round}`), 6_000)
+      await within(6_000, 'it has come', () => seen.has(`a${round}`))
       delays.push((seen.get(`a${round}`) ?? 0) - sentAt)
       await until('it is subscribed again', () => proxy.count(named('subscribe')) > subscribed)
     }

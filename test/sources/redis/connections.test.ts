@@ -2,6 +2,7 @@
 import { Cluster, Redis } from 'ioredis'
 import { run } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { within } from '../../support/real-time.js'
 import { startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
@@ -37,7 +38,7 @@ describe('closing', () => {
       await queue.close({ graceMs: 0 })
       await backend.close()
     }
-    await until('nothing is open', () => resources() <= before, 3_000)
+    await within(3_000, 'nothing is open', () => resources() <= before)
     // Only the client that sends the request is left.
     const clients = async () =>
       String(await server.command('CLIENT', 'LIST'))
@@ -66,8 +67,8 @@ describe('closing', () => {
     await until('it waits on two connections', () => proxy.connections === 2)
     await withoutTimers(() => queue.close())
     expect(await running).toBe('ClosedError')
-    await until('no connection stays', () => proxy.connections === 0, 1_000)
-    await until('nothing is open', () => resources() <= before, 1_000)
+    await within(1_000, 'no connection stays', () => proxy.connections === 0)
+    await within(1_000, 'nothing is open', () => resources() <= before)
   })
 
   it('lets the next queue connect again, and closes that connection too', async () => {
@@ -79,7 +80,7 @@ describe('closing', () => {
       expect(await queue.enqueue('a')).toMatchObject({ status: 'enqueued' })
       expect(await (await queue.receive())?.ack()).toBe('settled')
       await queue.close()
-      await until('no connection stays', () => proxy.connections === 0, 1_000)
+      await within(1_000, 'no connection stays', () => proxy.connections === 0)
     }
   })
 })

@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
+import { within } from '../../support/real-time.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
@@ -38,7 +39,7 @@ describe('workers in separate processes', () => {
     const workers = await Promise.all([1, 2, 3, 4].map(() => worker(url, 'handle')))
     const entries = Array.from({ length: 1_000 }, (_, index) => ({ payload: 'x', id: `m${index}` }))
     for (let from = 0; from < entries.length; from += 100) await queue.enqueueAll(entries.slice(from, from + 100))
-    await until('all are handled', async () => (await queue.stats()).ackedTotal === 1_000, 30_000)
+    await until('all are handled', async () => (await queue.stats()).ackedTotal === 1_000)
     for (const child of workers) {
       child.tell('stop')
       expect((await child.hear(({ released }) => released !== undefined)).released).toMatchObject({ abandoned: 0 })
@@ -74,7 +75,7 @@ describe('workers in separate processes', () => {
     }
     expect(attempts).toEqual([1, 2, 3])
     const consumer = queue.receive({ timeoutMs: 5_000 })
-    await until('it is dead', async () => (await queue.stats()).dead === 1, 5_000)
+    await within(5_000, 'it is dead', async () => (await queue.stats()).dead === 1)
     const letters: unknown[] = []
     for await (const { id, attempts: made } of queue.deadLetters) letters.push([id, made])
     expect(letters).toEqual([['poison', 3]])

@@ -1,8 +1,9 @@
 import { BackendError, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
+import { pause } from '../../support/real-time.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { pause, turn } from '../../support/wait.js'
+import { turn } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
 

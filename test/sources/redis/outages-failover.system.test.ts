@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
+import { block, pause, within } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { type RedisCluster, startCluster } from '../../support/servers/redis-cluster.js'
 import { type RedisSentinel, startSentinel } from '../../support/servers/redis-sentinel.js'
@@ -12,7 +13,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
-import { block, pause, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
@@ -62,7 +63,7 @@ function consuming(queue: Queue<string>) {
  */
 async function expectOnce(consumer: ReturnType<typeof consuming>, confirmed: readonly string[]): Promise<void> {
   const { acked, unknown, effects } = consumer
-  await until('all is handled', () => confirmed.every((id) => acked.has(id) || unknown.has(id)), 10_000)
+  await within(10_000, 'all is handled', () => confirmed.every((id) => acked.has(id) || unknown.has(id)))
   expect(effects.doubled.filter((id) => !unknown.has(id))).toEqual([])
 }
 
@@ -80,15 +81,15 @@ describe('a failover by Sentinel', async () => {
     const waiter = consuming(waiting)
     await waiting.stats()
     const producers = ['a', 'b'].map((prefix) => producing(working, prefix))
-    await until('it is at work', () => consumer.acked.size > 50, 10_000)
+    await within(10_000, 'it is at work', () => consumer.acked.size > 50)
     await sentinel.failover()
     // The new master has no replica yet, so it confirms nothing before the old master rejoins.
     await sentinel.rejoin()
     const before = consumer.acked.size
-    await until('it is at work again', () => consumer.acked.size > before + 50, 20_000)
+    await until('it is at work again', () => consumer.acked.size > before + 50)
     await Promise.all(producers.map((producer) => producer.end()))
     expect(await waiting.enqueue('late', { id: 'late' })).toEqual({ id: 'late', status: 'enqueued' })
-    await until('the waiting consumer has acked it', () => waiter.acked.size === 1, 5_000)
+    await within(5_000, 'the waiting consumer has acked it', () => waiter.acked.size === 1)
     const confirmed = producers.flatMap((producer) => producer.confirmed)
     // No confirmed change was lost, so no acked message has come back.
     await expectOnce(consumer, confirmed)
@@ -109,10 +110,10 @@ describe('a failover by Sentinel', async () => {
     const queue = rig.queue(rig.backend(sentinel.options))
     const consumer = consuming(queue)
     const producer = producing(queue, 'c')
-    await until('it is at work', () => consumer.acked.size > 50, 10_000)
+    await within(10_000, 'it is at work', () => consumer.acked.size > 50)
     await sentinel.failover()
     const before = consumer.acked.size
-    await until('it is at work again', () => consumer.acked.size > before + 50, 20_000)
+    await until('it is at work again', () => consumer.acked.size > before + 50)
     await producer.end()
     await until('nothing is left', async () => (await queue.stats()).ready === 0)
     await consumer.stop()
@@ -127,7 +128,7 @@ describe('a failover by Sentinel', async () => {
     const queue = rig.queue(rig.backend(sentinel.options, { replicas: 1 }))
     const consumer = consuming(queue)
     const producer = producing(queue, 'f')
-    await until('it is at work', () => consumer.acked.size > 30, 10_000)
+    await within(10_000, 'it is at work', () => consumer.acked.size > 30)
     const frozen = sentinel.master
     frozen.freeze()
     await sentinel.promoted()
@@ -135,7 +136,7 @@ describe('a failover by Sentinel', async () => {
     // The old master accepts changes until a sentinel demotes it. No replica confirms them.
     await sentinel.rejoined()
     const before = consumer.acked.size
-    await until('it is at work again', () => consumer.acked.size > before + 30, 20_000)
+    await until('it is at work again', () => consumer.acked.size > before + 30)
     await producer.end()
     await expectOnce(consumer, producer.confirmed)
     await consumer.stop()
@@ -225,7 +226,7 @@ describe('two sentinels, of which the first is silent', async () => {
     await until('it has begun to connect', () => process.getActiveResourcesInfo().length > before)
     await leaving.close({ graceMs: 0 })
     expect(await answer).toBe('ClosedError')
-    await until('nothing is open', () => process.getActiveResourcesInfo().length <= before, 8_000)
+    await within(8_000, 'nothing is open', () => process.getActiveResourcesInfo().length <= before)
   })
 })
 
@@ -264,20 +265,20 @@ describe('a cluster', async () => {
     const queues = await queuesOnAllNodes(rig, rig.backend(client))
     const consumers = queues.map(consuming)
     const producers = queues.map((queue, index) => producing(queue, `${index}-`))
-    await until('all are at work', () => consumers.every(({ acked }) => acked.size > 20), 10_000)
+    await within(10_000, 'all are at work', () => consumers.every(({ acked }) => acked.size > 20))
     const [victim] = cluster.servers
     await victim?.kill()
     const sizes = consumers.map(({ acked }) => acked.size)
     const goOn = () => consumers.slice(1).every(({ acked }, index) => acked.size > (sizes[index + 1] ?? 0) + 30)
-    await until('the others go on meanwhile', goOn, 8_000)
+    await within(8_000, 'the others go on meanwhile', goOn)
     await victim?.restart()
     await cluster.ready()
     const before = consumers[0]?.acked.size ?? 0
-    await until('its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20, 15_000)
+    await within(15_000, 'its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
     await Promise.all(producers.map((producer) => producer.end()))
     for (const [index, { confirmed }] of producers.entries()) {
       const { acked, effects, stop } = consumers[index] as ReturnType<typeof consuming>
-      await until('all is handled', () => confirmed.every((id) => acked.has(id)), 10_000)
+      await within(10_000, 'all is handled', () => confirmed.every((id) => acked.has(id)))
       await stop()
       expect([index, effects.doubled]).toEqual([index, []])
       const { length } = confirmed
@@ -309,7 +310,7 @@ describe('a cluster', async () => {
     const producer = producing(busy, 'busy')
     await quiet.enqueue('a', { id: 'a' })
     const delivery = await quiet.receive()
-    await until('the other is at work', () => consumer.acked.size > 20, 10_000)
+    await within(10_000, 'the other is at work', () => consumer.acked.size > 20)
     relay.deafen()
     const settled = delivery?.ack().catch((error: Error) => error.name)
     expect(await Promise.race([settled, pause(8_000).then(() => 'no answer')])).toBe('settled')

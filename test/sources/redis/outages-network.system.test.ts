@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
+import { within } from '../../support/real-time.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { connects } from '../../support/traffic.js'
@@ -33,7 +34,7 @@ describe.concurrent('a half-open connection', () => {
     const latency = async (id: string, withinMs: number) => {
       const sentAt = performance.now()
       await producer.enqueue(id, { id })
-      await until(`${id} has come`, () => seen.has(id), withinMs)
+      await within(withinMs, `${id} has come`, () => seen.has(id))
       return (seen.get(id) ?? 0) - sentAt
     }
     await until('it listens', () => relay.subscribers === 1)
@@ -45,7 +46,7 @@ describe.concurrent('a half-open connection', () => {
     expect(relay.deafen(({ subscribes }) => subscribes)).toBe(1)
     // The poll finds it, long before the silence of the connection is noticed.
     await latency('unheard', 3_500)
-    await until('it has noticed', () => events.some(({ type }) => type === 'reconnected'), 14_000)
+    await within(14_000, 'it has noticed', () => events.some(({ type }) => type === 'reconnected'))
     expect(relay.made - made).toBeLessThanOrEqual(2)
     await until('it listens again', () => relay.subscribers === 1)
     const again = [await latency('a1', 2_500), await latency('a2', 2_500), await latency('a3', 2_500)]

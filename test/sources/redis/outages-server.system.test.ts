@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { timed } from '../../support/rig.js'
+import { timed, within } from '../../support/real-time.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { followed, nameOf } from '../../support/traffic.js'
@@ -56,14 +56,10 @@ describe('a process in an outage', () => {
     const [idle, working] = [started(), started()]
     await queue.enqueue('a', { id: 'a' })
     await Promise.race([idle.hear(), working.hear()])
-    await until(
-      'both listen',
-      async () => {
-        const channels = (await server.command('PUBSUB', 'NUMSUB', 'millrace:{child}:hints')) as [string, number]
-        return Number(channels[1]) === 2
-      },
-      10_000,
-    )
+    await within(10_000, 'both listen', async () => {
+      const channels = (await server.command('PUBSUB', 'NUMSUB', 'millrace:{child}:hints')) as [string, number]
+      return Number(channels[1]) === 2
+    })
     await server.kill()
     for (const child of [idle, working]) await child.hear((said): said is Said => said === 'reconnecting')
     const tookMs = await timed(async () => {

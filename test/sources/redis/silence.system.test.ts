@@ -2,9 +2,10 @@
 import { connect, createServer, type Socket } from 'node:net'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
+import { block } from '../../support/real-time.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { block, until } from '../../support/wait.js'
+import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
 import { backendOn, Client, freshServer, queueOn } from './harness.js'
 

@@ -3,7 +3,7 @@ import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { until } from '../../support/wait.js'
+import { within } from '../../support/real-time.js'
 import { backendOn, connect, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
 const hold = await bundled(new URL('./children/hold.ts', import.meta.url))
@@ -21,7 +21,7 @@ describe('a process that holds the lock for 3 s', () => {
     const before = delivery.leaseExpiresAt
     await holder.end()
     // Renewals keep the claim beyond the end of its first lease.
-    await until('the first lease would be over', () => Date.now() > before + 500, 10_000)
+    await within(10_000, 'the first lease would be over', () => Date.now() > before + 500)
     expect(delivery.leaseExpiresAt).toBeGreaterThan(before)
     expect(delivery.signal.aborted).toBe(false)
     expect(await other.tryReceive()).toBeUndefined()

@@ -28,7 +28,7 @@ describe('eight consuming and two producing processes', () => {
     await Promise.all(producers.map((child) => child.end()))
     expect(produced).toHaveLength(1_000)
     const queue = queueOn(backendOn(path), {}, 'shared')
-    await until('all are handled', () => handled(consumers).length >= 1_000, 60_000)
+    await until('all are handled', () => handled(consumers).length >= 1_000)
     for (const child of consumers) child.tell('stop')
     for (const child of consumers) {
       const { released } = await child.hear((said) => said.released !== undefined)

@@ -2,7 +2,8 @@
 import { statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { requestId } from '../../../src/contract/names.js'
-import { pause, until } from '../../support/wait.js'
+import { pause } from '../../support/real-time.js'
+import { until } from '../../support/wait.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }

@@ -5,7 +5,6 @@ import { asksForUser, EtcdServer, peerPortOf, reserveEtcdPorts } from './etcd-se
 
 /** The smallest cluster that goes on without one member. */
 const SIZE = 3
-const FORM_DEADLINE_MS = 20_000
 
 /** Longer than those of a single server. Otherwise a busy machine would cause needless elections. */
 const PACE = { heartbeatMs: 30, electionTimeoutMs: 300 }
@@ -50,7 +49,7 @@ export async function startEtcdCluster(): Promise<EtcdCluster> {
     follower: () => found('a follower', () => followerAmong(servers)),
     cutOff: ({ name }) => network.cut(name),
     mend: () => network.mend(),
-    ready: () => until('every member takes requests', () => allServe(servers), FORM_DEADLINE_MS),
+    ready: () => until('every member takes requests', () => allServe(servers)),
     stop,
   }
 }
@@ -83,7 +82,7 @@ async function found(what: string, look: () => Promise<EtcdServer | undefined>):
     server = await look()
     return server !== undefined
   }
-  await until(what, isFound, FORM_DEADLINE_MS)
+  await until(what, isFound)
   return server as unknown as EtcdServer
 }
 

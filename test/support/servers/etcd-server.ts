@@ -9,7 +9,6 @@ import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 const HOST = '127.0.0.1'
 /** Names another binary. `scripts/setup-servers.mjs` reads the same variable. */
 const BINARY = process.env['MILLRACE_ETCD_SERVER'] || 'etcd'
-const START_DEADLINE_MS = 20_000
 /** A folder in memory. There the server need not wait for a disk, and the data still outlast the server. */
 const MEMORY = '/dev/shm'
 /** The peer port follows the port for clients. */
@@ -125,7 +124,7 @@ export class EtcdServer {
     await this.kill()
     const guarded = await spawnGuarded(BINARY, this.#commandLine(), this.dir)
     this.#process = guarded
-    await until(`etcd on port ${this.port} takes requests`, () => this.#serves(guarded), START_DEADLINE_MS)
+    await until(`etcd on port ${this.port} takes requests`, () => this.#serves(guarded))
   }
 
   /** Stops the server and deletes its data. */

@@ -3,7 +3,6 @@ import { type RedisServer, startRedis } from './redis-server.js'
 
 const HOST = '127.0.0.1'
 const SLOTS = 16_384
-const FORM_DEADLINE_MS = 20_000
 
 export interface RedisClusterOptions {
   /** Whether one dead master stops all keys, as is Redis' default, or only its own keys. */
@@ -31,7 +30,7 @@ export async function startCluster(options: RedisClusterOptions = {}): Promise<R
     ...['--cluster-node-timeout', '1000'],
   ]
   const servers = await Promise.all([0, 1, 2].map(() => startRedis({ cluster: true, appendOnly, args })))
-  const ready = () => until('every node knows all slots', () => allWell(servers), FORM_DEADLINE_MS)
+  const ready = () => until('every node knows all slots', () => allWell(servers))
   const stop = async () => {
     await Promise.all(servers.map((server) => server.stop()))
   }

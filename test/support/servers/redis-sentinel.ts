@@ -4,8 +4,6 @@ import { type RedisServer, startRedis } from './redis-server.js'
 
 const HOST = '127.0.0.1'
 const NAME = 'millrace'
-const FORM_DEADLINE_MS = 20_000
-const FAILOVER_DEADLINE_MS = 30_000
 
 /**
  * Makes sentinels faster. By default they ask for the state every 10 s and greet each other every 2 s. They also do
@@ -63,15 +61,15 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
     const replicaOf = ['--replicaof', HOST, String(first.port)]
     const second = await start({ args: ['--repl-diskless-sync-delay', '0', ...replicaOf] })
     // The sentinels start after the replica, so that they find it with their first request.
-    await until('the replica is in touch', () => isReplica(second), FORM_DEADLINE_MS)
+    await until('the replica is in touch', () => isReplica(second))
     // The master may hold its writes back for another second, until the replica has reported.
     await first.command('SET', 'probe', 1)
-    await until('the replica follows', async () => (await second.command('EXISTS', 'probe')) === 1, FORM_DEADLINE_MS)
+    await until('the replica follows', async () => (await second.command('EXISTS', 'probe')) === 1)
     await first.command('DEL', 'probe')
     const config = configFor(first, options)
     const sentinels = await Promise.all(Array.from({ length: count }, () => start({ config, args: ['--sentinel'] })))
     await Promise.all(sentinels.map(hurry))
-    await until('the sentinels know of all', () => allSee(sentinels), FORM_DEADLINE_MS)
+    await until('the sentinels know of all', () => allSee(sentinels))
     return watched(first, second, sentinels, stop)
   } catch (error) {
     await stop()
@@ -88,14 +86,14 @@ function watched(
   let master = first
   let replica = second
   const promoted = async () => {
-    await until('the replica is promoted', () => isMaster(replica, sentinels), FAILOVER_DEADLINE_MS)
+    await until('the replica is promoted', () => isMaster(replica, sentinels))
     const demoted = master
     master = replica
     replica = demoted
   }
   const rejoined = async () => {
-    await until('the replica is in touch', () => isReplica(replica), FAILOVER_DEADLINE_MS)
-    await until('the sentinels know of all', () => allSee(sentinels), FAILOVER_DEADLINE_MS)
+    await until('the replica is in touch', () => isReplica(replica))
+    await until('the sentinels know of all', () => allSee(sentinels))
   }
   return {
     options: {
@@ -120,7 +118,7 @@ function watched(
     switchOver: async (leader) => {
       // A sentinel refuses while its picture of the replica is out of date.
       const begins = async () => (await leader.command('SENTINEL', 'FAILOVER', NAME).catch(() => {})) === 'OK'
-      await until('the failover begins', begins, FAILOVER_DEADLINE_MS)
+      await until('the failover begins', begins)
       await promoted()
       await rejoined()
     },

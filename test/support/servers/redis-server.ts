@@ -9,7 +9,6 @@ import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 const HOST = '127.0.0.1'
 /** Names another binary, such as Valkey. `scripts/setup-servers.mjs` reads the same variable. */
 const BINARY = process.env['MILLRACE_REDIS_SERVER'] || 'redis-server'
-const START_DEADLINE_MS = 20_000
 const COMMAND_TIMEOUT_MS = 5_000
 const BUS_OFFSET = 10_000
 
@@ -86,7 +85,7 @@ export class RedisServer {
     await this.kill()
     const guarded = await spawnGuarded(BINARY, this.#commandLine(), this.dir)
     this.#process = guarded
-    await until(`redis-server on port ${this.port} answers`, () => this.#answers(guarded), START_DEADLINE_MS)
+    await until(`redis-server on port ${this.port} answers`, () => this.#answers(guarded))
   }
 
   /** Stops the server and deletes its data. */

@@ -1,5 +1,6 @@
 import { consume, type Queue } from 'millrace'
-import { pause, until } from '../../../support/wait.js'
+import { pause } from '../../../support/real-time.js'
+import { until } from '../../../support/wait.js'
 
 /** Keeps four producers and a consumer at work on a queue, and counts the messages. */
 export function underLoad(queue: Queue<string>) {

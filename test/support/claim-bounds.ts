@@ -7,11 +7,11 @@ import type { Queue, QueueOptions } from 'millrace'
 import { expect } from 'vitest'
 import type { Child } from './child.js'
 import { expectStats } from './queues.js'
-import { IS_WHOLE } from './whole.js'
+import { scaled } from './scale.js'
 import { claimOf, type WorkerMessage } from './worker.js'
 
 const PROCESSES = 8
-const MESSAGES = IS_WHOLE ? 200 : 100
+const MESSAGES = scaled(100)
 const KEYS = 10
 /** After so many claims one process is killed, and another takes its place. */
 const CLAIMS_PER_LIFE = 30

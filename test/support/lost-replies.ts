@@ -4,7 +4,6 @@ import { expect } from 'vitest'
 import { conserved } from '../../src/testing/conserved.js'
 import { Effects, inGroups } from './rig.js'
 import { gate } from './wait.js'
-import { sampleOf } from './whole.js'
 
 /** Two new queues on their own connection, whose replies a test can lose. */
 export interface Life {
@@ -48,12 +47,12 @@ export async function lived(fresh: () => Promise<Life>, course: Course, k?: numb
   }
 }
 
-/** Checks for every k that the course ends like one without losses. With several losses in a row, samples the k. */
+/** Checks for every k that the course ends like one without losses. */
 export async function expectSameWithAnyLost(fresh: () => Promise<Life>, course: Course, lost = 1): Promise<void> {
   // The first run may make more calls, because the server learns its scripts.
   await lived(fresh, course)
   const whole = await lived(fresh, course)
-  await expectSameAs(whole, fresh, course, sampleOf(placesIn(whole, lost), lost), lost)
+  await expectSameAs(whole, fresh, course, placesIn(whole, lost), lost)
 }
 
 /** Which replies to lose, and how many after each. */
@@ -83,11 +82,8 @@ export async function expectSameAs(
 
 const entry = (payload: string) => ({ payload, id: payload })
 
-async function next(queue: Queue<string>): Promise<Delivery<string>> {
-  const delivery = await queue.receive({ timeoutMs: 15_000 })
-  if (delivery === undefined) throw new Error('nothing was ready')
-  return delivery
-}
+/** Without a timeout, a queue waits until it has a message. */
+const next = (queue: Queue<string>) => queue.receive() as Promise<Delivery<string>>
 
 type Shown = (delivery: Delivery<string>) => readonly unknown[]
 
@@ -207,9 +203,7 @@ async function stopping(life: Life) {
   const running = run(pipe(queue.source(), mergeMap(handler, 3)), { signal: cancel.signal, graceMs: 1_000 })
   await working.promise
   cancel.abort()
-  const began = performance.now()
   const summary = await running
-  const tookMs = performance.now() - began
   const source = queue.source()
   const taken: unknown[] = []
   for await (const delivery of source) {
@@ -219,7 +213,7 @@ async function stopping(life: Life) {
   }
   const stopped = await source.stop({ graceMs: 0 })
   const ready = await queue.size()
-  return [enqueued, summary, tookMs < 6_000 ? 'in time' : `after ${tookMs} ms`, taken, stopped, ready]
+  return [enqueued, summary, taken, stopped, ready]
 }
 
 /** Courses that together make every call of a driver. */

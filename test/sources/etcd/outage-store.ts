@@ -18,10 +18,6 @@ export const ETCD: Store<EtcdServer> = {
   maxConnectsInOutage: 200,
   givesUpMs: [5_000, 12_000],
   withinMs: {
-    // The client notices a silent connection after 9 s. Calls time out sooner.
-    replacingHalfOpen: 12_000,
-    deliveringAfterRestart: 8_000,
-    workingOffBacklog: 20_000,
     closingInOutage: 8_800,
     lastTimerAfterClose: 4_000,
   },

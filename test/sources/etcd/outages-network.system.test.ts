@@ -10,7 +10,7 @@ import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { followed, idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { IS_WHOLE } from '../../support/whole.js'
-import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.js'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.system.js'
 import { ETCD } from './outage-store.js'
 import { isTxn, Rig, urlOf } from './rig.js'
 

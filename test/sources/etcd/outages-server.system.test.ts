@@ -9,7 +9,7 @@ import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { connects, followed, idsOf, nameOf } from '../../support/traffic.js'
 import { until, withoutTimers } from '../../support/wait.js'
-import { describeServerOutages } from '../outages/server.js'
+import { describeServerOutages } from '../outages/server.system.js'
 import { ETCD } from './outage-store.js'
 import { isWrite, Rig } from './rig.js'
 

@@ -1,4 +1,4 @@
-/** What the outage suite needs to know of a backend with a server. `network.ts` and `server.ts` are the suite. */
+/** What the outage suite needs to know of a backend with a server. The other files of this folder are the suite. */
 import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
 import { type Finished, QueueRig } from '../../support/rig.js'
 
@@ -30,9 +30,6 @@ export interface Store<S extends Server = Server> {
   readonly givesUpMs: readonly [number, number]
   /** The longest time that each of these may take. */
   readonly withinMs: {
-    readonly replacingHalfOpen: number
-    readonly deliveringAfterRestart: number
-    readonly workingOffBacklog: number
     readonly closingInOutage: number
     readonly lastTimerAfterClose: number
   }

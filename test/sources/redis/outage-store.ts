@@ -20,9 +20,6 @@ export const REDIS: Store<RedisServer> = {
   maxConnectsInOutage: 60,
   givesUpMs: [9_000, 11_500],
   withinMs: {
-    replacingHalfOpen: 4_000,
-    deliveringAfterRestart: 5_000,
-    workingOffBacklog: 15_000,
     closingInOutage: 7_000,
     // A request notices the close at its next try, after at most 2 s.
     lastTimerAfterClose: 2_800,

@@ -6,7 +6,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { connects } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.js'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.system.js'
 import { REDIS } from './outage-store.js'
 import { Rig, startLiar, urlOf } from './rig.js'
 

@@ -6,7 +6,7 @@ import { type RedisServer, startRedis } from '../../support/servers/redis-server
 import { startRelay } from '../../support/servers/relay.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { describeServerOutages } from '../outages/server.js'
+import { describeServerOutages } from '../outages/server.system.js'
 import { REDIS } from './outage-store.js'
 import type { Said } from './outages-child.js'
 import { Rig, urlOf } from './rig.js'

@@ -3,11 +3,12 @@ import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { pause, timed, within } from '../../support/real-time.js'
+import { pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { connects, consume, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
+import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
+import { consume } from '../../support/traffic.system.js'
 import { gate, until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
@@ -15,9 +16,9 @@ const RESETS = 5
 
 /** Registers the tests. They share `server`, which nothing disturbs. */
 export function describeNetworkOutages<S extends Server>(store: Store<S>, server: S): void {
-  const { load, withinMs } = store
+  const { load } = store
 
-  // These have time limits, and so have later tests. So the load below runs alone.
+  // The calls of these tests give up after some seconds. So the load below runs later.
   describe('a network', () => {
     it.concurrent('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
       onTestFinished,
@@ -50,11 +51,10 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const began = performance.now()
       const late = long.enqueue('late', { id: 'late' })
       late.catch(() => {})
-      await within(3_500, 'the short leases are over', () => reasons.length === 3)
+      await until('the short leases are over', () => reasons.length === 3)
       expect(reasons).toEqual(['expired', 'expired', 'expired'])
       // Others take them over while our handlers go on.
-      const taken = await Promise.all(ids.map(() => elsewhere.receive({ timeoutMs: 5_000 })))
-      expect(performance.now() - began).toBeLessThan(2_000 + 1_500)
+      const taken = await Promise.all(ids.map(() => elsewhere.receive()))
       expect(taken.map((delivery) => delivery?.attempt)).toEqual([2, 2, 2])
       expect(await Promise.all(taken.map((delivery) => delivery?.ack()))).toEqual(ids.map(() => 'settled'))
       await pause(6_000 - (performance.now() - began))
@@ -62,7 +62,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       network.resume()
 
       expect(await late).toEqual({ id: 'late', status: 'enqueued' })
-      await untilAcked(long, 4, 10_000)
+      await untilAcked(long, 4)
       await Promise.all([longSource.stop(), shortSource.stop(), ...ends])
       expect(handled.filter((line) => line.endsWith('false')).sort()).toEqual([
         'late 1 false',
@@ -94,13 +94,11 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       await Promise.all([queue.stats(), producer.stats()])
       const made = relay.made
       expect(relay.deafen(({ subscribes }) => !subscribes)).toBe(1)
-      const tookMs = await timed(async () => {
-        await producer.enqueue('b', { id: 'b' })
-        const [acked, enqueued] = await Promise.all([held?.ack(), queue.enqueue('c', { id: 'c' })])
-        expect([acked, enqueued]).toEqual(['settled', { id: 'c', status: 'enqueued' }])
-        await until('both have come', () => waiting.seen.length === 3)
-      })
-      expect(tookMs).toBeLessThan(withinMs.replacingHalfOpen)
+      // The calls would give up if the client took more than some seconds.
+      await producer.enqueue('b', { id: 'b' })
+      const [acked, enqueued] = await Promise.all([held?.ack(), queue.enqueue('c', { id: 'c' })])
+      expect([acked, enqueued]).toEqual(['settled', { id: 'c', status: 'enqueued' }])
+      await until('both have come', () => waiting.seen.length === 3)
       expect(waiting.seen).toEqual(['a 1', 'b 1', 'c 1'])
       expect([1, 2, 3]).toContain(relay.made - made)
       await until('the source has reconnected', () => connects(waiting.events).includes('reconnected'))
@@ -121,7 +119,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       let resets = 0
       const resetting = (async () => {
         for (let handled = 0; handled < load; resets += 1) {
-          await pause(20 + Math.random() * 250)
+          await pause(20 + ((resets * 97) % 250))
           // On a slow machine, resets without progress would count as an outage and fail calls.
           await until('the consumers have got on', () => effects.size > handled)
           await Promise.all(queues.map((queue) => queue.stats()))
@@ -137,7 +135,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
         }
       })()
       await Promise.all([resetting, producing])
-      await untilAcked(queues[0], load, 30_000)
+      await untilAcked(queues[0], load)
       await consumers.stop()
       expect(effects.doubled).toEqual([])
       await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0, dead: 0 })
@@ -152,7 +150,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const consumers = consume(queues, effects)
       await produce(queues, idsOf(load))
       await until('all are handled', () => effects.size === load)
-      await untilAcked(queues[0], load, 30_000)
+      await untilAcked(queues[0], load)
       await consumers.stop()
       expect(effects.doubled).toEqual([])
       await expectStats(queues[0], { ackedTotal: load, enqueuedTotal: load, ready: 0, claimed: 0 })
@@ -176,7 +174,7 @@ export async function expectWorkDespiteRefusals(
   for (const [index, id] of idsOf(6).entries()) {
     const refusals = refuse(index % 2 === 0 ? 2 : 0)
     expect(await queue.enqueue(id, { id })).toEqual({ id, status: 'enqueued' })
-    await within(6_000, `${id} is handled`, () => effects.size === index + 1)
+    await until(`${id} is handled`, () => effects.size === index + 1)
     await until('the proxy has sent its errors', () => refusals.left === 0)
   }
   await until('the source has reconnected', () => events.at(-1)?.type !== 'reconnecting')

@@ -1,0 +1,130 @@
+/** The outage suite, part two: a server that dies, restarts or freezes while consumers wait, work and close. */
+import { mergeMap, pipe, run } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { expectStats } from '../../support/queues.js'
+import { pause } from '../../support/real-time.js'
+import { startRelay } from '../../support/servers/relay.js'
+import { connects, followed, nameOf } from '../../support/traffic.js'
+import { expectAllOnce } from '../../support/traffic.system.js'
+import { until } from '../../support/wait.js'
+import { OutageRig, type Server, type Store } from './store.js'
+
+/** What a server does, the pause before each time, and the highest number of times. A slow machine needs that limit to recover. */
+type Disturbance<S> = readonly [title: string, everyMs: number, most: number, disturb: (server: S) => Promise<unknown>]
+
+const DISTURBANCES: readonly Disturbance<Server>[] = [
+  ['is killed and started again', 800, 5, (server) => server.restart()],
+  [
+    'freezes for 4 s',
+    500,
+    1,
+    async (server) => {
+      server.freeze()
+      await pause(4_000)
+      server.thaw()
+    },
+  ],
+]
+
+/** Registers the tests, each with a server of its own. `disturbances` are those that only this kind of server has. */
+export function describeServerOutages<S extends Server>(
+  store: Store<S>,
+  disturbances: readonly Disturbance<S>[],
+): void {
+  const { load } = store
+
+  describe.concurrent('a server that is down for 10 s', () => {
+    it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
+      onTestFinished,
+    }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const server = await rig.server()
+      const relay = await rig.use(startRelay(server.port))
+      const backend = store.backend(relay.port)
+      const queues = [rig.queue(backend), rig.queue(backend)] as const
+      const cancel = new AbortController()
+      const waiting = [...queues, queues[0]].map((queue) => followed(queue))
+      const cancelled = followed(queues[0], cancel.signal)
+      const iterated = queues[1].source()[Symbol.asyncIterator]()
+      // A third consumer takes one message and keeps it.
+      let taken = 0
+      const next = iterated.next().then(({ done }) => (taken += done ? 0 : 1))
+      next.catch(() => {})
+      await Promise.all(queues.map((queue) => queue.stats()))
+      await until('both listen', async () => (await store.listenedQueues(server)) === 2)
+
+      await server.kill()
+      const made = relay.made
+      const downAt = performance.now()
+      const size = queues[0].size().catch(nameOf)
+      const reported = (count: number) => waiting.every(({ events }) => connects(events).length === count)
+      await until('each source reports the outage', () => reported(1))
+      // `receive` does not report an empty queue.
+      expect(await queues[0].receive({ timeoutMs: 700 }).catch(nameOf)).toBe('BackendUnavailableError')
+      cancel.abort()
+      expect(await cancelled.ended).toBe('AbortError')
+      await pause(9_000 - (performance.now() - downAt))
+      // On a slow machine the pause ends late, and the client has had more time for its tries.
+      expect((relay.made - made) / (performance.now() - downAt)).toBeLessThan(store.maxConnectsInOutage / 9_000)
+      expect(await size).toBe('BackendUnavailableError')
+      const tries = relay.made
+      const enqueued = queues[0].enqueue('while down', { id: 'd' }).catch(nameOf)
+      await until('the client has tried again', () => relay.made > tries)
+      expect(waiting.map(({ events }) => connects(events))).toEqual(waiting.map(() => ['reconnecting']))
+
+      await server.restart()
+      expect(await enqueued).toEqual({ id: 'd', status: 'enqueued' })
+      await queues[1].enqueueAll([{ payload: 'x' }, { payload: 'y' }])
+      await until('all have come', () => waiting.flatMap(({ seen }) => seen).length + taken === 3)
+      await iterated.return?.()
+      await next
+      await until('each source has reconnected', () => reported(2))
+      expect(waiting.map(({ events }) => connects(events))).toEqual(waiting.map(() => ['reconnecting', 'reconnected']))
+      expect(waiting.flatMap(({ events }) => events).filter(({ type }) => type === 'error')).toEqual([])
+      await Promise.all(waiting.map(({ stop }) => stop()))
+      expect(await Promise.all(waiting.map(({ ended }) => ended))).toEqual(waiting.map(() => 'complete'))
+    })
+  })
+
+  describe.concurrent('closing', () => {
+    it('with a handler that never ends sends nothing more to the server, and leaves no connection', async ({
+      onTestFinished,
+    }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const server = await rig.server()
+      const relay = await rig.use(startRelay(server.port))
+      const queue = rig.queueAt(relay, { leaseMs: 6_000 })
+      let started = 0
+      const stuck = mergeMap(() => {
+        started += 1
+        return new Promise(() => {})
+      }, 2)
+      const running = run(pipe(queue.source(), stuck)).catch(nameOf)
+      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+      await until('they are stuck', () => started === 2)
+      expect(await queue.close({ graceMs: 1_000 })).toMatchObject({ released: 2 })
+      expect(await running).toBe('ClosedError')
+      await until('no connection stays', () => relay.connections === 0)
+      // A renewal would be due in this time, and would need a new connection.
+      const made = relay.made
+      await pause(3_000)
+      expect(relay.made).toBe(made)
+      expect(await store.heldForClients(server)).toEqual([])
+      await expectStats(rig.queueAt(server, {}, queue.name), { ready: 2, claimed: 0 })
+    })
+  })
+
+  // These keep the event loop busy, so they begin after the tests whose calls could give up.
+  describe('a server under load', () => {
+    it.concurrent.for([...DISTURBANCES, ...disturbances])(
+      'delivers each message once, although it %s',
+      async ([, everyMs, most, disturb], { onTestFinished }) => {
+        const rig = new OutageRig(store, onTestFinished)
+        const server = await rig.server()
+        const count = load / 2
+        const work = { count, betweenMs: 2_000 / count }
+        await expectAllOnce(rig.rivalsAt(server), () => disturb(server), { everyMs, most, ...work })
+      },
+    )
+  })
+}

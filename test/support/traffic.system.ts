@@ -1,0 +1,89 @@
+/** Consumers whose handlers take real time, and work that is disturbed at intervals. */
+import { type Delivery, mergeMap, pipe, type Queue, run, type Summary } from 'millrace'
+import { expect } from 'vitest'
+import { expectStats } from './queues.js'
+import { pause } from './real-time.js'
+import { Effects } from './rig.js'
+import { idsOf, untilAcked } from './traffic.js'
+
+/** Several consumers that go on until they are stopped, and count each message. */
+export function consume(
+  queues: readonly Queue<string>[],
+  effects: Effects,
+  { ms = 1, lanes = 8 }: { readonly ms?: number; readonly lanes?: number } = {},
+): { stop(): Promise<Summary[]> } {
+  const cancel = new AbortController()
+  let started = 0
+  const work = async ({ id }: Delivery<string>) => {
+    // Handlers take from 0 to twice `ms`, so they end out of order.
+    await pause((((started++ * 7) % 11) / 5) * ms)
+    effects.note(id)
+  }
+  const runs = queues.map((queue) => run(pipe(queue.source(), mergeMap(work, lanes)), { signal: cancel.signal }))
+  for (const each of runs) each.catch(() => {})
+  return {
+    stop: async () => {
+      cancel.abort()
+      return Promise.all(runs)
+    },
+  }
+}
+
+/** How often the work is disturbed, and how much work there is. */
+export interface Disturbed {
+  /** The pause between disturbances, and their highest number. */
+  readonly everyMs: number
+  readonly most: number
+  /** How many messages there are, and how long to wait between two of them. */
+  readonly count: number
+  readonly betweenMs: number
+}
+
+/** Checks that every message is handled once, whatever disturbs the work. */
+export async function expectAllOnce(
+  queues: readonly Queue<string>[],
+  disturb: () => Promise<unknown>,
+  { everyMs, most, count, betweenMs }: Disturbed,
+): Promise<void> {
+  const effects = new Effects()
+  const consumers = consume(queues, effects, { ms: 5, lanes: 4 })
+  const [first] = queues as [Queue<string>]
+  await first.stats()
+  const disturbing = disturbingUntilOver(disturb, everyMs, most)
+  try {
+    for (const [index, id] of idsOf(count).entries()) {
+      const { status } = await (queues[index % queues.length] as Queue<string>).enqueue(id, { id })
+      expect([id, status]).toEqual([id, 'enqueued'])
+      await pause(betweenMs)
+    }
+  } finally {
+    disturbing.over()
+  }
+  expect(await disturbing.times).toBeGreaterThan(0)
+  // The error of a consumer says more than a count that stays too low.
+  await untilAcked(first, count).catch((error) => consumers.stop().then(() => Promise.reject(error)))
+  const summaries = await consumers.stop()
+  expect([effects.size, effects.doubled]).toEqual([count, []])
+  expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
+  await expectStats(first, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
+}
+
+const DISTURBED_AT_LEAST_MS = 3_000
+
+/** Disturbs the work until it ends, but at least a few times. Returns how often. */
+function disturbingUntilOver(disturb: () => Promise<unknown>, everyMs: number, most: number) {
+  const endsAt = performance.now() + DISTURBED_AT_LEAST_MS
+  let isOver = false
+  const over = () => {
+    isOver = true
+  }
+  const disturbing = async () => {
+    let times = 0
+    for (; times < most && (!isOver || performance.now() < endsAt); times += 1) {
+      await pause(everyMs)
+      await disturb().catch(() => {})
+    }
+    return times
+  }
+  return { times: disturbing(), over }
+}

@@ -1,34 +1,5 @@
-import type { BackendOwner, Claim, Queue, QueueDriver, QueueOptions } from 'millrace'
-import { type FaultyBackend, faultyBackend } from 'millrace/testing'
-import { onTestFinished } from 'vitest'
-import { queueOn } from './queues.js'
-
-/** A client of a queue that a test can kill. From then on, none of its requests reaches the store. */
-interface Doomed<T> {
-  readonly queue: Queue<T>
-  kill(): void
-}
-
-/** Makes another client of a queue, as another process would. It is closed when the test ends. */
-export function doomed<T = string>(
-  queue: Queue<T>,
-  backend: FaultyBackend,
-  options: Partial<QueueOptions<T>> = {},
-): Doomed<T> {
-  const client = faultyBackend(backend)
-  const theirs = queueOn<T>(client, options, queue.name)
-  return {
-    queue: theirs,
-    kill: () => {
-      const fault = client.inject({ verb: '*', kind: 'hold-request', times: Number.POSITIVE_INFINITY })
-      // Runs before the queue closes. Otherwise the close would wait for answers.
-      onTestFinished(() => {
-        fault.remove()
-        fault.release()
-      })
-    },
-  }
-}
+import type { BackendOwner, Claim, QueueDriver } from 'millrace'
+import type { FaultyBackend } from 'millrace/testing'
 
 /** Wraps a backend, so that a test can end all claims without their holders' knowledge. */
 export function revocable(backend: FaultyBackend): { readonly backend: FaultyBackend; revokeAll(): PromiseLike<void> } {

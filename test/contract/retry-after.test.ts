@@ -1,0 +1,26 @@
+import { RetryAfter } from 'millrace'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+
+describe('RetryAfter', () => {
+  it.each([
+    [1_500, 1_500],
+    ['120', 120_000],
+    [' 0.5 ', 500],
+    ['Tue, 01 Jan 2030 00:00:30 GMT', 30_000],
+    ['Tuesday, 01-Jan-30 00:00:30 GMT', 30_000],
+    ['Tue Jan  1 00:00:30 2030', 30_000],
+    ['Mon, 31 Dec 2029 23:00:00 GMT', 0],
+    [new Date('2030-01-01T00:01:00Z'), 60_000],
+    [new Date(Number.NaN), 1_000],
+    [null, 1_000],
+    [undefined, 1_000],
+    ['', 1_000],
+    ['-1', 1_000],
+    ['soon', 1_000],
+  ])('makes %j a wait of %d ms', (given, ms) => {
+    vi.setSystemTime('2030-01-01T00:00:00Z')
+    vi.stubEnv('TZ', 'Asia/Tokyo')
+    onTestFinished(() => void vi.useRealTimers().unstubAllEnvs())
+    expect(new RetryAfter(given).ms).toBe(ms)
+  })
+})

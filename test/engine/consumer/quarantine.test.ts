@@ -1,0 +1,115 @@
+/** A message that kills its process must not take its neighbours along. */
+import { batch, consume, type Delivery, drain, mergeMap, pipe, retryLater } from 'millrace'
+import { marbles, type TestQueue } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { frames } from '../../marbles/handlers.js'
+
+/** Claims the first messages and lets their leases end, as a process does that is killed. */
+async function crash(queue: TestQueue<string>, max: number, times = 2): Promise<void> {
+  const driver = queue.backend.open(queue.name, { close: async () => {} })
+  for (let seq = 1; seq <= times; seq += 1) {
+    await frames(1)
+    const token = { session: 'killed', seq, floor: seq }
+    await driver.claim({ token, max, leaseMs: 10, take: false, consumer: 'killed' })
+    await frames(10)
+  }
+}
+
+/** A handler that takes 5 frames, and notes how many claims the store holds in the middle of its work. */
+function watching(queue: TestQueue<string>) {
+  const held: string[] = []
+  const work = async ({ id }: Delivery<string>) => {
+    await frames(2)
+    held.push(`${id}${queue.inspect().stats.claimed}`)
+    await frames(3)
+  }
+  return { held, work }
+}
+
+describe('a message that has lost its lease twice', () => {
+  it('runs alone, and the lanes fill again after it', () =>
+    marbles(async ({ testQueue }) => {
+      const codes: string[] = []
+      const queue = testQueue('(abcde)', undefined, { onWarning: ({ code }) => codes.push(code) })
+      await crash(queue, 2)
+      const { held, work } = watching(queue)
+      await consume(queue.source({ until: 'empty' }), work, { concurrency: 4 })
+      expect(held).toEqual(['a1', 'b1', 'c3', 'd3', 'e3'])
+      expect(codes).toEqual(['MILLRACE_RUNS_ALONE'])
+    }))
+
+  it('waits for the handlers that are at work, however long they take', () =>
+    marbles(async ({ testQueue, scheduler }) => {
+      const queue = testQueue(
+        '(ab)',
+        { a: { payload: 'a', priority: 1 }, b: { payload: 'b', priority: 2 } },
+        { leaseMs: 100 },
+      )
+      await crash(queue, 1)
+      await queue.enqueue('long', { id: 'long' })
+      const began: string[] = []
+      const startedAt = scheduler.now()
+      const work = async ({ id }: Delivery<string>) => {
+        began.push(`${id} ${scheduler.now() - startedAt}`)
+        await frames(id === 'long' ? 1_000 : 5)
+      }
+      await consume(queue.source({ until: 'empty' }), work, { concurrency: 4 })
+      expect(began).toEqual(['long 0', 'a 1000', 'b 1005'])
+    }))
+
+  it('is a batch of its own, which does not wait for more members', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('(abc)')
+      await crash(queue, 1)
+      const source = queue.source()
+      const batches: string[] = []
+      const work = (deliveries: Delivery<string>[]) => batches.push(deliveries.map(({ id }) => id).join(''))
+      pipe(source, batch({ size: 2, withinMs: 60_000 }), mergeMap(work, 1)).subscribe()
+      await frames(10)
+      expect(batches).toEqual(['a', 'bc'])
+      await source.stop()
+    }))
+
+  it('does not stop a loop that gathers deliveries before it settles them', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('(abc)', undefined, { leaseMs: 100 })
+      await crash(queue, 2)
+      const gathered: Delivery<string>[] = []
+      for await (const delivery of queue.source({ until: 'empty' })) {
+        if (gathered.push(delivery) === 3) await Promise.all(gathered.map((each) => each.ack()))
+      }
+      expect(await queue.stats()).toMatchObject({ ackedTotal: 3 })
+    }))
+
+  it('goes back uncounted when the consumer stops before its turn', () =>
+    marbles(async ({ testQueue }) => {
+      const queue = testQueue('a', { a: { payload: 'a', priority: 1 } })
+      await crash(queue, 1)
+      await queue.enqueue('long', { id: 'long' })
+      const source = queue.source()
+      const working = consume(source, () => frames(100), { concurrency: 2 })
+      await frames(10)
+      await source.stop()
+      expect(await working).toMatchObject({ acked: 1, released: 1 })
+      expect(await queue.explain('a')).toMatchObject({ state: 'ready', attempt: 3 })
+    }))
+})
+
+it('messages run side by side after one lost lease, and after any number of failures', () =>
+  marbles(async ({ testQueue }) => {
+    const queue = testQueue('(ab)')
+    await crash(queue, 2, 1)
+    const { held, work } = watching(queue)
+    const failTwice = async (delivery: Delivery<string>) => {
+      await work(delivery)
+      if (delivery.attempt < 4) throw new Error('no')
+    }
+    await drain(
+      pipe(
+        queue.source(),
+        retryLater(() => 0),
+        mergeMap(failTwice, 2),
+      ),
+    )
+    expect(held).toEqual(['a2', 'b2', 'a2', 'b2', 'a2', 'b2'])
+  }))

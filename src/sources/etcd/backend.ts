@@ -1,3 +1,4 @@
+import { type Clock, REAL_CLOCK } from '../../contract/clock.js'
 import type { DriverFeatures, QueueDriver } from '../../contract/driver.js'
 import { BackendError } from '../../contract/errors.js'
 import { BaseBackend, type BaseDriver } from '../backend/base-backend.js'
@@ -53,10 +54,15 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
   readonly features = FEATURES
   readonly hasSmallSteps = true
   readonly #queues = new Map<string, OpenQueue>()
+  readonly #clock: Clock
   #client: EtcdClient | undefined
 
-  constructor(readonly connect: () => EtcdClient) {
+  constructor(
+    readonly connect: (clock: Clock) => EtcdClient,
+    clock: Clock = REAL_CLOCK,
+  ) {
     super()
+    this.#clock = clock
   }
 
   run<T>(queue: string, step: Step<T>, signal?: AbortSignal): Promise<T> {
@@ -74,7 +80,7 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
 
   openClient(): EtcdClient {
     if (!this.isOpen) throw this.closedError()
-    this.#client ??= this.connect()
+    this.#client ??= this.connect(this.#clock)
     if (this.#client.hasGarbledPrefix) this.warn('MILLRACE_BINARY_NAMESPACE', GARBLED_PREFIX)
     return this.#client
   }
@@ -123,10 +129,11 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     const store = new Store(
       name,
       client,
+      this.#clock,
       (state) => hints.onLeaseState(state),
       () => hints.watchBriefly(),
     )
-    const hints = new Hints(client, store)
+    const hints = new Hints(client, store, this.#clock)
     const queue = { store, hints, drivers: new Set<QueueDriver>() }
     this.#queues.set(name, queue)
     return queue

@@ -5,12 +5,17 @@
  * because it is most likely free. If it leaves the message, the next process follows a moment later. The order only
  * saves lost races: a claim out of turn is as good as any other.
  */
+import type { Clock } from '../../contract/clock.js'
+
 export class ClaimOrder {
   /** The processes that have claimed, the one with the oldest claim first. */
   #holders: readonly string[] = []
   #fence = 0
 
-  constructor(readonly own: string) {}
+  constructor(
+    readonly own: string,
+    readonly clock: Clock,
+  ) {}
 
   /** Records a change that `holder` has made. The change was a claim if the fence has risen. */
   update(holder: string, fence: number): void {
@@ -24,7 +29,7 @@ export class ClaimOrder {
   turnsToWait(ready: number): number {
     const place = this.#holders.indexOf(this.own)
     // Processes that have never claimed come last, in random order because there may be many of them.
-    const before = place < 0 ? this.#holders.length * (1 + Math.random()) + Math.random() * 4 : place
+    const before = place < 0 ? this.#holders.length * (1 + this.clock.random()) + this.clock.random() * 4 : place
     return Math.floor(before / ready)
   }
 }

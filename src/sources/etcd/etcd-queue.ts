@@ -14,7 +14,6 @@
 import { UnsupportedError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
-import { storeNow } from '../backend/store-clock.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { type Numbers, newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf } from '../lifecycle/order.js'
@@ -40,7 +39,6 @@ const FEW_ROWS = 32
 
 export class EtcdQueue extends QueueStore {
   readonly now: number
-  readonly #time = storeNow()
   readonly numbers: Numbers
   isPaused: boolean
   readonly claims: Claims
@@ -59,7 +57,7 @@ export class EtcdQueue extends QueueStore {
     readonly other: (name: string) => EtcdQueue,
   ) {
     super()
-    this.now = Math.floor(this.#time)
+    this.now = Math.floor(plan.time)
     plan.heads.add(keys.head)
     const stored = plan.get(keys.head)
     const { value: head, news } = stored ? decodeHead(stored, keys) : {}
@@ -82,7 +80,7 @@ export class EtcdQueue extends QueueStore {
   }
 
   override get nowRoundedUp(): number {
-    return Math.ceil(this.#time)
+    return Math.ceil(this.plan.time)
   }
 
   override get isFull(): boolean {

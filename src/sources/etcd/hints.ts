@@ -8,6 +8,7 @@
  * Events are lost while the watch is down. So consumers read the queue each time that it starts.
  */
 import { Observable, type Subscriber } from 'rxjs'
+import { type Clock, every, type Timer } from '../../contract/clock.js'
 import type { Hint, LeaseState } from '../../contract/driver.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { storeNow } from '../backend/store-clock.js'
@@ -27,15 +28,16 @@ export class Hints {
   /** `undefined` until the watch has started or failed. */
   #isWatching: boolean | undefined
   readonly #order: ClaimOrder
-  #wakeTimer: NodeJS.Timeout | undefined
+  #wakeTimer: Timer | undefined
   #stopWatch: (() => void) | undefined
-  #restartTimer: NodeJS.Timeout | undefined
+  #restartTimer: Timer | undefined
 
   constructor(
     readonly client: () => EtcdClient,
     readonly store: Store,
+    readonly clock: Clock,
   ) {
-    this.#order = new ClaimOrder(store.holder)
+    this.#order = new ClaimOrder(store.holder, clock)
     this.stream = new Observable((listener) => this.#join(listener))
   }
 
@@ -49,10 +51,12 @@ export class Hints {
   watchBriefly(): void {
     if (this.#listeners > 0) return
     const watch = this.stream.subscribe()
-    const timer = setTimeout(() => {
-      if (this.store.isCompeting) timer.refresh()
-      else watch.unsubscribe()
-    }, BRIEF_WATCH_MS).unref()
+    const endIfAlone = () => {
+      if (this.store.isCompeting) return
+      timer.stop()
+      watch.unsubscribe()
+    }
+    const timer = every(this.clock, BRIEF_WATCH_MS, endIfAlone, { unref: true })
   }
 
   #join(listener: Subscriber<Hint>): () => void {
@@ -78,7 +82,7 @@ export class Hints {
       },
       onChange: (changed, isPut) => this.#onChange(changed, isPut),
       onEnd: (error) => {
-        this.#restartTimer = setTimeout(() => this.#watch(), RESTART_MS).unref()
+        this.#restartTimer = this.clock.after(RESTART_MS, () => this.#watch(), { unref: true })
         const wasDown = this.#isWatching === false
         this.store.line.isWatched = false
         this.#isWatching = false
@@ -88,7 +92,7 @@ export class Hints {
   }
 
   stop(): void {
-    clearTimeout(this.#restartTimer)
+    this.#restartTimer?.stop()
     this.#cancelWake()
     this.#stopWatch?.()
     this.store.line.isWatched = false
@@ -108,7 +112,7 @@ export class Hints {
       const { ready, fence } = value.numbers
       this.store.onChange(head, news)
       this.#order.update(news.by, fence)
-      this.board.publish({ ...news, isReady: false }, storeNow())
+      this.board.publish({ ...news, isReady: false }, storeNow(this.clock))
       if (ready === 0) this.#cancelWake()
       else if (news.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.line.turnMs)
     } catch {
@@ -124,11 +128,11 @@ export class Hints {
       this.board.hints.next({ kind: 'ready' })
     }
     if (delayMs === 0) wake()
-    else this.#wakeTimer ??= setTimeout(wake, delayMs).unref()
+    else this.#wakeTimer ??= this.clock.after(delayMs, wake, { unref: true })
   }
 
   #cancelWake(): void {
-    clearTimeout(this.#wakeTimer)
+    this.#wakeTimer?.stop()
     this.#wakeTimer = undefined
   }
 }

@@ -5,6 +5,7 @@
  * was sent. Claims share a lease, so a new one gets only the rest of its term. A worn lease is renewed first, which keeps
  * that rest long.
  */
+import { type Clock, every, type Timer } from '../../contract/clock.js'
 import type { LeaseState } from '../../contract/driver.js'
 import { storeTimeOf } from '../backend/store-clock.js'
 import type { EtcdClient } from './client/client.js'
@@ -38,7 +39,7 @@ interface KeptLease {
   /** When its last renewal was sent. */
   triedAt: number
   isLent?: true
-  timer?: NodeJS.Timeout
+  timer?: Timer
 }
 
 /** The length of the lease that etcd grants: whole seconds, and at least two. */
@@ -56,6 +57,7 @@ export class Leases {
 
   constructor(
     readonly client: () => EtcdClient,
+    readonly clock: Clock,
     readonly onState: (state: LeaseState) => void,
   ) {}
 
@@ -65,7 +67,7 @@ export class Leases {
 
   isLive(id: string): boolean {
     const kept = this.#live.get(id)
-    if (kept && kept.until <= performance.now()) this.lose(id)
+    if (kept && kept.until <= this.clock.now()) this.lose(id)
     return this.#live.has(id)
   }
 
@@ -76,7 +78,7 @@ export class Leases {
 
   /** A lease for an extension, which ends by itself. Otherwise the message of a dead process would come back too late. */
   findEndingIn(ms: number): string | undefined {
-    const earliest = performance.now() + ms
+    const earliest = this.clock.now() + ms
     return this.#find(({ isKeptAlive, until }) => !isKeptAlive && until >= earliest && until <= earliest + 2 * EXTRA_MS)
   }
 
@@ -84,8 +86,8 @@ export class Leases {
   covers(id: string, ms: number): boolean {
     const kept = this.#live.get(id)
     if (!kept) return false
-    kept.usedAt = performance.now()
-    return ms <= (kept.isKeptAlive ? kept.ttlMs : kept.until - performance.now())
+    kept.usedAt = this.clock.now()
+    return ms <= (kept.isKeptAlive ? kept.ttlMs : kept.until - this.clock.now())
   }
 
   /** The instant at which a lease ends unless it is renewed, by the clock of the plans. */
@@ -114,9 +116,9 @@ export class Leases {
       if (this.#hasLost) this.onState('failed')
       throw error
     })
-    const times = { until: sentAt + ttlMs, usedAt: sentAt, triedAt: sentAt, confirmedAt: performance.now() }
+    const times = { until: sentAt + ttlMs, usedAt: sentAt, triedAt: sentAt, confirmedAt: this.clock.now() }
     const kept: KeptLease = { id, ttlMs, isKeptAlive, ...times }
-    kept.timer = setInterval(() => this.#check(kept), checkMsOf(kept)).unref()
+    kept.timer = every(this.clock, checkMsOf(kept), () => this.#check(kept), { unref: true })
     this.#live.set(id, kept)
     if (this.#hasLost) this.onState('restored')
     this.#hasLost = false
@@ -151,13 +153,13 @@ export class Leases {
 
   #find(fits: (kept: KeptLease) => boolean): string | undefined {
     const kept = [...this.#live.values()].find((each) => this.isLive(each.id) && fits(each))
-    if (kept) kept.usedAt = performance.now()
+    if (kept) kept.usedAt = this.clock.now()
     return kept?.id
   }
 
   #check(kept: KeptLease): void {
     if (!this.isLive(kept.id) || !kept.isKeptAlive) return
-    const now = performance.now()
+    const now = this.clock.now()
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
     // Does not wait for an earlier renewal, which may have gone to a member that is down. The next check repeats a failed one.
     else this.#renewIfDue(kept, now).catch(() => {})
@@ -171,11 +173,11 @@ export class Leases {
   }
 
   async #renew(kept: KeptLease, maxDeadlineMs?: number): Promise<void> {
-    kept.triedAt = performance.now()
+    kept.triedAt = this.clock.now()
     const term = await this.client().renew(kept.id, maxDeadlineMs)
     if (!term) return this.lose(kept.id)
     kept.until = Math.max(kept.until, term.sentAt + kept.ttlMs)
-    kept.confirmedAt = performance.now()
+    kept.confirmedAt = this.clock.now()
   }
 
   async #revoke(kept: KeptLease): Promise<void> {
@@ -188,7 +190,7 @@ export class Leases {
   }
 
   #forget(kept: KeptLease): void {
-    clearInterval(kept.timer)
+    kept.timer?.stop()
     this.#live.delete(kept.id)
   }
 }

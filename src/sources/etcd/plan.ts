@@ -147,6 +147,8 @@ export class Plan {
     readonly isRecovering: boolean,
     /** How many other processes write before the next plan. */
     readonly rivals: number,
+    /** The instant at which the steps run, by the clock of the store. */
+    readonly time: number,
   ) {}
 
   /** Whether the plan knows all values that it has read. Otherwise the store reads the others, and plans again. */

@@ -22,10 +22,10 @@
  * Read next: `etcd-queue.ts`, the queue that the steps see, and `plan.ts`.
  */
 import { randomBytes } from 'node:crypto'
-import { setImmediate as endOfTurn, setTimeout as sleep } from 'node:timers/promises'
+import { type Clock, sleep, type Timer } from '../../contract/clock.js'
 import type { LeaseState } from '../../contract/driver.js'
 import { BackendError, BackendUnavailableError, ClosedError, describeValue, LimitError } from '../../contract/errors.js'
-import { storeNow } from '../backend/store-clock.js'
+import { storeNow, waitInClose } from '../backend/store-clock.js'
 import type { Step } from '../backend/store-driver.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import { cleanUp } from './clean-up.js'
@@ -51,7 +51,6 @@ const LONGEST_PAUSE_MS = 1_000
 const IDLE_IN_LINE_MS = 5
 /** How long a close waits for etcd to delete the keys and leases of this process. They do no harm if they stay. */
 const CLEAN_UP_MS = 2_000
-const LONGEST_TIMER_MS = 2 ** 31 - 1
 
 /** The history of the plans for the same steps. */
 interface Tries {
@@ -60,13 +59,6 @@ interface Tries {
   conflicts: number
   /** The heads that a transaction has compared. The known values of other queues may be out of date. */
   readonly compared: Set<string>
-}
-
-/** Waits for a promise, at most `ms`. */
-async function within(ms: number, promise: Promise<unknown> | undefined): Promise<void> {
-  const bound = new AbortController()
-  await Promise.race([promise, sleep(ms, undefined, { signal: bound.signal })])
-  bound.abort()
 }
 
 export class Store {
@@ -80,7 +72,7 @@ export class Store {
   #loop: Promise<void> | undefined
   #txnNumber = 0
   #recoveredAt = Number.NEGATIVE_INFINITY
-  #sweepTimer: NodeJS.Timeout | undefined
+  #sweepTimer: Timer | undefined
   #isClosed = false
   /**
    * Why etcd did not answer the last transaction. An aborted step then rejects with this error. With the signal's
@@ -91,13 +83,14 @@ export class Store {
   constructor(
     queue: string,
     readonly client: () => EtcdClient,
+    readonly clock: Clock,
     onLeaseState: (state: LeaseState) => void,
     readonly watchBriefly: () => void,
   ) {
     this.keys = new Keys(queue)
     this.#replica = new Replica(this.keys, this.holder)
-    this.leases = new Leases(client, onLeaseState)
-    this.line = new WriterLine(this.keys, this.holder)
+    this.leases = new Leases(client, clock, onLeaseState)
+    this.line = new WriterLine(this.keys, this.holder, clock)
   }
 
   run<T>(step: Step<T>, signal?: AbortSignal): Promise<T> {
@@ -129,23 +122,23 @@ export class Store {
    */
   onLeaseGone(lease: string): void {
     if (this.leases.isOwn(lease)) return this.leases.lose(lease)
-    setTimeout(() => this.#recover(), Math.random() * RECOVER_SPREAD_MS).unref()
+    this.clock.after(this.clock.random() * RECOVER_SPREAD_MS, () => this.#recover(), { unref: true })
   }
 
   /** Waits for the running steps, at most `boundMs`. Then deletes the keys and leases of this process that no claim needs. */
   async close(boundMs: number): Promise<void> {
-    clearTimeout(this.#sweepTimer)
-    await within(boundMs, this.#loop)
+    this.#sweepTimer?.stop()
+    await waitInClose(this.clock, boundMs, Promise.resolve(this.#loop))
     const isReachable = !this.#outage
     const leaving = isReachable && this.#leaveLine()
     this.#isClosed = true
     const leftovers = { replica: this.#replica, leases: this.leases, hasWritten: this.#txnNumber > 0, isReachable }
-    await within(CLEAN_UP_MS, Promise.allSettled([leaving, cleanUp(this.client, leftovers)]))
+    await waitInClose(this.clock, CLEAN_UP_MS, Promise.allSettled([leaving, cleanUp(this.client, leftovers)]))
   }
 
   async #runAll(): Promise<void> {
     // Steps of the same turn of the event loop share a transaction.
-    await endOfTurn()
+    await this.clock.nextTurn()
     while (this.#pending.length > 0) {
       const steps = this.#pending.splice(0, MOST_TXN_STEPS)
       const remaining = await this.#runSome(steps)
@@ -153,10 +146,7 @@ export class Store {
     }
     this.#loop = undefined
     this.#scheduleSweep()
-    if (!this.line.isInLine) return
-    setTimeout(() => {
-      if (!this.#loop) void this.#leaveLine()
-    }, IDLE_IN_LINE_MS).unref()
+    if (this.line.isInLine) this.clock.after(IDLE_IN_LINE_MS, () => this.#loop ?? this.#leaveLine(), { unref: true })
   }
 
   /** Runs and answers the first steps, as many as fit in one transaction. Returns the others. */
@@ -164,13 +154,14 @@ export class Store {
     const tries: Tries = { reads: new Map(), conflicts: 0, compared: new Set() }
     let remaining = steps
     this.#replica.known.forgetMarkers()
-    const now = performance.now()
+    const now = this.clock.now()
     const isRecovering = now > this.#recoveredAt + (this.line.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
     if (isRecovering) this.#recoveredAt = now
-    const newPlan = () => new Plan(this.#replica.known, this.holder, this.leases, isRecovering, this.line.others)
+    const { holder, leases, line, clock } = this
+    const newPlan = () => new Plan(this.#replica.known, holder, leases, isRecovering, line.others, storeNow(clock))
     try {
       for (;;) {
-        await this.line.awaitTurn()
+        await line.awaitTurn()
         remaining = this.#rejectAborted(remaining)
         if (remaining.length === 0) return []
         this.#replica.applyChanges()
@@ -292,9 +283,9 @@ export class Store {
 
   /** Does not keep the process alive, because the caller may have given up. A caller that still waits has its own timer. */
   async #pause(failures: number, cause: BackendUnavailableError): Promise<void> {
-    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + Math.random() / 2)
-    await sleep(pauseMs, undefined, { ref: false })
-    while (!this.#isClosed && this.client().holdsRepeats) await sleep(FIRST_PAUSE_MS, undefined, { ref: false })
+    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + this.clock.random() / 2)
+    await sleep(this.clock, pauseMs, { unref: true })
+    while (!this.#isClosed && this.client().holdsRepeats) await sleep(this.clock, FIRST_PAUSE_MS, { unref: true })
     if (this.#isClosed) throw new BackendError('the queue was closed before etcd answered', { cause })
   }
 
@@ -322,9 +313,9 @@ export class Store {
 
   async #txn(plan: Plan, success: readonly Op[], failure: readonly Op[]): Promise<TxnReply> {
     try {
-      const sentAt = performance.now()
+      const sentAt = this.clock.now()
       const reply = await this.#openClient().txn(plan.compares, success, failure)
-      this.line.recordDuration(performance.now() - sentAt)
+      this.line.recordDuration(this.clock.now() - sentAt)
       this.#outage = undefined
       return reply
     } catch (error) {
@@ -359,12 +350,12 @@ export class Store {
 
   /** Sets a timer for the end of our next claim. Otherwise its message would wait until a request comes. */
   #scheduleSweep(): void {
-    clearTimeout(this.#sweepTimer)
-    const now = storeNow()
+    this.#sweepTimer?.stop()
+    const now = storeNow(this.clock)
     const dueAt = Math.min(...(this.#replica.ownClaims ?? []).map((claim) => claim.dueAt))
     if (dueAt === Number.POSITIVE_INFINITY || this.#isClosed) return
     const ms = Math.max(1, dueAt - now + 1)
-    this.#sweepTimer = setTimeout(() => this.#sweep(), Math.min(ms, LONGEST_TIMER_MS)).unref()
+    this.#sweepTimer = this.clock.after(ms, () => this.#sweep(), { unref: true })
   }
 
   #recover(): void {

@@ -2,6 +2,7 @@
  * Reads the target of `etcdBackend`: a URL, a list of hosts, options or a client.
  */
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
+import type { Clock } from '../../contract/clock.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { clientPackage } from '../backend/client-package.js'
 import {
@@ -42,10 +43,10 @@ const HOSTS = 'an address without a user, or a list of such addresses'
 const GRPC_ADDRESS = /^(?:unix|unix-abstract|dns|ipv4|ipv6):(?!\d+(?:$|,))/
 
 /** Checks the target of `etcdBackend`, without a connection. Returns the function that creates our client. */
-export function clientFactory(target: EtcdTarget): () => EtcdClient {
+export function clientFactory(target: EtcdTarget): (clock: Clock) => EtcdClient {
   const { options, prefix } = readTarget(target)
   const { Etcd3 } = withProtoFiles(() => clientPackage('etcd', 'etcd3', requireEtcd3))
-  return () => new EtcdClient((own) => new Etcd3(own), options, prefix)
+  return (clock) => new EtcdClient((own) => new Etcd3(own), options, prefix, clock)
 }
 
 export function readTarget(target: EtcdTarget): Address {

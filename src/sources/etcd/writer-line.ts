@@ -14,6 +14,7 @@
  * A process that has waited too long writes out of turn, and removes the first of the line. That is safe, because the
  * head decides. A process far from etcd needs longer than the others, so each place says how long to wait for it.
  */
+import type { Clock, Timer } from '../../contract/clock.js'
 import type { Get, KeyValue, Op } from './client/client.js'
 import { endOf, type Keys } from './records.js'
 
@@ -44,10 +45,14 @@ export class WriterLine {
   #txnMs = 1
   /** How many transactions in a row had a conflict. */
   #conflicts = 0
-  #waitTimer: NodeJS.Timeout | undefined
-  #endWait: (() => void) | undefined
+  /** The running wait for our turn. */
+  #wait: { readonly end: () => void; readonly ms: number; timer: Timer } | undefined
 
-  constructor(keys: Keys, holder: string) {
+  constructor(
+    keys: Keys,
+    holder: string,
+    readonly clock: Clock,
+  ) {
     this.#prefix = keys.line
     this.#own = keys.line + holder
   }
@@ -124,22 +129,22 @@ export class WriterLine {
     const ahead = this.#ahead.filter((place) => !this.#hasChanged(place))
     if (ahead.length === this.#ahead.length) return
     this.#ahead = ahead
-    if (ahead.length === 0) this.#endWait?.()
-    else this.#waitTimer?.refresh()
+    const wait = this.#wait
+    if (!wait) return
+    wait.timer.stop()
+    if (ahead.length === 0) wait.end()
+    else wait.timer = this.clock.after(wait.ms, wait.end)
   }
 
   /** Fulfils when all processes ahead have written, or when the line has stood still for longer than any of them needs. */
   async awaitTurn(): Promise<void> {
     this.#changed.clear()
     if (this.#ahead.length === 0 || !this.isWatched) return
-    const waitMs = Math.max(this.#waitMs, ...this.#ahead.map(({ value }) => Number(value)))
-    await new Promise<void>((resolve) => {
-      this.#waitTimer = setTimeout(resolve, waitMs)
-      this.#endWait = resolve
+    const ms = Math.max(this.#waitMs, ...this.#ahead.map(({ value }) => Number(value)))
+    await new Promise<void>((end) => {
+      this.#wait = { end, ms, timer: this.clock.after(ms, end) }
     })
-    clearTimeout(this.#waitTimer)
-    this.#waitTimer = undefined
-    this.#endWait = undefined
+    this.#wait = undefined
     this.#overdue = this.#ahead[0]?.key
     this.#ahead = []
   }

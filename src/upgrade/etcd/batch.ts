@@ -13,7 +13,7 @@ import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from
 
 export class Batch {
   /** Only collects writes, so it needs no holder and no leases. */
-  readonly plan = new Plan(new Known(), '', undefined as never, false, 0)
+  readonly plan = new Plan(new Known(), '', undefined as never, false, 0, 0)
   readonly #numbers: Numbers
   readonly #messages: Messages
   readonly #ended: Message[] = []

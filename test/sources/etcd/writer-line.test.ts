@@ -1,18 +1,19 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import type { KeyValue } from '../../../src/sources/etcd/client/client.js'
 import { Keys } from '../../../src/sources/etcd/records.js'
 import { WriterLine } from '../../../src/sources/etcd/writer-line.js'
+import { HandClock } from '../../support/hand-clock.js'
+import { turn } from '../../support/wait.js'
 
 const keys = new Keys('orders')
+let clock: HandClock
 let line: WriterLine
 
 beforeEach(() => {
-  vi.useFakeTimers()
-  line = new WriterLine(keys, 'own')
+  clock = new HandClock()
+  line = new WriterLine(keys, 'own', clock)
   line.isWatched = true
 })
-
-afterEach(() => void vi.useRealTimers())
 
 function place(name: string, revision: number, waitMs = 20): KeyValue {
   return { key: keys.line + name, value: Buffer.from(String(waitMs)), revision }
@@ -25,7 +26,10 @@ function waitIn(...places: KeyValue[]): (ms: number) => Promise<boolean> {
   void line.awaitTurn().then(() => {
     isTurn = true
   })
-  return (ms) => vi.advanceTimersByTimeAsync(ms).then(() => isTurn)
+  return (ms) => {
+    clock.advance(ms)
+    return turn().then(() => isTurn)
+  }
 }
 
 it('a process waits for the one ahead of it for a second at most, also after a long outage', async () => {

@@ -11,6 +11,7 @@
  *   proto-files.ts  lets the package load in a bundle
  */
 import type { Etcd3, ICompare, IKeyValue, IOptions, IRequestOp } from 'etcd3'
+import type { Clock } from '../../../contract/clock.js'
 import { Cluster } from './cluster.js'
 import type { CallOptions } from './member.js'
 import { flattened, nested } from './nesting.js'
@@ -66,7 +67,7 @@ export interface WatchListener {
   onEnd(error: Error): void
 }
 
-/** etcd began the term of the lease after `sentAt`, an instant of the monotonic clock. */
+/** etcd began the term of the lease after `sentAt`, an instant of the client's clock. */
 export interface LeaseTerm {
   readonly id: string
   readonly sentAt: number
@@ -76,8 +77,13 @@ export class EtcdClient {
   readonly #cluster: Cluster
   readonly #prefix: string
 
-  constructor(connect: (options: IOptions) => Etcd3, options: IOptions, prefix: string) {
-    this.#cluster = new Cluster(connect, options)
+  constructor(
+    connect: (options: IOptions) => Etcd3,
+    options: IOptions,
+    prefix: string,
+    readonly clock: Clock,
+  ) {
+    this.#cluster = new Cluster(connect, options, clock)
     this.#prefix = prefix
   }
 
@@ -119,7 +125,7 @@ export class EtcdClient {
 
   grant(ttlS: number): Promise<LeaseTerm> {
     return this.#cluster.call(async ({ leaseClient }, options) => {
-      const sentAt = performance.now()
+      const sentAt = this.clock.now()
       return { id: (await leaseClient.leaseGrant({ TTL: ttlS }, options)).ID, sentAt }
     })
   }
@@ -127,7 +133,7 @@ export class EtcdClient {
   /** Fulfils with `undefined` if the lease has ended. With `maxDeadlineMs` it tries only once. */
   renew(id: string, maxDeadlineMs?: number): Promise<LeaseTerm | undefined> {
     const terms = maxDeadlineMs === undefined ? {} : { isOnce: true, maxDeadlineMs }
-    return this.#cluster.call((client, options) => keepAlive(client, options, id), terms)
+    return this.#cluster.call((client, options) => keepAlive(client, options, { id, sentAt: this.clock.now() }), terms)
   }
 
   async revoke(id: string): Promise<void> {
@@ -177,16 +183,19 @@ function bytesOf(ops: readonly Op[]): number {
 }
 
 /** Each renewal has a stream of its own, because an open stream keeps a program from ending. */
-async function keepAlive({ leaseClient }: Etcd3, options: CallOptions, id: string): Promise<LeaseTerm | undefined> {
-  const sentAt = performance.now()
+async function keepAlive(
+  { leaseClient }: Etcd3,
+  options: CallOptions,
+  term: LeaseTerm,
+): Promise<LeaseTerm | undefined> {
   const stream = await leaseClient.leaseKeepAlive(options)
   return new Promise((resolve, reject) => {
     stream.on('data', ({ TTL }) => {
       stream.end()
-      resolve(Number(TTL) > 0 ? { id, sentAt } : undefined)
+      resolve(Number(TTL) > 0 ? term : undefined)
     })
     stream.on('error', reject)
     stream.on('status', () => reject(new Error('the stream of a lease ended')))
-    stream.write({ ID: id })
+    stream.write({ ID: term.id })
   })
 }

@@ -5,6 +5,7 @@
  * in every few calls.
  */
 import type { Etcd3, IOptions } from 'etcd3'
+import type { Clock } from '../../../contract/clock.js'
 import { asBackendError, isLasting, isTimeout, isUnconnected } from './errors.js'
 import { Member, type Send } from './member.js'
 import { optionsOfMembers } from './options.js'
@@ -31,7 +32,7 @@ interface Terms {
 }
 
 export class Cluster {
-  readonly silence = new Silence()
+  readonly silence: Silence
   readonly #name: string
   readonly #members: readonly Member[]
   readonly #deadlineMs: number
@@ -42,12 +43,17 @@ export class Cluster {
   #timedOutAt = Number.NEGATIVE_INFINITY
   #lastOutage: Error | undefined
 
-  constructor(connect: (options: IOptions) => Etcd3, options: IOptions) {
+  constructor(
+    connect: (options: IOptions) => Etcd3,
+    options: IOptions,
+    readonly clock: Clock,
+  ) {
+    this.silence = new Silence(clock)
     const members = optionsOfMembers(options)
     this.#members = members.map((own) => new Member(connect(own), options.auth))
     this.#name = `the etcd server at ${members.map(({ hosts }) => hosts.replace(/^\w+:\/\//, '')).join(' or ')}`
     this.#deadlineMs = members.length > 1 ? SHORT_DEADLINE_MS : DEADLINE_MS
-    this.#turn = Math.floor(Math.random() * members.length)
+    this.#turn = Math.floor(clock.random() * members.length)
   }
 
   /**
@@ -93,7 +99,7 @@ export class Cluster {
   async #try<T>(send: Send<T>, { bytes = 0, maxDeadlineMs = Number.POSITIVE_INFINITY }: Terms): Promise<T> {
     const { length } = this.#members
     const turn = this.#turn
-    const stretch = performance.now() < this.#timedOutAt + STRETCHED_MS ? this.#stretch : 1
+    const stretch = this.clock.now() < this.#timedOutAt + STRETCHED_MS ? this.#stretch : 1
     const ms = stretch * (this.#deadlineMs + Math.ceil(bytes / BYTES_PER_MS))
     try {
       return await (this.#members[turn % length] as Member).send(send, Math.min(ms, maxDeadlineMs))
@@ -108,6 +114,6 @@ export class Cluster {
   /** Doubles the factor of the failed call. So calls that time out together count once. */
   #onTimeout(error: unknown, stretch: number): void {
     this.#stretch = Math.min(2 * stretch, isUnconnected(error) ? MAX_CONNECT_MS / this.#deadlineMs : MAX_STRETCH)
-    this.#timedOutAt = performance.now()
+    this.#timedOutAt = this.clock.now()
   }
 }

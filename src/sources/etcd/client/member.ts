@@ -12,7 +12,7 @@ type Interceptor = NonNullable<CallOptions['interceptors']>[number]
 type GrpcCall = ReturnType<Parameters<Interceptor>[1]>
 
 /** One try of a call. It passes the options to the method of the client. */
-export type Send<T> = (client: Etcd3, options: CallOptions) => Promise<T>
+export type Send<T> = (client: Etcd3, options: CallOptions, deadlineMs: number) => Promise<T>
 
 const CANCELLED = 1
 
@@ -82,7 +82,8 @@ export class Member {
       return call as ReturnType<Interceptor>
     }
     try {
-      return await send(this.#client, { deadline: Date.now() + deadlineMs, interceptors: [intercept] })
+      // gRPC compares a deadline with the wall clock. Our clock differs from it after the system clock was set.
+      return await send(this.#client, { deadline: Date.now() + deadlineMs, interceptors: [intercept] }, deadlineMs)
     } finally {
       if (call) this.#calls.delete(call)
     }

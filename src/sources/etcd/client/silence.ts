@@ -4,6 +4,7 @@
  * A call keeps the process alive, and the package `etcd3` does so for another second after one that has found no connection.
  * Without a common gap, the repeats of several queues and leases would keep it alive until etcd answers.
  */
+import type { Clock } from '../../../contract/clock.js'
 import { isLasting } from './errors.js'
 
 /** A shorter silence may be a failover, and an ack still waits. So its repeats go at once. */
@@ -17,15 +18,17 @@ export class Silence {
   #running = 0
   #lastEndedAt = 0
 
+  constructor(readonly clock: Clock) {}
+
   /** Whether a repeat must wait. Any answer ends the wait. */
   get holdsRepeats(): boolean {
-    const now = performance.now()
+    const now = this.clock.now()
     return now > this.#beganAt + LONG_MS && (this.#running > 0 || now < this.#lastEndedAt + GAP_MS)
   }
 
   /** Passes the result of a call on. */
   async observe<T>(call: Promise<T>): Promise<T> {
-    const sentAt = performance.now()
+    const sentAt = this.clock.now()
     this.#running += 1
     try {
       const answer = await call
@@ -36,7 +39,7 @@ export class Silence {
       throw error
     } finally {
       this.#running -= 1
-      this.#lastEndedAt = performance.now()
+      this.#lastEndedAt = this.clock.now()
     }
   }
 }

@@ -35,19 +35,19 @@ export class Watch {
 
   #start(): void {
     this.#cluster
-      .call((client, options) => this.#open(client, options))
+      .call((client, options, deadlineMs) => this.#open(client, options, deadlineMs))
       .catch((error) => this.#isStopped || this.#listener.onEnd(error))
   }
 
   /** Fulfils when etcd has confirmed the watch, or when it is stopped. The deadline holds only until then. */
-  async #open(client: Etcd3, { deadline, ...options }: CallOptions): Promise<void> {
+  async #open(client: Etcd3, { deadline: _, ...options }: CallOptions, deadlineMs: number): Promise<void> {
     if (this.#isStopped) return
     const stream = await client.watchClient.watch(options)
     if (this.#isStopped) return cancel(stream)
     await new Promise<void>((resolve, reject) => {
       let stopFollowing: (() => void) | undefined
       const close = () => {
-        clearTimeout(timer)
+        timer.stop()
         stopFollowing?.()
         cancel(stream)
         this.#closeStream = undefined
@@ -61,7 +61,7 @@ export class Watch {
         this.#listener.onEnd(this.#cluster.asError(error))
       }
       const confirm = () => {
-        clearTimeout(timer)
+        timer.stop()
         stopFollowing = this.#cluster.onLeave(() => {
           close()
           this.#start()
@@ -70,7 +70,7 @@ export class Watch {
         this.#listener.onStart()
       }
       const late = () => fail(new Error('DEADLINE_EXCEEDED: the watch did not start in time'))
-      const timer = setTimeout(late, Number(deadline) - Date.now())
+      const timer = this.#cluster.clock.after(deadlineMs, late)
       this.#closeStream = close
       stream.on('error', fail)
       stream.on('end', () => fail(new Error('the stream of a watch ended')))

@@ -1,7 +1,7 @@
 import { request } from 'node:http'
+import { HANG_MS } from '../real-time.js'
 
 const HOST = '127.0.0.1'
-const TIMEOUT_MS = 5_000
 
 /** An answer of the server as JSON. Bytes are base64, and 64-bit numbers are text. */
 // biome-ignore lint/suspicious/noExplicitAny: each method has an answer of its own, and tests look where they like.
@@ -28,8 +28,8 @@ export class EtcdGateway {
     this.port = port
   }
 
-  /** @param method As in `kv/range`. Rejects with what the server says, and when there is no answer within 5 s. */
-  async call(method: string, body: object = {}, timeoutMs = TIMEOUT_MS): Promise<Answer> {
+  /** @param method As in `kv/range`. Rejects with what the server says, and when there is no answer in time. */
+  async call(method: string, body: object = {}, timeoutMs = HANG_MS): Promise<Answer> {
     const { status, text } = await this.#send('POST', `/v3/${method}`, JSON.stringify(body), timeoutMs)
     const answer = JSON.parse(text)
     if (status !== 200) throw new Error(answer.message ?? answer.error ?? text)
@@ -109,7 +109,7 @@ export class EtcdGateway {
 
   /** Reads a metric of the server, summed over its labels. */
   async metric(name: string): Promise<number> {
-    const { text } = await this.#send('GET', '/metrics', '', TIMEOUT_MS)
+    const { text } = await this.#send('GET', '/metrics', '', HANG_MS)
     const lines = text.split('\n').filter((line) => line.startsWith(`${name} `) || line.startsWith(`${name}{`))
     if (lines.length === 0) throw new Error(`etcd publishes no ${name}`)
     return lines.reduce((sum, line) => sum + Number(line.slice(line.lastIndexOf(' '))), 0)

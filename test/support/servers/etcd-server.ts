@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { until } from '../wait.js'
@@ -11,6 +11,8 @@ const HOST = '127.0.0.1'
 const BINARY = process.env['MILLRACE_ETCD_SERVER'] || 'etcd'
 /** A folder in memory. There the server need not wait for a disk, and the data still outlast the server. */
 const MEMORY = '/dev/shm'
+/** Each server reserves 128 MB for its log, and several run at once. A container has only 64 MB by default. */
+const MIN_FREE_BYTES = 1_000_000_000
 /** The peer port follows the port for clients. */
 const PEER_OFFSET = 1
 
@@ -94,7 +96,7 @@ export class EtcdServer {
   constructor(options: EtcdServerOptions, reservation: PortReservation) {
     this.port = reservation.port
     this.url = `http://${HOST}:${this.port}`
-    const folder = !options.onDisk && existsSync(MEMORY) ? MEMORY : tmpdir()
+    const folder = !options.onDisk && hasRoomIn(MEMORY) ? MEMORY : tmpdir()
     this.dir = mkdtempSync(join(folder, 'millrace-etcd-'))
     this.gateway = new EtcdGateway(this.port)
     this.#options = options
@@ -172,10 +174,16 @@ export class EtcdServer {
       throw new Error(`${BINARY} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
     }
     // Another process may have taken the port, which this one has not noticed yet.
-    const { members = [] } = await this.gateway.call('cluster/member/list', {}, 1_000).catch(() => ({}))
+    const { members = [] } = await this.gateway.call('cluster/member/list').catch(() => ({}))
     if (!members.some(({ name }: { name?: string }) => name === this.name)) return false
     return this.gateway.count('?').then(() => true, asksForUser)
   }
+}
+
+function hasRoomIn(folder: string): boolean {
+  if (!existsSync(folder)) return false
+  const { bavail, bsize } = statfsSync(folder)
+  return bavail * bsize >= MIN_FREE_BYTES
 }
 
 /** A member that requires a login is ready for requests. */

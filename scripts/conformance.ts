@@ -1,5 +1,5 @@
 /**
- * Runs the conformance suite on given binaries of Redis, Valkey or etcd, one after the other.
+ * Runs the whole conformance suite on given binaries of Redis, Valkey or etcd, one after the other.
  *
  *     npm run conformance -- /opt/valkey/bin/valkey-server /opt/etcd/bin/etcd
  *
@@ -9,8 +9,8 @@ import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 
 const KINDS = [
-  { says: /^(Redis|Valkey) server v=\S+/, variable: 'MILLRACE_REDIS_SERVER', tests: 'test/sources/redis' },
-  { says: /^etcd Version: \S+/, variable: 'MILLRACE_ETCD_SERVER', tests: 'test/sources/etcd' },
+  { says: /^(Redis|Valkey) server v=\S+/, variable: 'MILLRACE_REDIS_SERVER', tests: 'test/sources/conformance/redis' },
+  { says: /^etcd Version: \S+/, variable: 'MILLRACE_ETCD_SERVER', tests: 'test/sources/conformance/etcd' },
 ]
 
 function refuse(message: string): never {
@@ -34,8 +34,11 @@ const servers = (args.length > 0 ? args : KINDS.flatMap(({ variable }) => proces
 if (servers.length === 0) refuse('name the binaries of the servers: npm run conformance -- PATH...')
 
 const results = servers.map(({ binary, variable, tests, version }) => {
-  const env = { ...process.env, MILLRACE_WHOLE: '1', [variable]: binary }
-  const { status } = spawnSync('vitest', ['run', '--project=conformance', tests], { env, stdio: 'inherit' })
+  const env = { ...process.env, [variable]: binary }
+  const { status } = spawnSync('vitest', ['run', '--project=quick', '--project=system', tests], {
+    env,
+    stdio: 'inherit',
+  })
   if (status !== 0) process.exitCode = 1
   return `${status === 0 ? 'passed' : 'FAILED'}  ${version}  ${binary}`
 })

@@ -7,7 +7,7 @@
 export type { Inspection } from '../sources/memory/backend.js'
 export { type CancelSweep, cancelSweep, type SweepReport } from './cancel-sweep.js'
 export { conformance } from './conformance/index.js'
-export type { ConformanceOptions, TestRunner } from './conformance/kit.js'
+export type { ConformanceOptions, ScenarioInfo, TestRunner } from './conformance/kit.js'
 export * from './deprecated.js'
 export {
   type Fault,

@@ -45,6 +45,15 @@ export function pass(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
+/** Blocks the event loop: the clock jumps, and the timers that have become due fire afterwards. */
+export function block(ms: number): void {
+  assertFake()
+  // Vitest has no call for this. `setSystemTime` would move the timers too.
+  const { clock } = setTimeout as unknown as { clock: { now: number; timers?: Record<number, { callAt: number }> } }
+  clock.now += ms
+  for (const timer of Object.values(clock.timers ?? {})) timer.callAt = Math.max(timer.callAt, clock.now)
+}
+
 /** Returns a function that gives the fake milliseconds since this call. */
 export function stopwatch(): () => number {
   assertFake()

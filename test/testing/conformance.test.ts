@@ -1,6 +1,14 @@
 import { memoryBackend } from 'millrace/memory'
 import { type ConformanceOptions, conformance, faultyBackend } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
+import {
+  registerConcern,
+  steadyScenario,
+  type TestRunner,
+  type WaitingBench,
+  waitingScenario,
+} from '../../src/testing/conformance/kit.js'
+import { block, onFakeClock, pass } from '../support/fake-clock.js'
 
 type Test = (this: unknown, context?: unknown) => Promise<void>
 
@@ -71,4 +79,50 @@ it('leaves it out if the options name the features and the runner has no it.skip
 
 it('declares no parameter in a test, which a runner would take for a callback', () => {
   expect(new Set([...registered().values()].map(({ length }) => length))).toEqual(new Set([0]))
+})
+
+it('registers only the scenarios that the filter chooses', () => {
+  const waiting = registered({ filter: ({ part, waits }) => part === 'messages' && waits })
+  expect([RULED_OUT, RUNS, 'a rest ends by itself'].map((title) => waiting.has(title))).toEqual([true, false, false])
+})
+
+/** Plays one scenario on the fake clock, which the suite takes for a real one. Returns the `briefMs` of each try, and the end. */
+async function tries(make: typeof steadyScenario, steps: (bench: WaitingBench) => Promise<void>): Promise<unknown[]> {
+  const seen: unknown[] = []
+  const entry = make('a scenario', (bench) => {
+    seen.push(bench.briefMs)
+    return steps(bench)
+  })
+  let test: Test = async () => {}
+  const runner: TestRunner = {
+    describe: (_, body) => body(),
+    it: (_, body) => {
+      test = body
+    },
+  }
+  registerConcern({ name: 'memory', backend: () => memoryBackend(), ...runner }, '', { name: '', scenarios: [entry] })
+  await onFakeClock(test).catch((error) => seen.push(error.message))
+  return seen
+}
+
+const fail = () => Promise.reject(new Error('wrong'))
+
+it('plays a scenario again with more time while its brief steps take too long, and fails at last', async () => {
+  expect(await tries(waitingScenario, (bench) => bench.briefly(() => pass(1_000)))).toEqual([500, 1_500])
+  const hung = await tries(waitingScenario, (bench) => bench.briefly(() => new Promise(() => {})))
+  expect(hung).toEqual([500, 1_500, 4_500, 13_500, 'a few steps took longer than 10800 ms'])
+})
+
+it('plays a steady scenario again that fails after a stall', async () => {
+  const stalled = async ({ briefMs }: WaitingBench) => {
+    await pass(1)
+    block(600)
+    if (briefMs < 600) await fail()
+  }
+  expect(await tries(steadyScenario, stalled)).toEqual([500, 1_500])
+})
+
+it('plays no scenario again that fails on a machine that is fast enough', async () => {
+  expect(await tries(waitingScenario, (bench) => bench.briefly(fail))).toEqual([500, 'wrong'])
+  expect(await tries(steadyScenario, () => pass(2_000).then(fail))).toEqual([500, 'wrong'])
 })

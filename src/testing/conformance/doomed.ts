@@ -1,11 +1,13 @@
 /**
  * A consumer that dies: from some call on, none of its requests reaches the store.
  */
+import type { Delivery } from '../../contract/delivery.js'
 import type { QueueStats } from '../../contract/driver.js'
 import type { QueueOptions } from '../../contract/queue.js'
 import type { Queue } from '../../queue.js'
 import type { Fault, FaultyBackend } from '../faulty-backend.js'
-import type { Bench } from './kit.js'
+import type { Bench, WaitingBench } from './kit.js'
+import { nextNow } from './steps.js'
 import { until } from './wait.js'
 
 /** A client of a queue that a test can kill. */
@@ -43,6 +45,27 @@ export async function doomed<T>(
       }
     },
   }
+}
+
+/** Claims the next message under a short lease, through a client that then dies. Runs `meanwhile` before the lease ends. */
+export async function crashOnce<T>(
+  bench: WaitingBench,
+  queue: Queue<T>,
+  meanwhile?: () => Promise<void>,
+): Promise<Delivery<T>> {
+  const dying = await doomed(bench, queue, { leaseMs: bench.shortLeaseMs })
+  return whileLeased(bench, dying.queue, async () => {
+    const delivery = await nextNow(dying.queue)
+    dying.kill()
+    await meanwhile?.()
+    return delivery
+  })
+}
+
+/** Runs steps that claim under a short lease, and need it to last. Connects first, because that can take long. */
+export async function whileLeased<T, R>(bench: WaitingBench, queue: Queue<T>, steps: () => Promise<R>): Promise<R> {
+  await queue.size()
+  return bench.briefly(steps, bench.shortLeaseMs)
 }
 
 /** Drops the renewals of a client, and nothing else. So its leases end while it goes on. */

@@ -68,3 +68,8 @@ export function hinted(backend: Backend, features: Partial<Backend['features']> 
     },
   }
 }
+
+/** Keeps the engine from polling. So only a hint wakes a waiting consumer, and a test without that hint hangs. */
+export function withoutPolls(backend: Backend): Backend {
+  return { ...backend, features: { ...backend.features, exactHints: true } }
+}

@@ -1,11 +1,13 @@
 /**
  * How the conformance suite registers its tests, and the bench that each test gets.
  */
+
 import type { Backend, DriverFeatures, QueueDriver } from '../../contract/driver.js'
 import type { QueueOptions } from '../../contract/queue.js'
 import { Queue } from '../../queue.js'
 import { Topic } from '../../topic.js'
 import { type FaultyBackend, faultyBackend, type InjectedFault, type Verb } from '../faulty-backend.js'
+import { steadily, type Time, timeOf, withPatience } from './time.js'
 
 /** The two functions of a test runner that the suite needs. Those of vitest, jest, mocha and node:test all fit. */
 export interface TestRunner {
@@ -35,13 +37,29 @@ export interface ConformanceOptions extends TestRunner {
    * each other, but not beside the others. Default: `it`.
    */
   readonly itConcurrent?: TestRunner['it']
+  /** Chooses the scenarios to register, such as only those that wait for no time. Default: all. */
+  readonly filter?: (scenario: ScenarioInfo) => boolean
+  /**
+   * Runs a test on a fake clock, for a backend without I/O. It must replace the global timers, `Date` and `performance.now`,
+   * and jump to the next timer when no code can run. Then waits take no real time, and all bounds on time are exact.
+   */
+  readonly fakeClock?: (test: () => Promise<void>) => Promise<void>
+}
+
+/** A scenario, as the option `filter` sees it. */
+export interface ScenarioInfo {
+  /** The part of the suite: `administration`, `consumers`, `driver`, `failures`, `messages` or `stopping`. */
+  readonly part: string
+  readonly title: string
+  /** The scenario waits for time to pass, such as for the end of a lease or a delay. */
+  readonly waits: boolean
 }
 
 /** What each test gets. The suite closes the queues and backends of a test when it ends, also after a failure. */
 export interface Bench {
   readonly features: DriverFeatures
-  /** Other scenarios may run at the same time. */
-  readonly isConcurrent: boolean
+  /** Time stands still while code runs, so chance decides nothing. */
+  readonly hasFakeClock: boolean
   /** The backend under test. The test can inject faults into each call. */
   readonly backend: FaultyBackend
   /** Makes a queue with a new name on the backend under test. */
@@ -57,7 +75,12 @@ export interface Bench {
   client(): Promise<FaultyBackend>
   /** Lists what the store still keeps of the messages of a queue. `undefined` if the options have no `leftovers`. */
   leftovers<T>(queue: Queue<T>): Promise<readonly string[] | undefined>
+  /** Waits for a promise. On a fake clock it fails if any time passes meanwhile. */
+  atOnce<T>(what: string, promise: PromiseLike<T>): Promise<T>
 }
+
+/** What a waiting scenario gets. */
+export interface WaitingBench extends Bench, Time {}
 
 /** A condition on the features of a backend, or on the verbs of its driver. */
 export interface Need {
@@ -85,8 +108,10 @@ export interface Scenario {
   readonly title: string
   /** The runner skips the scenario on a backend that does not meet this. */
   readonly needs?: Need
+  readonly waits: boolean
   readonly isConcurrent?: boolean
-  readonly body: (bench: Bench) => Promise<void>
+  readonly isSteady?: boolean
+  readonly body: (bench: WaitingBench) => Promise<void>
 }
 
 /** The scenarios of one concern. */
@@ -97,45 +122,61 @@ export interface Concern {
   readonly scenarios: readonly Scenario[]
 }
 
-export function scenario(title: string, body: Scenario['body'], needs?: Need): Scenario {
-  return { title, body, ...(needs && { needs }) }
+/** A scenario that waits for no time. It has no pauses, stopwatches, deadlines or short leases, so no machine is too slow for it. */
+export function scenario(title: string, body: (bench: Bench) => Promise<void>, needs?: Need): Scenario {
+  return { title, body, waits: false, ...(needs && { needs }) }
 }
 
-/**
- * A scenario that spends its time waiting, and may run beside others of its kind. It must not keep the store or the
- * event loop busy, nor change the clock, because the short leases of its neighbours would end.
- */
+/** A scenario that waits for time to pass, and may run beside others of its kind. */
 export function waitingScenario(title: string, body: Scenario['body'], needs?: Need): Scenario {
-  return { ...scenario(title, body, needs), isConcurrent: true }
+  return { title, body, waits: true, isConcurrent: true, ...(needs && { needs }) }
 }
 
-/** Registers every scenario of a concern with the test runner. */
-export function registerConcern(options: ConformanceOptions, concern: Concern): void {
+/** A waiting scenario that a stall of the machine can spoil, as when renewals must keep a short lease. See `steadily`. */
+export function steadyScenario(title: string, body: Scenario['body']): Scenario {
+  return { ...waitingScenario(title, body), isSteady: true }
+}
+
+/** Keeps a waiting scenario apart from the others, because it keeps the store busy or changes the clock. */
+export function alone(entry: Scenario): Scenario {
+  return { ...entry, isConcurrent: false }
+}
+
+/** Registers the scenarios of a concern with the test runner. */
+export function registerConcern(options: ConformanceOptions, part: string, concern: Concern): void {
+  const chosen = concern.scenarios.filter(({ title, waits }) => options.filter?.({ part, title, waits }) ?? true)
+  if (chosen.length === 0) return
   options.describe(concern.name, () => {
-    for (const entry of concern.scenarios) register(options, entry, [concern.needs, entry.needs])
+    for (const entry of chosen) register(options, entry, [concern.needs, entry.needs])
   })
 }
 
 function register(options: ConformanceOptions, entry: Scenario, needs: readonly (Need | undefined)[]): void {
   const { title } = entry
-  const isConcurrent = Boolean(entry.isConcurrent && options.itConcurrent)
+  const { fakeClock = (run) => run() } = options
+  const isFake = options.fakeClock !== undefined
   const unmetBy = (features: DriverFeatures) => needs.find((need) => need && !need.isMet(features))
 
   // The test declares no parameter. Otherwise jest and mocha would wait for it to call `done`.
   async function test(this: unknown): Promise<void> {
-    const bench = new OpenBench(await options.backend(), options, isConcurrent)
-    const unmet = unmetBy(bench.features) ?? needs.find((need) => need?.verb && !bench.hasVerb(need.verb))
-    try {
-      if (!unmet) return await entry.body(bench)
-    } finally {
-      await bench.close()
+    let unmet: Need | undefined
+    const play = async (briefMs: number) => {
+      const bench = new OpenBench(await options.backend(), options, briefMs)
+      try {
+        unmet = unmetBy(bench.features) ?? needs.find((need) => need?.verb && !bench.openDriver()[need.verb])
+        if (!unmet) await bench.play(entry)
+      } finally {
+        await bench.close()
+      }
     }
+    await fakeClock(() => withPatience(isFake, play))
     // biome-ignore lint/complexity/noArguments: vitest refuses a rest parameter in a test with fixtures
-    skip([arguments[0], this], title, `only for a backend ${unmet.text}`)
+    if (unmet) skip([arguments[0], this], title, `only for a backend ${unmet.text}`)
   }
 
   if (options.features && unmetBy(options.features)) (options.it as { skip?: TestRunner['it'] }).skip?.(title, test)
-  else if (isConcurrent) options.itConcurrent?.(title, test)
+  // A process has only one clock to fake.
+  else if (entry.isConcurrent && options.itConcurrent && !isFake) options.itConcurrent(title, test)
   else options.it(title, test)
 }
 
@@ -149,10 +190,15 @@ function skip(contexts: readonly unknown[], title: string, reason: string): void
   process.emitWarning(`Not run, ${reason}: ${title}. Pass \`features\` to conformance(), or it counts as passed.`)
 }
 
+/** A scenario that waits for no time may still sit out the engine's pauses after injected faults, but no lease, grace or silence. */
+const MAX_ENGINE_PAUSES_MS = 1_000
+
 let names = 0
 
 class OpenBench implements Bench {
   readonly backend: FaultyBackend
+  readonly hasFakeClock: boolean
+  private readonly time: Time
   private readonly queues: Pick<Queue, 'close'>[] = []
   private readonly drivers: QueueDriver[] = []
   private readonly others: Backend[] = []
@@ -161,19 +207,35 @@ class OpenBench implements Bench {
   constructor(
     private readonly inner: Backend,
     private readonly options: ConformanceOptions,
-    readonly isConcurrent: boolean,
+    briefMs: number,
   ) {
     this.backend = this.faulty(inner)
+    this.hasFakeClock = options.fakeClock !== undefined
+    this.time = timeOf(this.hasFakeClock, briefMs, inner.features.leaseStepMs)
   }
 
   get features(): DriverFeatures {
     return this.inner.features
   }
 
-  hasVerb(verb: Verb): boolean {
+  async play({ body, waits, isSteady }: Scenario): Promise<void> {
+    const { time } = this
+    const probe = isSteady && !this.hasFakeClock && this.openDriver()
+    const clock = time.stopwatch()
+    const steps = body(Object.assign(this, time))
+    await (probe ? steadily(time.briefMs, () => probe.stats(), steps) : steps)
+    if (!waits) time.assertTook(clock(), 0, MAX_ENGINE_PAUSES_MS)
+  }
+
+  /** Opens a driver that no fault meets. */
+  openDriver(): QueueDriver {
     const driver = this.inner.open('conformance', { close: () => driver.close() })
     this.drivers.push(driver)
-    return driver[verb] !== undefined
+    return driver
+  }
+
+  atOnce<T>(what: string, promise: PromiseLike<T>): Promise<T> {
+    return this.time.within(0, what, promise)
   }
 
   queue<T = string>(options: Partial<QueueOptions<T>> = {}): Queue<T> {

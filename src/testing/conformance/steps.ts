@@ -1,8 +1,9 @@
 /**
  * Steps and checks that many scenarios share.
  */
+
 import assert from 'node:assert/strict'
-import { setTimeout as sleep } from 'node:timers/promises'
+
 import type { Delivery } from '../../contract/delivery.js'
 import type { DriverFeatures, QueueStats } from '../../contract/driver.js'
 import type { SourceEvent } from '../../contract/events.js'
@@ -10,22 +11,7 @@ import type { Entry, QueueOptions } from '../../contract/queue.js'
 import type { QueueSource } from '../../contract/source.js'
 import type { Queue } from '../../queue.js'
 import type { Bench } from './kit.js'
-import { assertConserved, range, TIME_LIMIT_MS } from './wait.js'
-
-/** Checks that the condition holds all the time for `ms` milliseconds. */
-export async function throughout(ms: number, condition: () => boolean | Promise<boolean>, what: string): Promise<void> {
-  const clock = stopwatch()
-  do {
-    assert.ok(await condition(), `${what}: not after ${Math.round(clock())} ms`)
-    await sleep(10)
-  } while (clock() < ms)
-}
-
-/** Returns a function that returns the milliseconds since this call. */
-export function stopwatch(): () => number {
-  const startedAt = performance.now()
-  return () => performance.now() - startedAt
-}
+import { assertConserved, range, soon } from './wait.js'
 
 /** A promise that a test fulfils. */
 export interface Gate<T = void> {
@@ -66,10 +52,18 @@ export async function filled(
 }
 
 /** Waits for the next delivery, and fails if none comes. */
-export async function receive<T>(queue: Queue<T>, ms = TIME_LIMIT_MS): Promise<Delivery<T>> {
-  const delivery = await queue.receive({ timeoutMs: ms })
-  assert.ok(delivery, `a delivery of ${queue.name}: not within ${ms} ms`)
+export function receive<T>(queue: Queue<T>): Promise<Delivery<T>> {
+  const delivery = soon(`a delivery of ${queue.name}`, queue.receive() as Promise<Delivery<T>>)
+  // A scenario that ends early leaves this wait behind, and the close of the queue rejects it.
+  delivery.catch(() => {})
   return delivery
+}
+
+/** Returns the first delivery of a source, and requests no other. */
+export async function firstOf<T>(source: QueueSource<T>): Promise<Delivery<T>> {
+  const { value } = await soon('a delivery', source[Symbol.asyncIterator]().next())
+  assert.ok(value)
+  return value
 }
 
 /** Claims the next message, and fails if none is ready now. */
@@ -146,15 +140,4 @@ export async function makeDeadLetters(
   for (const { value } of await Promise.all(ids.map(() => iterator.next())))
     assert.equal(await value?.deadLetter(reason), 'settled')
   await iterator.return?.()
-}
-
-/** Runs `work` while the system clock of this process is wrong by `offsetMs`. */
-export async function withWrongClock<T>(offsetMs: number, work: () => Promise<T>): Promise<T> {
-  const now = Date.now
-  Date.now = () => now() + offsetMs
-  try {
-    return await work()
-  } finally {
-    Date.now = now
-  }
 }

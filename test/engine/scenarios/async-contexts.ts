@@ -1,6 +1,7 @@
 /**
  * The async context in which the functions of a worker run.
  */
+
 import assert from 'node:assert/strict'
 import { AsyncLocalStorage } from 'node:async_hooks'
 import {

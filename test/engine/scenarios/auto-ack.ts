@@ -1,6 +1,7 @@
 /**
  * Sources with `autoAck`: the ack comes with the delivery, and every operator and sink still works on its payload.
  */
+
 import assert from 'node:assert/strict'
 import { map } from 'rxjs'
 import {

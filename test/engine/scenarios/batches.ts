@@ -1,6 +1,7 @@
 /**
  * Batches: when they are delivered, and how each member ends.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery, Queue, QueueSource } from '../../../src/index.js'
 import { mapPayload, retryInPlace, retryLater } from '../../../src/index.js'
@@ -10,10 +11,9 @@ import { pipe } from '../../../src/pipe.js'
 import { drain } from '../../../src/sinks/drain.js'
 import { run } from '../../../src/sinks/run.js'
 import type { Batch } from '../../../src/testing/conformance/consumers/batches.js'
-import type { Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
-import { assertDepth, filled, nextNow, stopwatch } from '../../../src/testing/conformance/steps.js'
-import { range, SLACK_MS, soon, until } from '../../../src/testing/conformance/wait.js'
+import { type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, filled, nextNow } from '../../../src/testing/conformance/steps.js'
+import { range, soon, until } from '../../../src/testing/conformance/wait.js'
 
 type Stop = (queue: Queue<number>, source: QueueSource<number>, stop: AbortController) => unknown
 
@@ -120,9 +120,9 @@ export const batches: Concern = {
       await assertDepth(queue, { ackedTotal: 1, ready: 0, delayed: 0 })
     }),
 
-    scenario('a batch that does not fill up is delivered when its time is over', async (bench) => {
+    waitingScenario('a batch that does not fill up is delivered when its time is over', async (bench) => {
       const queue = await filled(bench, 2)
-      const clock = stopwatch()
+      const clock = bench.stopwatch()
       const iterator = pipe(queue.source(), batch({ size: 5, withinMs: 150 }))[Symbol.asyncIterator]()
       const { value } = await soon('a batch', iterator.next())
       const tookMs = clock()
@@ -130,7 +130,7 @@ export const batches: Concern = {
         value?.map(({ payload }) => payload),
         [0, 1],
       )
-      assert.ok(tookMs >= 100 && tookMs <= 150 + SLACK_MS, `after ${tookMs} ms`)
+      bench.assertTook(tookMs, 150)
       for (const delivery of value ?? []) assert.equal(await delivery.ack(), 'settled')
       await soon('the iterator ends', Promise.resolve(iterator.return?.()))
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 2 })

@@ -1,6 +1,7 @@
 /**
  * Handlers whose signal aborts before they have ended. After a cancel they have not failed. After a timeout they have.
  */
+
 import assert from 'node:assert/strict'
 import {
   batch,

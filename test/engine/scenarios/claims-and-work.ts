@@ -1,6 +1,7 @@
 /**
  * A claim ends with its settlement, and a handler when it returns. Either can end first.
  */
+
 import assert from 'node:assert/strict'
 import { tap } from 'rxjs'
 import {
@@ -15,7 +16,7 @@ import {
   run,
   type StandardSchemaV1,
 } from '../../../src/index.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { type Concern, type WaitingBench, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import {
   abortedAfter,
   assertDepth,
@@ -24,7 +25,7 @@ import {
   gate,
   nextNow,
 } from '../../../src/testing/conformance/steps.js'
-import { all, pass, range, shortLeaseMs, soon, stays, until } from '../../../src/testing/conformance/wait.js'
+import { all, range, soon, until } from '../../../src/testing/conformance/wait.js'
 
 interface Handled {
   readonly flow: Flow<string>
@@ -87,7 +88,7 @@ export const claimsAndWork: Concern = {
         )
         const ended = way({ flow, source, queue, acked: acked.opened })
         await soon('the ack', acked.opened)
-        await stays(60, 'it ended before its handler', ended)
+        await bench.stays(60, 'it ended before its handler', ended)
         go.open()
         await soon('it ends', ended)
         assert.deepEqual(values, ['the value'])
@@ -95,7 +96,7 @@ export const claimsAndWork: Concern = {
       }),
     ),
 
-    scenario('a handler occupies its lane until it ends, although it has settled its message', async (bench) => {
+    waitingScenario('a handler occupies its lane until it ends, although it has settled its message', async (bench) => {
       const queue = await filled(bench, SETTLEMENTS.length)
       const target = bench.queue()
       let [running, mostRunning] = [0, 0]
@@ -106,7 +107,7 @@ export const claimsAndWork: Concern = {
         const isFirst = !begun.has(delivery.payload)
         begun.add(delivery.payload)
         if (isFirst) await SETTLEMENTS[delivery.payload]?.(delivery, target)
-        await pass(10)
+        await bench.pass(10)
         running -= 1
       }
       await soon('it ends', run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 1))))
@@ -142,7 +143,7 @@ export const claimsAndWork: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, dead: 0 })
     }),
 
-    scenario('a stop without a grace counts an ack that is confirmed after it', async (bench) => {
+    waitingScenario('a stop without a grace counts an ack that is confirmed after it', async (bench) => {
       const queue = await filled(bench, 1)
       const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-reply' })
       const stop = new AbortController()
@@ -153,38 +154,41 @@ export const claimsAndWork: Concern = {
       const running = run(flow, { signal: stop.signal, graceMs: 0 })
       await soon('the ack', fault.reached)
       stop.abort()
-      await stays(40, 'it ended before the ack was confirmed', running)
+      await bench.stays(40, 'it ended before the ack was confirmed', running)
       fault.release()
       const { acked, released, abandoned, lost } = await soon('it ends', running)
       assert.deepEqual({ acked, released, abandoned, lost }, { acked: 1, released: 0, abandoned: 0, lost: 0 })
     }),
 
-    scenario('a stop counts all settlements that are confirmed while it waits for other handlers', async (bench) => {
-      const queue = await filled(bench, 4)
-      const gates = range(4).map(() => gate())
-      let begun = 0
-      const handler = async (delivery: Delivery<number>) => {
-        begun += 1
-        await gates[delivery.payload]?.opened
-        if (delivery.payload === 1) throw new Error('a failure')
-        if (delivery.payload === 2) await delivery.deadLetter('no use')
-      }
-      const source = queue.source()
-      pipe(source, mergeMap(handler, 4)).subscribe()
-      await until('all begin', () => begun === 4)
-      const stopped = source.stop({ drainMs: 30_000 })
-      for (const [index, { open }] of gates.entries()) {
-        open()
-        await until('it is settled', async () => (await queue.stats()).claimed === 3 - index)
-      }
-      assert.deepEqual(await soon('stop()', stopped), { released: 0, settledDuringGrace: 4, abandoned: 0 })
-    }),
+    waitingScenario(
+      'a stop counts all settlements that are confirmed while it waits for other handlers',
+      async (bench) => {
+        const queue = await filled(bench, 4)
+        const gates = range(4).map(() => gate())
+        let begun = 0
+        const handler = async (delivery: Delivery<number>) => {
+          begun += 1
+          await gates[delivery.payload]?.opened
+          if (delivery.payload === 1) throw new Error('a failure')
+          if (delivery.payload === 2) await delivery.deadLetter('no use')
+        }
+        const source = queue.source()
+        pipe(source, mergeMap(handler, 4)).subscribe()
+        await until('all begin', () => begun === 4)
+        const stopped = source.stop({ drainMs: 30_000 })
+        for (const [index, { open }] of gates.entries()) {
+          open()
+          await until('it is settled', async () => (await queue.stats()).claimed === 3 - index)
+        }
+        assert.deepEqual(await soon('stop()', stopped), { released: 0, settledDuringGrace: 4, abandoned: 0 })
+      },
+    ),
   ],
 }
 
 /** A delivery under a short lease, and whether another consumer gets its message in the time of several leases. */
-async function claimed(bench: Bench) {
-  const leaseMs = shortLeaseMs(bench, 300)
+async function claimed(bench: WaitingBench) {
+  const leaseMs = bench.shortLeaseMs
   const queue = bench.queue({ leaseMs })
   const peer = await bench.peer(queue)
   await queue.enqueue('a')

@@ -1,22 +1,22 @@
 /**
  * Queues that are closed, and sources that stop without an answer of the store.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../src/contract/delivery.js'
-import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { type Concern, scenario, type WaitingBench, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, nextNow } from '../../../src/testing/conformance/steps.js'
 import { isClosed, NOTHING } from '../../../src/testing/conformance/stopping/closing.js'
-import { all, range, SLACK_MS, shortLeaseMs, soon, within } from '../../../src/testing/conformance/wait.js'
+import { all, range, soon } from '../../../src/testing/conformance/wait.js'
 
-async function abandonedIsTold(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
+async function abandonedIsTold(bench: WaitingBench): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const queue = bench.queue({ leaseMs })
   const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
   const source = queue.source({ credit: 2 })
   source.subscribe()
   await soon('the claim', fault.reached)
-  const { abandoned, released } = await within(leaseMs + SLACK_MS, 'stop()', source.stop())
+  const { abandoned, released } = await bench.within(leaseMs, 'stop()', source.stop())
   assert.ok(abandoned > 0, 'the stop counts abandoned messages')
   assert.equal(released, 0)
 }

@@ -1,15 +1,15 @@
 /**
  * Flows that are put together from several sources or branches, with operators of RxJS between them.
  */
+
 import assert from 'node:assert/strict'
 import type { Observable } from 'rxjs'
 import { filter as choose, defer, groupBy, merge, retry, mergeMap as rxMergeMap, share, tap, zip } from 'rxjs'
 import type { Delivery, Queue, QueueSource } from '../../../src/index.js'
 import { concatMap, deadLetter, mergeMap, pipe, retryLater, run } from '../../../src/index.js'
-import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
-import { range, soon, stays, until } from '../../../src/testing/conformance/wait.js'
+import { range, soon, until } from '../../../src/testing/conformance/wait.js'
 
 type Handler = (delivery: Delivery<number>) => Promise<void>
 
@@ -95,7 +95,7 @@ export const composedFlows: Concern = {
       await outlivesFlow(bench, (source, begin) => pipe(source, concatMap(begin)))
     }),
 
-    scenario(
+    waitingScenario(
       'a slow branch of a shared source ends after its last handler, although the other branch acks',
       async (bench) => {
         const queue = await filled(bench, 2)
@@ -114,7 +114,7 @@ export const composedFlows: Concern = {
           ),
         )
         await until('the quick branch has acked', async () => (await queue.stats()).ackedTotal === 2)
-        await stays(40, 'the slow branch ended before its handlers', slow)
+        await bench.stays(40, 'the slow branch ended before its handlers', slow)
         go.open()
         await soon('both end', Promise.all([slow, quick]))
         assert.equal(handled, 2)

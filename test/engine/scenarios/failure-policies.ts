@@ -1,6 +1,7 @@
 /**
  * Failure policies, in any order, and the functions that users give to them and to operators.
  */
+
 import assert from 'node:assert/strict'
 import {
   batch,
@@ -24,9 +25,9 @@ import {
   type Summary,
   toQueue,
 } from '../../../src/index.js'
-import { type Bench, type Concern, scenario } from '../../../src/testing/conformance/kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, drainPayloads, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
-import { all, pass, soon } from '../../../src/testing/conformance/wait.js'
+import { all, soon } from '../../../src/testing/conformance/wait.js'
 
 type Policy = Operator<Delivery<number>, Delivery<number>>
 
@@ -140,10 +141,10 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 0, dead: 0 })
     }),
 
-    scenario('mapPayload awaits its function, whose error fails only its own message', async (bench) => {
+    waitingScenario('mapPayload awaits its function, whose error fails only its own message', async (bench) => {
       const queue = await filled(bench, 3)
       const doubled = mapPayload(async (payload: number) => {
-        await pass(5)
+        await bench.pass(5)
         failing({ payload } as Delivery<number>)
         return payload * 2
       })
@@ -157,10 +158,10 @@ export const failurePolicies: Concern = {
       await assertDepth(queue, { ready: 0, delayed: 1, dead: 1, ackedTotal: 1 })
     }),
 
-    scenario('mapPayload keeps the order when its function is slow at first', async (bench) => {
+    waitingScenario('mapPayload keeps the order when its function is slow at first', async (bench) => {
       const queue = await filled(bench, 3)
       const slowAtFirst = mapPayload(async (payload: number) => {
-        await pass(20 * (3 - payload))
+        await bench.pass(20 * (3 - payload))
         return payload
       })
       const flow = pipe(
@@ -197,10 +198,10 @@ export const failurePolicies: Concern = {
       assert.equal((await nextNow(queue)).attempt, 1)
     }),
 
-    scenario('filter awaits its predicate, whose error fails only its own message', async (bench) => {
+    waitingScenario('filter awaits its predicate, whose error fails only its own message', async (bench) => {
       const queue = await filled(bench, 4)
       const isLast = async (delivery: Delivery<number>) => {
-        await pass(5)
+        await bench.pass(5)
         failing(delivery)
         return delivery.payload === 3
       }

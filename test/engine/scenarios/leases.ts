@@ -1,6 +1,7 @@
 /**
  * When the engine renews a lease, gives it up, and aborts the signal of its delivery.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../src/contract/delivery.js'
 import { InvalidOptionError } from '../../../src/contract/errors.js'
@@ -10,30 +11,20 @@ import { mergeMap } from '../../../src/operators/merge-map.js'
 import { mergeMapSettled as settling } from '../../../src/operators/merge-map-settled.js'
 import { pipe } from '../../../src/pipe.js'
 import { collect } from '../../../src/sinks/collect.js'
-import { block, claimed, firstOf } from '../../../src/testing/conformance/failures/lease-limits.js'
 import { leased } from '../../../src/testing/conformance/failures/leases-side-by-side.js'
-import type { Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
-import { assertDepth, filled, gate, nextNow, stopwatch } from '../../../src/testing/conformance/steps.js'
-import {
-  callsOf,
-  pass,
-  range,
-  SLACK_MS,
-  shortLeaseMs,
-  soon,
-  until,
-  within,
-} from '../../../src/testing/conformance/wait.js'
+import { type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, filled, firstOf, gate, nextNow } from '../../../src/testing/conformance/steps.js'
+import { callsOf, range, soon, until } from '../../../src/testing/conformance/wait.js'
 import type { FaultKind } from '../../../src/testing/faulty-backend.js'
+import { block } from '../../support/fake-clock.js'
 
 export const leases: Concern = {
   name: 'leases',
   scenarios: [
-    scenario(
+    waitingScenario(
       'after a handler has blocked the event loop for too long, its signal aborts before its next await continues',
       async (bench) => {
-        const leaseMs = shortLeaseMs(bench, 200)
+        const leaseMs = bench.shortLeaseMs
         const queue = bench.queue({ leaseMs })
         await queue.enqueue('a')
         const seen: unknown[] = []
@@ -44,7 +35,7 @@ export const leases: Concern = {
           await Promise.resolve()
           // `delivery.settled` notices the lost lease at once. A signal that user code holds already aborts with the next timers.
           seen.push(delivery.signal.aborted)
-          await pass(1)
+          await bench.pass(1)
           seen.push(signal.aborted)
         }
         const ends = await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), settling(handler, 1))))
@@ -57,33 +48,36 @@ export const leases: Concern = {
       },
     ),
 
-    scenario('a claimed message whose lease ends while the event loop is blocked is not delivered', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 200)
-      const queue = bench.queue({ leaseMs })
-      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
-      const starts: string[] = []
-      let first = true
-      const handler = ({ payload, attempt }: Delivery<string>) => {
-        starts.push(`${payload}${attempt}`)
-        if (!first) return
-        first = false
-        block(2 * leaseMs)
-      }
-      await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 2))))
-      assert.ok(!starts.includes('b1'), `b was started under a lease that had ended: ${starts}`)
-      await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
-    }),
+    waitingScenario(
+      'a claimed message whose lease ends while the event loop is blocked is not delivered',
+      async (bench) => {
+        const leaseMs = bench.shortLeaseMs
+        const queue = bench.queue({ leaseMs })
+        await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+        const starts: string[] = []
+        let first = true
+        const handler = ({ payload, attempt }: Delivery<string>) => {
+          starts.push(`${payload}${attempt}`)
+          if (!first) return
+          first = false
+          block(2 * leaseMs)
+        }
+        await soon('the run ends', collect(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 2))))
+        assert.ok(!starts.includes('b1'), `b was started under a lease that had ended: ${starts}`)
+        await assertDepth(queue, { ackedTotal: 2, claimed: 0, ready: 0 })
+      },
+    ),
 
     waitingScenario('progress() starts maxLeaseMs anew', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 300)
+      const leaseMs = bench.shortLeaseMs
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const source = queue.source({ maxLeaseMs: 1.5 * leaseMs })
       const delivery = await firstOf(source)
-      const clock = stopwatch()
+      const clock = bench.stopwatch()
       while (clock() < 3 * leaseMs) {
         delivery.progress()
-        await pass(leaseMs / 6)
+        await bench.pass(leaseMs / 6)
       }
       assert.equal(delivery.signal.aborted, false)
       assert.equal(await delivery.ack(), 'settled')
@@ -92,7 +86,7 @@ export const leases: Concern = {
     }),
 
     waitingScenario('a stuck handler gives its lane back after maxLeaseMs', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 250)
+      const leaseMs = bench.shortLeaseMs
       const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
       await queue.enqueueAll([{ payload: 'stuck' }, { payload: 'b' }, { payload: 'c' }])
       const never = gate()
@@ -110,8 +104,8 @@ export const leases: Concern = {
       subscription.unsubscribe()
     }),
 
-    scenario('an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 400)
+    waitingScenario('an extension beyond maxLeaseMs is refused, and changes nothing', async (bench) => {
+      const leaseMs = bench.shortLeaseMs
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const source = queue.source({ maxLeaseMs: 10 * leaseMs })
@@ -124,14 +118,14 @@ export const leases: Concern = {
 
     ...[0, -1, Number.NaN, Number.POSITIVE_INFINITY].map((ms) =>
       scenario(`an extension by ${ms} ms is refused`, async (bench) => {
-        const { delivery } = await claimed(bench, 5_000)
+        const delivery = await nextNow(await filled(bench, 1))
         await assert.rejects(delivery.extend(ms), InvalidOptionError)
         assert.equal(await delivery.ack(), 'settled')
       }),
     ),
 
     scenario('every signal has aborted when a loop that held three deliveries is left', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
+      const queue = await filled(bench, 3)
       const iterator = queue.source()[Symbol.asyncIterator]()
       const results = await soon('three deliveries', Promise.all(range(3).map(() => iterator.next())))
       await soon('the loop is left', Promise.resolve(iterator.return?.()))
@@ -139,7 +133,7 @@ export const leases: Concern = {
     }),
 
     scenario('every signal has aborted when a loop is left in the middle of a batch', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
+      const queue = await filled(bench, 3)
       let held: readonly Delivery<number>[] = []
       for await (const deliveries of pipe(queue.source(), batch({ size: 3, withinMs: 10_000 }))) {
         held = deliveries
@@ -151,7 +145,7 @@ export const leases: Concern = {
     }),
 
     scenario('every signal has aborted when a function throws at a batch', async (bench) => {
-      const { queue } = await leased(bench, 3, 60_000)
+      const queue = await filled(bench, 3)
       let held: readonly Delivery<number>[] = []
       const failing = forEach(pipe(queue.source(), batch({ size: 3, withinMs: 10_000 })), (deliveries) => {
         held = deliveries
@@ -170,21 +164,21 @@ export const leases: Concern = {
           const delivery = await nextNow(queue)
           bench.backend.inject({ verb: 'renew', kind, times: Number.POSITIVE_INFINITY })
           const answer = delivery.extend(600_000).catch((error: unknown) => error)
-          const error = await within(leaseMs + SLACK_MS, 'the extension', answer)
+          const error = await bench.within(leaseMs, 'the extension', answer)
           assert.ok(error instanceof MillraceError, `it answered ${error}`)
         },
       ),
     ),
 
     waitingScenario('a lease is renewed while the message is held, and not afterwards', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 200)
+      const leaseMs = bench.shortLeaseMs
       const queue = await filled(bench, 3, { leaseMs })
       const held = await nextNow(queue)
       await until('renewals go on', () => callsOf(bench.backend, 'renew') >= 2)
       await held.ack()
-      await pass(leaseMs / 2)
+      await bench.pass(leaseMs / 2)
       const renewals = callsOf(bench.backend, 'renew')
-      await pass(2 * leaseMs)
+      await bench.pass(2 * leaseMs)
       assert.equal(callsOf(bench.backend, 'renew'), renewals)
     }),
   ],

@@ -1,23 +1,29 @@
 /**
  * Loops and subscriptions that are left. A delivery that its loop leaves unsettled has failed.
  */
+
 import assert from 'node:assert/strict'
 import { firstValueFrom, from, take, takeUntil, timer } from 'rxjs'
 import type { Delivery } from '../../../src/contract/delivery.js'
 import { deadLetter, pipe, retryLater } from '../../../src/index.js'
 import type { Queue } from '../../../src/queue.js'
-import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import {
-  assertDepth,
-  assertDepths,
-  filled,
-  nextNow,
-  receive,
-  stopwatch,
-} from '../../../src/testing/conformance/steps.js'
-import { interleavings, type Show, subscriber, type Taker } from '../../../src/testing/conformance/stopping/leaving.js'
-import { callsOf, pass, range, soon, startWaiting } from '../../../src/testing/conformance/wait.js'
+  type Bench,
+  type Concern,
+  scenario,
+  type WaitingBench,
+  waitingScenario,
+} from '../../../src/testing/conformance/kit.js'
+import { assertDepth, assertDepths, filled, nextNow, receive } from '../../../src/testing/conformance/steps.js'
+import {
+  interleavings,
+  receiver,
+  type Show,
+  subscriber,
+  type Taker,
+} from '../../../src/testing/conformance/stopping/leaving.js'
+import { callsOf, range, soon, startWaiting } from '../../../src/testing/conformance/wait.js'
+import { scaled } from '../../support/scale.js'
 
 function iterator(queue: Queue<number>, show: Show): Taker {
   const iteration = queue.source()[Symbol.asyncIterator]()
@@ -77,13 +83,13 @@ async function returnBeforeNext(bench: Bench): Promise<void> {
 }
 
 /** Checks that no consumer is left that would claim later messages. */
-async function staysAvailable(bench: Bench, leave: (queue: Queue<string>) => Promise<void>): Promise<void> {
+async function staysAvailable(bench: WaitingBench, leave: (queue: Queue<string>) => Promise<void>): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
   await leave(queue)
   const claims = callsOf(bench.backend, 'claim')
   await peer.enqueueAll([{ payload: 'first' }, { payload: 'second' }])
-  await pass(50)
+  await bench.pass(50)
   assert.equal(callsOf(bench.backend, 'claim'), claims, 'something claims after unsubscribe()')
   await assertDepths(peer, { ready: 2 })
   for (const payload of ['first', 'second']) {
@@ -128,14 +134,29 @@ const EXITS: readonly (readonly [name: string, leave: (source: AsyncIterable<unk
 export const leaving: Concern = {
   name: 'leaving',
   scenarios: [
-    scenario('2 000 interleavings of next(), enqueue and return() lose nothing', interleavings(iterator, 2_000, false)),
     scenario(
-      '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
-      interleavings(subscriber, 1_000, true, true),
+      '6 000 interleavings of receive, enqueue and abort lose nothing',
+      interleavings(receiver, scaled(6_000), true),
     ),
     scenario(
+      '2 000 interleavings of subscribe, enqueue and unsubscribe lose nothing',
+      interleavings(subscriber, scaled(2_000), true),
+    ),
+    scenario(
+      '2 000 interleavings of receive and abort over a slow network lose nothing',
+      interleavings(receiver, scaled(2_000), true, true),
+    ),
+    waitingScenario(
+      '2 000 interleavings of next(), enqueue and return() lose nothing',
+      interleavings(iterator, scaled(2_000), false),
+    ),
+    scenario(
+      '1 000 interleavings of subscribe and unsubscribe over a slow network lose nothing',
+      interleavings(subscriber, scaled(1_000), true, true),
+    ),
+    waitingScenario(
       '1 000 interleavings of next() and return() over a slow network lose nothing',
-      interleavings(iterator, 1_000, false, true),
+      interleavings(iterator, scaled(1_000), false, true),
     ),
     waitingScenario('a message that is unsettled at a break has failed, and comes back after a delay', breakUnsettled),
 
@@ -143,21 +164,21 @@ export const leaving: Concern = {
 
     scenario('return() before the first next() calls no backend', returnBeforeNext),
 
-    scenario('after unsubscribe() nothing claims later messages', (bench) =>
+    waitingScenario('after unsubscribe() nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         const subscription = await startWaiting(bench.backend, () => queue.source().subscribe())
         subscription.unsubscribe()
       }),
     ),
 
-    scenario('after unsubscribe() from from(source) nothing claims later messages', (bench) =>
+    waitingScenario('after unsubscribe() from from(source) nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         const subscription = await startWaiting(bench.backend, () => from(queue.source()).subscribe())
         subscription.unsubscribe()
       }),
     ),
 
-    scenario('after takeUntil() nothing claims later messages', (bench) =>
+    waitingScenario('after takeUntil() nothing claims later messages', (bench) =>
       staysAvailable(bench, async (queue) => {
         await new Promise<void>((complete) => {
           queue
@@ -170,10 +191,10 @@ export const leaving: Concern = {
 
     scenario('take(1) of RxJS claims one message, which can still be acked', takeOne),
 
-    scenario('a loop that throws and restarts for a second loses no message', async (bench) => {
+    waitingScenario('a loop that throws and restarts for a second loses no message', async (bench) => {
       const queue = await filled(bench, 50)
       const failure = new Error('the database is away')
-      const clock = stopwatch()
+      const clock = bench.stopwatch()
       const loop = async () => {
         for await (const delivery of queue.source({ until: 'idle' })) {
           if (clock() < 1_000) throw failure

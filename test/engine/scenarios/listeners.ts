@@ -1,15 +1,15 @@
 /**
  * Waits share their listeners on a signal and their subscription to hints, and leave neither behind.
  */
+
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import { Observable } from 'rxjs'
 import type { Backend, BackendOwner } from '../../../src/contract/driver.js'
 import type { Queue } from '../../../src/queue.js'
 import { controlled } from '../../../src/testing/conformance/consumers/concurrency.js'
-import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
-import { pass, range, rejectsAsCancelled, soon, turn, until } from '../../../src/testing/conformance/wait.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { range, rejectsAsCancelled, soon, turn, until } from '../../../src/testing/conformance/wait.js'
 
 async function abortedBefore(bench: Bench): Promise<void> {
   const queue = bench.queue()
@@ -31,30 +31,33 @@ async function abortedBefore(bench: Bench): Promise<void> {
 export const listeners: Concern = {
   name: 'listeners',
   scenarios: [
-    scenario('many waits on one signal share one listener and one subscription, and leave none', async (bench) => {
-      const shared = observed(bench.backend)
-      const queue = bench.queue({ backend: shared.backend })
-      const { signal, abort } = controlled()
-      const warnings = await warningsDuring(async () => {
-        const waits = range(20).map(() => assert.rejects(queue.receive({ signal }), { name: 'AbortError' }))
-        await pass(30)
-        assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
-        assert.equal(shared.subscriptions(), 1)
-        abort()
-        await soon('all waits end', Promise.all(waits))
-      })
-      assert.deepEqual(warnings, [])
-      assert.equal(getEventListeners(signal, 'abort').length, 0)
-      assert.equal(shared.subscriptions(), 0)
-      assert.equal(shared.mostSubscriptions(), 1)
-    }),
+    waitingScenario(
+      'many waits on one signal share one listener and one subscription, and leave none',
+      async (bench) => {
+        const shared = observed(bench.backend)
+        const queue = bench.queue({ backend: shared.backend })
+        const { signal, abort } = controlled()
+        const warnings = await warningsDuring(async () => {
+          const waits = range(20).map(() => assert.rejects(queue.receive({ signal }), { name: 'AbortError' }))
+          await bench.pass(30)
+          assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
+          assert.equal(shared.subscriptions(), 1)
+          abort()
+          await soon('all waits end', Promise.all(waits))
+        })
+        assert.deepEqual(warnings, [])
+        assert.equal(getEventListeners(signal, 'abort').length, 0)
+        assert.equal(shared.subscriptions(), 0)
+        assert.equal(shared.mostSubscriptions(), 1)
+      },
+    ),
 
-    scenario('waits that receive a message leave no listener on their signal', async (bench) => {
+    waitingScenario('waits that receive a message leave no listener on their signal', async (bench) => {
       const shared = observed(bench.backend)
       const queue = bench.queue({ backend: shared.backend })
       const { signal } = controlled()
       const waits = range(12).map(() => queue.receive({ signal, timeoutMs: 5_000 }))
-      await pass(20)
+      await bench.pass(20)
       await queue.enqueueAll(range(12).map((n) => ({ payload: String(n) })))
       const deliveries = await soon('each waiter gets one', Promise.all(waits))
       assert.equal(new Set(deliveries.map((delivery) => delivery?.payload)).size, 12)
@@ -63,7 +66,7 @@ export const listeners: Concern = {
       await until('the subscription is given up', () => shared.subscriptions() === 0)
     }),
 
-    scenario('a thousand consecutive waits leave no listener and no subscription', async (bench) => {
+    waitingScenario('a thousand consecutive waits leave no listener and no subscription', async (bench) => {
       const shared = observed(bench.backend)
       const queue = bench.queue({ backend: shared.backend })
       const { signal } = controlled()
@@ -76,7 +79,7 @@ export const listeners: Concern = {
       assert.equal(shared.subscriptions(), 0)
     }),
 
-    scenario('sources, outcomes and receives share one listener on a signal', async (bench) => {
+    waitingScenario('sources, outcomes and receives share one listener on a signal', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: 60_000 })
       const { signal, abort } = controlled()
@@ -86,7 +89,7 @@ export const listeners: Concern = {
           assert.rejects(queue.outcome('a', { signal }), { name: 'AbortError' }),
           assert.rejects(iterated(queue, signal), { name: 'AbortError' }),
         ])
-        await pass(30)
+        await bench.pass(30)
         assert.ok(getEventListeners(signal, 'abort').length <= 1, 'a listener for each waiter')
         abort()
         await soon('all waits end', Promise.all(waits))
@@ -138,7 +141,7 @@ async function warningsDuring(work: () => Promise<void>): Promise<string[]> {
   try {
     await work()
     // Node emits warnings a turn later.
-    await pass(5)
+    await turn()
     return names
   } finally {
     process.off('warning', note)

@@ -1,17 +1,29 @@
 /**
  * A backend that fails is not reported as an empty queue, and calls go on after the outage.
  */
+
 import assert from 'node:assert/strict'
 import { BackendError, BackendUnavailableError } from '../../../src/contract/errors.js'
 import { down } from '../../../src/testing/conformance/failures/outages.js'
-import type { Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
-import { assertDepth, nextNow, receive, throughout } from '../../../src/testing/conformance/steps.js'
-import { pass, SLACK_MS, soon, within } from '../../../src/testing/conformance/wait.js'
+import { type Concern, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import { assertDepth, nextNow, receive } from '../../../src/testing/conformance/steps.js'
+import { soon } from '../../../src/testing/conformance/wait.js'
 
 export const outages: Concern = {
   name: 'outages',
   scenarios: [
+    waitingScenario('a wait that began before the backend went down rejects too', async (bench) => {
+      const queue = bench.queue()
+      const peer = await bench.peer(queue)
+      const wait = queue.receive({ timeoutMs: 1_000 })
+      await bench.pass(30)
+      const recover = down(bench.backend)
+      await peer.enqueue('a')
+      await assert.rejects(soon('the wait ends', wait), BackendUnavailableError)
+      recover()
+      assert.equal((await receive(queue)).payload, 'a')
+    }),
+
     waitingScenario(
       'a wait that times out rejects if the backend is down, and fulfils if the queue is empty',
       async (bench) => {
@@ -31,7 +43,7 @@ export const outages: Concern = {
       const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-request' })
       const wait = queue.receive({ timeoutMs: 10 })
       await soon('the claim is sent', fault.reached)
-      await pass(30)
+      await bench.pass(30)
       fault.release()
       assert.equal(await soon('the wait ends', wait), undefined)
     }),
@@ -45,7 +57,7 @@ export const outages: Concern = {
         for await (const delivery of queue.source({ until: 'empty' })) await delivery.ack()
         ended = true
       })()
-      await throughout(150, () => !ended, 'it waits')
+      await bench.throughout(150, () => !ended, 'it waits')
       recover()
       await soon('it ends', collecting)
       await assertDepth(queue, { ready: 0, ackedTotal: 1 })
@@ -75,9 +87,9 @@ export const outages: Concern = {
       await peer.enqueue('a')
       const recover = down(bench.backend)
       const wait = receive(queue)
-      await pass(150)
+      await bench.pass(150)
       recover()
-      assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
+      assert.equal((await bench.within(200, 'the wait ends', wait)).payload, 'a')
     }),
 
     waitingScenario('a wait can be cancelled at once during an outage', async (bench) => {
@@ -85,33 +97,36 @@ export const outages: Concern = {
       const recover = down(bench.backend)
       const controller = new AbortController()
       const wait = assert.rejects(queue.receive({ signal: controller.signal }), { name: 'AbortError' })
-      await pass(50)
+      await bench.pass(50)
       controller.abort()
-      await within(SLACK_MS, 'the wait ends', wait)
+      await bench.atOnce('the wait ends', wait)
       recover()
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
       assert.deepEqual([delivery.attempt, delivery.deliveryCount], [1, 1])
     }),
 
-    scenario('a queue that is made during an outage and never used leaves no unhandled rejection', async (bench) => {
-      const rejections: unknown[] = []
-      const note = (error: unknown) => rejections.push(error)
-      process.on('unhandledRejection', note)
-      try {
-        const recover = down(bench.backend)
-        const queue = bench.queue()
-        const subscription = queue.source().subscribe({ error: () => {} })
-        await pass(60)
-        subscription.unsubscribe()
-        await within(6_000, 'the queue closes', queue.close({ graceMs: 0 }))
-        await pass(20)
-        await recover()
-      } finally {
-        process.off('unhandledRejection', note)
-      }
-      assert.deepEqual(rejections, [])
-    }),
+    waitingScenario(
+      'a queue that is made during an outage and never used leaves no unhandled rejection',
+      async (bench) => {
+        const rejections: unknown[] = []
+        const note = (error: unknown) => rejections.push(error)
+        process.on('unhandledRejection', note)
+        try {
+          const recover = down(bench.backend)
+          const queue = bench.queue()
+          const subscription = queue.source().subscribe({ error: () => {} })
+          await bench.pass(60)
+          subscription.unsubscribe()
+          await bench.within(6_000, 'the queue closes', queue.close({ graceMs: 0 }))
+          await bench.pass(20)
+          await recover()
+        } finally {
+          process.off('unhandledRejection', note)
+        }
+        assert.deepEqual(rejections, [])
+      },
+    ),
 
     waitingScenario('stats() rejects when the store cannot be read, and never returns zeros', async (bench) => {
       const queue = bench.queue()
@@ -130,7 +145,7 @@ export const outages: Concern = {
       const queue = bench.queue()
       await queue.enqueue('a')
       bench.backend.inject({ verb: 'stats', kind: 'fail-request', times: 3 })
-      assert.equal(await within(5_000, 'the size', queue.size()), 1)
+      assert.equal(await bench.within(350, 'the size', queue.size()), 1)
     }),
   ],
 }

@@ -1,18 +1,18 @@
 /**
  * Payloads, results and options that the engine refuses, so that no backend gets them.
  */
+
 import assert from 'node:assert/strict'
 import { json } from '../../../src/contract/codec.js'
 import type { SchemaIssue } from '../../../src/contract/errors.js'
 import { InvalidOptionError, LimitError, PayloadError, SchemaError } from '../../../src/contract/errors.js'
 import type { QueueOptions } from '../../../src/contract/queue.js'
 import { claimed } from '../../../src/testing/conformance/administration/outcomes.js'
-import type { Bench, Concern } from '../../../src/testing/conformance/kit.js'
-import { scenario } from '../../../src/testing/conformance/kit.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { isTooLarge } from '../../../src/testing/conformance/messages/limits.js'
 import { twin } from '../../../src/testing/conformance/messages/payloads.js'
 import { assertDepth } from '../../../src/testing/conformance/steps.js'
-import { all, callsOf, pass, soon, until } from '../../../src/testing/conformance/wait.js'
+import { all, callsOf, soon, until } from '../../../src/testing/conformance/wait.js'
 
 async function nothingIsNoIo(bench: Bench): Promise<void> {
   const queue = bench.queue()
@@ -27,9 +27,9 @@ export const refusals: Concern = {
       refusedBySchema(bench, (value) => verdict(value)),
     ),
 
-    scenario('an async schema makes the same dead letter', (bench) =>
+    waitingScenario('an async schema makes the same dead letter', (bench) =>
       refusedBySchema(bench, async (value) => {
-        await pass(2)
+        await bench.pass(2)
         return verdict(value)
       }),
     ),
@@ -137,7 +137,7 @@ function changedByJson(): [what: string, value: unknown, field: string][] {
     ['a hole in an array', [undefined], 'payload[0]'],
     ['a Map', new Map(), 'payload'],
     ['a class instance', { price: new Money() }, 'payload.price'],
-    ['a function', { f: pass }, 'payload.f'],
+    ['a function', { f: soon }, 'payload.f'],
     ['a symbol', Symbol.iterator, 'payload'],
     ['a cycle', cycle, 'payload.self[0]'],
   ]

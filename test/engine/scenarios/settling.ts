@@ -1,6 +1,7 @@
 /**
  * Settlements that the engine makes for a handler, and those that it answers without the store.
  */
+
 import assert from 'node:assert/strict'
 import { of, throwError } from 'rxjs'
 import type { Delivery } from '../../../src/contract/delivery.js'
@@ -14,20 +15,17 @@ import { run } from '../../../src/sinks/run.js'
 import type { Verb } from '../../../src/testing/conformance/consumers/settling.js'
 import { VERBS } from '../../../src/testing/conformance/consumers/settling.js'
 import { doomed, stopRenewing } from '../../../src/testing/conformance/doomed.js'
-import type { Bench, Concern, Scenario } from '../../../src/testing/conformance/kit.js'
-import { scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
+import {
+  type Bench,
+  type Concern,
+  type Scenario,
+  scenario,
+  type WaitingBench,
+  waitingScenario,
+} from '../../../src/testing/conformance/kit.js'
 import { claimed, fullQueue } from '../../../src/testing/conformance/messages/forwarding.js'
 import { assertDepth, assertDepths, receive } from '../../../src/testing/conformance/steps.js'
-import {
-  all,
-  callsOf,
-  range,
-  SLACK_MS,
-  shortLeaseMs,
-  soon,
-  until,
-  within,
-} from '../../../src/testing/conformance/wait.js'
+import { all, callsOf, range, soon, until } from '../../../src/testing/conformance/wait.js'
 
 /** The ways in which a handler fails. */
 const FAILURES: Readonly<Record<string, (error: Error) => unknown>> = {
@@ -108,8 +106,8 @@ async function requeuesByDefault(bench: Bench): Promise<void> {
 }
 
 /** A handler loses its claim while it runs. Its later calls must not affect the claim of the new consumer. */
-async function failsAfterLoss(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
+async function failsAfterLoss(bench: WaitingBench): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const owner = bench.queue({ leaseMs })
   const { queue, client } = await doomed(bench, owner, { leaseMs })
   await owner.enqueue('job', { id: 'job' })
@@ -138,12 +136,12 @@ async function failsAfterLoss(bench: Bench): Promise<void> {
     ),
   )
   await soon('the handler', started)
-  const second = await receive(owner, leaseMs * 2 + SLACK_MS)
+  const second = await bench.within(leaseMs, 'the next delivery', receive(owner))
   assert.deepEqual([second.payload, second.attempt, second.deliveryCount], ['job', 2, 2])
   redeliver()
   await until('the loss', () => lost !== undefined)
   assert.ok(lost instanceof LeaseLostError, `the signal's reason is ${String(lost)}`)
-  await within(SLACK_MS * 2, 'stop()', source.stop())
+  await bench.atOnce('stop()', source.stop())
   const summary = await soon('run()', running)
   assert.deepEqual([summary.lost, summary.requeued, summary.acked], [1, 0, 0])
   assert.equal(callsOf(client, 'settle'), 0, 'a settlement was sent for a claim that was lost')

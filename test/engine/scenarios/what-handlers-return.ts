@@ -1,6 +1,7 @@
 /**
  * The results and errors of handlers: plain values, generators, and broken objects.
  */
+
 import assert from 'node:assert/strict'
 import { runInNewContext } from 'node:vm'
 import { Observable, tap } from 'rxjs'

@@ -1,7 +1,7 @@
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { withWrongClock } from '../../../src/testing/conformance/steps.js'
+import { withWrongClock } from '../../../src/testing/conformance/time.js'
 import { block } from '../../support/real-time.js'
 import { Rig } from './harness.js'
 

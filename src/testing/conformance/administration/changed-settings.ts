@@ -1,6 +1,7 @@
 /**
  * Processes that open a queue with other settings than the stored ones, as the new version does during a deploy.
  */
+
 import assert from 'node:assert/strict'
 import { collect, QueueFullError, type QueueOptions, type SourceEvent } from '../../../index.js'
 import { type Concern, scenario } from '../kit.js'

@@ -1,6 +1,7 @@
 /**
  * Dead letters that change while they are listed, or whose store does not answer.
  */
+
 import assert from 'node:assert/strict'
 import { deadLetter } from '../../../operators/dead-letter.js'
 import { mergeMap } from '../../../operators/merge-map.js'

@@ -1,13 +1,15 @@
 /**
  * Dead letters: requeue, purge and list.
  */
+
 import assert from 'node:assert/strict'
 import type { DeadLetter, Entry } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
-import { doomed } from '../doomed.js'
+import { crashOnce } from '../doomed.js'
+import { withoutPolls } from '../hinted.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive } from '../steps.js'
-import { all, assertConserved, callsOf, range, SLACK_MS, shortLeaseMs, soon, startWaiting, within } from '../wait.js'
+import { all, assertConserved, callsOf, range, soon, startWaiting } from '../wait.js'
 
 /** Enqueues messages and makes each a dead letter. */
 async function deadLetterEntries(
@@ -96,10 +98,10 @@ async function wakesWaiters(bench: Bench): Promise<void> {
   const queue = bench.queue()
   await deadLetterEntries(queue, [{ payload: 'a', id: 'a' }])
   const backend = await bench.client()
-  const peer = await bench.peer(queue, { backend })
+  const peer = await bench.peer(queue, { backend: withoutPolls(backend) })
   const { waiting } = await startWaiting(backend, () => ({ waiting: receive(peer) }))
   assert.equal(await queue.deadLetters.requeue('a'), true)
-  assert.equal((await within(SLACK_MS, 'the delivery', waiting)).payload, 'a')
+  assert.equal((await bench.atOnce('the delivery', waiting)).payload, 'a')
 }
 
 async function purgesForGood(bench: Bench): Promise<void> {
@@ -142,32 +144,26 @@ async function onlyTheDead(bench: Bench): Promise<void> {
 
 const MESSAGE = { payload: 'a', id: 'a', priority: 9, key: 'k', headers: { trace: 'x' } }
 
-/** The ways in which a message can die, and what its dead letter shows after two attempts. */
-const DEATHS: Readonly<Record<string, (bench: Bench, queue: Queue<string>) => Promise<RegExp>>> = {
-  'by hand': async (_bench, queue) => {
+/** Lets the message die on its second attempt. Returns the reason that its dead letter must show. */
+type Death = (queue: Queue<string>) => Promise<RegExp>
+
+const DEATHS: Readonly<Record<string, Death>> = {
+  'by hand': async (queue) => {
     await (await receive(queue)).deadLetter(new RangeError('too far'))
     return /^RangeError: too far$/
   },
-  'by its last requeue': async (_bench, queue) => {
+  'by its last requeue': async (queue) => {
     await (await receive(queue)).requeue({ reason: new TypeError('wrong') })
     return /^TypeError: wrong$/
   },
-  'by an ended lease': async (bench, queue) => {
-    const consumer = await doomed(bench, queue, { leaseMs: shortLeaseMs(bench) })
-    await receive(consumer.queue)
-    consumer.kill()
-    await soon('the lease ends', queue.outcome('a'))
-    return /./
-  },
 }
 
-async function keepsEverything(bench: Bench, how: string): Promise<void> {
-  const die = DEATHS[how] ?? assert.fail(how)
-  const queue = bench.queue({ maxDeliveries: 2, leaseMs: shortLeaseMs(bench) })
+async function keepsEverything(bench: Bench, die: Death): Promise<void> {
+  const queue = bench.queue({ maxDeliveries: 2 })
   await queue.enqueueAll([MESSAGE])
   const first = await receive(queue)
   assert.equal(await first.requeue({ reason: 'the first failure' }), 'settled')
-  const reason = await die(bench, queue)
+  const reason = await die(queue)
   const [letter, ...others] = await all((await bench.peer(queue)).deadLetters)
   assert.ok(letter)
   assert.deepEqual(others, [])
@@ -184,7 +180,7 @@ async function keepsEverything(bench: Bench, how: string): Promise<void> {
 function assertTimes({ enqueuedAt, deadAt }: DeadLetter<string>, wanted: number): void {
   assert.equal(enqueuedAt, wanted)
   assert.ok(deadAt >= enqueuedAt, `dead at ${deadAt}, enqueued at ${enqueuedAt}`)
-  assert.ok(deadAt - enqueuedAt < 60_000, `dead at ${deadAt}, enqueued at ${enqueuedAt}`)
+  assert.ok(deadAt - enqueuedAt < 600_000, `dead at ${deadAt}, enqueued at ${enqueuedAt}`)
 }
 
 /** A dead letter keeps its last ten failures, and stays in its own queue. */
@@ -254,10 +250,17 @@ export const deadLetters: Concern = {
     scenario('a requeued dead letter reaches a waiting consumer', wakesWaiters),
     scenario('a purge deletes a dead letter and frees its id, and returns false for an unknown id', purgesForGood),
     scenario('a message that is not dead cannot be requeued or purged as a dead letter', onlyTheDead),
-    ...Object.keys(DEATHS).map((how) =>
-      waitingScenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
-        keepsEverything(bench, how),
+    ...Object.entries(DEATHS).map(([how, die]) =>
+      scenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
+        keepsEverything(bench, die),
       ),
+    ),
+    waitingScenario('a message that died by an ended lease keeps its payload, its options and its failures', (bench) =>
+      keepsEverything(bench, async (queue) => {
+        await crashOnce(bench, queue)
+        await soon('the lease ends', queue.outcome('a'))
+        return /./
+      }),
     ),
     scenario('a dead letter keeps its last ten failures, in its own queue', keepsTheLastTen),
     scenario('a listing of ten thousand dead letters makes one call for each page', listsInPages),

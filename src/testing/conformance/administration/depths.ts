@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
+import { alone, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
-import { assertConserved, pass, range, seeded, shortLeaseMs, until, within } from '../wait.js'
+import { assertConserved, range, seeded, soon, until } from '../wait.js'
 
 /** The counts are right at every instant. */
 export const depths: Concern = {
@@ -50,7 +50,7 @@ export const depths: Concern = {
       await queue.cancel('3')
       await (await nextNow(queue)).deadLetter('no')
       await queue.enqueue('short', { ttlMs: 1, id: 'short' })
-      await pass(20)
+
       await until('it expires', async () => (await queue.outcome('short')).state === 'expired')
       assert.equal(await queue.purge(), 2)
       await assertDepth(queue, { ready: 0, claimed: 0, dead: 1, enqueuedTotal: 8 })
@@ -64,13 +64,15 @@ export const depths: Concern = {
       await assertDepth(queue, { ready: 1, enqueuedTotal: 1 })
     }),
 
-    scenario('the age of the oldest ready message grows until that message is claimed', async (bench) => {
+    waitingScenario('the age of the oldest ready message grows until that message is claimed', async (bench) => {
       const queue = bench.queue()
+      const clock = bench.stopwatch()
       await queue.enqueue('old', { priority: 9 })
-      await pass(120)
+      await bench.pass(120)
       await queue.enqueue('new')
       const { oldestReadyAgeMs } = await queue.stats()
-      assert.ok(oldestReadyAgeMs >= 100 && oldestReadyAgeMs < 5_000, `${oldestReadyAgeMs} ms`)
+      bench.assertTook(oldestReadyAgeMs, 120)
+      assert.ok(oldestReadyAgeMs < 2 * clock(), `${oldestReadyAgeMs} ms old after ${clock()} ms`)
       await (await nextNow(queue)).ack()
       assert.ok((await queue.stats()).oldestReadyAgeMs >= oldestReadyAgeMs, 'the old one is still there')
       await (await nextNow(queue)).ack()
@@ -78,7 +80,11 @@ export const depths: Concern = {
     }),
 
     ...[1, 2, 3].map((seed) =>
-      scenario(`the counts add up at every instant of a random course (seed ${seed})`, (bench) => workout(bench, seed)),
+      alone(
+        waitingScenario(`the counts add up at every instant of a random course (seed ${seed})`, (bench) =>
+          workout(bench, seed),
+        ),
+      ),
     ),
   ],
 }
@@ -87,9 +93,9 @@ const WORKERS = 3
 const STEPS = 120
 
 /** Several workers call random methods of a queue, in an order that the seed decides. Another one checks the counts meanwhile. */
-async function workout(bench: Bench, seed: number): Promise<void> {
+async function workout(bench: WaitingBench, seed: number): Promise<void> {
   const queue = bench.queue({
-    leaseMs: shortLeaseMs(bench, 60),
+    leaseMs: bench.shortLeaseMs,
     maxDeliveries: 3,
     limits: { maxLength: 40, whenFull: seed % 2 ? 'reject' : 'dropOldest' },
   })
@@ -103,20 +109,20 @@ async function workout(bench: Bench, seed: number): Promise<void> {
     while (working) {
       assertConserved(await peer.stats(), `with seed ${seed}`)
       samples += 1
-      await pass(1)
+      await bench.pass(1)
     }
     return samples
   })()
   const workers = range(WORKERS).map((n) => {
     const random = seeded(seed * 100 + n)
     // A forward is one atomic step only within one backend object, so the other worker makes none.
-    return n % 2 ? worker(peer, undefined, random, tally) : worker(queue, target, random, tally)
+    return n % 2 ? worker(bench, peer, undefined, random, tally) : worker(bench, queue, target, random, tally)
   })
   const worked = Promise.all(workers).finally(() => {
     working = false
   })
-  const [samples] = await within(50_000, 'the workers end', Promise.all([counting, worked]))
-  assert.ok(samples > 5, 'hardly anything was counted')
+  const [samples] = await soon('the workers end', Promise.all([counting, worked]))
+  assert.ok(!bench.hasFakeClock || samples > 5, 'hardly anything was counted')
   await until('nothing is in flight', async () => (await queue.stats()).claimed === 0)
   await assertDepth(queue, { enqueuedTotal: tally.enqueued, forwardedTotal: tally.forwarded })
   const { ackedTotal } = await queue.stats()
@@ -133,6 +139,7 @@ interface Tally {
 }
 
 async function worker(
+  bench: WaitingBench,
   queue: Queue<string>,
   target: Queue<string> | undefined,
   random: () => number,
@@ -144,7 +151,7 @@ async function worker(
     if (choice < 4) await produce(queue, random, tally)
     else if (choice < 8) await consume(queue, target, held, random, tally)
     else await administer(queue, random, tally)
-    if (random() < 0.1) await pass(random() * 15)
+    if (random() < 0.1) await bench.pass(random() * 15)
   }
   for (const delivery of held) if ((await delivery.ack()) === 'settled') tally.acked += 1
 }

@@ -8,7 +8,8 @@ import { Queue } from '../../../queue.js'
 import { drain } from '../../../sinks/drain.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { enqueueMany, makeDeadLetters, nextNow } from '../steps.js'
-import { pass, range, SLACK_MS, soon, until } from '../wait.js'
+import { isAboutNow } from '../time.js'
+import { range, soon, until } from '../wait.js'
 
 const HOUR_MS = 3_600_000
 
@@ -50,10 +51,10 @@ export const explaining: Concern = {
       assert.ok(held.state === 'claimed')
       const { claimedAt, leaseExpiresAt, ...rest } = held
       assert.deepEqual(rest, { state: 'claimed', consumer: 'worker 7', attempt: 2, lastError: 'out of paper' })
-      assert.ok(Math.abs(claimedAt - Date.now()) < HOUR_MS && claimedAt < leaseExpiresAt, `since ${claimedAt}`)
+      assert.ok(isAboutNow(claimedAt) && claimedAt < leaseExpiresAt, `since ${claimedAt}`)
       delivery.progress({ pages: 3 })
       const isShown = async () => JSON.stringify(await peer.explain('a')).includes('"progress":{"pages":3}')
-      await until('its progress is there', isShown, SLACK_MS)
+      await bench.within(1_000, 'its progress is there', until('it is shown', isShown))
     }),
 
     scenario('explain() says when a delayed message is due, and why it failed', async (bench) => {
@@ -64,10 +65,10 @@ export const explaining: Concern = {
       assert.ok(delayed.state === 'delayed')
       const { dueAt, ...rest } = delayed
       assert.deepEqual(rest, { state: 'delayed', attempt: 2, lastError: 'out of paper' })
-      assert.ok(Math.abs(dueAt - Date.now() - HOUR_MS) < 60_000, `due at ${dueAt}`)
+      assert.ok(isAboutNow(dueAt - HOUR_MS), `due at ${dueAt}`)
     }),
 
-    scenario('explain() says how a message ended', async (bench) => {
+    waitingScenario('explain() says how a message ended', async (bench) => {
       const queue = bench.queue()
       const graveyard = bench.queue()
       await queue.enqueue('done', { id: 'done' })
@@ -81,11 +82,11 @@ export const explaining: Concern = {
       await queue.enqueue('cancelled', { id: 'cancelled', delayMs: HOUR_MS })
       await queue.cancel('cancelled')
       await queue.enqueue('expired', { id: 'expired', ttlMs: 20 })
-      await pass(40)
+      await bench.pass(40)
       const endings: object[] = []
       for (const id of ['done', 'dead', 'moved', 'cancelled', 'expired', 'never seen']) {
-        const { endedAt = Date.now(), ...rest } = (await queue.explain(id)) as Explanation & { endedAt?: number }
-        assert.ok(Math.abs(endedAt - Date.now()) < 60_000, `${id} ended at ${endedAt}`)
+        const { endedAt, ...rest } = (await queue.explain(id)) as Explanation & { endedAt?: number }
+        assert.ok(endedAt === undefined || isAboutNow(endedAt), `${id} ended at ${endedAt}`)
         endings.push(rest)
       }
       assert.deepEqual(endings, [

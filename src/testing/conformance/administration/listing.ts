@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, makeDeadLetters, nextNow } from '../steps.js'
+import { isAboutNow } from '../time.js'
 import { all, callsOf, range, soon } from '../wait.js'
 
 /** Listings show each message once, in order, and change nothing. */
@@ -64,7 +65,7 @@ export const listing: Concern = {
       const dueInMs = (delayed?.dueAt ?? 0) - (delayed?.enqueuedAt ?? 0)
       assert.ok(Math.abs(dueInMs - 60_000) < 100, `due ${dueInMs} ms after it was enqueued`)
       assert.deepEqual([ready?.dueAt, ready?.leaseExpiresAt, ready?.consumer], [undefined, undefined, undefined])
-      assert.ok(shown.every(({ enqueuedAt }) => Math.abs(enqueuedAt - Date.now()) < 60_000))
+      assert.ok(shown.every(({ enqueuedAt }) => isAboutNow(enqueuedAt)))
     }),
 
     scenario('a listing says when a message was claimed, and why its last attempt failed', async (bench) => {
@@ -180,10 +181,15 @@ export const listing: Concern = {
     scenario('requeueAll() requeues the present dead letters once, although they die again at once', async (bench) => {
       const queue = await dead(bench, 250)
       const peer = await bench.peer(queue)
-      const page = bench.backend.inject({ verb: 'deadLetters', kind: 'hold-request', nth: 2 })
+      const page = bench.backend.inject({
+        verb: 'deadLetters',
+        kind: 'hold-request',
+        nth: 2,
+        times: Number.POSITIVE_INFINITY,
+      })
       const requeued = queue.deadLetters.requeueAll()
       await soon('the first page is requeued', page.reached)
-      // All at once, because the engine repeats a request that is held for five seconds.
+      // All at once, because the engine gives up a call after ten seconds.
       await Promise.all(range(100).map(async () => (await nextNow(peer)).deadLetter('again')))
       await assertDepth(peer, { ready: 0, dead: 250 })
       page.release()

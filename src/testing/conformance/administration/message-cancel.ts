@@ -4,9 +4,10 @@ import { MessageCancelledError } from '../../../contract/errors.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
+import { crashOnce } from '../doomed.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { aborted, assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
-import { pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
+import { range, roundTrips, soon, until } from '../wait.js'
 
 /** A message that is cancelled is not delivered again, and all processes learn of it. */
 export const messageCancel: Concern = {
@@ -73,9 +74,7 @@ export const messageCancel: Concern = {
     waitingScenario('a cancelled message whose consumer dies is not delivered again', async (bench) => {
       const queue = await named(bench, ['a'])
       const peer = await bench.peer(queue)
-      bench.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
-      await nextNow(queue)
-      assert.equal(await peer.cancel('a'), 'cancelling')
+      await crashOnce(bench, queue, async () => assert.equal(await peer.cancel('a'), 'cancelling'))
       assert.deepEqual(await soon('the lease ends', peer.outcome('a')), { state: 'cancelled' })
       assert.equal(await peer.tryReceive(), undefined)
       await assertDepth(peer, { ready: 0, claimed: 0, dead: 0, cancelledTotal: 1 })
@@ -119,7 +118,7 @@ export const messageCancel: Concern = {
       const [a, b] = [await nextNow(queue), await nextNow(queue)]
       await queue.cancel('a')
       await soon('the signal aborts', aborted(a.signal))
-      await pass(30)
+      await roundTrips(queue)
       assert.equal(b.signal.aborted, false)
       assert.equal(await b.ack(), 'settled')
     }),
@@ -149,11 +148,13 @@ export const messageCancel: Concern = {
 
     waitingScenario('a consumer goes on waiting when the delayed message is cancelled', async (bench) => {
       const queue = bench.queue()
-      await queue.enqueue('a', { id: 'a', delayMs: SLACK_MS })
       const wait = receive(queue)
-      await pass(20)
-      assert.equal(await queue.cancel('a'), 'cancelled')
-      await pass(SLACK_MS + 50)
+      await bench.briefly(async () => {
+        await queue.enqueue('a', { id: 'a', delayMs: bench.briefMs })
+        await roundTrips(queue)
+        assert.equal(await queue.cancel('a'), 'cancelled')
+      })
+      await bench.pass(bench.briefMs + 50)
       await queue.enqueue('b')
       assert.equal((await wait).payload, 'b')
     }),
@@ -177,7 +178,7 @@ export const messageCancel: Concern = {
 }
 
 async function named(bench: Bench, ids: readonly string[]) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 300) })
+  const queue = bench.queue()
   await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
   return queue
 }

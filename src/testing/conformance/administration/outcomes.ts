@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, enqueueMany, nextNow, stopwatch, throughout } from '../steps.js'
-import { EARLY_MS, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
+import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
+import { assertDepth, enqueueMany, nextNow } from '../steps.js'
+import { assertPending, range, roundTrips, soon, until } from '../wait.js'
 
 /** Every process can learn how a message ended. */
 export const outcomes: Concern = {
@@ -13,7 +13,7 @@ export const outcomes: Concern = {
     scenario('a producer in another process gets the result of a message that is done', async (bench) => {
       const { queue, peer, delivery } = await claimed(bench)
       const wait = peer.outcome('a')
-      await pass(20)
+      await roundTrips(peer)
       await delivery.ack({ total: 3, list: ['x', null] })
       assert.deepEqual(await soon('the outcome', wait), { state: 'done', result: { total: 3, list: ['x', null] } })
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: { total: 3, list: ['x', null] } })
@@ -35,7 +35,7 @@ export const outcomes: Concern = {
       assert.deepEqual(await soon('the outcome', wait), { state: 'cancelled' })
     }),
 
-    scenario('a producer learns that its message has expired', async (bench) => {
+    waitingScenario('a producer learns that its message has expired', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a', ttlMs: 60 })
@@ -44,26 +44,28 @@ export const outcomes: Concern = {
       await assertDepth(peer, { ready: 0, expiredTotal: 1 })
     }),
 
-    scenario('a wait for an outcome answers pending when its time is up', async (bench) => {
+    steadyScenario('a wait for an outcome answers pending when its time is up', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
-      const clock = stopwatch()
+      const clock = bench.stopwatch()
       assert.deepEqual(await queue.outcome('a', { timeoutMs: 80 }), { state: 'pending' })
-      assert.ok(clock() >= 80 - EARLY_MS && clock() <= 80 + SLACK_MS, `after ${clock()} ms`)
+      bench.assertTook(clock(), 80)
       assert.deepEqual(await queue.outcome('a', { timeoutMs: 0 }), { state: 'pending' })
     }),
 
     scenario('the outcome of an unknown id is unknown at once', async (bench) => {
       const queue = bench.queue()
-      assert.deepEqual(await within(SLACK_MS, 'the outcome', queue.outcome('nobody')), { state: 'unknown' })
+      assert.deepEqual(await bench.atOnce('the outcome', queue.outcome('nobody')), { state: 'unknown' })
     }),
 
     waitingScenario('after its retention an outcome is unknown, and the id is free again', async (bench) => {
-      const queue = bench.queue({ retention: { outcomesMs: SLACK_MS } })
+      const queue = bench.queue({ retention: { outcomesMs: bench.briefMs } })
       await queue.enqueue('a', { id: 'a' })
-      await (await nextNow(queue)).ack('kept')
-      assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'kept' })
-      assert.equal((await queue.enqueue('too soon', { id: 'a' })).status, 'duplicate')
+      await bench.briefly(async () => {
+        await (await nextNow(queue)).ack('kept')
+        assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'kept' })
+        assert.equal((await queue.enqueue('too soon', { id: 'a' })).status, 'duplicate')
+      })
       await until('the retention ends', async () => (await queue.outcome('a')).state === 'unknown')
       assert.equal((await queue.enqueue('again', { id: 'a' })).status, 'enqueued')
       assert.equal((await nextNow(queue)).payload, 'again')
@@ -138,7 +140,7 @@ export const outcomes: Concern = {
     scenario('all of many waits for one message get its outcome', async (bench) => {
       const { queue, peer, delivery } = await claimed(bench)
       const waits = range(20).map((n) => (n % 2 ? queue : peer).outcome('a'))
-      await pass(20)
+      await roundTrips(peer)
       await delivery.ack(7)
       for (const outcome of await soon('all outcomes', Promise.all(waits)))
         assert.deepEqual(outcome, { state: 'done', result: 7 })
@@ -146,14 +148,10 @@ export const outcomes: Concern = {
 
     scenario('a wait for an outcome outlasts retries, and ends with the message', async (bench) => {
       const { peer, delivery } = await claimed(bench)
-      let ended = false
-      const wait = peer.outcome('a').then((outcome) => {
-        ended = true
-        return outcome
-      })
+      const wait = peer.outcome('a')
       await delivery.requeue()
       await (await nextNow(peer)).release()
-      await throughout(40, () => !ended, 'it is still pending')
+      await assertPending(peer, 'it is still pending', wait)
       await (await nextNow(peer)).ack('third time')
       assert.deepEqual(await soon('the outcome', wait), { state: 'done', result: 'third time' })
     }),
@@ -166,9 +164,9 @@ export const outcomes: Concern = {
         return error.cause === 'enough'
       })
       const wait = queue.outcome('a')
-      await pass(10)
+      await roundTrips(queue)
       controller.abort('enough')
-      await within(SLACK_MS, 'the cancelled wait ends', cancelled)
+      await bench.atOnce('the cancelled wait ends', cancelled)
       await delivery.ack()
       assert.equal((await soon('the other wait ends', wait)).state, 'done')
     }),
@@ -177,7 +175,7 @@ export const outcomes: Concern = {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a' })
       const wait = queue.outcome('a')
-      await pass(20)
+      await roundTrips(queue)
       await queue.purge()
       assert.deepEqual(await soon('the wait ends', wait), { state: 'unknown' })
     }),
@@ -186,7 +184,7 @@ export const outcomes: Concern = {
       const queue = bench.queue({ limits: { maxLength: 1, whenFull: 'dropOldest' } })
       await queue.enqueue('a', { id: 'a' })
       const wait = queue.outcome('a')
-      await pass(20)
+      await roundTrips(queue)
       await queue.enqueue('b')
       assert.deepEqual(await soon('the wait ends', wait), { state: 'unknown' })
     }),
@@ -249,7 +247,7 @@ export const outcomes: Concern = {
 
 /** Claims message 'a' in one process. Another process can ask for its outcome. */
 export async function claimed(bench: Bench) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 2_000) })
+  const queue = bench.queue()
   const peer = await bench.peer(queue)
   await queue.enqueue('a', { id: 'a' })
   return { queue, peer, delivery: await nextNow(queue) }

@@ -2,9 +2,11 @@ import assert from 'node:assert/strict'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, nextNow, receive, throughout } from '../steps.js'
-import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
+import { crashOnce } from '../doomed.js'
+import { withoutPolls } from '../hinted.js'
+import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
+import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
+import { assertPending, range, roundTrips, soon, startWaiting, until } from '../wait.js'
 
 /** A paused queue delivers nothing, and still takes messages and settlements. */
 export const pausing: Concern = {
@@ -54,31 +56,26 @@ export const pausing: Concern = {
       assert.deepEqual(await drainPayloads(queue), ['1', '3', 'new'])
     }),
 
-    waitingScenario('a lease is renewed while its queue is paused', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 300)
+    steadyScenario('a lease is renewed while its queue is paused', async (bench) => {
+      const leaseMs = bench.shortLeaseMs
       const queue = bench.queue({ leaseMs })
       await queue.enqueue('a')
       const held = await nextNow(queue)
       await queue.pause()
-      await pass(2 * leaseMs)
+      await bench.pass(2 * leaseMs)
       assert.equal(held.signal.aborted, false)
       assert.equal(await held.ack(), 'settled')
     }),
 
-    waitingScenario('a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
-      const queue = bench.queue()
+    scenario('a waiting consumer gets nothing during a pause, and its message right after it', async (bench) => {
+      const queue = bench.queue({ backend: withoutPolls(bench.backend) })
       const peer = await bench.peer(queue)
-      let received = false
-      const wait = receive(queue).then((delivery) => {
-        received = true
-        return delivery
-      })
-      await pass(20)
+      const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(queue) }))
       await peer.pause()
       await peer.enqueue('a')
-      await throughout(120, () => !received, 'the waiter waits')
+      await assertPending(queue, 'the waiter waits', wait)
       await peer.resume()
-      const delivery = await within(bench.features.exactHints ? 1_000 : 5_000, 'the waiter is woken', wait)
+      const delivery = await bench.atOnce('the waiter is woken', wait)
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
@@ -88,7 +85,7 @@ export const pausing: Concern = {
       await queue.pause()
       await queue.enqueueAll(range(6).map((n) => ({ payload: String(n) })))
       const waits = range(6).map((n) => receive(n % 2 ? queue : peer))
-      await pass(20)
+      await roundTrips(peer)
       await queue.resume()
       const deliveries = await soon('all are woken', Promise.all(waits))
       assert.equal(new Set(deliveries.map(({ id }) => id)).size, 6)
@@ -99,7 +96,7 @@ export const pausing: Concern = {
       await queue.pause()
       await queue.enqueue('a', { delayMs: 60 })
       const wait = receive(queue)
-      await pass(150)
+      await bench.pass(150)
       await assertDepth(queue, { claimed: 0 })
       await queue.resume()
       assert.equal((await wait).payload, 'a')
@@ -142,7 +139,8 @@ export const pausing: Concern = {
       await until('nothing is in flight', async () => (await peer.stats()).claimed === 0)
       const stoppedAt = seen.length
       assert.ok(stoppedAt <= 12, `${stoppedAt} were handled`)
-      await throughout(80, () => seen.length === stoppedAt, 'the run waits')
+      await roundTrips(queue)
+      assert.equal(seen.length, stoppedAt, 'the run waits')
       await peer.resume()
       await soon('the run goes on', running)
       assert.deepEqual(seen, range(50))
@@ -152,30 +150,25 @@ export const pausing: Concern = {
       const queue = bench.queue()
       await queue.enqueue('a')
       await queue.pause()
-      let ended = false
+
       const seen: string[] = []
       const running = run(
         pipe(
           queue.source({ until: 'empty' }),
           mergeMap(({ payload }) => void seen.push(payload), 1),
         ),
-      ).then(() => {
-        ended = true
-      })
-      await throughout(80, () => !ended, 'the run waits')
+      )
+      await assertPending(queue, 'the run waits', running)
       await queue.resume()
       await soon('the run ends', running)
       assert.deepEqual(seen, ['a'])
     }),
 
     waitingScenario('a message whose lease ends during a pause comes back after the pause', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 60)
-      const queue = bench.queue({ leaseMs })
+      const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueue('a')
-      bench.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
-      await nextNow(queue)
-      await queue.pause()
+      await crashOnce(bench, queue, () => queue.pause())
       await until('the lease ends', async () => {
         assert.equal(await peer.tryReceive(), undefined)
         return (await peer.stats()).ready === 1

@@ -3,9 +3,10 @@ import { LeaseLostError } from '../../../contract/errors.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
+import { whileLeased } from '../doomed.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.js'
-import { all, pass, range, SLACK_MS, shortLeaseMs, until } from '../wait.js'
+import { all, range, roundTrips, turn, until } from '../wait.js'
 
 /** A purge deletes and counts the messages in the named states, and no others. */
 export const purging: Concern = {
@@ -28,11 +29,14 @@ export const purging: Concern = {
     }),
 
     waitingScenario('the signal of a purged message aborts', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 100) })
+      const queue = bench.queue({ leaseMs: bench.shortLeaseMs })
       await queue.enqueue('a')
-      const delivery = await nextNow(queue)
+      const delivery = await whileLeased(bench, queue, async () => {
+        const held = await nextNow(queue)
+        assert.equal(await queue.purge({ state: 'claimed' }), 1)
+        return held
+      })
       const { signal } = delivery
-      assert.equal(await queue.purge({ state: 'claimed' }), 1)
       await until('the signal aborts', () => signal.aborted)
       assert.ok(signal.reason instanceof LeaseLostError)
       assert.equal(await delivery.requeue(), 'stale')
@@ -110,18 +114,15 @@ export const purging: Concern = {
       const count = 300
       await queue.enqueueAll(range(count).map((n) => ({ payload: String(n) })))
       let handled = 0
-      const running = run(
-        pipe(
-          queue.source({ until: 'idle' }),
-          mergeMap(async () => {
-            await pass(2)
-            handled += 1
-          }, 5),
-        ),
-      )
-      await until('some are handled', () => handled > 10)
-      const purged = await peer.purge()
-      await running
+      let purging = Promise.resolve(0)
+      const handler = async () => {
+        handled += 1
+        if (handled === 10) purging = peer.purge()
+        // Otherwise the consumers could be done before the purge begins.
+        await (handled < 100 ? turn() : purging)
+      }
+      await run(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 5)))
+      const purged = await purging
       assert.ok(purged > 0, 'the purge came too late to say anything')
       assert.equal(handled + purged, count)
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: handled, purgedTotal: purged })
@@ -129,11 +130,13 @@ export const purging: Concern = {
 
     waitingScenario('a consumer goes on waiting during a purge, and gets later messages', async (bench) => {
       const queue = bench.queue()
-      await queue.enqueue('later', { delayMs: SLACK_MS })
       const wait = receive(queue)
-      await pass(20)
-      await queue.purge()
-      await pass(SLACK_MS + 50)
+      await bench.briefly(async () => {
+        await queue.enqueue('later', { delayMs: bench.briefMs })
+        await roundTrips(queue)
+        await queue.purge()
+      })
+      await bench.pass(bench.briefMs + 50)
       await queue.enqueue('new')
       assert.equal((await wait).payload, 'new')
     }),

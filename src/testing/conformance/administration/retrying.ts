@@ -116,7 +116,7 @@ export const retrying: Concern = {
 
     scenario('a request whose claim a retry has ended gets the reply of its next handler', async (bench) => {
       const queue = bench.queue({ leaseMs: HOUR_MS })
-      const reply = queue.request('a')
+      const reply = queue.request('a', { timeoutMs: 600_000 })
       const first = await receive(queue)
       assert.equal(await queue.retry(first.id), 'reclaimed')
       assert.equal(await first.ack('first'), 'stale')

@@ -5,7 +5,7 @@ import type { QueueOptions, SettingChanges } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, nextNow } from '../steps.js'
-import { all, pass, range, within } from '../wait.js'
+import { all, range } from '../wait.js'
 
 type Shared = Pick<QueueOptions<string>, 'codec' | 'maxDeliveries' | 'ageing' | 'limits' | 'retention'>
 
@@ -40,14 +40,14 @@ export const settings: Concern = {
       const attempts: Record<string, () => Promise<unknown>> = {
         enqueue: () => peer.enqueue('b'),
         tryReceive: () => peer.tryReceive(),
-        receive: () => peer.receive({ timeoutMs: 5_000 }),
+        receive: () => peer.receive(),
         stats: () => peer.stats(),
         source: () => all(peer.source()),
         purge: () => peer.purge(),
       }
       for (const [name, attempt] of Object.entries(attempts))
         await assert.rejects(
-          within(2_000, name, attempt()),
+          bench.atOnce(name, attempt()),
           { code: 'ERR_MILLRACE_SETTINGS_CONFLICT', field: 'codec', value: 'json-2', stored: 'json' },
           name,
         )
@@ -61,7 +61,7 @@ export const settings: Concern = {
       await queue.enqueue('a')
       const peer = await bench.peer(queue)
       await assert.rejects(peer.enqueue('b'), SettingsConflictError)
-      await assert.rejects(within(2_000, 'it is refused', peer.tryReceive()), SettingsConflictError)
+      await assert.rejects(bench.atOnce('it is refused', peer.tryReceive()), SettingsConflictError)
       await assertDepth(queue, { ready: 1, claimed: 0, dead: 0, enqueuedTotal: 1 })
     }),
 
@@ -148,7 +148,7 @@ export const settings: Concern = {
       waitingScenario(`${name} applies to waiting messages, or is refused`, async (bench) => {
         const queue = bench.queue({ ...(from && { ageing: from }) })
         await queue.enqueue('low', { priority: 2 })
-        await pass(150)
+        await bench.pass(150)
         await queue.enqueue('high', { priority: 0 })
         const isChanged = await changesAgeing(queue, to)
         assert.deepEqual(await drainPayloads(queue), isChanged ? order : order.toReversed())

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
+import { whileLeased } from '../doomed.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
-import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
+import { range, roundTrips, soon, until } from '../wait.js'
 
 /** take() delivers a message once or never. */
 export const atMostOnce: Concern = {
@@ -16,10 +17,10 @@ export const atMostOnce: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 1 })
     }),
 
-    scenario('a take on an empty queue returns undefined in time', async (bench) => {
+    waitingScenario('a take on an empty queue returns undefined in time', async (bench) => {
       const queue = bench.queue()
       assert.equal(await queue.tryTake(), undefined)
-      assert.equal(await within(1_000, 'the wait ends', queue.take({ timeoutMs: 60 })), undefined)
+      assert.equal(await bench.within(60, 'the wait ends', queue.take({ timeoutMs: 60 })), undefined)
     }),
 
     scenario('each message reaches one of many concurrent takes', async (bench) => {
@@ -34,13 +35,13 @@ export const atMostOnce: Concern = {
     }),
 
     waitingScenario('a message is dropped and counted when the process that took it dies', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 250) })
+      const queue = bench.queue({ leaseMs: bench.shortLeaseMs })
       const peer = await bench.peer(queue)
       await queue.enqueue('a', { id: 'a' })
       // Neither the ack of the take nor a renewal reaches the store.
       for (const verb of ['settle', 'renew'] as const)
         bench.backend.inject({ verb, kind: 'fail-request', times: Number.POSITIVE_INFINITY })
-      assert.equal(await queue.tryTake(), 'a')
+      assert.equal(await whileLeased(bench, queue, () => queue.tryTake()), 'a')
       await until('the lease ends', async () => {
         assert.equal(await peer.tryReceive(), undefined)
         return (await peer.stats()).claimed === 0
@@ -104,7 +105,7 @@ export const atMostOnce: Concern = {
       assert.deepEqual(seen, range(20).map(String))
       subscription.unsubscribe()
       await until('all are acked', async () => (await queue.stats()).ackedTotal === 20)
-      await pass(5)
+      await roundTrips(queue)
       await assertDepth(queue, { ready: 0, claimed: 0 })
     }),
   ],

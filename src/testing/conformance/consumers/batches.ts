@@ -1,11 +1,12 @@
 /**
  * How many messages a consumer of batches claims.
  */
+
 import assert from 'node:assert/strict'
 import { batch, concatMap, type Delivery, type Flow, forEach, mergeMap, pipe, run } from '../../../index.js'
-import { type Concern, scenario } from '../kit.js'
+import { type Concern, waitingScenario } from '../kit.js'
 import { assertDepth } from '../steps.js'
-import { pass, range, soon, until } from '../wait.js'
+import { range, soon, until } from '../wait.js'
 
 export type Batch = readonly Delivery<number>[]
 type Work = (deliveries: Batch) => Promise<void>
@@ -23,7 +24,7 @@ export const batches: Concern = {
   name: 'batches',
   scenarios: [
     ...WORKERS.map(([name, atOnce, worker]) =>
-      scenario(`${name} claims at most ${10 * atOnce} messages for batches of ten`, async (bench) => {
+      waitingScenario(`${name} claims at most ${10 * atOnce} messages for batches of ten`, async (bench) => {
         const queue = bench.queue<number>()
         const peer = await bench.peer(queue)
         const stop = new AbortController()
@@ -32,7 +33,7 @@ export const batches: Concern = {
           running += 1
           mostRunning = Math.max(mostRunning, running)
           for (const _ of range(3)) {
-            await pass(5)
+            await bench.pass(5)
             mostClaimed = Math.max(mostClaimed, (await peer.stats()).claimed)
           }
           for (const delivery of deliveries) await delivery.ack()
@@ -42,7 +43,7 @@ export const batches: Concern = {
         // The messages arrive so slowly that some batches are not full.
         for (const n of range(100)) {
           await peer.enqueue(n)
-          if (n % 10 < 3) await pass(6)
+          if (n % 10 < 3) await bench.pass(6)
         }
         await until('all are handled', async () => (await peer.stats()).ackedTotal === 100)
         stop.abort()

@@ -1,13 +1,14 @@
 /**
  * Flows that are put together from several queues.
  */
+
 import assert from 'node:assert/strict'
 import { merge } from 'rxjs'
 import { type Delivery, drain, mergeMap, merge as mergeQueues, pipe, type Queue, run } from '../../../index.js'
 import { memoryBackend } from '../../../sources/memory/index.js'
 import { type Concern, scenario } from '../kit.js'
 import { assertDepth, filled, gate } from '../steps.js'
-import { pass, soon, until } from '../wait.js'
+import { roundTrips, soon, until } from '../wait.js'
 
 /** A flow of several sources claims, stops and ends like a flow of one source. */
 export const composedFlows: Concern = {
@@ -42,7 +43,7 @@ export const composedFlows: Concern = {
       const stop = new AbortController()
       const running = run(flow, { signal: stop.signal, graceMs: 20 })
       await until('all lanes are busy', () => begun === 4)
-      await pass(20)
+      await roundTrips(queue)
       assert.equal((await queue.stats()).claimed + (await other.stats()).claimed, 4)
       stop.abort()
       assert.equal((await soon('it ends', running)).released, 4)

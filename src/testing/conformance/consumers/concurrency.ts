@@ -4,9 +4,9 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, filled, gate, nextNow, receive, throughout } from '../steps.js'
-import { callsOf, pass, range, shortLeaseMs, soon, until } from '../wait.js'
+import { type Bench, type Concern, scenario, steadyScenario } from '../kit.js'
+import { assertDepth, filled, gate, nextNow, receive } from '../steps.js'
+import { callsOf, range, roundTrips, soon, until } from '../wait.js'
 
 /** A consumer claims only as many messages as it can work on. */
 export const concurrency: Concern = {
@@ -16,13 +16,16 @@ export const concurrency: Concern = {
       const queue = await filled(bench, 100)
       const watch = await watchClaimed(bench, queue)
       const running = counter()
+      const full = gate()
       const handler = async () => {
         running.enter()
-        await pass(5)
+        if (running.most === 4) full.open()
+        await full.opened
+        await watch.look()
         running.leave()
       }
       await soon('all are handled', run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 4))))
-      assert.ok((await watch.stop()) <= 4, `${await watch.stop()} were claimed at once`)
+      watch.assertAtMost(4)
       assert.equal(running.most, 4)
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 100 })
     }),
@@ -31,16 +34,9 @@ export const concurrency: Concern = {
       const queue = await filled(bench, 60)
       const watch = await watchClaimed(bench, queue)
       const consumers = [queue, await bench.peer(queue)]
-      const runs = consumers.map((consumer) =>
-        run(
-          pipe(
-            consumer.source({ until: 'idle' }),
-            mergeMap(() => pass(4), 2),
-          ),
-        ),
-      )
+      const runs = consumers.map((consumer) => run(pipe(consumer.source({ until: 'idle' }), mergeMap(watch.look, 2))))
       await soon('all are handled', Promise.all(runs))
-      assert.ok((await watch.stop()) <= 4, `${await watch.stop()} were claimed at once`)
+      watch.assertAtMost(4)
       await assertDepth(queue, { ackedTotal: 60 })
     }),
 
@@ -52,17 +48,18 @@ export const concurrency: Concern = {
       let acked = 0
       while (acked < 20) {
         await until('a delivery comes', () => held.length > 0)
+        await watch.look()
         assert.ok(held.length <= 3, `${held.length} deliveries came without a settlement`)
         await held.shift()?.ack()
         acked += 1
       }
       subscription.unsubscribe()
-      assert.ok((await watch.stop()) <= 3, `${await watch.stop()} were claimed at once`)
+      watch.assertAtMost(3)
     }),
 
     scenario('while a slow handler runs, another process can claim the next message', (bench) =>
       secondStaysFree(bench, (queue, hold) => {
-        const finished = run(pipe(queue.source(), mergeMap(hold, 1)), { graceMs: 5_000, signal: hold.stop })
+        const finished = run(pipe(queue.source(), mergeMap(hold, 1)), { signal: hold.stop })
         return () => finished
       }),
     ),
@@ -88,14 +85,14 @@ export const concurrency: Concern = {
       }),
     ),
 
-    waitingScenario(
+    steadyScenario(
       'a consumer that requests nothing more claims nothing more, and keeps what it holds',
       async (bench) => {
-        const queue = await filled(bench, 10, { leaseMs: shortLeaseMs(bench, 300) })
+        const queue = await filled(bench, 10, { leaseMs: bench.shortLeaseMs })
         const iterator = queue.source()[Symbol.asyncIterator]()
         const first = await soon('the first one', iterator.next())
         const claims = callsOf(bench.backend, 'claim')
-        await throughout(3 * shortLeaseMs(bench, 300), async () => (await queue.stats()).claimed === 1, 'one is held')
+        await bench.throughout(3 * bench.shortLeaseMs, async () => (await queue.stats()).claimed === 1, 'one is held')
         assert.equal(callsOf(bench.backend, 'claim'), claims)
         assert.equal(await first.value?.ack(), 'settled')
         await soon('the iterator ends', Promise.resolve(iterator.return?.()))
@@ -108,12 +105,12 @@ export const concurrency: Concern = {
       const watch = await watchClaimed(bench, queue)
       let taken = 0
       for await (const delivery of queue.source()) {
-        await pass(1)
+        await watch.look()
         await delivery.ack()
         taken += 1
         if (taken === 20) break
       }
-      assert.ok((await watch.stop()) <= 1, `${await watch.stop()} were claimed at once`)
+      watch.assertAtMost(1)
       await assertDepth(queue, { ready: 480, claimed: 0 })
     }),
 
@@ -121,7 +118,7 @@ export const concurrency: Concern = {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const waits = range(10).map((n) => receive(n % 2 ? queue : peer))
-      await pass(20)
+      await roundTrips(peer)
       await peer.enqueueAll(range(5).map((n) => ({ payload: `batch ${n}` })))
       for (const n of range(5)) await queue.enqueue(`single ${n}`)
       const deliveries = await soon('each gets one', Promise.all(waits))
@@ -156,7 +153,8 @@ async function secondStaysFree(
   )
   const finish = consume(queue, hold)
   await soon('the handler starts', started.opened)
-  await throughout(50, async () => (await peer.stats()).claimed === 1, 'one alone is claimed')
+  await roundTrips(queue)
+  await assertDepth(peer, { claimed: 1 })
   const second = await nextNow(peer)
   assert.deepEqual([second.payload, second.attempt, second.deliveryCount], [1, 1, 1])
   await second.ack()
@@ -188,22 +186,15 @@ function counter() {
   }
 }
 
-/** Reads the number of claims again and again until it is stopped, and returns the highest. */
-async function watchClaimed<T>(bench: Bench, queue: Queue<T>): Promise<{ stop(): Promise<number> }> {
+/** Remembers the most claims that another process has seen at once. */
+async function watchClaimed<T>(bench: Bench, queue: Queue<T>) {
   const peer = await bench.peer(queue)
   let most = 0
-  let stopped = false
-  const watching = (async () => {
-    while (!stopped) {
-      most = Math.max(most, (await peer.stats()).claimed)
-      await new Promise((resolve) => setImmediate(resolve))
-    }
-    return most
-  })()
   return {
-    stop: () => {
-      stopped = true
-      return watching
+    async look(): Promise<void> {
+      const { claimed } = await peer.stats()
+      most = Math.max(most, claimed)
     },
+    assertAtMost: (limit: number) => assert.ok(most <= limit, `${most} were claimed at once`),
   }
 }

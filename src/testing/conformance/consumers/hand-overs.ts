@@ -3,8 +3,8 @@ import type { Delivery } from '../../../contract/delivery.js'
 import type { SettleCommand } from '../../../contract/driver.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, nextNow, receive, stopwatch } from '../steps.js'
-import { pass, range } from '../wait.js'
+import { assertDepth, nextNow, receive } from '../steps.js'
+import { range } from '../wait.js'
 
 /** A message that goes back without a failure loses no attempt. Only the live claim can settle. */
 export const handOvers: Concern = {
@@ -25,14 +25,14 @@ export const handOvers: Concern = {
     ),
 
     ...Object.entries(waysBack()).map(([name, back]) =>
-      scenario(`a consumer that returns a message ${name} without end does not spin`, async (bench) => {
+      waitingScenario(`a consumer that returns a message ${name} without end does not spin`, async (bench) => {
         const queue = bench.queue()
         await queue.enqueue('a')
-        const clock = stopwatch()
+        const clock = bench.stopwatch()
         let returns = 0
         for (; returns <= 10; returns += 1) {
           // The first returns cause no pause, except for the millisecond that the consumer may ask for.
-          await pass(5)
+          await bench.pass(5)
           await back(await nextNow(queue))
         }
         for (; clock() < 500; returns += 1) await back(await receive(queue))

@@ -1,6 +1,7 @@
 /**
  * Consumers of a queue with limits on claims: they keep the limits together, and go on as soon as they can.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import { RetryAfter } from '../../../contract/errors.js'
@@ -13,7 +14,7 @@ import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
-import { pass, range, SLACK_MS, soon } from '../wait.js'
+import { range, roundTrips, soon, until } from '../wait.js'
 
 /** Handles all messages of a queue with three clients at once. */
 async function handleAll(
@@ -49,17 +50,17 @@ const TOGETHER: readonly Scenario[] = [
       bench,
       limits,
       range(60).map((n) => (n % 4 ? 'a' : `b${n % 3}`)),
-      async ({ key = '' }) => {
+      async ({ key = '' }, queue) => {
         working.push(key)
         assert.ok(working.length <= 5, `${working}`)
         assert.ok(working.filter((other) => other === key).length <= 2, `${working}`)
-        await pass(1)
+        await queue.size()
         working.splice(working.indexOf(key), 1)
       },
     )
   }),
 
-  scenario(
+  waitingScenario(
     'the consumers of all processes start no more messages in any window than the `rate` allows',
     async (bench) => {
       const starts: number[] = []
@@ -105,7 +106,7 @@ const WAKING: readonly Scenario[] = [
       ])
       const first = await nextNow(queue)
       const waiting = receive(peer)
-      await pass(50)
+      await roundTrips(peer)
       await first.ack()
       assert.equal((await soon('the next message', waiting)).payload, 'b')
     }
@@ -117,7 +118,7 @@ const WAKING: readonly Scenario[] = [
     await queue.pause({ key: 'k' })
     const waiting = receive(peer)
     await queue.enqueue('a', { key: 'k' })
-    await pass(50)
+    await roundTrips(peer)
     await assertDepth(queue, { ready: 1, limited: 1 })
     await queue.resume({ key: 'k' })
     assert.equal((await soon('the message', waiting)).payload, 'a')
@@ -132,33 +133,32 @@ const RETRY_AFTER: readonly Scenario[] = [
     const failures: unknown[] = []
     const attempts: string[] = []
     const stopped = new AbortController()
-    let restsUntil = 0
+    let rested = () => 0
     const policies = [deadLetter({ when: () => true }), retryInPlace({ times: 3 })] as const
     const work = async ({ payload, attempt, deliveryCount }: Delivery<string>) => {
       attempts.push(`${payload}${attempt}${deliveryCount}`)
       if (deliveryCount === 1 && payload === 'a') {
-        restsUntil = performance.now() + SLACK_MS
-        throw new RetryAfter(SLACK_MS)
+        rested = bench.stopwatch()
+        throw new RetryAfter(bench.briefMs)
       }
       if (payload === 'b') stopped.abort()
     }
     const flow = run(pipe(queue.source(), ...policies, mergeMap(work, 1)), {
       signal: stopped.signal,
-      drainMs: 1_000,
+      drainMs: 60_000,
       onFailure: (failure) => failures.push(failure),
     })
-    await soon('the rest begins', untilLimited(peer))
-    assert.equal(await peer.tryReceive(), undefined)
+    flow.catch(() => {})
+    await bench.briefly(async () => {
+      await until('the rest begins', async () => (await peer.stats()).limited > 0)
+      assert.equal(await peer.tryReceive(), undefined)
+    })
     await soon('all is done', flow)
-    assert.ok(performance.now() >= restsUntil - 5, 'the queue has rested')
+    bench.assertTook(rested(), bench.briefMs)
     assert.deepEqual([attempts, failures], [['a11', 'a12', 'b11'], []])
     await assertDepths(queue, { ackedTotal: 2 })
   }),
 ]
-
-async function untilLimited(queue: Queue<string>): Promise<void> {
-  while ((await queue.stats()).limited === 0) await pass(2)
-}
 
 export const limitedFlows: Concern = {
   name: 'flows from a queue with limits on claims',

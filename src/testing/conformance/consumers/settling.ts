@@ -1,13 +1,14 @@
 /**
  * Settlements, by a handler or by hand.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
-import { doomed, stopRenewing } from '../doomed.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { all, callsOf, SLACK_MS, shortLeaseMs, turn } from '../wait.js'
+import { doomed, stopRenewing, whileLeased } from '../doomed.js'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { assertDepths, firstOf, receive } from '../steps.js'
+import { all, callsOf, turn } from '../wait.js'
 
 async function ackTwice(bench: Bench): Promise<void> {
   const queue = bench.queue()
@@ -37,21 +38,21 @@ export const VERBS: Readonly<Record<Verb, (delivery: Delivery<string>) => Promis
 }
 
 /** Returns a delivery whose lease has ended unnoticed, and the next delivery of the same message. */
-async function claimedAgain(bench: Bench, claimAgain: 'another' | 'the same') {
-  const leaseMs = shortLeaseMs(bench)
-  const other = bench.queue({ leaseMs, consumer: 'worker' })
-  const { queue, client } = await doomed(bench, other, { leaseMs, consumer: 'worker' })
+async function claimedAgain(bench: WaitingBench, claimAgain: 'another' | 'the same') {
+  const options = { leaseMs: 3_600_000, consumer: 'worker' }
+  const other = bench.queue(options)
+  const { queue, client } = await doomed(bench, other, options)
   await other.enqueue('job')
   stopRenewing(client)
-  const old = await receive(queue)
+  const old = await whileLeased(bench, queue, () => firstOf(queue.source({ leaseMs: bench.shortLeaseMs })))
   const holder: Queue<string> = claimAgain === 'another' ? other : queue
-  const current = await receive(holder, leaseMs * 2 + SLACK_MS)
+  const current = await bench.within(bench.shortLeaseMs, 'the next delivery', receive(holder))
   assert.deepEqual([current.payload, current.attempt, current.deliveryCount], ['job', 2, 2])
   assert.ok(current.fence > old.fence, 'the fence rises')
-  return { old, current, queue: other, leaseMs }
+  return { old, current, queue: other }
 }
 
-async function settlesTooLate(bench: Bench, claimAgain: 'another' | 'the same'): Promise<void> {
+async function settlesTooLate(bench: WaitingBench, claimAgain: 'another' | 'the same'): Promise<void> {
   const { old, current, queue } = await claimedAgain(bench, claimAgain)
   assert.equal(old.settled, true)
   assert.equal(old.signal.aborted, true)

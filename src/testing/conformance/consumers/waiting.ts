@@ -1,21 +1,15 @@
 /**
  * Consumers that wait on an empty queue.
  */
+
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
-import type { Delivery } from '../../../contract/delivery.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { withoutPolls } from '../hinted.js'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { callsOf, EARLY_MS, now, pass, SLACK_MS, soon, startWaiting, turn, within } from '../wait.js'
+import { callsOf, range, roundTrips, soon, startWaiting, turn } from '../wait.js'
 
-/** Fails unless about `ms` milliseconds have passed. */
-function tookAbout(startedAt: number, ms: number): void {
-  const took = now() - startedAt
-  assert.ok(took >= ms - EARLY_MS, `too early: after ${took} ms of ${ms} ms`)
-  assert.ok(took < ms + SLACK_MS, `too late: after ${took} ms of ${ms} ms`)
-}
-
-async function boundedWait(bench: Bench): Promise<void> {
+async function boundedWait(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   const { signal } = new AbortController()
   await queue.stats()
@@ -23,35 +17,36 @@ async function boundedWait(bench: Bench): Promise<void> {
     () => queue.receive({ timeoutMs: 200, signal }),
     () => queue.take({ timeoutMs: 200, signal }),
   ]) {
-    const startedAt = now()
+    const clock = bench.stopwatch()
     assert.equal(await receiving(), undefined)
-    tookAbout(startedAt, 200)
+    bench.assertTook(clock(), 200)
     assert.equal(getEventListeners(signal, 'abort').length, 0)
   }
 }
 
-async function deregisters(bench: Bench): Promise<void> {
+async function deregisters(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
+  await queue.size()
   for (let waiter = 0; waiter < 20; waiter += 1) assert.equal(await queue.receive({ timeoutMs: 5 }), undefined)
   await turn()
   const claims = callsOf(bench.backend, 'claim')
   await peer.enqueue('late')
-  await pass(100)
+  await bench.pass(100)
   assert.equal(callsOf(bench.backend, 'claim'), claims, 'a waiter that has left claims')
   const delivery = await receive(peer)
   assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['late', 1, 1])
 }
 
 async function lateArrival(bench: Bench, from: 'the same queue' | 'a peer'): Promise<void> {
-  const queue = bench.queue<number>()
+  const queue = bench.queue<number>({ backend: withoutPolls(bench.backend) })
   const producer = from === 'a peer' ? await bench.peer(queue) : queue
   await producer.stats()
-  for (const [index, delayMs] of [20, 70, 150].entries()) {
-    const { delivered } = await startWaiting(bench.backend, () => ({ delivered: queue.receive({ timeoutMs: 30_000 }) }))
-    await pass(delayMs)
+  for (const index of range(3)) {
+    const { delivered } = await startWaiting(bench.backend, () => ({ delivered: receive(queue) }))
+    await roundTrips(queue)
     await producer.enqueue(index)
-    const delivery = await within(SLACK_MS, 'what arrived late', delivered)
+    const delivery = await bench.atOnce('what arrived late', delivered)
     assert.equal(delivery?.payload, index)
     assert.equal(await delivery?.ack(), 'settled')
   }
@@ -60,41 +55,41 @@ async function lateArrival(bench: Bench, from: 'the same queue' | 'a peer'): Pro
 
 /** Enqueues while the first claim, or its empty answer, is on its way. */
 async function arrivalInTheGap(bench: Bench, kind: 'hold-reply' | 'hold-request'): Promise<void> {
-  const queue = bench.queue()
+  const queue = bench.queue({ backend: withoutPolls(bench.backend) })
   const peer = await bench.peer(queue)
   await queue.stats()
   const fault = bench.backend.inject({ verb: 'claim', kind })
-  const waiter = queue.receive({ timeoutMs: 30_000 })
+  const waiter = receive(queue)
   await soon('the claim', fault.reached)
   await peer.enqueue('in the gap')
   await turn()
   fault.release()
-  const delivery = await within(SLACK_MS, 'what arrived in the gap', waiter)
+  const delivery = await bench.atOnce('what arrived in the gap', waiter)
   assert.deepEqual([delivery?.payload, delivery?.attempt, delivery?.deliveryCount], ['in the gap', 1, 1])
 }
 
 async function arrivalBeforeSettings(bench: Bench): Promise<void> {
-  const queue = bench.queue()
+  const queue = bench.queue({ backend: withoutPolls(bench.backend) })
   const peer = await bench.peer(queue)
   const fault = bench.backend.inject({ verb: 'settings', kind: 'hold-reply' })
-  const waiter = queue.receive({ timeoutMs: 30_000 })
+  const waiter = receive(queue)
   await soon('the first use', fault.reached)
   await peer.enqueue('early')
   fault.release()
-  assert.equal((await within(SLACK_MS, 'what arrived before the first claim', waiter))?.payload, 'early')
+  assert.equal((await bench.atOnce('what arrived before the first claim', waiter))?.payload, 'early')
 }
 
 async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
-  const queue = bench.queue()
+  const queue = bench.queue({ backend: withoutPolls(bench.backend) })
   await queue.stats()
   const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: 3 })
-  const waiters = [0, 1, 2].map(() => queue.receive({ timeoutMs: 30_000 }))
+  const waiters = [0, 1, 2].map(() => receive(queue))
   await soon('the claims', fault.reached)
   await turn()
   await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c' }])
   fault.release()
-  const deliveries = await within(SLACK_MS, 'one message for each waiter', Promise.all(waiters))
-  assert.deepEqual(deliveries.map((delivery) => (delivery as Delivery<string>).payload).toSorted(), ['a', 'b', 'c'])
+  const deliveries = await bench.atOnce('one message for each waiter', Promise.all(waiters))
+  assert.deepEqual(deliveries.map(({ payload }) => payload).toSorted(), ['a', 'b', 'c'])
 }
 
 export const waiting: Concern = {
@@ -102,10 +97,8 @@ export const waiting: Concern = {
   scenarios: [
     waitingScenario('a wait on an empty queue ends in time with undefined', boundedWait),
     waitingScenario('a wait that has ended claims no later message', deregisters),
-    waitingScenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
-    waitingScenario('a waiting consumer gets a message of another client promptly', (bench) =>
-      lateArrival(bench, 'a peer'),
-    ),
+    scenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
+    scenario('a waiting consumer gets a message of another client promptly', (bench) => lateArrival(bench, 'a peer')),
     scenario('a message that arrives between an empty answer and the wait is delivered at once', (bench) =>
       arrivalInTheGap(bench, 'hold-reply'),
     ),

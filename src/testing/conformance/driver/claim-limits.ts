@@ -1,12 +1,14 @@
 /**
  * Limits on claims, which the store keeps for all processes: keys that take turns, `concurrency`, `maxClaimed` and `rate`.
  */
+
 import assert from 'node:assert/strict'
 import type { Claim, NewMessage, Rate, SharedSettings } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
-import { type Concern, having, type Scenario, scenario } from '../kit.js'
-import { pass, range, SLACK_MS } from '../wait.js'
+import { type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
+import type { Time } from '../time.js'
+import { range } from '../wait.js'
 import { onStage, type Stage } from './lifecycle-stage.js'
 
 const TURNS = { perKey: { concurrency: null, whenFailed: 'wait' } } as const
@@ -18,8 +20,12 @@ function limited(title: string, settings: Partial<SharedSettings>, play: (stage:
   return scenario(title, (bench) => onStage(bench, settings, play))
 }
 
-function waiting(...row: Parameters<typeof limited>): Scenario {
-  return { ...limited(...row), isConcurrent: true }
+function waiting(
+  title: string,
+  settings: Partial<SharedSettings>,
+  play: (stage: Stage, time: Time) => Promise<void>,
+): Scenario {
+  return waitingScenario(title, (bench) => onStage(bench, settings, (stage) => play(stage, bench)))
 }
 
 /** Stores messages in this order. The first letter of an id is the key of the message, and `-` stands for none. */
@@ -133,24 +139,26 @@ const CONCURRENCY: readonly Scenario[] = [
     }),
   ),
 
-  waiting('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage) => {
+  waiting('a message that waits for its retry keeps the place of its key', IN_ORDER, async (stage, time) => {
     await put(stage, ['a1', 'a2', 'b1'])
-    await retry(stage, await stage.one(), SLACK_MS)
-    assert.deepEqual(await claimIds(stage), ['b1'])
-    assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['delayed', 'perKey'])
-    await pass(SLACK_MS + 10)
+    await time.briefly(async () => {
+      await retry(stage, await stage.one(), time.briefMs)
+      assert.deepEqual(await claimIds(stage), ['b1'])
+      assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['delayed', 'perKey'])
+    })
+    await time.pass(time.briefMs + 10)
     assert.deepEqual(await claimIds(stage), ['a1'])
   }),
 
-  limited(
+  waiting(
     "with whenFailed 'pass' a message that waits for its retry lets the others of its key go on",
     { perKey: { concurrency: 1, whenFailed: 'pass' } },
-    async (stage) => {
+    async (stage, time) => {
       await put(stage, ['a1', 'a2', 'a3'])
       await retry(stage, await stage.one(), 60)
       const second = await stage.one()
       assert.equal(second.id, 'a2')
-      await pass(70)
+      await time.pass(70)
       await stage.settle(second, { kind: 'ack' })
       assert.deepEqual(await claimIds(stage), ['a3'])
     },
@@ -176,24 +184,28 @@ const MAX_CLAIMED: readonly Scenario[] = [
   }),
 ]
 
-const RATE: Rate = { limit: 2, perMs: SLACK_MS, perKey: false }
+const RATE: Rate = { limit: 2, perMs: HOUR_MS, perKey: false }
 
 const RATES: readonly Scenario[] = [
-  waiting('as many messages start in a time as `rate` allows', { rate: RATE }, async (stage) => {
+  waiting('as many messages start in a time as `rate` allows', {}, async (stage, time) => {
+    await stage.driver.configure({ rate: { ...RATE, perMs: time.briefMs } })
     await put(stage, ['a1', 'a2', 'a3', 'a4'])
-    const first = await stage.claim(100)
-    for (const claim of first) await stage.settle(claim, { kind: 'ack' })
-    const { claims, limited: isLimited, nextDueMs = 0 } = await stage.reply(100)
-    assert.deepEqual([first.length, claims, isLimited], [2, [], true])
-    assert.deepEqual(await whyOf(stage, 'a3'), ['rate'])
-    assert.ok(nextDueMs > 0 && nextDueMs <= RATE.perMs + 1, `the next start is in ${nextDueMs} ms`)
-    await pass(nextDueMs + 1)
+    const dueMs = await time.briefly(async () => {
+      const first = await stage.claim(100)
+      for (const claim of first) await stage.settle(claim, { kind: 'ack' })
+      const { claims, limited: isLimited, nextDueMs = 0 } = await stage.reply(100)
+      assert.deepEqual([first.length, claims, isLimited], [2, [], true])
+      assert.deepEqual(await whyOf(stage, 'a3'), ['rate'])
+      return nextDueMs
+    })
+    assert.ok(dueMs > 0 && dueMs <= time.briefMs + 1, `the next start is in ${dueMs} ms`)
+    await time.pass(dueMs + 1)
     assert.deepEqual(await claimIds(stage), ['a3', 'a4'])
   }),
 
   limited(
     'a start that nobody has seen does not count towards the rate, but a retry does',
-    { rate: { ...RATE, perMs: HOUR_MS } },
+    { rate: RATE },
     async (stage) => {
       await put(stage, ['a1'])
       for (const delivered of [false, false, false, true, true])
@@ -227,25 +239,27 @@ const RESTS: readonly Scenario[] = [
     assert.deepEqual([claim?.id, claim?.attempt, claim?.deliveryCount], ['a1', 1, 2])
   }),
 
-  limited('if keys take turns, only the key of the message rests', TURNS, async (stage) => {
+  waiting('if keys take turns, only the key of the message rests', TURNS, async (stage, time) => {
     await put(stage, ['a1', 'a2', 'b1'])
     const [first, , second] = await stage.claim(3)
     await stage.settle(first as Claim, { kind: 'release', delivered: true, restMs: HOUR_MS })
     await stage.settle(second as Claim, { kind: 'release', delivered: true, restMs: 50 })
     await put(stage, ['b2'])
-    await pass(60)
+    await time.pass(60)
     assert.deepEqual(await claimIds(stage), ['b2'])
     assert.deepEqual(await whyOf(stage, 'a1', 'a2'), ['retryAfter', 'retryAfter'])
     await stage.driver.resume('a')
     assert.deepEqual(await claimIds(stage), ['a1', 'a2'])
   }),
 
-  waiting('a rest ends by itself', {}, async (stage) => {
+  waiting('a rest ends by itself', {}, async (stage, time) => {
     await put(stage, ['a1'])
-    await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: SLACK_MS })
-    const { nextDueMs = 0 } = await stage.reply(1)
-    assert.ok(nextDueMs > 0 && nextDueMs <= SLACK_MS + 1, `it ends in ${nextDueMs} ms`)
-    await pass(nextDueMs + 1)
+    const { nextDueMs = 0 } = await time.briefly(async () => {
+      await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: time.briefMs })
+      return stage.reply(1)
+    })
+    assert.ok(nextDueMs > 0 && nextDueMs <= time.briefMs + 1, `it ends in ${nextDueMs} ms`)
+    await time.pass(nextDueMs + 1)
     assert.deepEqual(await claimIds(stage), ['a1'])
   }),
 ]

@@ -1,6 +1,7 @@
 /**
  * Features that a backend lacks. A call that needs one must fail with an error that names it.
  */
+
 import assert from 'node:assert/strict'
 import type { DriverFeatures } from '../../../contract/driver.js'
 import { RetryAfter, UnsupportedError } from '../../../contract/errors.js'

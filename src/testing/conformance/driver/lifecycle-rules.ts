@@ -1,15 +1,17 @@
 /**
  * Rules that apply to many rows of `lifecycle.ts`: failed attempts, returns, room, order and the fence.
  */
+
 import assert from 'node:assert/strict'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from '../../../contract/driver.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { now, pass, range, SLACK_MS, shortLeaseMs, until } from '../wait.js'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { range, until } from '../wait.js'
 import { type End, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
 
-type Play = (stage: Stage) => Promise<void>
-
-function played(play: Play, settings: Partial<SharedSettings> = {}): (bench: Bench) => Promise<void> {
+function played<B extends Bench>(
+  play: (stage: Stage<B>) => Promise<void>,
+  settings: Partial<SharedSettings> = {},
+): (bench: B) => Promise<void> {
   return (bench) => onStage(bench, settings, play)
 }
 
@@ -54,19 +56,19 @@ async function obeysMaxDeliveriesOfNow(stage: Stage): Promise<void> {
 }
 
 /** Measures how long the message waits after each of its returns. */
-async function waitsOf(stage: Stage, end: End, count: number): Promise<number[]> {
+async function waitsOf(stage: Stage<WaitingBench>, end: End, count: number): Promise<number[]> {
   const waits: number[] = []
   while (waits.length < count) {
-    const startedAt = now()
+    const clock = stage.bench.stopwatch()
     const [claim] = await stage.claim(1)
     if (!claim) {
-      await pass(5)
+      await stage.bench.pass(5)
       continue
     }
     const { claimedAt = 0 } = (await stage.listed('claimed'))[0] ?? {}
     await stage.settle(claim, end)
     const { dueAt } = (await stage.listed('delayed'))[0] ?? {}
-    const tookMs = now() - startedAt
+    const tookMs = clock()
     const wait = dueAt === undefined ? 0 : dueAt - claimedAt
     const expected = WAITS[waits.length] ?? 0
     // The store may count the wait from an instant up to `tookMs` before ours. A short wait may be over before the next claim.
@@ -78,7 +80,7 @@ async function waitsOf(stage: Stage, end: End, count: number): Promise<number[]>
 
 const WAITS = [...Array(10).fill(0), 10, 20, 40, 80, 160, 320, 640, 1_000]
 
-async function waitsEverLonger(bench: Bench): Promise<void> {
+async function waitsEverLonger(bench: WaitingBench): Promise<void> {
   const cases = [RELEASE, PUT_OFF, { ...PUT_OFF, delayMs: 1 }].map((end) =>
     onStage(bench, {}, async (stage) => {
       await stage.put({})
@@ -89,7 +91,7 @@ async function waitsEverLonger(bench: Bench): Promise<void> {
   await Promise.all(cases)
 }
 
-async function returnsInARow(stage: Stage): Promise<void> {
+async function returnsInARow(stage: Stage<WaitingBench>): Promise<void> {
   await stage.put({}, { id: 'b' })
   for (const _ of range(20)) await stage.settle(await stage.one(), UNSEEN)
   for (const end of [...Array(10).fill(RELEASE), FAILED, ...Array(11).fill(RELEASE)]) {
@@ -98,15 +100,15 @@ async function returnsInARow(stage: Stage): Promise<void> {
     await stage.settle(claim, end)
   }
   // The last return waits for 10 ms.
-  await pass(30)
+  await stage.bench.pass(30)
   assert.deepEqual(await stage.order(), ['a', 'b'])
 }
 
 /** Its claim may end with a lost message only while it is one that was granted at most once. */
-async function isTakenOnce(stage: Stage): Promise<void> {
+async function isTakenOnce(stage: Stage<WaitingBench>): Promise<void> {
   await stage.put({})
   await stage.settle(await stage.one({ take: true }), UNSEEN)
-  await stage.one({ leaseMs: shortLeaseMs(stage.bench, 50) })
+  await stage.one({ leaseMs: stage.bench.shortLeaseMs })
   await until('the lease ends', async () => (await stage.driver.stats()).claimed === 0)
   await stage.endsIn('ready')
 }
@@ -142,16 +144,18 @@ async function inheritsNothing(bench: Bench): Promise<void> {
   await Promise.all(cases)
 }
 
-async function keepsPositions(stage: Stage): Promise<void> {
+async function keepsPositions(stage: Stage<WaitingBench>): Promise<void> {
   const ids = ['delayed', 'dead', 'failed', 'put off', 'released', 'unseen']
   await stage.put(...ids.map((id) => ({ id })))
   const claims = await stage.claim(6)
   await stage.put({ id: 'new' }, { id: 'replaced' }, { id: 'newer' })
-  const ends: readonly End[] = [{ ...FAILED, delayMs: SLACK_MS }, DEAD, FAILED, PUT_OFF, RELEASE, UNSEEN]
-  for (const [index, claim] of [...claims.entries()].toReversed()) await stage.settle(claim, ends[index] as End)
-  assert.deepEqual(await stage.driver.requeueDead(['dead'], stage.token()), [true])
-  assert.deepEqual(await stage.put({ id: 'replaced', ifExists: 'replace' }), ['replaced'])
-  await pass(SLACK_MS + 50)
+  const ends: readonly End[] = [{ ...FAILED, delayMs: stage.bench.briefMs }, DEAD, FAILED, PUT_OFF, RELEASE, UNSEEN]
+  await stage.bench.briefly(async () => {
+    for (const [index, claim] of [...claims.entries()].toReversed()) await stage.settle(claim, ends[index] as End)
+    assert.deepEqual(await stage.driver.requeueDead(['dead'], stage.token()), [true])
+    assert.deepEqual(await stage.put({ id: 'replaced', ifExists: 'replace' }), ['replaced'])
+  })
+  await stage.bench.pass(stage.bench.briefMs + 50)
   await stage.put({ id: 'last' }, { id: 'urgent' })
   const old = ['failed', 'put off', 'released', 'unseen', 'new', 'newer']
   assert.deepEqual(await stage.order(), [...old, 'dead', 'replaced', 'delayed', 'last', 'urgent'])
@@ -322,7 +326,7 @@ export const lifecycleRules: Concern = {
       'a message that returns without a counted attempt waits longer each time, from the eleventh on',
       waitsEverLonger,
     ),
-    scenario('a message that has to wait after its return keeps its position', played(returnsInARow)),
+    waitingScenario('a message that has to wait after its return keeps its position', played(returnsInARow)),
     waitingScenario('a message that came back from a take is not lost with its next claim', played(isTakenOnce)),
     scenario('a new message inherits nothing from an old one with its id', inheritsNothing),
     waitingScenario(

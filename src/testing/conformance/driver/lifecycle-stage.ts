@@ -4,6 +4,7 @@
  * `endsIn` checks where the message is in the end. It looks at the numbers, at the outcome, at the id, and at the charge:
  * the limits are set so that one more probe just fits.
  */
+
 import assert from 'node:assert/strict'
 import {
   type Claim,
@@ -60,12 +61,12 @@ type Unclaimed<C> = C extends unknown ? Omit<C, 'id' | 'token'> : never
 /** A settlement without the id and token of its claim. */
 export type End = Unclaimed<SettleCommand>
 
-export class Stage {
+export class Stage<B extends Bench = Bench> {
   readonly name: string
   readonly driver: QueueDriver
   #seq = 0
 
-  constructor(readonly bench: Bench) {
+  constructor(readonly bench: B) {
     this.name = bench.queue().name
     this.driver = bench.backend.open(this.name, { close: () => this.driver.close() })
   }
@@ -164,10 +165,10 @@ export async function refusesAt(bound: 'maxLength' | 'maxBytes', request: Promis
 }
 
 /** Plays one case on a new queue. */
-export async function onStage(
-  bench: Bench,
+export async function onStage<B extends Bench>(
+  bench: B,
   settings: Partial<SharedSettings>,
-  play: (stage: Stage) => Promise<void>,
+  play: (stage: Stage<B>) => Promise<void>,
 ): Promise<void> {
   const stage = new Stage(bench)
   try {

@@ -4,10 +4,12 @@
  * The rows call the driver. So they hold a backend's own code (SQL, Lua) to the same rules as the shared code. Each row
  * runs for a message with one and with two attempts, whose cancel was requested or not, claimed at most once or not.
  */
+
 import assert from 'node:assert/strict'
 import type { Claim, SettleState } from '../../../contract/driver.js'
-import { type Bench, type Concern, havingVerb, type Scenario, scenario } from '../kit.js'
-import { pass, shortLeaseMs, until } from '../wait.js'
+import { type Bench, type Concern, havingVerb, type Scenario, scenario, waitingScenario } from '../kit.js'
+import type { Time } from '../time.js'
+import { until } from '../wait.js'
 import { type End, onStage, Stage, type Where } from './lifecycle-stage.js'
 
 interface Variant {
@@ -20,17 +22,22 @@ const VARIANTS: readonly Variant[] = ([1, 2] as const).flatMap((maxDeliveries) =
   [false, true].flatMap((cancelRequested) => [false, true].map((take) => ({ maxDeliveries, cancelRequested, take }))),
 )
 
-/** Claims the only message in each variant, and plays. All variants play at once. */
+/** Claims the only message in each variant, and plays. All variants play at once. With `time` the lease is short. */
 async function claimed(
   bench: Bench,
   play: (stage: Stage, claim: Claim, variant: Variant) => Promise<void>,
-  leaseMs = 60_000,
+  time?: Time,
 ): Promise<void> {
+  const leaseMs = time?.shortLeaseMs ?? 600_000
   const cases = VARIANTS.map((variant) =>
     onStage(bench, { maxDeliveries: variant.maxDeliveries }, async (stage) => {
       await stage.put({})
-      const claim = await stage.one({ take: variant.take, leaseMs })
-      if (variant.cancelRequested) assert.equal(await stage.driver.cancel('a', stage.token()), 'cancelling')
+      const begin = async () => {
+        const claim = await stage.one({ take: variant.take, leaseMs })
+        if (variant.cancelRequested) assert.equal(await stage.driver.cancel('a', stage.token()), 'cancelling')
+        return claim
+      }
+      const claim = await (time ? time.briefly(begin, leaseMs) : begin())
       await play(stage, claim, variant).catch((error) => {
         throw new Error(`${JSON.stringify(variant)}: ${error.message}`, { cause: error })
       })
@@ -134,12 +141,12 @@ const FORWARDS: readonly Scenario[] = CARRIES.flatMap(({ title, end, answer, out
   ),
 ])
 
-const END_OF_LEASE: Scenario = scenario(
+const END_OF_LEASE: Scenario = waitingScenario(
   'the end of a lease makes a message ready or dead, dropped after a take, and cancelled after a cancel',
   async (bench) => {
-    const leaseMs = shortLeaseMs(bench, 100)
+    const leaseMs = bench.shortLeaseMs
     const play = async (stage: Stage, claim: Claim, { cancelRequested, take, maxDeliveries }: Variant) => {
-      await pass(claim.leaseMs + 20)
+      await bench.pass(claim.leaseMs + 20)
       assert.equal((await stage.settle(claim, { kind: 'ack' })).state, 'stale')
       const [renewal] = await stage.driver.renew([{ id: 'a', token: claim.token, leaseMs }])
       assert.equal(renewal?.state, 'stale')
@@ -156,7 +163,7 @@ const END_OF_LEASE: Scenario = scenario(
       assert.deepEqual([message?.lastError, message?.attempt, message?.deliveryCount], [reason, 2, 1])
       return stage.endsIn('ready')
     }
-    await claimed(bench, play, leaseMs)
+    await claimed(bench, play, bench)
   },
 )
 
@@ -164,7 +171,7 @@ const RENEWAL: Scenario = scenario(
   'a renewal keeps a message claimed, with a lease from now and its progress',
   (bench) =>
     claimed(bench, async (stage, claim, { cancelRequested }) => {
-      const renewal = { id: 'a', token: claim.token, leaseMs: 120_000 }
+      const renewal = { id: 'a', token: claim.token, leaseMs: 1_200_000 }
       await stage.driver.renew([{ ...renewal, progress: Buffer.from('half') }])
       const [renewed] = await stage.driver.renew([renewal])
       assert.equal(renewed?.state, cancelRequested ? 'cancelled' : 'renewed')
@@ -186,7 +193,7 @@ const STATES = {
   forwarded: (stage: Stage) => endedBy(stage, { kind: 'ack', ...carried(new Stage(stage.bench)) }),
   purged: async (stage: Stage) => [await stage.put({}), await stage.driver.purge(['ready'], 10, stage.token())],
   cancelled: async (stage: Stage) => [await stage.put({}), await stage.driver.cancel('a', stage.token())],
-  expired: async (stage: Stage) => [await stage.put({ ttlMs: 1 }), await pass(20)],
+  expired: (stage: Stage) => stage.put({ ttlMs: 1 }),
 } satisfies Partial<Record<Where, (stage: Stage) => Promise<unknown>>>
 
 type State = keyof typeof STATES
@@ -196,24 +203,25 @@ async function endedBy(stage: Stage, end: End): Promise<void> {
   await stage.settle(await stage.one(), end)
 }
 
-/** Plays one row for each of these states, all at once. */
+/** Plays one row for each of these states, all at once. The row of an expired message has to wait, so it runs apart. */
 function inEach<T>(
   title: string,
   expected: Readonly<Partial<Record<State, T>>>,
   play: (stage: Stage, expected: T, state: State) => Promise<void>,
-): Scenario {
-  return scenario(title, async (bench) => {
-    const states = Object.keys(expected) as State[]
-    const cases = states.map((state) =>
-      onStage(bench, {}, async (stage) => {
-        await STATES[state](stage)
-        await play(stage, expected[state] as T, state).catch((error) => {
-          throw new Error(`${state}: ${error.message}`, { cause: error })
-        })
-      }),
-    )
-    await Promise.all(cases)
-  })
+): Scenario[] {
+  const row = (bench: Bench, state: State, wait?: () => Promise<void>) =>
+    onStage(bench, {}, async (stage) => {
+      await STATES[state](stage)
+      await wait?.()
+      await play(stage, expected[state] as T, state).catch((error) => {
+        throw new Error(`${state}: ${error.message}`, { cause: error })
+      })
+    })
+  const states = (Object.keys(expected) as State[]).filter((state) => state !== 'expired')
+  return [
+    scenario(title, async (bench) => void (await Promise.all(states.map((state) => row(bench, state))))),
+    waitingScenario(`${title} (expired)`, (bench) => row(bench, 'expired', () => bench.pass(20))),
+  ]
 }
 
 const TAKEN = { claimed: 'duplicate', dead: 'duplicate', acked: 'duplicate', forwarded: 'duplicate' } as const
@@ -222,7 +230,7 @@ const NEW = { bytes: Buffer.from('new'), headers: {}, priority: 7 }
 
 /** How many messages were stored, and how many of them have ended. */
 const ENQUEUES: readonly Scenario[] = (['keep', 'replace'] as const).flatMap((ifExists) =>
-  [0, LATER_MS].map((delayMs) => {
+  [0, LATER_MS].flatMap((delayMs) => {
     const waits = ifExists === 'replace' ? 'replaced' : 'duplicate'
     return inEach(
       `an enqueue with ifExists '${ifExists}' and ${delayMs ? 'a' : 'no'} delay answers by the state of the message with its id`,
@@ -261,7 +269,7 @@ const CANCELS = inEach(
 )
 
 const RETRIES: readonly Scenario[] = [
-  inEach(
+  ...inEach(
     'a retry makes a delayed, claimed or dead message ready, and leaves the others alone',
     {
       ready: ['ready', 'ready'],
@@ -322,7 +330,7 @@ const PURGES = inEach(
   },
 )
 
-const DEAD_LETTERS = (['purgeDead', 'requeueDead'] as const).map((verb) =>
+const DEAD_LETTERS = (['purgeDead', 'requeueDead'] as const).flatMap((verb) =>
   inEach(
     `${verb} changes a dead message, and none in another state`,
     Object.fromEntries(Object.keys(STATES).map((state) => [state, state === 'dead'])),
@@ -358,15 +366,15 @@ export const lifecycle: Concern = {
   name: 'the life of a message',
   scenarios: [
     ...ENQUEUES,
-    CLAIMS,
-    CANCELS,
+    ...CLAIMS,
+    ...CANCELS,
     ...RETRIES,
-    STALE,
+    ...STALE,
     ...SETTLEMENTS,
     ...FORWARDS,
     RENEWAL,
     END_OF_LEASE,
-    PURGES,
+    ...PURGES,
     ...DEAD_LETTERS,
   ],
 }

@@ -1,11 +1,12 @@
 /**
  * The rules of driver requests: a repeat changes nothing, and each command is atomic.
  */
+
 import assert from 'node:assert/strict'
 import type { QueueDriver, RequestToken } from '../../../contract/driver.js'
 import { QueueFullError, TokenExpiredError } from '../../../contract/errors.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { pass, range } from '../wait.js'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { range } from '../wait.js'
 import { MESSAGE, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
 
 const CLAIM = { max: 1, leaseMs: 60_000, take: false, consumer: 'c' }
@@ -100,14 +101,14 @@ async function independentCommands(bench: Bench): Promise<void> {
   )
 }
 
-async function sweepsInSteps(stage: Stage): Promise<void> {
-  await stage.put(...range(4).map((n) => ({ id: String(n), delayMs: 20 })), { id: 'late', delayMs: 60_000 })
-  await pass(40)
+async function sweepsInSteps(stage: Stage<WaitingBench>): Promise<void> {
+  await stage.put(...range(4).map((n) => ({ id: String(n), delayMs: 20 })), { id: 'late', delayMs: 600_000 })
+  await stage.bench.pass(40)
   const { moved, nextDueMs } = await stage.driver.sweep(3)
   assert.deepEqual([moved, nextDueMs], [3, 0])
   const rest = await stage.driver.sweep(3)
   assert.equal(rest.moved, 1)
-  assert.ok((rest.nextDueMs ?? 0) > 50_000, `due in ${rest.nextDueMs} ms`)
+  assert.ok((rest.nextDueMs ?? 0) > 300_000, `due in ${rest.nextDueMs} ms`)
 }
 
 export const requests: Concern = {
@@ -120,7 +121,7 @@ export const requests: Concern = {
       onStage(bench, {}, belowTheFloor),
     ),
     scenario('a refused command does not affect the other commands of its call', independentCommands),
-    scenario('a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
+    waitingScenario('a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
       onStage(bench, {}, sweepsInSteps),
     ),
   ],

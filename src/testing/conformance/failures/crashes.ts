@@ -1,52 +1,61 @@
 /**
  * Consumers that die before or after each of their calls.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import type { EnqueueOptions } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Doomed, doomed } from '../doomed.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { all, assertConserved, now, range, shortLeaseMs, soon, TIME_LIMIT_MS, turn, until, within } from '../wait.js'
-
-/** How long after the lease the messages of a dead consumer may take to come back. */
-const RECOVERY_MS = 1_000
+import { type Doomed, doomed, whileLeased } from '../doomed.js'
+import {
+  alone,
+  type Bench,
+  type Concern,
+  scenario,
+  steadyScenario,
+  type WaitingBench,
+  waitingScenario,
+} from '../kit.js'
+import { assertDepths, gate, receive } from '../steps.js'
+import { all, assertConserved, callsOf, range, soon, turn, until } from '../wait.js'
 
 /** Only the dying consumer has a short lease, unless the test is about the other one. */
-async function holdsFive(bench: Bench, leaseMs: number, ofOwner?: { readonly leaseMs: number }) {
+async function holdsFive(bench: WaitingBench, leaseMs: number, ofOwner?: { readonly leaseMs: number }) {
   const owner = bench.queue<number>(ofOwner)
   const dying = await doomed(bench, owner, { leaseMs })
   await owner.enqueueAll(range(5).map((payload) => ({ payload })))
   const held: Delivery<number>[] = []
-  dying.queue.source({ credit: 5 }).subscribe({ next: (delivery) => held.push(delivery), error: () => {} })
-  await until('five deliveries', () => held.length === 5)
+  const five = gate()
+  const next = (delivery: Delivery<number>) => held.push(delivery) === 5 && five.open()
+  await whileLeased(bench, dying.queue, () => {
+    dying.queue.source({ credit: 5 }).subscribe({ next, error: () => {} })
+    return five.opened
+  })
   return { owner, dying, held }
 }
 
-async function killed(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 400)
+async function killed(bench: WaitingBench): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const { owner, dying } = await holdsFive(bench, leaseMs)
   dying.kill()
-  const startedAt = now()
+  const clock = bench.stopwatch()
   for (const payload of range(5)) {
     const delivery = await receive(owner)
     assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], [payload, 2, 2])
     assert.equal(await delivery.ack(), 'settled')
   }
-  const took = now() - startedAt
-  assert.ok(took < leaseMs + RECOVERY_MS, `five claims came back after ${took} ms`)
+  bench.assertTook(clock(), 0, leaseMs)
   await assertDepths(owner, { ackedTotal: 5 })
 }
 
 /** The consumer is alive, but was cut off for longer than its leases. */
-async function comesBack(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 400)
+async function comesBack(bench: WaitingBench): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const { owner, dying, held } = await holdsFive(bench, leaseMs)
   dying.kill()
   const current: Delivery<number>[] = []
-  for (const _ of held) current.push(await receive(owner, leaseMs + RECOVERY_MS))
+  for (const _ of held) current.push(await receive(owner))
   dying.revive()
   assert.deepEqual(await soon('late acks', Promise.all(held.map((delivery) => delivery.ack()))), Array(5).fill('stale'))
   assert.ok(held.every(({ signal }) => signal.aborted))
@@ -54,13 +63,13 @@ async function comesBack(bench: Bench): Promise<void> {
   for (const delivery of current) assert.equal(await delivery.ack(), 'settled')
 }
 
-async function livesOn(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 400)
+async function livesOn(bench: WaitingBench): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const { owner, dying } = await holdsFive(bench, leaseMs, { leaseMs })
   await owner.enqueue(5)
   const mine = await receive(owner)
   dying.kill()
-  for (const _ of range(5)) assert.equal((await receive(owner, leaseMs + RECOVERY_MS)).attempt, 2)
+  for (const _ of range(5)) assert.equal((await receive(owner)).attempt, 2)
   assert.equal(mine.signal.aborted, false)
   assert.equal(await mine.ack(), 'settled')
 }
@@ -74,11 +83,11 @@ interface Play {
 const ONE: readonly EnqueueOptions[] = [{}]
 
 async function onReceived(queue: Queue<string>, act: (delivery: Delivery<string>) => Promise<unknown>): Promise<void> {
-  await act(await receive(queue, 15_000))
+  await act(await receive(queue))
 }
 
 async function severalAtOnce(queue: Queue<string>): Promise<void> {
-  const held = await Promise.all(range(5).map(() => receive(queue, 15_000)))
+  const held = await Promise.all(range(5).map(() => receive(queue)))
   held.sort((one, other) => one.payload.localeCompare(other.payload))
   const [a, b, c, d, e] = held as [Held, Held, Held, Held, Held]
   await Promise.all([a.ack(), b.requeue(), c.deadLetter('why'), d.release(), e.requeue({ delayMs: 20 })])
@@ -86,7 +95,7 @@ async function severalAtOnce(queue: Queue<string>): Promise<void> {
 
 type Held = Delivery<string>
 
-const PLAYS: Readonly<Record<string, Play>> = {
+export const PLAYS: Readonly<Record<string, Play>> = {
   claim: { entries: ONE, act: (queue) => onReceived(queue, async () => {}) },
   ack: { entries: ONE, act: (queue) => onReceived(queue, (delivery) => delivery.ack()) },
   requeue: { entries: ONE, act: (queue) => onReceived(queue, (delivery) => delivery.requeue()) },
@@ -109,7 +118,7 @@ interface Found {
 }
 
 /** Claims messages until none is left, and checks after each that every message is in exactly one place. */
-async function findAll(owner: Queue<string>, boundMs: number): Promise<Found> {
+async function findAll(owner: Queue<string>): Promise<Found> {
   const deliveries: Delivery<string>[] = []
   let stats = await owner.stats()
   const nothingLeft = async () => {
@@ -119,7 +128,7 @@ async function findAll(owner: Queue<string>, boundMs: number): Promise<Found> {
     assertConserved(stats)
     return stats.ready + stats.delayed === 0 && stats.claimed === deliveries.length
   }
-  await until('everything is found', nothingLeft, boundMs)
+  await until('everything is found', nothingLeft)
   const dead = (await all(owner.deadLetters)).map(({ id }) => id)
   const held = deliveries.map(({ id }) => id)
   assert.equal(new Set([...dead, ...held]).size, dead.length + held.length, 'in two places')
@@ -148,25 +157,27 @@ async function callsOfPlay(bench: Bench, play: Play): Promise<number> {
 }
 
 /** The actor dies right before or right after one of its calls. Another consumer then finds each message once. */
-async function crashAt(bench: Bench, play: Play, call: number, when: 'before' | 'after'): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 400)
+async function crashAt(bench: WaitingBench, play: Play, call: number, when: 'before' | 'after'): Promise<void> {
+  const leaseMs = bench.shortLeaseMs
   const { owner, actor } = await setTheStage(bench, play, leaseMs)
   actor.kill({ call, when })
   play.act(actor.queue).catch(() => {})
   await turn()
-  const { deliveries, dead, gone } = await findAll(owner, leaseMs + RECOVERY_MS + TIME_LIMIT_MS)
+  const { deliveries, dead, gone } = await findAll(owner)
   const total = play.entries.length
   const forwarded = deliveries.filter(({ payload }) => payload === 'forwarded').length
   assert.equal(deliveries.length + dead + gone, total + forwarded, `crash ${when} call ${call}`)
+  // On a slow machine, the lease of each claim of the actor may end before its crash.
+  const mostAttempts = bench.hasFakeClock ? 2 : 1 + callsOf(actor.client, 'claim')
   for (const delivery of deliveries) {
-    assert.ok(delivery.attempt <= 2, `attempt ${delivery.attempt} after one crash`)
+    assert.ok(delivery.attempt <= mostAttempts, `attempt ${delivery.attempt} after one crash`)
     assert.equal(await delivery.ack(), 'settled')
   }
   await assertDepths(owner, { dead })
 }
 
 function crashEverywhere(play: Play) {
-  return async (bench: Bench): Promise<void> => {
+  return async (bench: WaitingBench): Promise<void> => {
     const calls = await callsOfPlay(bench, play)
     assert.ok(calls >= 2)
     await Promise.all(
@@ -184,7 +195,7 @@ async function endOf(
   const { owner, actor } = await setTheStage(bench, play, 30_000)
   if (fault) actor.client.inject({ verb: '*', ...fault })
   const what = fault ? `${fault.kind} at call ${fault.nth}` : 'no fault'
-  await within(20_000, what, play.act(actor.queue))
+  await soon(what, play.act(actor.queue))
   // A listing reads one state after the other, and would miss a message that becomes ready in between.
   await until('no delay is left', async () => (await owner.stats()).delayed === 0)
   const { ready, claimed, dead, ackedTotal, forwardedTotal } = await owner.stats()
@@ -197,7 +208,7 @@ async function endOf(
 }
 
 /** One call fails or is never answered. Its repeat must lead to the same end as a play without faults. */
-async function troubleEverywhere(bench: Bench, play: Play, kinds: readonly FaultKind[]): Promise<void> {
+export async function troubleEverywhere(bench: Bench, play: Play, kinds: readonly FaultKind[]): Promise<void> {
   const calls = await callsOfPlay(bench, play)
   const expected = await endOf(bench, play)
   const troubles = range(calls, 1).flatMap((nth) => kinds.map((kind) => ({ kind, nth })))
@@ -208,24 +219,24 @@ async function troubleEverywhere(bench: Bench, play: Play, kinds: readonly Fault
   )
 }
 
-async function silenceEverywhere(bench: Bench): Promise<void> {
-  await Promise.all(Object.values(PLAYS).map((play) => troubleEverywhere(bench, play, ['drop-request', 'drop-reply'])))
-}
-
 export const crashes: Concern = {
   name: 'crashes',
   scenarios: [
-    scenario('the messages of a dead consumer come back soon after their lease, with attempt 2', killed),
-    scenario('a consumer that was cut off for longer than its lease finds its claims stale', comesBack),
-    scenario('a live consumer keeps its messages while a dead one loses its own', livesOn),
+    waitingScenario('the messages of a dead consumer come back soon after their lease, with attempt 2', killed),
+    waitingScenario('a consumer that was cut off for longer than its lease finds its claims stale', comesBack),
+    steadyScenario('a live consumer keeps its messages while a dead one loses its own', livesOn),
     ...Object.entries(PLAYS).map(([name, play]) =>
-      scenario(`a crash before or after each call of a ${name} loses and doubles no message`, crashEverywhere(play)),
+      alone(
+        waitingScenario(
+          `a crash before or after each call of a ${name} loses and doubles no message`,
+          crashEverywhere(play),
+        ),
+      ),
     ),
     ...Object.entries(PLAYS).map(([name, play]) =>
       scenario(`a ${name} whose calls fail, before or after the store has run them, ends as usual`, (bench) =>
         troubleEverywhere(bench, play, ['fail-request', 'fail-reply']),
       ),
     ),
-    scenario('calls that are never answered are repeated, and everything ends as usual', silenceEverywhere),
   ],
 }

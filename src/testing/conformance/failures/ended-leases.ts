@@ -1,13 +1,15 @@
 /**
  * Many leases that end at once, while their owner still settles and renews.
  */
+
 import assert from 'node:assert/strict'
 import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../../contract/driver.js'
 import type { Queue } from '../../../queue.js'
 import { sweptUntil } from '../doomed.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { alone, type Bench, type Concern, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { now, pass, range, shortLeaseMs, until } from '../wait.js'
+import { MAX_POLL_MS } from '../time.js'
+import { range, until } from '../wait.js'
 
 const MESSAGES = 40
 
@@ -50,30 +52,36 @@ interface Stage {
   readonly owner: RawOwner
   /** The claims of the owner, all with the same short lease. */
   readonly claims: readonly Claim[]
-  /** About when the leases end, by the clock of this process. */
-  readonly endsAt: number
+  /** Returns about how long the leases still last. */
+  leftMs(): number
 }
 
-async function onStage(bench: Bench, play: (stage: Stage) => Promise<void>): Promise<void> {
+async function onStage(bench: WaitingBench, play: (stage: Stage) => Promise<void>): Promise<void> {
   const queue = bench.queue<number>()
   await queue.enqueueAll(range(MESSAGES).map((payload) => ({ payload })))
   const driver = bench.backend.open(queue.name, { close: () => Promise.resolve() })
   try {
     const owner = new RawOwner(driver, queue.name)
     const claims: Claim[] = []
-    while (claims.length < MESSAGES)
-      claims.push(...(await owner.claim(MESSAGES - claims.length, shortLeaseMs(bench, 100))))
-    await play({ queue, owner, claims, endsAt: now() + (claims[0]?.leaseMs ?? 0) })
+    await bench.briefly(async () => {
+      while (claims.length < MESSAGES) claims.push(...(await owner.claim(MESSAGES - claims.length, bench.shortLeaseMs)))
+    }, bench.shortLeaseMs)
+    const clock = bench.stopwatch()
+    await play({ queue, owner, claims, leftMs: () => (claims[0]?.leaseMs ?? 0) - clock() })
   } finally {
     await driver.close()
   }
 }
 
 /** Calls `act` for one claim after the other, from a little before the leases end to a little after. */
-async function spreadAround<R>({ claims, endsAt }: Stage, act: (claim: Claim) => Promise<R>): Promise<R[]> {
+async function spreadAround<R>(
+  bench: WaitingBench,
+  { claims, leftMs }: Stage,
+  act: (claim: Claim) => Promise<R>,
+): Promise<R[]> {
   return Promise.all(
     claims.map(async (claim, index) => {
-      await pass(Math.max(0, endsAt - now() - 12 + index * 0.6))
+      await bench.pass(leftMs() - 12 + index * 0.6)
       return act(claim)
     }),
   )
@@ -95,11 +103,11 @@ async function rivals(bench: Bench, queue: Queue<number>) {
   return { taken, stop: () => Promise.all(sources.map((source) => source.stop())) }
 }
 
-async function acksAtTheEnd(bench: Bench): Promise<void> {
+async function acksAtTheEnd(bench: WaitingBench): Promise<void> {
   await onStage(bench, async (stage) => {
     const { queue, owner, claims } = stage
     const { taken, stop } = await rivals(bench, queue)
-    const states = await spreadAround(stage, (claim) => owner.ack(claim))
+    const states = await spreadAround(bench, stage, (claim) => owner.ack(claim))
     const acked = idsWith(claims, states, 'acked')
     const stale = idsWith(claims, states, 'stale')
     assert.equal(acked.length + stale.length, MESSAGES, `an ack is one of two: ${states.join()}`)
@@ -110,11 +118,11 @@ async function acksAtTheEnd(bench: Bench): Promise<void> {
   })
 }
 
-async function renewalsAtTheEnd(bench: Bench): Promise<void> {
+async function renewalsAtTheEnd(bench: WaitingBench): Promise<void> {
   await onStage(bench, async (stage) => {
     const { queue, owner, claims } = stage
     const { taken, stop } = await rivals(bench, queue)
-    const states = await spreadAround(stage, (claim) => owner.renew(claim, 20_000))
+    const states = await spreadAround(bench, stage, (claim) => owner.renew(claim, 600_000))
     const renewed = idsWith(claims, states, 'renewed')
     const stale = idsWith(claims, states, 'stale')
     assert.equal(renewed.length + stale.length, MESSAGES, `a renewal is one of two: ${states.join()}`)
@@ -131,12 +139,13 @@ async function renewalsAtTheEnd(bench: Bench): Promise<void> {
   })
 }
 
-async function lateRenewal(bench: Bench): Promise<void> {
-  await onStage(bench, async ({ queue, owner, claims, endsAt }) => {
+async function lateRenewal(bench: WaitingBench): Promise<void> {
+  const clock = bench.stopwatch()
+  await onStage(bench, async ({ queue, owner, claims }) => {
     const [first] = claims as [Claim]
     await sweptUntil(bench, queue, 'the leases end', ({ ready }) => ready === MESSAGES)
-    assert.ok(now() >= endsAt - 30, 'the leases ended too early')
-    assert.equal(await owner.renew(first, 20_000), 'stale')
+    bench.assertTook(clock(), first.leaseMs, first.leaseMs + MAX_POLL_MS)
+    assert.equal(await owner.renew(first, 600_000), 'stale')
     await assertDepths(queue, { ready: MESSAGES })
     const delivery = await receive(queue)
     assert.deepEqual([delivery.id, delivery.attempt], [first.id, 2])
@@ -150,13 +159,17 @@ async function lateRenewal(bench: Bench): Promise<void> {
 export const endedLeases: Concern = {
   name: 'ended leases',
   scenarios: [
-    scenario(
-      'at the end of a lease, either the ack counts or the message is delivered again, never both',
-      acksAtTheEnd,
+    alone(
+      waitingScenario(
+        'at the end of a lease, either the ack counts or the message is delivered again, never both',
+        acksAtTheEnd,
+      ),
     ),
-    scenario(
-      'a renewal that is accepted at the last moment keeps the message from waiting consumers',
-      renewalsAtTheEnd,
+    alone(
+      waitingScenario(
+        'a renewal that is accepted at the last moment keeps the message from waiting consumers',
+        renewalsAtTheEnd,
+      ),
     ),
     waitingScenario('a renewal that comes too late changes nothing', lateRenewal),
   ],

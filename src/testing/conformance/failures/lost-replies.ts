@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import type { Verb } from '../../faulty-backend.js'
-import { type Bench, type Concern, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
-import { callsOf, soon, within } from '../wait.js'
+import { callsOf, soon } from '../wait.js'
 
 /** A request whose answer is lost has one effect, and its repeat gets the first answer. */
 export const lostReplies: Concern = {
@@ -12,45 +12,28 @@ export const lostReplies: Concern = {
   scenarios: [
     ...changes().flatMap((change) =>
       (['fail-request', 'fail-reply'] as const).map((kind) =>
-        waitingScenario(
-          `${change.name} happens once and gets its first answer again (${kind}, twice)`,
-          async (bench) => {
-            const check = await change.prepare(bench)
-            bench.backend.inject({ verb: change.verb, kind, times: 2 })
-            const calls = callsOf(bench.backend, change.verb)
-            await soon('it is answered', check())
-            assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
-          },
-        ),
+        scenario(`${change.name} happens once and gets its first answer again (${kind}, twice)`, async (bench) => {
+          const check = await change.prepare(bench)
+          bench.backend.inject({ verb: change.verb, kind, times: 2 })
+          const calls = callsOf(bench.backend, change.verb)
+          await soon('it is answered', check())
+          assert.ok(callsOf(bench.backend, change.verb) >= calls + 3, 'it was not asked for again')
+        }),
       ),
     ),
 
-    waitingScenario('every change happens once and is answered although all first answers are lost', silent),
-
-    waitingScenario('a late answer to the first try changes nothing after the repeat was answered', async (bench) => {
-      const queue = bench.queue()
-      await queue.enqueue('a')
-      const delivery = await nextNow(queue)
-      const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-request' })
-      const settled = delivery.requeue()
-      assert.equal(await within(5_000, 'the repeat is answered', settled), 'settled')
-      const again = await nextNow(queue)
-      assert.equal(again.attempt, 2)
-      fault.release()
-      assert.equal(await again.ack(), 'settled')
-      await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 1 })
-    }),
+    scenario('a repeated enqueue does not store a message again that has ended meanwhile', goneMeanwhile),
   ],
 }
 
 /** A call that changes something, and a check of its effect. A fault meets the call. */
-interface Change {
+export interface Change {
   readonly name: string
   readonly verb: Verb
   prepare(bench: Bench): Promise<() => Promise<void>>
 }
 
-function changes(): Change[] {
+export function changes(): Change[] {
   return [
     {
       name: 'an enqueue',
@@ -185,36 +168,19 @@ async function opened(bench: Bench): Promise<Queue<string>> {
   return queue
 }
 
-/**
- * Calls all verbs at once, each on its own queue, because a lost call is repeated only after some seconds. The
- * first request of each verb gets nowhere, and so does the reply to the second.
- */
-async function silent(bench: Bench): Promise<void> {
-  const wanted = new Map<Verb, Change>()
-  // Another test covers claims: `partitions-of-the-network.ts`.
-  for (const change of changes())
-    if (change.verb !== 'claim' && !wanted.has(change.verb)) wanted.set(change.verb, change)
-  const checks: (() => Promise<void>)[] = []
-  for (const change of wanted.values()) checks.push(await change.prepare(bench), await change.prepare(bench))
-  for (const verb of wanted.keys()) {
-    bench.backend.inject({ verb, kind: 'drop-request' })
-    bench.backend.inject({ verb, kind: 'drop-reply', nth: 2 })
-  }
-  checks.push(() => goneMeanwhile(bench))
-  await within(15_000, 'all are answered', Promise.all(checks.map((check) => check())))
-}
-
 /** A message may be stored, handled and purged before its producer gets the answer. The repeat must not store it again. */
 async function goneMeanwhile(bench: Bench): Promise<void> {
   const backend = await bench.client()
   const queue = bench.queue({ backend })
   await queue.stats()
   const peer = await bench.peer(queue)
-  const fault = backend.inject({ verb: 'enqueue', kind: 'drop-reply' })
+  const fault = backend.inject({ verb: 'enqueue', kind: 'fail-reply' })
+  const repeat = backend.inject({ verb: 'enqueue', kind: 'hold-request', nth: 2 })
   const stored = queue.enqueue('a')
   await soon('it is stored', fault.reached)
   await (await nextNow(peer)).ack()
   await peer.purge()
+  repeat.release()
   assert.equal((await stored).status, 'enqueued')
   await assertDepth(peer, { ready: 0, enqueuedTotal: 1, ackedTotal: 1 })
 }

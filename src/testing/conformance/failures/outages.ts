@@ -2,35 +2,24 @@ import assert from 'node:assert/strict'
 import { BackendError, BackendUnavailableError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultyBackend } from '../../faulty-backend.js'
-import { hinted } from '../hinted.js'
-import { type Concern, waitingScenario } from '../kit.js'
+import { hinted, withoutPolls } from '../hinted.js'
+import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { nextNow, receive, recorded } from '../steps.js'
-import { pass, SLACK_MS, soon, until, within } from '../wait.js'
+import { callsOf, roundTrips, soon, startWaiting, until } from '../wait.js'
 
 /** An unreachable backend is not reported as an empty queue, and consumers go on after the outage. */
 export const outages: Concern = {
   name: 'outages',
   scenarios: [
-    waitingScenario('a wait that began before the backend went down rejects too', async (bench) => {
-      const queue = bench.queue()
-      const peer = await bench.peer(queue)
-      const wait = queue.receive({ timeoutMs: SLACK_MS })
-      await pass(30)
-      const recover = down(bench.backend)
-      await peer.enqueue('a')
-      await assert.rejects(soon('the wait ends', wait), BackendUnavailableError)
-      recover()
-      assert.equal((await receive(queue)).payload, 'a')
-    }),
-
-    waitingScenario('a source reports that the backend is down and up again, and goes on', async (bench) => {
+    scenario('a source reports that the backend is down and up again, and goes on', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       const source = queue.source()
       const events = recorded(source)
       const seen: string[] = []
-      const subscription = source.subscribe(({ payload }) => void seen.push(payload))
-      await pass(20)
+      const subscription = await startWaiting(bench.backend, () =>
+        source.subscribe(({ payload }) => void seen.push(payload)),
+      )
       const recover = down(bench.backend)
       await peer.enqueue('a')
       await until('the source reports the outage', () => events.some(({ type }) => type === 'reconnecting'))
@@ -42,32 +31,31 @@ export const outages: Concern = {
       subscription.unsubscribe()
     }),
 
-    waitingScenario('after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
+    scenario('after an outage, a waiting consumer gets the messages that arrived meanwhile', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
-      const wait = receive(queue)
-      await pass(20)
+      const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(queue) }))
+      const claims = callsOf(bench.backend, 'claim')
       const recover = down(bench.backend)
       await peer.enqueue('a')
-      await pass(100)
+      await until('two claims have failed', () => callsOf(bench.backend, 'claim') >= claims + 2)
       recover()
-      const delivery = await within(4_000, 'the wait ends', wait)
+      const delivery = await soon('the wait ends', wait)
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
     }),
 
-    waitingScenario('a consumer gets its message although the hint was lost with the connection', async (bench) => {
-      const hints = hinted(bench.backend)
+    scenario('a consumer gets its message although the hint was lost with the connection', async (bench) => {
+      const hints = hinted(withoutPolls(bench.backend))
       const queue = bench.queue({ backend: hints.backend })
       const peer = await bench.peer(queue)
-      const wait = receive(queue)
-      await pass(20)
+      const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(queue) }))
       hints.mute(true)
       await peer.enqueue('a')
-      await pass(50)
+      await roundTrips(queue)
       hints.mute(false)
       hints.tell({ kind: 'down', error: new BackendUnavailableError('gone') })
       hints.tell({ kind: 'up' })
-      assert.equal((await within(4_000, 'the wait ends', wait)).payload, 'a')
+      assert.equal((await bench.atOnce('the wait ends', wait)).payload, 'a')
     }),
 
     waitingScenario(
@@ -80,14 +68,14 @@ export const outages: Concern = {
         const held = await nextNow(peer)
         const waits = {
           receive: queue.receive().then((delivery) => delivery?.payload),
-          source: firstOf(queue),
+          source: firstPayloadOf(queue),
           outcome: queue.outcome('held').then(({ state }) => state),
         }
         const results = Object.entries(waits).map(async ([name, wait]) => [name, await wait.catch((error) => error)])
-        await pass(20)
+        await bench.pass(20)
         const given = new BackendError('the watch was given up')
         hints.end(given)
-        await pass(20)
+        await bench.pass(20)
         await peer.enqueueAll([{ payload: 'new' }, { payload: 'new' }])
         await held.ack()
         const expected: unknown[] = ['new', 'done', given]
@@ -99,7 +87,7 @@ export const outages: Concern = {
 }
 
 /** Returns the first payload of a source, or rejects with its error. */
-function firstOf(queue: Queue<string>): Promise<string> {
+function firstPayloadOf(queue: Queue<string>): Promise<string> {
   return new Promise((resolve, reject) => {
     queue.source().subscribe({ next: ({ payload }) => resolve(payload), error: reject })
   })

@@ -1,16 +1,16 @@
 /**
  * Messages that return to the queue, or die after too many attempts.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { retryLater } from '../../../operators/retry-later.js'
 import { pipe } from '../../../pipe.js'
-import type { Queue } from '../../../queue.js'
-import { doomed, sweptUntil } from '../doomed.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { crashOnce, sweptUntil } from '../doomed.js'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive } from '../steps.js'
-import { all, EARLY_MS, now, pass, range, SLACK_MS, shortLeaseMs, soon, until } from '../wait.js'
+import { all, range, soon, until } from '../wait.js'
 
 /** Returns the first of three messages, and checks that it comes first again, with this attempt. */
 async function returnsToItsPlace(
@@ -34,13 +34,10 @@ async function returnsToItsPlace(
   assert.deepEqual(await drainPayloads(queue), ['third', 'fourth'])
 }
 
-async function lapsesToItsPlace(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
-  const queue = bench.queue({ leaseMs })
-  const { queue: dying, kill } = await doomed(bench, queue, { leaseMs })
+async function lapsesToItsPlace(bench: WaitingBench): Promise<void> {
+  const queue = bench.queue()
   await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }, { payload: 'third' }])
-  await receive(dying)
-  kill()
+  await crashOnce(bench, queue)
   await sweptUntil(bench, queue, 'the lease ends', ({ ready }) => ready === 3)
   for (const [payload, attempt] of [
     ['first', 2],
@@ -64,31 +61,30 @@ async function staysWithinItsPriority(bench: Bench): Promise<void> {
 }
 
 /** Requeues A with a delay. B is ready all the time, and C arrives after the delay of A. */
-async function delayedReturn(bench: Bench, countAttempt: boolean): Promise<void> {
+async function delayedReturn(bench: WaitingBench, countAttempt: boolean): Promise<void> {
   const queue = bench.queue()
   await queue.enqueueAll([{ payload: 'A' }, { payload: 'B' }])
   const a = await receive(queue)
-  const startedAt = now()
-  assert.equal(await a.requeue({ delayMs: SLACK_MS, countAttempt, reason: 'later' }), 'settled')
-  const b = await receive(queue)
-  assert.equal(b.payload, 'B')
-  await assertDepths(queue, { delayed: 1, claimed: 1 })
-  assert.equal(await queue.tryReceive(), undefined)
-  const [again, elapsed] = await queue
-    .receive({ timeoutMs: 10_000 })
-    .then((delivery) => [delivery, now() - startedAt] as const)
+  const clock = bench.stopwatch()
+  await bench.briefly(async () => {
+    assert.equal(await a.requeue({ delayMs: bench.briefMs, countAttempt, reason: 'later' }), 'settled')
+    const b = await receive(queue)
+    assert.equal(b.payload, 'B')
+    await assertDepths(queue, { delayed: 1, claimed: 1 })
+    assert.equal(await queue.tryReceive(), undefined)
+  })
+  const again = await receive(queue)
   assert.deepEqual([again?.payload, again?.attempt, again?.deliveryCount], ['A', countAttempt ? 2 : 1, 2])
-  assert.ok(elapsed >= SLACK_MS - EARLY_MS, `too early: after ${elapsed} ms`)
-  assert.ok(elapsed < 2 * SLACK_MS, `too late: after ${elapsed} ms`)
+  bench.assertTook(clock(), bench.briefMs)
 }
 
-async function placeAfterDelay(bench: Bench): Promise<void> {
+async function placeAfterDelay(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   await queue.enqueue('A')
   const a = await receive(queue)
   await queue.enqueue('B')
   assert.equal(await a.requeue({ delayMs: 60 }), 'settled')
-  await pass(150)
+  await bench.pass(150)
   await queue.enqueue('C')
   assert.deepEqual(await drainPayloads(queue), ['B', 'A', 'C'])
 }
@@ -104,16 +100,17 @@ async function zeroAndLess(bench: Bench): Promise<void> {
   }
 }
 
-async function hotLoop(bench: Bench): Promise<void> {
+async function hotLoop(bench: WaitingBench): Promise<void> {
   const queue = bench.queue({ maxDeliveries: 4 })
   await queue.enqueue('always fails', { id: 'x' })
   const triedAt: number[] = []
+  const clock = bench.stopwatch()
   const source = queue.source()
   pipe(
     source,
     retryLater({ baseMs: 40, factor: 2, jitter: 0 }),
     mergeMap((delivery: Delivery<string>) => {
-      triedAt.push(now())
+      triedAt.push(clock())
       throw new Error(`try ${delivery.attempt}`)
     }, 2),
   ).subscribe()
@@ -122,7 +119,7 @@ async function hotLoop(bench: Bench): Promise<void> {
   assert.equal(triedAt.length, 4)
   for (const [index, wantedMs] of [40, 80, 160].entries()) {
     const gapMs = (triedAt[index + 1] ?? 0) - (triedAt[index] ?? 0)
-    assert.ok(gapMs >= wantedMs - EARLY_MS, `try ${index + 2} came after ${gapMs} ms of ${wantedMs} ms`)
+    bench.assertTook(gapMs, wantedMs)
   }
   await assertDepths(queue, { dead: 1 })
   const [letter] = await all(queue.deadLetters)
@@ -146,46 +143,36 @@ async function countedLoop(bench: Bench): Promise<void> {
   assert.deepEqual([letter?.attempts, letter?.deliveryCount, letter?.reason], [3, 3, 'no'])
 }
 
-/** Claims a message through a client that then dies. */
-async function crashOnce(bench: Bench, queue: Queue<string>, leaseMs: number): Promise<number> {
-  const { queue: dying, kill } = await doomed(bench, queue, { leaseMs })
-  const { attempt } = await receive(dying)
-  kill()
-  return attempt
-}
-
-async function onlyOneAttempt(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
-  const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
+async function onlyOneAttempt(bench: WaitingBench): Promise<void> {
+  const queue = bench.queue({ maxDeliveries: 1 })
   await queue.enqueue('x', { id: 'x' })
-  assert.equal(await crashOnce(bench, queue, leaseMs), 1)
-  assert.equal(await queue.receive({ timeoutMs: leaseMs + 300 }), undefined, 'redelivered')
+  assert.equal((await crashOnce(bench, queue)).attempt, 1)
+  await soon('the lease ends', queue.outcome('x'))
+  assert.equal(await queue.tryReceive(), undefined, 'redelivered')
   await assertDepths(queue, { dead: 1 })
   const [letter] = await all(queue.deadLetters)
   assert.deepEqual([letter?.attempts, letter?.deliveryCount, letter?.errors.length], [1, 1, 1])
   assert.equal((await queue.outcome('x', { timeoutMs: 0 })).state, 'dead')
 }
 
-async function waiterOutlivesTheDead(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
-  const queue = bench.queue({ leaseMs, maxDeliveries: 1 })
+async function waiterOutlivesTheDead(bench: WaitingBench): Promise<void> {
+  const queue = bench.queue({ maxDeliveries: 1 })
   await queue.enqueue('x')
-  await crashOnce(bench, queue, leaseMs)
-  const waiter = queue.receive({ timeoutMs: 10_000 })
+  await crashOnce(bench, queue)
+  const waiter = receive(queue)
   await until('the dead letter', async () => (await queue.stats()).dead === 1)
   await queue.enqueue('y')
   const delivery = await waiter
   assert.deepEqual([delivery?.payload, delivery?.attempt], ['y', 1])
 }
 
-async function boundary(bench: Bench, failures: readonly ('requeue' | 'fail' | 'crash')[]): Promise<void> {
-  const leaseMs = shortLeaseMs(bench)
-  const queue = bench.queue({ leaseMs, maxDeliveries: failures.length })
+async function boundary(bench: WaitingBench, failures: readonly ('requeue' | 'fail' | 'crash')[]): Promise<void> {
+  const queue = bench.queue({ maxDeliveries: failures.length })
   await queue.enqueue('x', { id: 'x' })
   for (const [index, failure] of failures.entries()) {
     await assertDepths(queue, { ready: 1 })
     if (failure === 'crash') {
-      assert.equal(await crashOnce(bench, queue, leaseMs), index + 1)
+      assert.equal((await crashOnce(bench, queue)).attempt, index + 1)
       await sweptUntil(bench, queue, 'the lease ends', ({ claimed }) => claimed === 0)
       continue
     }
@@ -228,7 +215,7 @@ export const requeueing: Concern = {
     waitingScenario('a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
       delayedReturn(bench, false),
     ),
-    scenario('after its delay a message takes the place of a new arrival', placeAfterDelay),
+    waitingScenario('after its delay a message takes the place of a new arrival', placeAfterDelay),
     scenario('a requeue with a delay of zero or less makes the message ready at once', zeroAndLess),
     waitingScenario('a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
     scenario('a loop of requeues ends after maxDeliveries attempts', countedLoop),

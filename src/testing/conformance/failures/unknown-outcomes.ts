@@ -1,13 +1,14 @@
 /**
  * Settlements whose answers are lost.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery, Settlement } from '../../../contract/delivery.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { callsOf, shortLeaseMs, soon } from '../wait.js'
+import { callsOf, soon } from '../wait.js'
 
 interface Settling {
   readonly settle: (delivery: Delivery<string>, target: Queue<string>) => Promise<Settlement>
@@ -17,7 +18,7 @@ interface Settling {
   readonly forwarded?: number
 }
 
-const SETTLINGS: Readonly<Record<string, Settling>> = {
+export const SETTLINGS: Readonly<Record<string, Settling>> = {
   ack: { settle: (delivery) => delivery.ack(), stats: { ackedTotal: 1 } },
   requeue: { settle: (delivery) => delivery.requeue(), stats: { ready: 1 } },
   'delayed requeue': { settle: (delivery) => delivery.requeue({ delayMs: 60_000 }), stats: { delayed: 1 } },
@@ -31,7 +32,7 @@ const SETTLINGS: Readonly<Record<string, Settling>> = {
 }
 
 /** Settles while the first answers are lost. A repeat must answer `'settled'` and change nothing. */
-async function settlesOnce(bench: Bench, name: string, kind: FaultKind, times: number): Promise<void> {
+export async function settlesOnce(bench: Bench, name: string, kind: FaultKind, times: number): Promise<void> {
   const { settle, stats, forwarded = 0 } = SETTLINGS[name] as Settling
   const backend = await bench.client()
   const queue = bench.queue({ backend })
@@ -48,40 +49,13 @@ async function settlesOnce(bench: Bench, name: string, kind: FaultKind, times: n
   if (stats.ready === 1) assert.equal((await receive(queue)).attempt, name === 'requeue' ? 2 : 1)
 }
 
-/** The lease ends while the answer is on its way. The settlement was in time, so it counts. */
-async function confirmedAfterTheLease(bench: Bench): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 100)
-  const queue = bench.queue({ leaseMs })
-  const peer = await bench.peer(queue)
-  await queue.enqueue('x')
-  const delivery = await receive(queue)
-  // Without an answer the queue repeats the ack and reports an outage. So the fault holds all answers, and a peer waits.
-  const fault = bench.backend.inject({ verb: 'settle', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
-  const acked = delivery.ack()
-  await soon('the ack is applied', fault.reached)
-  assert.equal(await peer.receive({ timeoutMs: leaseMs + 100 }), undefined)
-  fault.release()
-  assert.equal(await soon('the ack', acked), 'settled')
-  await assertDepths(queue, { ackedTotal: 1 })
-}
-
 export const unknownOutcomes: Concern = {
   name: 'unknown outcomes',
   scenarios: [
     ...Object.keys(SETTLINGS).map((name) =>
-      waitingScenario(`a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
+      scenario(`a ${name} whose answers fail is repeated, answers settled and happens once`, (bench) =>
         settlesOnce(bench, name, 'fail-reply', 2),
       ),
-    ),
-    waitingScenario(
-      'a settlement that is never answered is repeated, answers settled and happens once',
-      async (bench) => {
-        await Promise.all(Object.keys(SETTLINGS).map((name) => settlesOnce(bench, name, 'drop-reply', 1)))
-      },
-    ),
-    waitingScenario(
-      'an ack that was stored answers settled, although the lease has ended meanwhile',
-      confirmedAfterTheLease,
     ),
   ],
 }

@@ -1,6 +1,7 @@
 /**
  * Which ends of a delivery count an attempt, and which do not.
  */
+
 import assert from 'node:assert/strict'
 import { type Failure, filter, mergeMap, pipe, retryLater, run } from '../../../index.js'
 import { type Concern, scenario } from '../kit.js'

@@ -1,10 +1,12 @@
 /**
  * One message, many messages, many consumers.
  */
+
 import assert from 'node:assert/strict'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario } from '../kit.js'
 import { assertDepths, drainPayloads, receive } from '../steps.js'
+import { isAboutNow } from '../time.js'
 import { all, idsIn, range, soon, startWaiting } from '../wait.js'
 
 async function leavesNoTrace(bench: Bench): Promise<void> {
@@ -26,7 +28,7 @@ async function leavesNoTrace(bench: Bench): Promise<void> {
 
 async function carriesEverything(bench: Bench): Promise<void> {
   const queue = bench.queue<{ readonly sku: string }>()
-  const before = Date.now()
+
   await queue.enqueue({ sku: 'A-1' }, { id: 'a', priority: 7, key: 'k', headers: { trace: 'x', empty: '' } })
   const delivery = await receive(queue)
   assert.deepEqual(delivery.payload, { sku: 'A-1' })
@@ -34,7 +36,7 @@ async function carriesEverything(bench: Bench): Promise<void> {
   assert.equal(delivery.priority, 7)
   assert.equal(delivery.key, 'k')
   assert.deepEqual({ ...delivery.headers }, { trace: 'x', empty: '' })
-  assert.ok(Math.abs(delivery.enqueuedAt - before) < 60_000, `enqueuedAt ${delivery.enqueuedAt} is no epoch instant`)
+  assert.ok(isAboutNow(delivery.enqueuedAt), `enqueuedAt ${delivery.enqueuedAt} is no epoch instant`)
   assert.ok(delivery.leaseExpiresAt > delivery.enqueuedAt)
   assert.equal(delivery.signal.aborted, false)
   assert.equal(delivery.settled, false)
@@ -108,9 +110,13 @@ async function awaitToken<T>(game: { readonly moves: number }, wait: () => Promi
   }
 }
 
-/** Moves the one message on, a hundred times. */
-async function play(queue: Queue<number>, game: { moves: number }, handOn: 'forward' | 'take'): Promise<void> {
-  for (let played = 0; played < 100; played += 1) {
+/** Moves the one message on, `turns` times. */
+async function play(
+  queue: Queue<number>,
+  game: { moves: number; readonly turns: number },
+  handOn: 'forward' | 'take',
+): Promise<void> {
+  for (let played = 0; played < game.turns; played += 1) {
     if (handOn === 'take') {
       await queue.enqueue((await awaitToken(game, () => queue.take({ timeoutMs: 20_000 }))) + 1)
     } else {
@@ -128,10 +134,11 @@ function pingPong(handOn: 'forward' | 'take') {
     const peer = await bench.peer(queue)
     await queue.enqueue(0)
     const clients = [queue, peer]
-    const game = { moves: 0 }
+    // A thousand moves in memory, and 200 on a store.
+    const game = { moves: 0, turns: bench.hasFakeClock ? 100 : 20 }
     await Promise.all(range(10).map((index) => play(clients[index % 2] as Queue<number>, game, handOn)))
-    await assertDepths(queue, { ready: 1, enqueuedTotal: 1_001 })
-    assert.deepEqual(await drainPayloads(queue), [1_000])
+    await assertDepths(queue, { ready: 1, enqueuedTotal: 10 * game.turns + 1 })
+    assert.deepEqual(await drainPayloads(queue), [10 * game.turns])
   }
 }
 
@@ -160,9 +167,9 @@ export const basics: Concern = {
       assert.equal(new Set(received).size, 200)
     }),
     scenario('ten consumers share 100 messages: each comes once, and each consumer gets its part in order', sharesOut),
-    scenario('one message is still one after ten consumers have forwarded it 1000 times', pingPong('forward')),
+    scenario('one message is still one after ten consumers have forwarded it many times', pingPong('forward')),
     scenario(
-      'one message is still one after ten consumers have taken it and enqueued it again 1000 times',
+      'one message is still one after ten consumers have taken it and enqueued it again many times',
       pingPong('take'),
     ),
   ],

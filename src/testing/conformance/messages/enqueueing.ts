@@ -1,16 +1,16 @@
 /**
  * Enqueues, single and in batches.
  */
+
 import assert from 'node:assert/strict'
 import { InvalidOptionError, LimitError, QueueFullError } from '../../../contract/errors.js'
 import type { Enqueued, Entry } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepths, drainPayloads, receive, withWrongClock } from '../steps.js'
-import { assertConserved, callsOf, idsIn, range, SLACK_MS, soon, within } from '../wait.js'
-
-const LOSSES: readonly FaultKind[] = ['fail-reply', 'drop-reply']
+import { alone, type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { assertDepths, drainPayloads, receive } from '../steps.js'
+import { withWrongClock } from '../time.js'
+import { assertConserved, callsOf, idsIn, range, soon } from '../wait.js'
 
 const ENQUEUES: Readonly<Record<string, (queue: Queue<string>) => Promise<Enqueued[]>>> = {
   'with an id': async (queue) => [await queue.enqueue('a', { id: 'a' })],
@@ -27,10 +27,9 @@ function statuses(answers: readonly Enqueued[]): string[] {
   return answers.map(({ status }) => status)
 }
 
-/** Each fault has a queue of its own, and all run at once, because a lost call is repeated only after some seconds. */
-async function repliesLost(bench: Bench): Promise<void> {
-  const checks = LOSSES.flatMap((kind) => Object.keys(ENQUEUES).map((name) => storesOnce(bench, kind, name)))
-  await soon('every enqueue', Promise.all(checks))
+/** Loses the answer to each kind of enqueue, on a queue of its own. */
+export async function repliesLost(bench: Bench, kind: FaultKind): Promise<void> {
+  await soon('every enqueue', Promise.all(Object.keys(ENQUEUES).map((name) => storesOnce(bench, kind, name))))
 }
 
 async function storesOnce(bench: Bench, kind: FaultKind, name: string): Promise<void> {
@@ -258,9 +257,9 @@ async function nothingStuck(bench: Bench): Promise<void> {
   await queue.enqueue('requeued')
   await withWrongClock(-60 * MINUTE_MS, async () => {
     assert.equal(await (await receive(queue)).requeue({ delayMs: 80 }), 'settled')
-    const coming = [await receive(queue, SLACK_MS * 2), await receive(queue, SLACK_MS * 2)]
+    const coming = [await receive(queue), await receive(queue)]
     assert.deepEqual(coming.map(({ payload }) => payload).sort(), ['delayed', 'requeued'])
-    for (const delivery of coming) assert.equal(await within(SLACK_MS, 'an ack', delivery.ack()), 'settled')
+    for (const delivery of coming) assert.equal(await bench.atOnce('an ack', delivery.ack()), 'settled')
   })
   await assertDepths(queue, { ackedTotal: 2 })
 }
@@ -268,12 +267,14 @@ async function nothingStuck(bench: Bench): Promise<void> {
 export const enqueueing: Concern = {
   name: 'enqueueing',
   scenarios: [
-    waitingScenario(
-      'an enqueue whose answer is lost stores one message, and a repeat gets the same answer',
-      repliesLost,
+    scenario('an enqueue whose answer is lost stores one message, and a repeat gets the same answer', (bench) =>
+      repliesLost(bench, 'fail-reply'),
     ),
     scenario('an enqueue that its caller aborts and repeats with the same id stores one message', storesOnceByHand),
-    scenario('an id is a duplicate while its message exists, and while its outcome is retained', duplicateInEveryState),
+    waitingScenario(
+      'an id is a duplicate while its message exists, and while its outcome is retained',
+      duplicateInEveryState,
+    ),
     ...Object.entries(ENDS).map(([name, end]) =>
       scenario(`the id of a message ${name} is free again`, (bench) => freeAgain(bench, end)),
     ),
@@ -295,6 +296,6 @@ export const enqueueing: Concern = {
     scenario('batches of 127 to 1000 are stored whole and in order, or refused whole', wholeOrRefused),
     scenario('a payload of 2 MiB is refused with its whole batch, and the error names the limit', overTheBytes),
     scenario('messages of producers with wrong clocks come in the order of their arrival', clockJumpsBack),
-    scenario('messages still arrive after a clock has gone back an hour', nothingStuck),
+    alone(waitingScenario('messages still arrive after a clock has gone back an hour', nothingStuck)),
   ],
 }

@@ -1,18 +1,17 @@
 /**
  * Ephemeral queues: bounded, without outcomes and dead letters, and gone when they are not used.
  */
+
 import assert from 'node:assert/strict'
 import { QueueFullError, SettingsConflictError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive, throughout } from '../steps.js'
-import { pass, range, startWaiting, turn, until } from '../wait.js'
+import { type Bench, type Concern, having, scenario, steadyScenario, waitingScenario } from '../kit.js'
+import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive } from '../steps.js'
+import { range, startWaiting, turn, until } from '../wait.js'
 
 const ephemeral = true
 /** For queues that a test waits for. Each step of such a test must also hold if the queue has gone just before. */
 const BRIEF = { ephemeral: { idleMs: 100 } }
-/** Longer than a busy machine stands still. */
-const IDLE_MS = 1_500
 
 async function exists(bench: Bench, { name }: Pick<Queue, 'name'>): Promise<boolean> {
   return (await bench.backend.queues()).includes(name)
@@ -49,10 +48,10 @@ export const ephemeralQueues: Concern = {
       },
     ),
 
-    scenario('expired messages make room in an ephemeral queue, and are a gap', async (bench) => {
+    waitingScenario('expired messages make room in an ephemeral queue, and are a gap', async (bench) => {
       const queue = bench.queue({ ephemeral, limits: { maxLength: 1 } })
       await queue.enqueue('old', { ttlMs: 1 })
-      await pass(10)
+      await bench.pass(10)
       await queue.enqueue('new')
       assert.deepEqual(await drainWithGaps(queue), [{ type: 'gap', missed: 1 }, 'new'])
     }),
@@ -95,7 +94,7 @@ export const ephemeralQueues: Concern = {
       assert.equal(await exists(bench, queue), false)
     }),
 
-    scenario(
+    waitingScenario(
       'the next use makes a deleted ephemeral queue again with its settings, and its consumer emits a gap',
       async (bench) => {
         const queue = bench.queue({ ...BRIEF, limits: { maxLength: 1 } })
@@ -109,24 +108,28 @@ export const ephemeralQueues: Concern = {
     ),
 
     waitingScenario('a forward makes a deleted queue again as an ephemeral one, and is a use of it', async (bench) => {
-      const inbox = bench.queue<number>({ ephemeral: { idleMs: IDLE_MS } })
+      const inbox = bench.queue<number>({ ephemeral: { idleMs: bench.briefMs } })
       await inbox.size()
       await gone(bench, inbox)
       await (await nextNow(await filled(bench, 1))).forward(inbox, 1, { ttlMs: 60_000 })
-      await throughout(IDLE_MS + 300, async () => (await inbox.size()) === 1, 'the message stays')
+      await bench.throughout(bench.briefMs + 300, async () => (await inbox.size()) === 1, 'the message stays')
       await assert.rejects((await bench.peer(inbox, { ephemeral: false })).size(), SettingsConflictError)
     }),
 
-    waitingScenario(
+    steadyScenario(
       'a waiting consumer, a claim, a delay and a time to live each keep an ephemeral queue',
       async (bench) => {
-        const waited = bench.queue({ ephemeral: { idleMs: IDLE_MS } })
+        const waited = bench.queue({ ephemeral: { idleMs: bench.briefMs } })
         const { wait } = await startWaiting(bench.backend, () => ({ wait: receive(waited) }))
         const [claimed, delayed, timed] = [bench.queue(BRIEF), bench.queue(BRIEF), bench.queue(BRIEF)]
         await delayed.enqueue('a', { delayMs: 60_000 })
         for (const queue of [claimed, timed]) await queue.enqueue('a', { ttlMs: 60_000 })
         const held = await nextNow(claimed)
-        await throughout(IDLE_MS + 300, async () => (await bench.backend.queues()).length === 4, 'all queues stay')
+        await bench.throughout(
+          bench.briefMs + 300,
+          async () => (await bench.backend.queues()).length === 4,
+          'all queues stay',
+        )
         assert.equal(await held.ack(), 'settled')
         await waited.enqueue('a')
         await wait
@@ -142,14 +145,14 @@ export const ephemeralQueues: Concern = {
         await topic.publish('noise', { ttlMs: 60_000 })
         return (await topic.groups()).length === 1
       })
-      await pass(3 * BRIEF.ephemeral.idleMs)
+      await bench.pass(3 * BRIEF.ephemeral.idleMs)
       await assert.rejects(bench.topic({ ephemeral: false }).groups(), SettingsConflictError)
       await topic.publish('last')
       assert.equal((await drainPayloads(kept)).at(-1), 'last')
       assert.deepEqual(await bench.backend.queues(), [kept.name])
     }),
 
-    scenario('enqueues that overlap keep their order while an ephemeral queue is made again', async (bench) => {
+    waitingScenario('enqueues that overlap keep their order while an ephemeral queue is made again', async (bench) => {
       const queue = bench.queue<number>(BRIEF)
       await queue.size()
       await gone(bench, queue)

@@ -1,6 +1,7 @@
 /**
  * `toQueue` with a list of queues: each gets a copy.
  */
+
 import assert from 'node:assert/strict'
 import { toQueue } from '../../../sinks/to-queue.js'
 import { type Concern, scenario } from '../kit.js'

@@ -1,6 +1,7 @@
 /**
  * `enqueue` with `ifExists: 'again'`: the last change is handled, whatever the state of the message with its id.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import { InvalidOptionError, QueueFullError } from '../../../contract/errors.js'

@@ -8,9 +8,10 @@ import { pipe } from '../../../pipe.js'
 import { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { toQueue } from '../../../sinks/to-queue.js'
+import { whileLeased } from '../doomed.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive, recorded } from '../steps.js'
-import { pass, range, shortLeaseMs, soon, until, within } from '../wait.js'
+import { range, roundTrips, soon, until } from '../wait.js'
 
 /** A forward acks the message here and enqueues one in the other queue, or does neither. */
 export const forwarding: Concern = {
@@ -30,7 +31,7 @@ export const forwarding: Concern = {
     scenario('a forward wakes the consumer of the other queue, and keeps its delay', async (bench) => {
       const { target, delivery, queue } = await claimed(bench)
       const wait = receive(target)
-      await pass(10)
+      await roundTrips(target)
       await delivery.forward(target, { from: 'x' })
       assert.deepEqual((await soon('the waiter wakes', wait)).payload, { from: 'x' })
       await queue.enqueue('b')
@@ -163,7 +164,7 @@ export const forwarding: Concern = {
         bench.backend.inject({ verb: 'claim', kind: nth % 2 ? 'fail-request' : 'fail-reply', nth })
       }
       const double = ({ payload }: Delivery<number>) => payload * 2
-      await within(15_000, 'all are moved', toQueue(queue.source({ until: 'idle' }), target, double))
+      await soon('all are moved', toQueue(queue.source({ until: 'idle' }), target, double))
       assert.deepEqual(
         await drainPayloads(target),
         range(60).map((n) => n * 2),
@@ -172,16 +173,18 @@ export const forwarding: Concern = {
     }),
 
     waitingScenario('a repeated forward to another backend stores one message', async (bench) => {
-      const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 200) })
+      const queue = bench.queue({ leaseMs: bench.shortLeaseMs })
       const target = bench.queue()
       const elsewhere = await bench.peer(target)
       await queue.enqueue('a', { id: 'a' })
-      const first = await nextNow(queue)
       // The message is stored in the other queue, and then the process dies before it can ack.
       const faults = (['settle', 'renew'] as const).map((verb) =>
         bench.backend.inject({ verb, kind: 'fail-request', times: Number.POSITIVE_INFINITY }),
       )
-      first.forward(elsewhere, 'moved').catch(() => {})
+      await whileLeased(bench, queue, async () => {
+        const first = await nextNow(queue)
+        first.forward(elsewhere, 'moved').catch(() => {})
+      })
       await until('it is stored there', async () => (await elsewhere.stats()).ready === 1)
       const again = await soon('the lease ends', receive(await bench.peer(queue)))
       for (const fault of faults) fault.remove()

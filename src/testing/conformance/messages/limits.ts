@@ -4,7 +4,7 @@ import type { QueueOptions } from '../../../contract/queue.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.js'
-import { all, pass, range } from '../wait.js'
+import { all, range } from '../wait.js'
 
 /** A queue counts messages and bytes exactly, and keeps its limits. */
 export const limits: Concern = {
@@ -126,11 +126,13 @@ export const limits: Concern = {
     }),
 
     waitingScenario('a full queue of expired messages takes a new one', async (bench) => {
-      const queue = bench.queue({ limits: { maxLength: 3 }, ttlMs: 1_000 })
-      await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
-      await assert.rejects(queue.enqueue('too early'), QueueFullError)
+      const queue = bench.queue({ limits: { maxLength: 3 }, ttlMs: bench.briefMs })
+      await bench.briefly(async () => {
+        await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
+        await assert.rejects(queue.enqueue('too early'), QueueFullError)
+      })
       // Nobody reads the queue meanwhile, so the enqueue itself must notice what has expired.
-      await pass(1_100)
+      await bench.pass(bench.briefMs + 50)
       await queue.enqueue('d', { ttlMs: 60_000 })
       assert.deepEqual(await drainPayloads(queue), ['d'])
       await assertDepth(queue, { expiredTotal: 3, enqueuedTotal: 4 })

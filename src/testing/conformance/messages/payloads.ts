@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { bytes, type Codec, json } from '../../../contract/codec.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, nextNow, recorded } from '../steps.js'
-import { all, callsOf, range, soon, until, within } from '../wait.js'
+import { withoutPolls } from '../hinted.js'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, recorded } from '../steps.js'
+import { all, callsOf, range, until } from '../wait.js'
 
 /** Payloads come back unchanged, and one that does not decode stops nothing. */
 export const payloads: Concern = {
@@ -30,24 +31,27 @@ export const payloads: Concern = {
       },
     ),
 
-    scenario('receive() finds a queue of undecodable messages empty, and neither spins nor hangs', async (bench) => {
-      const { queue } = await poisoned(bench, 5)
-      const abort = new AbortController()
-      const waiting = assert.rejects(queue.receive({ signal: abort.signal }), { name: 'AbortError' })
-      await until('all are dead letters', async () => (await queue.stats()).dead === 5)
-      abort.abort()
-      await waiting
-      assert.equal(await within(5_000, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
-      const claims = callsOf(bench.backend, 'claim')
-      assert.ok(claims <= 12, `${claims} claims for 5 messages`)
-      assert.equal(await queue.tryReceive(), undefined)
-      await assertDepth(queue, { ready: 0, claimed: 0, dead: 5 })
-    }),
+    waitingScenario(
+      'receive() finds a queue of undecodable messages empty, and neither spins nor hangs',
+      async (bench) => {
+        const { queue } = await poisoned(bench, 5)
+        const abort = new AbortController()
+        const waiting = assert.rejects(queue.receive({ signal: abort.signal }), { name: 'AbortError' })
+        await until('all are dead letters', async () => (await queue.stats()).dead === 5)
+        abort.abort()
+        await waiting
+        assert.equal(await bench.within(100, 'the wait ends', queue.receive({ timeoutMs: 100 })), undefined)
+        const claims = callsOf(bench.backend, 'claim')
+        assert.ok(claims <= 12, `${claims} claims for 5 messages`)
+        assert.equal(await queue.tryReceive(), undefined)
+        await assertDepth(queue, { ready: 0, claimed: 0, dead: 5 })
+      },
+    ),
 
     scenario('receive() skips messages that do not decode', async (bench) => {
       const { queue } = await poisoned(bench, 3)
       await queue.enqueue('good')
-      const delivery = await soon('the wait ends', queue.receive({ timeoutMs: 5_000 }))
+      const delivery = await receive(queue)
       assert.equal(delivery?.payload, 'good')
     }),
 
@@ -199,7 +203,11 @@ async function poisoned(bench: Bench, count = 1) {
 
 /** Opens the same queue with the right codec. */
 export async function twin(bench: Bench, queue: Queue<string>, options: object = {}) {
-  const reader = await bench.peer<string>(queue, { codec: json<string>(), backend: bench.backend, ...options })
+  const reader = await bench.peer<string>(queue, {
+    codec: json<string>(),
+    backend: withoutPolls(bench.backend),
+    ...options,
+  })
   return reader
 }
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { drainDeliveries, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
-import { pass, range, seeded, shortLeaseMs } from '../wait.js'
+import { crashOnce } from '../doomed.js'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { drainDeliveries, drainPayloads, nextNow, receive } from '../steps.js'
+import { all, range, seeded } from '../wait.js'
 
 /** Lower numbers come first, and of equal ones the older message. With ageing, waiting counts too. */
 export const priorities: Concern = {
@@ -60,11 +61,11 @@ export const priorities: Concern = {
       assert.equal(await held.ack(), 'settled')
     }),
 
-    scenario('a message that is requeued with a delay keeps its priority', async (bench) => {
+    waitingScenario('a message that is requeued with a delay keeps its priority', async (bench) => {
       const queue = await withOneOfEach(bench)
       const first = await nextNow(queue)
       assert.equal(await first.requeue({ delayMs: 20 }), 'settled')
-      await pass(60)
+      await bench.pass(60)
       await assertMiddleLast(queue)
     }),
 
@@ -94,23 +95,24 @@ export const priorities: Concern = {
       async (bench) => {
         const queue = bench.queue({ ageing: { stepMs: 100 } })
         await queue.enqueueAll([{ payload: 'low', priority: 3 }, { payload: 'high at once' }])
-        await pass(350)
+        await bench.pass(350)
         await queue.enqueue('high, too late')
         assert.deepEqual(await drainPayloads(queue), ['high at once', 'low', 'high, too late'])
       },
     ),
 
-    scenario('with ageing, a message of low priority comes in time although urgent ones keep arriving', (bench) =>
-      steadyLoad(bench, 3, 40),
+    waitingScenario(
+      'with ageing, a message of low priority comes in time although urgent ones keep arriving',
+      (bench) => steadyLoad(bench, 3, 40),
     ),
 
-    scenario('with ageing, the order is by arrival time plus priority steps', async (bench) => {
+    waitingScenario('with ageing, the order is by arrival time plus priority steps', async (bench) => {
       const stepMs = 10
       const queue = bench.queue<number>({ ageing: { stepMs } })
       const random = seeded(59)
       for (const n of range(60)) {
         await queue.enqueue(n, { priority: Math.floor(random() * 8) })
-        await pass(Math.floor(random() * 4))
+        await bench.pass(Math.floor(random() * 4))
       }
       const keys = (await drainDeliveries(queue)).map(({ enqueuedAt, priority }) => enqueuedAt + priority * stepMs)
       keys.reduce((last, key) => {
@@ -125,7 +127,7 @@ export const priorities: Concern = {
         const queue = bench.queue({ ageing: { stepMs: 50 } })
         await queue.enqueue('low', { priority: 2, delayMs: 50 })
         // Nobody claims or sweeps meanwhile. So the store has not noticed the end of the delay when the other message is stored.
-        await pass(250)
+        await bench.pass(250)
         await queue.enqueue('high')
         assert.deepEqual(await drainPayloads(queue), ['low', 'high'])
       },
@@ -135,7 +137,7 @@ export const priorities: Concern = {
     waitingScenario('a released message keeps its age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 50 } })
       await queue.enqueue('low', { priority: 2 })
-      await pass(150)
+      await bench.pass(150)
       const held = await nextNow(queue)
       await queue.enqueue('high')
       assert.equal(await held.requeue(), 'settled')
@@ -164,7 +166,7 @@ export const priorities: Concern = {
         { payload: '5 old', priority: 5 },
         { payload: '4 old', priority: 4 },
       ])
-      await pass(200)
+      await bench.pass(200)
       await queue.enqueueAll([4, 5, 3].map((priority) => ({ payload: `${priority} new`, priority })))
       assert.deepEqual(await drainPayloads(queue), ['3 new', '4 old', '4 new', '5 old', '5 new'])
     }),
@@ -172,7 +174,7 @@ export const priorities: Concern = {
     waitingScenario('messages up to the cap age', async (bench) => {
       const queue = bench.queue({ ageing: { stepMs: 20, cap: 3 } })
       await queue.enqueue('3 old', { priority: 3 })
-      await pass(150)
+      await bench.pass(150)
       await queue.enqueue('0 new')
       assert.deepEqual(await drainPayloads(queue), ['3 old', '0 new'])
     }),
@@ -180,7 +182,7 @@ export const priorities: Concern = {
     waitingScenario('without ageing, no message ever overtakes one with a lower number', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('low', { priority: 1 })
-      await pass(150)
+      await bench.pass(150)
       await queue.enqueue('high')
       assert.deepEqual(await drainPayloads(queue), ['high', 'low'])
     }),
@@ -189,7 +191,7 @@ export const priorities: Concern = {
 
 /** Makes a queue with 'first' (priority 3) and 'last' (priority 7). */
 async function withOneOfEach(bench: Bench) {
-  const queue = bench.queue({ leaseMs: shortLeaseMs(bench, 100) })
+  const queue = bench.queue()
   await queue.enqueueAll([
     { payload: 'last', priority: 7 },
     { payload: 'first', priority: 3 },
@@ -212,14 +214,12 @@ async function assertMiddleLast(queue: Queue<string>): Promise<void> {
 }
 
 /** Claims the next message with a consumer that then dies. */
-async function crashed(bench: Bench, queue: Queue<string>): Promise<void> {
-  const fault = bench.backend.inject({ verb: 'renew', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
-  const { id } = await nextNow(queue)
-  // The consumer that searches for it renews the leases of what it finds.
-  const again = await eventuallyClaimed(await bench.peer(queue), id)
+async function crashed(bench: WaitingBench, queue: Queue<string>): Promise<void> {
+  const { id } = await crashOnce(bench, queue)
+
+  const again = await eventuallyClaimed(queue, id)
   assert.equal(again.attempt, 2)
   assert.equal(await again.release(), 'settled')
-  fault.remove()
 }
 
 /** Claims messages until it gets this one, and releases the others. */
@@ -235,27 +235,19 @@ async function eventuallyClaimed(queue: Queue<string>, id: string) {
   }
 }
 
-async function steadyLoad(bench: Bench, priority: number, stepMs: number): Promise<void> {
+async function steadyLoad(bench: WaitingBench, priority: number, stepMs: number): Promise<void> {
   const queue = bench.queue({ ageing: { stepMs } })
   await queue.enqueueAll(range(5).map((n) => ({ payload: `high ${n}` })))
   await queue.enqueue('low', { priority })
-  const before: number[] = []
-  const clock = stopwatch()
+  const low = (await all(queue.peek())).find(({ payload }) => payload === 'low')
+  const bound = (low?.enqueuedAt ?? 0) + priority * stepMs
   for (;;) {
     // Two urgent messages arrive for each that is handled, so there is always one.
     await queue.enqueueAll([{ payload: 'high' }, { payload: 'high' }])
     const delivery = await receive(queue)
     await delivery.ack()
-    if (delivery.payload === 'low') {
-      const bound = delivery.enqueuedAt + priority * stepMs
-      assert.deepEqual(
-        before.filter((enqueuedAt) => enqueuedAt > bound + 2),
-        [],
-      )
-      return
-    }
-    before.push(delivery.enqueuedAt)
-    assert.ok(clock() < 8_000, 'the low one starves')
-    await pass(1)
+    if (delivery.payload === 'low') return
+    assert.ok(delivery.enqueuedAt <= bound + 2, 'the low one starves')
+    await bench.pass(1)
   }
 }

@@ -1,12 +1,13 @@
 /**
  * `enqueue` with `ifExists: 'replace'`: a new message takes the place of one that still waits.
  */
+
 import assert from 'node:assert/strict'
 import { QueueFullError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, nextNow, receive, stopwatch } from '../steps.js'
-import { all, EARLY_MS, SLACK_MS } from '../wait.js'
+import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
+import { all } from '../wait.js'
 
 const REPLACE = { id: 'a', ifExists: 'replace' } as const
 
@@ -41,11 +42,13 @@ export const replacing: Concern = {
     ...[0, 60_000].map((delayMs) =>
       waitingScenario(`a replacing message comes at its own time (old delayMs: ${delayMs})`, async (bench) => {
         const queue = await waiting(bench, delayMs)
-        const clock = stopwatch()
-        await queue.enqueue('new', { ...REPLACE, delayMs: SLACK_MS })
-        await assertDepth(queue, { ready: 0, delayed: 1 })
+        const clock = bench.stopwatch()
+        await bench.briefly(async () => {
+          await queue.enqueue('new', { ...REPLACE, delayMs: bench.briefMs })
+          await assertDepth(queue, { ready: 0, delayed: 1 })
+        })
         assert.equal((await receive(queue)).payload, 'new')
-        assert.ok(clock() >= SLACK_MS - EARLY_MS, `too early: after ${clock()} ms`)
+        bench.assertTook(clock(), bench.briefMs)
       }),
     ),
 

@@ -1,6 +1,7 @@
 /**
  * `queue.request()`: the requester gets the result or the error, and nothing stays in the store.
  */
+
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../../contract/delivery.js'
 import {
@@ -13,7 +14,15 @@ import {
 import type { Queue } from '../../../queue.js'
 import { consume } from '../../../sinks/consume.js'
 import { hinted } from '../hinted.js'
-import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
+import {
+  type Bench,
+  type Concern,
+  having,
+  scenario,
+  steadyScenario,
+  type WaitingBench,
+  waitingScenario,
+} from '../kit.js'
 import { aborted, assertDepths, receive } from '../steps.js'
 import { range, rejectsAsCancelled, soon, until } from '../wait.js'
 
@@ -40,9 +49,9 @@ async function killedRequester(bench: Bench): Promise<Queue<string>> {
   return queue
 }
 
-/** Long enough for a busy store to grant a claim and take its ack. */
-function timeToClaim({ features }: Bench): number {
-  return 2_000 + 3 * features.leaseStepMs
+/** Long enough for a store to grant a claim and take its ack. */
+function timeToClaim({ features, briefMs }: WaitingBench): number {
+  return 2 * briefMs + 3 * features.leaseStepMs
 }
 
 export const replies: Concern = {
@@ -58,7 +67,7 @@ export const replies: Concern = {
           return results[payload]
         })
         assert.deepEqual(
-          await Promise.all(results.map((_, index) => queue.request(index, { timeoutMs: 60_000 }))),
+          await Promise.all(results.map((_, index) => queue.request(index, { timeoutMs: 600_000 }))),
           results,
         )
         await assertNothingLeft(bench, queue, last)
@@ -70,7 +79,9 @@ export const replies: Concern = {
       async (bench) => {
         const queue = bench.queue<number>({ ephemeral: true })
         await serve(bench, queue, ({ payload }) => payload + 1)
-        const results = await Promise.all(range(10_000).map((payload) => queue.request(payload, { timeoutMs: 60_000 })))
+        const results = await Promise.all(
+          range(10_000).map((payload) => queue.request(payload, { timeoutMs: 600_000 })),
+        )
         assert.deepEqual(results, range(10_000, 1))
         await assertNothingLeft(bench, queue)
       },
@@ -81,27 +92,27 @@ export const replies: Concern = {
       const queue = bench.queue()
       await serve(bench, queue, ({ attempt }) => Promise.reject(new RangeError(`no price ${attempt}`)))
       const expected = { name: 'RequestFailedError', message: 'no price 1', reason: 'RangeError: no price 1' }
-      await assert.rejects(queue.request('a'), expected)
+      await assert.rejects(queue.request('a', { timeoutMs: 600_000 }), expected)
       await assertNothingLeft(bench, queue)
     }),
 
     scenario('a request rejects if its result cannot be stored', async (bench) => {
       const queue = bench.queue()
-      await serve(bench, queue, () => new Date())
-      await assert.rejects(queue.request('a'), /result is an instance of Date/)
+      await serve(bench, queue, () => new Map())
+      await assert.rejects(queue.request('a', { timeoutMs: 600_000 }), /result is an instance of Map/)
     }),
 
     scenario('a request rejects if it finds no room, or is purged', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1 } })
-      const purged = assert.rejects(queue.request('a'), RequestFailedError)
-      await assert.rejects(queue.request('b'), QueueFullError)
+      const purged = assert.rejects(queue.request('a', { timeoutMs: 600_000 }), RequestFailedError)
+      await assert.rejects(queue.request('b', { timeoutMs: 600_000 }), QueueFullError)
       await (await bench.peer(queue)).purge()
       await purged
     }),
 
-    scenario('a request without a consumer times out, and never starts', async (bench) => {
+    steadyScenario('a request without a consumer times out, and never starts', async (bench) => {
       const queue = bench.queue({ ttlMs: 1, whenExpired: 'dead-letter' })
-      await assert.rejects(queue.request('a', { timeoutMs: 50 }), RequestTimeoutError)
+      await assert.rejects(queue.request('a', { timeoutMs: bench.briefMs }), RequestTimeoutError)
       await assertNothingLeft(bench, queue)
     }),
 
@@ -110,7 +121,7 @@ export const replies: Concern = {
         const queue = bench.queue()
         const leaving = new AbortController()
         const fault = bench.backend.inject({ verb: 'enqueue', kind })
-        const reply = queue.request('a', { signal: leaving.signal, timeoutMs: 60_000 })
+        const reply = queue.request('a', { signal: leaving.signal, timeoutMs: 600_000 })
         await soon('the enqueue', fault.reached)
         leaving.abort('left')
         fault.release()
@@ -120,7 +131,7 @@ export const replies: Concern = {
       }),
     ),
 
-    scenario('a request that has rejected during an outage is not stored after it', async (bench) => {
+    waitingScenario('a request that has rejected during an outage is not stored after it', async (bench) => {
       const queue = bench.queue()
       await queue.size()
       const outage = bench.backend.inject({ verb: 'enqueue', kind: 'fail-request', times: 1_000 })
@@ -134,7 +145,7 @@ export const replies: Concern = {
       scenario(`a close of the requester aborts the handler, whose ${settle} leaves nothing`, async (bench) => {
         const queue = bench.queue()
         const worker = await bench.peer(queue)
-        const closed = assert.rejects(queue.request('a', { timeoutMs: 60_000 }), ClosedError)
+        const closed = assert.rejects(queue.request('a', { timeoutMs: 600_000 }), ClosedError)
         const delivery = await receive(worker)
         await Promise.all([queue.close(), closed, soon('the abort', aborted(delivery.signal))])
         await delivery[settle]()
@@ -142,9 +153,9 @@ export const replies: Concern = {
       }),
     ),
 
-    scenario('the waiting request of a killed requester ends at its timeout', async (bench) => {
+    steadyScenario('the waiting request of a killed requester ends at its timeout', async (bench) => {
       const queue = await killedRequester(bench)
-      await assert.rejects(queue.request('a', { timeoutMs: 50 }), RequestTimeoutError)
+      await assert.rejects(queue.request('a', { timeoutMs: bench.briefMs }), RequestTimeoutError)
       await until('the expiry', async () => (await queue.stats()).expiredTotal === 1)
       await assertNothingLeft(bench, queue)
     }),
@@ -152,7 +163,8 @@ export const replies: Concern = {
     waitingScenario('the handler of a killed requester aborts at the timeout, and starts no more', async (bench) => {
       const queue = await killedRequester(bench)
       const timedOut = assert.rejects(queue.request('a', { timeoutMs: timeToClaim(bench) }), RequestTimeoutError)
-      const delivery = await receive(queue)
+      timedOut.catch(() => {})
+      const delivery = await bench.briefly(() => receive(queue), timeToClaim(bench))
       await soon('the abort', aborted(delivery.signal))
       await delivery.release()
       assert.equal(await queue.tryReceive(), undefined)
@@ -162,16 +174,23 @@ export const replies: Concern = {
 
     waitingScenario('a reply that a killed requester has left is deleted after the timeout', async (bench) => {
       const queue = await killedRequester(bench)
-      const reply = queue.request('a', { timeoutMs: timeToClaim(bench) })
-      const delivery = await receive(queue)
-      await Promise.all([delivery.ack('result'), reply])
+      const answer = async () => {
+        const delivery = await receive(queue)
+        await delivery.ack('result')
+        return delivery
+      }
+      const timeoutMs = timeToClaim(bench)
+      const [delivery] = await bench.briefly(
+        () => Promise.all([answer(), queue.request('a', { timeoutMs })]),
+        timeoutMs,
+      )
       await until('the reply is gone', async () => (await queue.explain(delivery.id)).state === 'unknown')
       await assertNothingLeft(bench, queue)
     }),
 
     scenario('a request that one consumer releases gets its result from the next', async (bench) => {
       const queue = bench.queue()
-      const reply = queue.request('a')
+      const reply = queue.request('a', { timeoutMs: 600_000 })
       await (await receive(queue)).release()
       await (await receive(queue)).ack('second')
       assert.equal(await reply, 'second')
@@ -182,7 +201,7 @@ export const replies: Concern = {
       deaf.mute(true)
       const queue = bench.queue({ backend: deaf.backend, retention: { outcomesMs: 0, maxOutcomes: 0 } })
       await serve(bench, queue, () => 'result')
-      assert.equal(await queue.request('a'), 'result')
+      assert.equal(await queue.request('a', { timeoutMs: 600_000 }), 'result')
       await until('the requester stops listening', () => deaf.live === 0)
     }),
   ],

@@ -1,6 +1,7 @@
 /**
  * Topics: each group gets every message, and no group holds up another.
  */
+
 import assert from 'node:assert/strict'
 import { bytes } from '../../../contract/codec.js'
 import { ClosedError, LimitError } from '../../../contract/errors.js'

@@ -1,29 +1,19 @@
 /**
  * Cancels of a consumer that waits, or whose claim is on its way.
  */
+
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
-import { type Bench, type Concern, type Scenario, scenario, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, type Scenario, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import {
-  EARLY_MS,
-  now,
-  rejectsAsCancelled,
-  SLACK_MS,
-  shortLeaseMs,
-  soon,
-  startWaiting,
-  stays,
-  turn,
-  within,
-} from '../wait.js'
+import { assertPending, rejectsAsCancelled, soon, startWaiting, turn } from '../wait.js'
 import { WAYS, type Way } from '../ways.js'
 
 /** One scenario for each way to consume. */
 function everyWay(title: (way: string) => string, body: (bench: Bench, way: Way) => Promise<void>): Scenario[] {
-  return WAYS.map((way) => waitingScenario(title(way.name), (bench) => body(bench, way)))
+  return WAYS.map((way) => scenario(title(way.name), (bench) => body(bench, way)))
 }
 
 /** Checks that the two messages are ready, in their order, and count as never claimed. */
@@ -46,7 +36,7 @@ async function whileParked(bench: Bench, way: Way): Promise<void> {
   const consuming = await startWaiting(bench.backend, () => way.start(queue))
   await turn()
   const calls = bench.backend.calls.length
-  await within(SLACK_MS, 'the cancel', consuming.cancel())
+  await bench.atOnce('the cancel', consuming.cancel())
   assert.equal(bench.backend.calls.length, calls, 'cancelling an idle consumer touches the backend')
   await enqueueTwo(peer)
   await turn()
@@ -62,9 +52,9 @@ async function inFlight(bench: Bench, way: Way, kind: FaultKind): Promise<void> 
   const consuming = way.start(queue)
   await soon('the claim', fault.reached)
   const cancelled = consuming.cancel()
-  await stays(40, 'cancelled before the claim was answered', cancelled)
+  await assertPending(peer, 'cancelled before the claim was answered', cancelled)
   fault.release()
-  await within(SLACK_MS, 'the cancel', cancelled)
+  await bench.atOnce('the cancel', cancelled)
   assert.deepEqual(consuming.seen, [])
   await untouched(peer)
 }
@@ -77,44 +67,13 @@ async function answeredLate(bench: Bench, way: Way): Promise<void> {
   const fault = bench.backend.inject({ verb: 'claim', kind: 'fail-reply', times: 2 })
   const consuming = way.start(queue)
   await soon('the claim', fault.reached)
-  await within(SLACK_MS, 'the cancel', consuming.cancel())
+  await soon('the cancel', consuming.cancel())
   assert.deepEqual(consuming.seen, [])
   await untouched(peer)
 }
 
-/** The claim is never answered. */
-async function neverAnswered(bench: Bench, way: Way): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 200)
-  const queue = bench.queue({ leaseMs })
-  const peer = await bench.peer(queue, { leaseMs })
-  await peer.enqueue('first')
-  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
-  const startedAt = now()
-  const consuming = way.start(queue)
-  await soon('the claim', fault.reached)
-  await within(leaseMs + SLACK_MS, 'the cancel', consuming.cancel())
-  assert.ok(now() - startedAt >= leaseMs - EARLY_MS, 'cancelled before the lease had certainly ended')
-  assert.deepEqual(consuming.seen, [])
-  const delivery = await receive(peer, leaseMs + SLACK_MS)
-  assert.deepEqual([delivery.payload, delivery.attempt], ['first', 2])
-}
-
-/** With `take()` such a message counts as taken: it is dropped and counted, and never delivered again. */
-async function takenAndNeverAnswered(bench: Bench, way: Way): Promise<void> {
-  const leaseMs = shortLeaseMs(bench, 200)
-  const queue = bench.queue({ leaseMs })
-  const peer = await bench.peer(queue, { leaseMs })
-  await peer.enqueue('first')
-  const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
-  const consuming = way.start(queue)
-  await soon('the claim', fault.reached)
-  await within(leaseMs + SLACK_MS, 'the cancel', consuming.cancel())
-  assert.equal(await peer.receive({ timeoutMs: leaseMs + 100 }), undefined)
-  await assertDepths(peer, { droppedTotal: 1, enqueuedTotal: 1 })
-}
-
 /** The claim is answered, but its release meets a fault. */
-async function releaseInTrouble(bench: Bench, kind: FaultKind, times: number): Promise<void> {
+export async function releaseInTrouble(bench: Bench, kind: FaultKind, times: number): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
   await enqueueTwo(peer)
@@ -146,22 +105,22 @@ async function leavesNoListener(bench: Bench): Promise<void> {
   const ended = waits.map((wait) => rejectsAsCancelled(wait, signal.reason ?? 'over'))
   controller.abort('over')
   assert.equal(getEventListeners(signal, 'abort').length, 0, 'listeners are gone before abort() returns')
-  await within(SLACK_MS, 'the cancels', Promise.all(ended))
+  await bench.atOnce('the cancels', Promise.all(ended))
 }
 
 /** A wait that times out while its claim is on its way must release the message, as a cancel does. */
-async function timedOutInFlight(bench: Bench): Promise<void> {
+async function timedOutInFlight(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
   await enqueueTwo(peer)
   // Its first call may have to connect, which takes longer than the bound.
   await queue.stats()
-  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply' })
+  const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
   const receiving = queue.receive({ timeoutMs: 200 })
   await soon('the claim', fault.reached)
-  await stays(250, 'ended before the claim was answered', receiving)
+  await bench.stays(250, 'ended before the claim was answered', receiving)
   fault.release()
-  assert.equal(await within(SLACK_MS, 'the wait', receiving), undefined)
+  assert.equal(await bench.atOnce('the wait', receiving), undefined)
   await untouched(peer)
 }
 
@@ -184,8 +143,6 @@ async function manyInFlight(bench: Bench): Promise<void> {
   }
 }
 
-const TAKE = 'take() with a signal'
-
 export const cancelling: Concern = {
   name: 'cancelling',
   scenarios: [
@@ -202,31 +159,16 @@ export const cancelling: Concern = {
       'a message that is granted after receive() has timed out goes back to its place, and no attempt is counted',
       timedOutInFlight,
     ),
-    waitingScenario('three messages that are granted too late go back in their order', manyInFlight),
+    scenario('three messages that are granted too late go back in their order', manyInFlight),
     ...everyWay(
       (way) => `a claim whose answer is lost is repeated after ${way}, and its message is released`,
       answeredLate,
     ),
-    ...WAYS.map((way) =>
-      way.name === TAKE
-        ? waitingScenario(
-            `when a claim is never answered after ${way.name}, its message is dropped and counted`,
-            (bench) => takenAndNeverAnswered(bench, way),
-          )
-        : waitingScenario(
-            `when a claim is never answered after ${way.name}, its message comes back after the lease`,
-            (bench) => neverAnswered(bench, way),
-          ),
-    ),
-    waitingScenario('a release that does not reach the store is repeated', (bench) =>
+
+    scenario('a release that does not reach the store is repeated', (bench) =>
       releaseInTrouble(bench, 'fail-request', 3),
     ),
-    waitingScenario('a release whose answer is lost is applied once', (bench) =>
-      releaseInTrouble(bench, 'fail-reply', 3),
-    ),
-    waitingScenario('a release that is never answered is repeated', (bench) =>
-      releaseInTrouble(bench, 'drop-reply', 1),
-    ),
+    scenario('a release whose answer is lost is applied once', (bench) => releaseInTrouble(bench, 'fail-reply', 3)),
     scenario('a wait that has ended leaves no listener on its signal', leavesNoListener),
   ],
 }

@@ -1,6 +1,7 @@
 /**
  * Queues that close while a handler of one of them still enqueues.
  */
+
 import assert from 'node:assert/strict'
 import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from '../../../index.js'
 import { type Bench, type Concern, scenario } from '../kit.js'

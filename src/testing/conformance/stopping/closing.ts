@@ -6,8 +6,8 @@ import { pipe } from '../../../pipe.js'
 import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, gate, nextNow, receive, stopwatch } from '../steps.js'
-import { all, pass, range, SLACK_MS, shortLeaseMs, soon, until, within } from '../wait.js'
+import { aborted, assertDepth, gate, nextNow } from '../steps.js'
+import { all, range, roundTrips, soon, turn, until } from '../wait.js'
 
 export const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 
@@ -33,9 +33,9 @@ export const closing: Concern = {
           ),
         ),
       ].map((wait) => assert.rejects(wait, isClosed))
-      await pass(20)
-      assert.deepEqual(await within(SLACK_MS, 'the queue closes', queue.close()), NOTHING)
-      await within(SLACK_MS, 'every wait ends', Promise.all(waits))
+      await roundTrips(queue)
+      assert.deepEqual(await bench.atOnce('the queue closes', queue.close()), NOTHING)
+      await bench.atOnce('every wait ends', Promise.all(waits))
       await peer.enqueue('a')
       const delivery = await nextNow(peer)
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
@@ -46,7 +46,7 @@ export const closing: Concern = {
         const queue = bench.queue()
         const peer = await bench.peer(queue)
         const waits = range(3).map(() => queue.receive().then(identity, () => undefined))
-        await pass(1)
+        await turn()
         const [, , ...received] = await soon(
           'everything ends',
           Promise.all([peer.enqueueAll([{ payload: 'a' }, { payload: 'b' }]), queue.close({ graceMs: 0 }), ...waits]),
@@ -68,10 +68,10 @@ export const closing: Concern = {
       }
       const running = run(pipe(queue.source(), mergeMap(handler, 1))).catch(identity)
       const delivery = await soon('the handler starts', held.opened)
-      const closed = queue.close({ graceMs: 5_000 })
+      const closed = queue.close({ graceMs: 600_000 })
       await until('the signal aborts', () => delivery.signal.aborted)
       go.open()
-      const released = await within(SLACK_MS, 'the queue closes', closed)
+      const released = await bench.atOnce('the queue closes', closed)
       assert.deepEqual(released, { released: 0, settledDuringGrace: 1, abandoned: 0 })
       await soon('the run ends', running)
       await assertDepth(peer, { ready: 2, claimed: 0, ackedTotal: 1 })
@@ -82,9 +82,11 @@ export const closing: Concern = {
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
       const peer = await bench.peer(queue)
       const [first, second] = [await nextNow(queue), await nextNow(queue)]
-      const closed = queue.close({ graceMs: SLACK_MS })
-      await until('the signal aborts', () => first.signal.aborted)
-      assert.equal(await first.ack(), 'settled')
+      const closed = queue.close({ graceMs: bench.briefMs })
+      await bench.briefly(async () => {
+        await aborted(first.signal)
+        assert.equal(await first.ack(), 'settled')
+      })
       await soon('the queue closes', closed)
       assert.equal(await second.ack(), 'stale')
       await assertDepth(peer, { ready: 1, claimed: 0, ackedTotal: 1 })
@@ -95,9 +97,8 @@ export const closing: Concern = {
       await queue.enqueueAll(['a', 'b', 'c'].map((payload) => ({ payload })))
       const peer = await bench.peer(queue)
       const held = [await nextNow(queue), await nextNow(queue)]
-      const waiting = stopwatch()
-      assert.deepEqual(await soon('the queue closes', queue.close({ graceMs: 0 })), { ...NOTHING, released: 2 })
-      assert.ok(waiting() < SLACK_MS, `closing took ${waiting()} ms`)
+      assert.deepEqual(await bench.atOnce('the queue closes', queue.close({ graceMs: 0 })), { ...NOTHING, released: 2 })
+
       const order = [await nextNow(peer), await nextNow(peer), await nextNow(peer)]
       assert.deepEqual(
         order.map(({ payload, attempt, deliveryCount }) => [payload, attempt, deliveryCount]),
@@ -120,26 +121,12 @@ export const closing: Concern = {
       await soon('the claim is granted', fault.reached)
       await assertDepth(peer, { claimed: 1 })
       const closed = queue.close()
-      await pass(20)
+      await roundTrips(peer)
       fault.release()
-      assert.deepEqual(await within(SLACK_MS, 'the queue closes', closed), { ...NOTHING, released: 1 })
+      assert.deepEqual(await bench.atOnce('the queue closes', closed), { ...NOTHING, released: 1 })
       await soon('the wait ends', wait)
       const delivery = await nextNow(peer)
       assert.deepEqual([delivery.payload, delivery.attempt, delivery.deliveryCount], ['a', 1, 1])
-    }),
-
-    waitingScenario('a claim whose answer never comes does not keep the queue from closing', async (bench) => {
-      const leaseMs = shortLeaseMs(bench, 150)
-      const queue = bench.queue({ leaseMs })
-      await queue.enqueue('a')
-      const peer = await bench.peer(queue)
-      const fault = bench.backend.inject({ verb: 'claim', kind: 'drop-reply', times: Number.POSITIVE_INFINITY })
-      const wait = assert.rejects(queue.receive(), isClosed)
-      await soon('the claim is granted', fault.reached)
-      const released = await within(leaseMs + SLACK_MS, 'the queue closes', queue.close({ graceMs: 0 }))
-      assert.deepEqual(released, { ...NOTHING, abandoned: 1 })
-      await soon('the wait ends', wait)
-      assert.equal((await receive(peer)).payload, 'a')
     }),
 
     ...[false, true].map((isSlow) =>
@@ -154,7 +141,7 @@ export const closing: Concern = {
           const enqueued = Promise.allSettled(ids.map((id) => queue.enqueue(id, { id })))
           if (fault) await soon('a message is stored', fault.reached)
           const closed = queue.close()
-          await pass(10)
+          await turn()
           if (fault) fault.release()
           await soon('the queue closes', closed)
           const answers = await soon('every enqueue ends', enqueued)
@@ -169,7 +156,7 @@ export const closing: Concern = {
       await queue.enqueue('a')
       const delivery = await nextNow(queue)
       const wait = assert.rejects(other.receive(), isClosed)
-      await pass(10)
+      await roundTrips(other)
       const closed = bench.backend.close()
       await until('the signal aborts', () => delivery.signal.aborted)
       assert.equal(await delivery.ack(), 'settled')

@@ -5,8 +5,8 @@ import { pipe } from '../../../pipe.js'
 import { drain } from '../../../sinks/drain.js'
 import { run } from '../../../sinks/run.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, nextNow, stopwatch, throughout } from '../steps.js'
-import { pass, range, soon, until, within } from '../wait.js'
+import { assertDepth, nextNow } from '../steps.js'
+import { range, roundTrips, soon, turn, until } from '../wait.js'
 
 /** A source with `until` completes at its end, and not before. */
 export const endings: Concern = {
@@ -14,7 +14,7 @@ export const endings: Concern = {
   scenarios: [
     ...(['empty', 'idle'] as const).map((end) =>
       scenario(`a source until '${end}' ends at once on an empty queue`, async (bench) => {
-        assert.deepEqual(await within(1_000, 'it ends', ran(bench.queue().source({ until: end })).done), [])
+        assert.deepEqual(await bench.atOnce('it ends', ran(bench.queue().source({ until: end })).done), [])
       }),
     ),
 
@@ -33,7 +33,7 @@ export const endings: Concern = {
       const seen: string[] = []
       const handler = async ({ payload }: { readonly payload: string }) => {
         seen.push(payload)
-        await pass(20)
+        await roundTrips(queue)
         if (payload !== '0') await queue.enqueue(String(Number(payload) - 1))
       }
       await soon('it ends', run(pipe(queue.source({ until: 'empty' }), mergeMap(handler, 4))))
@@ -45,17 +45,17 @@ export const endings: Concern = {
       const peer = await bench.peer(queue)
       await queue.enqueueAll([{ payload: 'held' }, { payload: 'mine' }, { payload: 'later', delayMs: 60_000 }])
       const held = await nextNow(peer)
-      assert.deepEqual(await within(2_000, 'it ends', ran(queue.source({ until: 'empty' })).done), ['mine'])
+      assert.deepEqual(await bench.atOnce('it ends', ran(queue.source({ until: 'empty' })).done), ['mine'])
       assert.equal(await held.ack(), 'settled')
       await assertDepth(queue, { delayed: 1, claimed: 0 })
     }),
 
     waitingScenario("until 'idle' waits for delayed messages", async (bench) => {
       const queue = bench.queue()
-      const clock = stopwatch()
+      const clock = bench.stopwatch()
       await queue.enqueueAll([{ payload: 'now' }, { payload: 'later', delayMs: 150 }])
       assert.deepEqual(await soon('it ends', ran(queue.source({ until: 'idle' })).done), ['now', 'later'])
-      assert.ok(clock() >= 145, `it ended after ${clock()} ms`)
+      bench.assertTook(clock(), 150)
     }),
 
     waitingScenario(
@@ -66,17 +66,17 @@ export const endings: Concern = {
         await queue.enqueueAll([{ payload: 'given back' }, { payload: 'acked' }])
         const [back, acked] = [await nextNow(peer), await nextNow(peer)]
         const running = ran(queue.source({ until: 'idle' }))
-        await throughout(60, () => !running.ended, 'it waits')
+        await bench.throughout(60, () => !running.ended, 'it waits')
         await back.release()
         await until('it is delivered', () => running.seen.length === 1)
-        await throughout(60, () => !running.ended, 'it still waits')
+        await bench.throughout(60, () => !running.ended, 'it still waits')
         await acked.ack()
         // No hint follows an ack of another process, so the source notices it at its next poll.
-        assert.deepEqual(await within(8_000, 'it ends', running.done), ['given back'])
+        assert.deepEqual(await bench.within(200, 'it ends', running.done), ['given back'])
       },
     ),
 
-    scenario("until 'idle' waits for the retry of a failed message", async (bench) => {
+    waitingScenario("until 'idle' waits for the retry of a failed message", async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a')
       const attempts: number[] = []
@@ -101,7 +101,8 @@ export const endings: Concern = {
         },
       })
       await until('both come', () => held.length === 2)
-      await throughout(40, () => !completed, 'it waits')
+      await roundTrips(queue)
+      assert.equal(completed, false, 'it waits')
       for (const delivery of held) await delivery.ack()
       await until('it ends', () => completed)
     }),
@@ -109,15 +110,7 @@ export const endings: Concern = {
     scenario('a drain ends a flow that would not end by itself', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(12).map((n) => ({ payload: String(n) })))
-      const summary = await soon(
-        'it ends',
-        drain(
-          pipe(
-            queue.source(),
-            mergeMap(() => pass(2), 3),
-          ),
-        ),
-      )
+      const summary = await soon('it ends', drain(pipe(queue.source(), mergeMap(turn, 3))))
       assert.deepEqual([summary.acked, summary.lost, summary.abandoned], [12, 0, 0])
     }),
   ],

@@ -1,12 +1,21 @@
 import type { Backend } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
-import { conformance } from 'millrace/testing'
+
 import { afterAll } from 'vitest'
 import { startEtcd } from '../../support/servers/etcd-server.js'
-import { type Share, sharing } from '../../support/share.js'
+import { type Filter, runConformance } from './runner.js'
 
-/** Runs a share of the conformance suite on a server of its own. Leases last for seconds, so several processes share it. */
-export async function etcdConformance(share: Share): Promise<void> {
+/** Each call costs etcd several times as much as the other stores. So `npm test` runs only these parts of the suite. */
+const QUICK_PARTS = ['driver']
+/** The other scenarios take minutes, so two files share them. */
+const MESSAGE_PARTS = ['driver', 'messages', 'administration']
+
+export const QUICK: Filter = ({ part, waits }) => !waits && QUICK_PARTS.includes(part)
+export const OF_MESSAGES: Filter = (scenario) => !QUICK(scenario) && MESSAGE_PARTS.includes(scenario.part)
+export const OF_CONSUMERS: Filter = (scenario) => !QUICK(scenario) && !OF_MESSAGES(scenario)
+
+/** Runs scenarios on a server of their own. */
+export async function etcdConformance(filter: Filter): Promise<void> {
   const server = await startEtcd()
   const prefixes = new Map<Backend, string>()
   let opened = 0
@@ -26,8 +35,9 @@ export async function etcdConformance(share: Share): Promise<void> {
 
   afterAll(() => server.stop())
 
-  conformance({
+  runConformance({
     name: 'etcd',
+    filter,
     backend: () => {
       // Each test has its own key prefix.
       opened += 1
@@ -35,6 +45,5 @@ export async function etcdConformance(share: Share): Promise<void> {
     },
     another: (backend) => open(prefixes.get(backend) as string),
     leftovers,
-    ...sharing(share),
   })
 }

@@ -1,9 +1,9 @@
 import type { Cluster, Redis } from 'ioredis'
 import type { Backend } from 'millrace'
 import { type RedisTarget, redisBackend } from 'millrace/redis'
-import { conformance } from 'millrace/testing'
+
 import { afterAll } from 'vitest'
-import { ALL, type Share, sharing } from '../../support/share.js'
+import { type Filter, runConformance } from './runner.js'
 
 /** A set-up of real servers. */
 export interface Deployment {
@@ -15,7 +15,7 @@ export interface Deployment {
 }
 
 /** Runs the conformance suite on a deployment. Each test has its own key prefix. */
-export function redisConformance(name: string, deployment: Deployment, share: Share = ALL): void {
+export function redisConformance(name: string, deployment: Deployment, filter: Filter = () => true): void {
   const tags = new Map<Backend, string>()
   let count = 0
   const opened = (hashTag: string): Backend => {
@@ -30,14 +30,14 @@ export function redisConformance(name: string, deployment: Deployment, share: Sh
     await deployment.stop()
   })
 
-  conformance({
+  runConformance({
     name,
+    filter,
     backend: () => {
       count += 1
       return opened(`t${count}`)
     },
     another: (backend) => opened(tagOf(backend)),
     leftovers: (backend, queue) => deployment.client.hkeys(`millrace:{${tagOf(backend)}}:${queue}:messages`),
-    ...sharing(share),
   })
 }

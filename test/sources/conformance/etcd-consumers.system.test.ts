@@ -1,0 +1,3 @@
+import { etcdConformance, OF_CONSUMERS } from './etcd.js'
+
+await etcdConformance(OF_CONSUMERS)

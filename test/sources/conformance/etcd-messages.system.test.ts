@@ -1,0 +1,3 @@
+import { etcdConformance, OF_MESSAGES } from './etcd.js'
+
+await etcdConformance(OF_MESSAGES)

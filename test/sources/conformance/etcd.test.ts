@@ -1,0 +1,3 @@
+import { etcdConformance, QUICK } from './etcd.js'
+
+await etcdConformance(QUICK)

@@ -1,0 +1,25 @@
+/**
+ * Runs the conformance suite with Vitest. Each scenario runs once on each set-up:
+ *
+ *   set-up                `npm test`                           `npm run test:system`
+ *   memory                all, on the fake clock
+ *   SQLite, Redis         those that wait for no time          the waiting ones
+ *   etcd                  the same, of the part `driver`       the others
+ *   Cluster, Sentinel                                          all
+ */
+import { type ConformanceOptions, conformance, type ScenarioInfo } from 'millrace/testing'
+import { describe, it } from 'vitest'
+
+export type Filter = (scenario: ScenarioInfo) => boolean
+
+export const WAITING: Filter = ({ waits }) => waits
+export const NOT_WAITING: Filter = ({ waits }) => !waits
+
+/** Registers the waiting scenarios last, and leaves out nested groups, because Vitest runs only neighbours in one group together. */
+export function runConformance(options: Omit<ConformanceOptions, 'describe' | 'it'>): void {
+  const concurrent: [title: string, body: () => Promise<void>][] = []
+  describe(`conformance of the ${options.name} backend`, () => {
+    conformance({ ...options, describe: (_, body) => body(), it, itConcurrent: (...test) => concurrent.push(test) })
+    for (const test of concurrent) it.concurrent(...test)
+  })
+}

@@ -1,0 +1,4 @@
+import { WAITING } from './runner.js'
+import { sqliteConformance } from './sqlite.js'
+
+sqliteConformance(WAITING)

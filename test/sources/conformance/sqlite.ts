@@ -1,0 +1,57 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import Database from 'better-sqlite3'
+import type { Backend } from 'millrace'
+import { type SqliteDatabase, sqliteBackend } from 'millrace/sqlite'
+
+import { afterAll } from 'vitest'
+import { type Filter, runConformance } from './runner.js'
+
+type Sqlite = new (path: string, options?: object) => SqliteDatabase
+const builtIn = process.getBuiltinModule?.('node:sqlite') as { readonly DatabaseSync: Sqlite } | undefined
+
+/** Runs scenarios with better-sqlite3, and with `node:sqlite` where Node has it. */
+export function sqliteConformance(filter: Filter): void {
+  // At least one of the two must run. Without `node:sqlite`, the suite fails if the package does not load.
+  if (!builtIn || loads(Database)) suite('sqlite', Database, filter)
+  if (builtIn) suite('sqlite (node:sqlite)', builtIn.DatabaseSync, filter)
+}
+
+function suite(name: string, Sqlite: Sqlite, filter: Filter): void {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-sqlite-'))
+  afterAll(() => rmSync(folder, { recursive: true }))
+  const paths = new Map<Backend, string>()
+
+  /** Opens a backend that does not wait for the disk. A crash of the process loses nothing even so. */
+  function opened(path: string): Backend {
+    const database = new Sqlite(path)
+    const backend = sqliteBackend(database, { durability: 'normal' })
+    database.close()
+    paths.set(backend, path)
+    return backend
+  }
+
+  runConformance({
+    name,
+    filter,
+    backend: () => opened(join(folder, `${name}-${paths.size}.db`)),
+    another: (backend) => opened(paths.get(backend) as string),
+    leftovers: async (backend, queue) => {
+      const database = new Sqlite(paths.get(backend) as string)
+      const sql = `SELECT m.id FROM millrace_messages m JOIN millrace_queues q ON q.id = m.queue WHERE q.name = ?`
+      const rows = database.prepare(sql).all(queue) as { id: string }[]
+      database.close()
+      return rows.map(({ id }) => id)
+    },
+  })
+}
+
+function loads(Sqlite: Sqlite): boolean {
+  try {
+    new Sqlite(':memory:').close()
+    return true
+  } catch {
+    return false
+  }
+}

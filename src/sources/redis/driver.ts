@@ -1,6 +1,6 @@
-import { setImmediate as endOfTurn, setTimeout as sleep } from 'node:timers/promises'
 import { concatMap, type Observable, of } from 'rxjs'
 import { isTransient } from '../../contract/checks.js'
+import { type Clock, waitAtMost } from '../../contract/clock.js'
 import type {
   CancelReply,
   ClaimRequest,
@@ -42,6 +42,7 @@ const CLOSE_MS = 500
 
 export interface RedisHost extends BaseBackend {
   readonly call: Call
+  readonly clock: Clock
   readonly names: QueueNames
   readonly isConnected: boolean
   prefixOf(queue: string): string
@@ -111,7 +112,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
 
   /** Hints have their own connection. `up` must not overtake the reply to a claim, whose cancel it may have missed. */
   override arrivals(): Observable<Hint> {
-    const afterReplies = (hint: Hint) => this.#batcher.answered().then(() => endOfTurn(hint))
+    const afterReplies = async (hint: Hint) => {
+      await this.#batcher.answered()
+      await this.#host.clock.nextTurn()
+      return hint
+    }
     return super.arrivals().pipe(concatMap((hint) => (hint.kind === 'up' ? afterReplies(hint) : of(hint))))
   }
 
@@ -199,8 +204,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     const mayExpire = this.#isUser && this.#batcher.isOpened && !this.#batcher.isTransient
     if (mayExpire) this.#request({ ...named('begin_idle'), decode: () => {} }).catch(() => {})
     await this.#batcher.sent()
-    if (this.#host.isConnected)
-      await Promise.race([this.#batcher.answered(), sleep(CLOSE_MS, undefined, { ref: false })])
+    if (this.#host.isConnected) await waitAtMost(this.#host.clock, CLOSE_MS, this.#batcher.answered())
     await super.close()
   }
 

@@ -15,7 +15,8 @@
  *   client-options.ts  the options that replace those of the caller
  */
 import { promisify } from 'node:util'
-import { abortable, delay } from 'abort-controller-x'
+import { abortable } from 'abort-controller-x'
+import { sleep } from '../../../contract/clock.js'
 import { ClosedError, UnsupportedError } from '../../../contract/errors.js'
 import type { Argument, RedisClient } from '../client.js'
 import { asBackendError, isReplyError } from '../errors.js'
@@ -43,15 +44,18 @@ export class Connection {
   #failure: Error | undefined
   /** The server has carried out a request, so the address and the password were right. */
   #hasWorked = false
-  readonly #silence = new SilenceWatch(
-    () => (this.#client ? (this.#client.nodes?.() ?? [this.#client]) : []),
-    (client, error) => this.#onSilent(client, error),
-  )
+  readonly #silence: SilenceWatch
 
   constructor(
     readonly target: Target,
     readonly warn: Warn,
-  ) {}
+  ) {
+    this.#silence = new SilenceWatch(
+      target.clock,
+      () => (this.#client ? (this.#client.nodes?.() ?? [this.#client]) : []),
+      (client, error) => this.#onSilent(client, error),
+    )
+  }
 
   /** Whether a command would be sent at once. */
   get isOpen(): boolean {
@@ -117,10 +121,11 @@ export class Connection {
     this.#cut(this.#failure ?? new Error('the connection was closed'))
     const controller = new AbortController()
     const { connectMs } = this.#timeouts
-    const timer = setTimeout(() => controller.abort(new Error(`no connection within ${connectMs} ms`)), connectMs)
+    const giveUp = () => controller.abort(new Error(`no connection within ${connectMs} ms`))
+    const timer = this.target.clock.after(connectMs, giveUp)
     const ready = this.#connect(controller.signal)
     const end = () => {
-      clearTimeout(timer)
+      timer.stop()
       if (this.#attempt?.ready === ready) this.#attempt = undefined
     }
     this.#attempt = { ready, controller }
@@ -130,17 +135,17 @@ export class Connection {
 
   async #connect(signal: AbortSignal): Promise<RedisClient> {
     const { target } = this
-    const beganAt = performance.now()
+    const beganAt = target.clock.now()
     let client: RedisClient | undefined
     try {
-      if (beganAt < this.#pauseEndsAt) await delay(signal, PAUSE_MS)
+      if (beganAt < this.#pauseEndsAt) await sleep(target.clock, PAUSE_MS, { signal })
       if (target.sentinels) await abortable(signal, target.sentinels.steady(this.#timeouts))
       signal.throwIfAborted()
       client = target.commands(this.#timeouts)
       this.#client = client
       await abortable(signal, this.#open(client))
       signal.throwIfAborted()
-      if (performance.now() - beganAt < TIMEOUTS[0].askMs) this.#timeouts = TIMEOUTS[0]
+      if (target.clock.now() - beganAt < TIMEOUTS[0].askMs) this.#timeouts = TIMEOUTS[0]
       return client
     } catch (error) {
       if (this.#client === client) {
@@ -181,7 +186,7 @@ export class Connection {
 
   #onAttemptFailed(error: unknown): void {
     if (error instanceof ClosedError) return
-    this.#pauseEndsAt = performance.now() + PAUSE_MS
+    this.#pauseEndsAt = this.target.clock.now() + PAUSE_MS
     if (!TIMED_OUT.test(asBackendError(error, '').message)) return
     this.#timeouts = TIMEOUTS[TIMEOUTS.indexOf(this.#timeouts) + 1] ?? this.#timeouts
   }

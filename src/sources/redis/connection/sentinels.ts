@@ -8,9 +8,9 @@
  *
  * No timer connects to a lost sentinel again. The next request does, so an idle process can end.
  */
-import { setImmediate as endOfTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
+import { type Clock, sleep } from '../../../contract/clock.js'
 import type { RedisClient } from '../client.js'
 import { isReplyError } from '../errors.js'
 import type { Timeouts } from './client-options.js'
@@ -59,6 +59,7 @@ export class Sentinels {
   constructor(
     readonly options: () => RedisOptions,
     readonly copy: (timeouts: Timeouts, own: object) => RedisClient,
+    readonly clock: Clock,
   ) {
     this.#known = (options().sentinels ?? []).map((address) => ({ address, isDiscovered: false, failures: 0 }))
   }
@@ -75,7 +76,7 @@ export class Sentinels {
    * waits for a sentinel's answer, but only for a moment, because the master works without them.
    */
   async confirm<T>(reply: Promise<T>, timeouts: Timeouts): Promise<T> {
-    if (this.#retryAt !== NEVER && performance.now() >= this.#retryAt) {
+    if (this.#retryAt !== NEVER && this.clock.now() >= this.#retryAt) {
       const mayHaveMissed =
         this.#known.every(({ client }) => !client) && this.#known.some(({ failures }) => failures === 1)
       this.#listen(timeouts)
@@ -83,8 +84,9 @@ export class Sentinels {
     }
     const [value] = await Promise.all([reply, this.#catchingUp])
     // After a stall, a reply of the old master may be read before an older event. The second turn reads all sockets again.
-    await endOfTurn()
-    return endOfTurn(value)
+    await this.clock.nextTurn()
+    await this.clock.nextTurn()
+    return value
   }
 
   connectToMaster(timeouts: Timeouts): RedisClient {
@@ -120,7 +122,7 @@ export class Sentinels {
   }
 
   async #catchUp({ askMs }: Timeouts): Promise<void> {
-    await Promise.race([this.#firstAnswer().catch(() => {}), sleep(askMs, undefined, { ref: false })])
+    await Promise.race([this.#firstAnswer().catch(() => {}), sleep(this.clock, askMs, { unref: true })])
     this.#catchingUp = undefined
   }
 
@@ -186,7 +188,7 @@ export class Sentinels {
     sentinel.client = undefined
     sentinel.failures += 1
     if (sentinel.isDiscovered && sentinel.failures >= MAX_FAILURES) this.#known.splice(this.#known.indexOf(sentinel), 1)
-    this.#retryAt = Math.min(this.#retryAt, performance.now() + (sentinel.failures > 1 ? RETRY_MS : 0))
+    this.#retryAt = Math.min(this.#retryAt, this.clock.now() + (sentinel.failures > 1 ? RETRY_MS : 0))
   }
 
   /**
@@ -211,11 +213,11 @@ export class Sentinels {
       resolve = fulfil
     })
     const end = () => {
-      clearTimeout(timer)
+      timer.stop()
       this.#failover = undefined
       resolve()
     }
-    const timer = setTimeout(end, FAILOVER_MS).unref()
+    const timer = this.clock.after(FAILOVER_MS, end, { unref: true })
     this.#failover = { ended, end }
     this.events.next('failing-over')
   }

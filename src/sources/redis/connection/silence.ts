@@ -2,10 +2,11 @@
  * Notices that a connection has gone silent. A network can fail without closing a connection, and then a command would
  * wait for its reply for ever. In a cluster it watches each node by itself, so that a frozen one does not stop the others.
  *
- * It counts checks, and reads no clock. So the time in which this process was busy does not count as silence.
+ * It counts checks, and does not measure the time. So the time in which this process was busy does not count as silence.
  *
  * The timer of this watch keeps the process alive while a reply is pending. The sockets do not.
  */
+import type { Clock, Timer } from '../../../contract/clock.js'
 import type { Argument, RedisClient } from '../client.js'
 
 /** How long a connection may be silent while replies are pending. Doubles with each cut in a row. */
@@ -31,10 +32,12 @@ export class SilenceWatch {
   #limitMs = SILENCE_LIMIT_MS
   #bytesPerMs = BYTES_PER_MS
   #cutAt = 0
-  #timer: NodeJS.Timeout | undefined
+  /** Runs while any reply is pending. All replies share it. */
+  #timer: Timer | undefined
 
   /** `clients` returns one client for each socket. Calls `cut` with one that has been silent for too long. */
   constructor(
+    readonly clock: Clock,
     readonly clients: () => readonly RedisClient[],
     readonly cut: (client: RedisClient, error: Error) => void,
   ) {}
@@ -42,10 +45,8 @@ export class SilenceWatch {
   /** Settles with the reply to a request with these arguments, or by `rejectAll`. */
   watch<T>(reply: Promise<T>, args: readonly Argument[]): Promise<T> {
     return new Promise((resolve, reject) => {
-      if (this.#pending.size === 0) this.#timer?.ref()
       this.#pending.set(reject, args)
-      // The timer runs on when all replies have come. That is far cheaper than one timer for each reply.
-      this.#timer ??= setTimeout(this.#check, CHECK_MS)
+      this.#timer ??= this.clock.after(CHECK_MS, this.#check)
       reply.then(
         (value) => {
           this.#limitMs = SILENCE_LIMIT_MS
@@ -61,23 +62,27 @@ export class SilenceWatch {
   }
 
   rejectAll(error: Error): void {
-    clearTimeout(this.#timer)
-    this.#timer = undefined
-    this.#silences.clear()
+    this.#stopChecking()
     for (const reject of this.#pending.keys()) reject(error)
     this.#pending.clear()
   }
 
   #remove(reject: (error: Error) => void): void {
-    if (this.#pending.delete(reject) && this.#pending.size === 0) this.#timer?.unref()
+    if (this.#pending.delete(reject) && this.#pending.size === 0) this.#stopChecking()
+  }
+
+  #stopChecking(): void {
+    this.#timer?.stop()
+    this.#timer = undefined
+    // `clear` allocates a new table, even for an empty map.
+    if (this.#silences.size > 0) this.#silences.clear()
   }
 
   readonly #check = (): void => {
     const before = this.#silences
-    const isPending = this.#pending.size > 0
     this.#silences = new Map()
-    this.#timer = isPending ? setTimeout(this.#check, CHECK_MS) : undefined
-    for (const client of isPending ? this.clients().filter(owesReply) : []) {
+    this.#timer = this.clock.after(CHECK_MS, this.#check)
+    for (const client of this.clients().filter(owesReply)) {
       const bytesRead = client.stream?.bytesRead ?? 0
       const last = before.get(client)
       const ms = last?.bytesRead === bytesRead ? last.ms + CHECK_MS : 0
@@ -88,7 +93,7 @@ export class SilenceWatch {
 
   /** How long it may take to send the largest pending request. The server answers each as soon as it has it. */
   #sendingMs(): number {
-    if (performance.now() - this.#cutAt > SLOW_LINK_MS) this.#bytesPerMs = BYTES_PER_MS
+    if (this.clock.now() - this.#cutAt > SLOW_LINK_MS) this.#bytesPerMs = BYTES_PER_MS
     let largest = 0
     for (const args of this.#pending.values()) largest = Math.max(largest, sizeOf(args))
     return Math.floor(largest / this.#bytesPerMs / CHECK_MS) * CHECK_MS
@@ -97,7 +102,7 @@ export class SilenceWatch {
   #cut(client: RedisClient, silentMs: number): void {
     this.#limitMs = Math.min(2 * this.#limitMs, MAX_SILENCE_LIMIT_MS)
     this.#bytesPerMs = Math.max(this.#bytesPerMs / 2, MIN_BYTES_PER_MS)
-    this.#cutAt = performance.now()
+    this.#cutAt = this.clock.now()
     this.cut(client, new Error(`no answer for ${silentMs} ms`))
   }
 }

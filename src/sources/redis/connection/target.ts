@@ -4,6 +4,7 @@
  * Each is a fresh copy. So a password that the caller has changed in the options counts from the next connection on.
  */
 import type { RedisOptions } from 'ioredis'
+import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
 import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors.js'
 import { HIDDEN } from '../../../contract/safe-text.js'
 import { clientPackage } from '../../backend/client-package.js'
@@ -16,6 +17,8 @@ import { Sentinels } from './sentinels.js'
 
 /** Creates clients for one server or cluster. Each connects at once, and ends with its connection. */
 export interface Target {
+  /** The clock of all connections to this target. Only ioredis itself uses native timers. */
+  readonly clock: Clock
   readonly isCluster: boolean
   readonly keyPrefix: string
   /** The name of the server in error messages. */
@@ -28,9 +31,9 @@ export interface Target {
 }
 
 /** The clients for an address that `addressOf` has checked. */
-export function targetOf(address: Address): Target {
-  if ('options' in address) return serverTarget(templateOf(address.options))
-  return address.client.nodes ? clusterTarget(address.client) : serverTarget(() => address.client)
+export function targetOf(address: Address, clock: Clock = REAL_CLOCK): Target {
+  if ('options' in address) return serverTarget(templateOf(address.options), clock)
+  return address.client.nodes ? clusterTarget(address.client, clock) : serverTarget(() => address.client, clock)
 }
 
 /** Returns a function that makes a client which never connects. ioredis fills in its defaults. */
@@ -45,13 +48,15 @@ function templateOf(options: RedisOptions): () => RedisClient {
   }
 }
 
-function serverTarget(template: () => RedisClient): Target {
+function serverTarget(template: () => RedisClient, clock: Clock): Target {
   const options: RedisOptions = template().options
   const copy = (timeouts: Timeouts, own?: object) =>
     template().duplicate({ ...serverOptions(timeouts), ...own } as never)
-  const sentinels = options.sentinels && !options.Connector ? new Sentinels(() => template().options, copy) : undefined
+  const sentinels =
+    options.sentinels && !options.Connector ? new Sentinels(() => template().options, copy, clock) : undefined
   const connect = (timeouts: Timeouts) => sentinels?.connectToMaster(timeouts) ?? copy(timeouts)
   return {
+    clock,
     isCluster: false,
     keyPrefix: prefixIn(options),
     server: serverIn(options),
@@ -61,8 +66,9 @@ function serverTarget(template: () => RedisClient): Target {
   }
 }
 
-function clusterTarget(given: RedisClient): Target {
+function clusterTarget(given: RedisClient, clock: Clock): Target {
   return {
+    clock,
     isCluster: true,
     keyPrefix: prefixIn(given.options),
     server: 'the Redis cluster',
@@ -75,7 +81,7 @@ function clusterTarget(given: RedisClient): Target {
       // A node that has never answered may be frozen.
       const answering = all.filter(({ stream }) => stream?.bytesRead)
       const nodes = answering.length > 0 ? answering : all
-      const node = nodes[Math.floor(Math.random() * nodes.length)]
+      const node = nodes[Math.floor(clock.random() * nodes.length)]
       if (node === undefined) throw new BackendUnavailableError('the client has found no node of the Redis cluster')
       return node.duplicate(serverOptions(timeouts) as never)
     },

@@ -49,8 +49,10 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
   const options = { ...consumerOptions(queue, { autoAck: take, ...(signal && { signal }) }), leavesProcess }
   const consumer = new Consumer<T>(queue, options, events, { triesOnce })
   const unreachable = () => {
-    const why = down === undefined ? 'it has not answered yet' : describeReason(down)
-    return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause: down })
+    // The consumer has heard nothing of an outage that began before it.
+    const cause = down ?? queue.hints.outage
+    const why = cause === undefined ? 'it has not answered yet' : describeReason(cause)
+    return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause })
   }
   const onTime = () => {
     // Rejects at once when the backend is down. The consumer still releases what a late answer grants.

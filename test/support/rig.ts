@@ -33,6 +33,11 @@ export class QueueRig {
   }
 }
 
+/** Switches off the poll that makes up for lost hints. A consumer that would need it then waits for ever. */
+export function withoutPoll(backend: Backend): Backend {
+  return Object.assign(backend, { features: { ...backend.features, exactHints: true } })
+}
+
 /** Counts how often each message was handled. */
 export class Effects {
   readonly #times = new Map<string, number>()

@@ -49,7 +49,12 @@ export async function expectAllOnce(
   const consumers = consume(queues, effects, { ms: 5, lanes: 4 })
   const [first] = queues as [Queue<string>]
   await first.stats()
-  const disturbing = disturbingUntilOver(disturb, everyMs, most)
+  const disturbOnce = async () => {
+    await disturb()
+    // On a slow machine, disturbances without an answer between them would count as one long outage, and fail acks.
+    await Promise.all(queues.map((queue) => queue.stats()))
+  }
+  const disturbing = disturbingUntilOver(disturbOnce, everyMs, most)
   try {
     for (const [index, id] of idsOf(count).entries()) {
       const { status } = await (queues[index % queues.length] as Queue<string>).enqueue(id, { id })

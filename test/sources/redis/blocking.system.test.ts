@@ -2,9 +2,8 @@
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
-import { pause } from '../../support/real-time.js'
 import { idsOf } from '../../support/traffic.js'
-import { backendOn, Client, freshServer, inspect } from './harness.js'
+import { backendOn, Client, freshServer, inspect, untilLater } from './harness.js'
 
 async function ownQueue(): Promise<{ readonly queue: Client; readonly redis: Redis }> {
   const server = await freshServer()
@@ -26,7 +25,7 @@ describe('with thousands of outcomes', () => {
     await queue.enqueue(...idsOf(2_000))
     await queue.drain(500)
     // The script checks the outcomes once a second.
-    await pause(1_001)
+    await untilLater(redis, 1_000)
     const commands = await commandsOf(redis, () => queue.stats())
     const reads = commands.filter(([name, key]) => name === 'HMGET' && key?.endsWith(':messages'))
     expect(reads).toEqual([['HMGET', 'millrace:{q}:messages', 'm0']])

@@ -4,7 +4,7 @@ import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
-import { pause, within } from '../../support/real-time.js'
+import { pause } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
 import { turn, until } from '../../support/wait.js'
@@ -65,7 +65,7 @@ describe('a message for a queue in another slot', () => {
     const backend = backendOn(client)
     const [from, to] = [queueOn(backend, {}, 'f1'), queueOn(backend, {}, 'f2')]
     await from.enqueue('a')
-    const delivery = await from.receive({ timeoutMs: 4_000 })
+    const delivery = await from.receive()
     if (delivery === undefined) throw new Error('one was ready')
     const error = await failureOf(() => delivery.forward(to, 'b'))
     expect(error).toBeInstanceOf(UnsupportedError)
@@ -103,10 +103,10 @@ describe('a message for a queue in another slot', () => {
     const from = queueOn(backend, {}, 'same')
     const to = hashTag === '' ? from : queueOn(backend, {}, 'other')
     await from.enqueue('a')
-    const delivery = await from.receive({ timeoutMs: 4_000 })
+    const delivery = await from.receive()
     expect(await delivery?.forward(to, 'b')).toBe('settled')
     expect(await from.stats()).toMatchObject({ forwardedTotal: 1, claimed: 0 })
-    expect((await to.receive({ timeoutMs: 4_000 }))?.payload).toBe('b')
+    expect((await to.receive())?.payload).toBe('b')
   })
 })
 
@@ -154,10 +154,10 @@ describe('a slot that moves to another node', () => {
     for (const each of [to, from, ...cluster.servers])
       await each.command('CLUSTER', 'SETSLOT', slot, 'NODE', String(toId))
     const atMove = handled.length
-    await within(15_000, 'work goes on behind the move', () => handled.length > atMove + 100)
+    await until('work goes on behind the move', () => handled.length > atMove + 100)
     producing.on = false
     await work
-    await within(15_000, 'all is handled', () => handled.length >= produced)
+    await until('all is handled', () => handled.length >= produced)
     expect(handled.toSorted()).toEqual(Array.from({ length: produced }, (_, index) => `m${index}`).toSorted())
     expect(errors).toEqual([])
     expect(await queue.stats()).toMatchObject({ enqueuedTotal: produced, ackedTotal: produced, ready: 0, claimed: 0 })

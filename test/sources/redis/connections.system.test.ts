@@ -1,8 +1,7 @@
-/** The cost of waiting, and the recovery from a lost hint. */
-import type { Delivery, Queue } from 'millrace'
+/** The cost of waiting. */
+import type { Delivery } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { pause, within } from '../../support/real-time.js'
+import { pause, timed } from '../../support/real-time.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
@@ -37,10 +36,10 @@ describe.concurrent('waiting', () => {
     // Long enough for two pings on the connection for hints.
     const before = claims()
     const commands = proxy.count()
-    await pause(11_000)
-    expect(claims() - before).toBeLessThan(11)
+    const seconds = (await timed(() => pause(11_000))) / 1_000
+    expect(claims() - before).toBeLessThan(seconds)
     expect(claims() - before).toBeGreaterThan(0)
-    expect(proxy.count() - commands).toBeLessThan(11 + 3)
+    expect(proxy.count() - commands).toBeLessThan(seconds + 3)
     expect(proxy.count(BLOCKING)).toBe(0)
     expect(proxy.connections).toBe(2)
     const subscribers = proxy.commands.filter(({ name }) => name === 'subscribe').map(({ connection }) => connection)
@@ -56,56 +55,6 @@ describe.concurrent('waiting', () => {
     // A source whose claim is filled wakes the next one, so a message costs a few claims. The other sources keep waiting.
     expect(claims() - quiet).toBeLessThanOrEqual(20 * 5)
     await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
-    await within(1_000, 'no connection stays', () => proxy.connections === 0)
-  })
-})
-
-/** Acks each message, and records when it came. */
-function noting(queue: Queue<string>): Map<string, number> {
-  const seen = new Map<string, number>()
-  queue.source().subscribe({
-    next: (delivery) => {
-      seen.set(delivery.id, performance.now())
-      void delivery.ack()
-    },
-    error: () => {},
-  })
-  return seen
-}
-
-describe.concurrent('a lost hint', () => {
-  it('that was published while nobody was subscribed is made up by a read after the subscription', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const server = await rig.use(startRedis())
-    const proxy = await rig.use(startProxy(server.port))
-    // Twenty queues share the poll, so each is polled only every 40 s.
-    const backend = rig.backend(proxy.url)
-    const others = Array.from({ length: 19 }, () => rig.queue(backend))
-    for (const queue of others) noting(queue)
-    const queue = rig.queue(backend)
-    const producer = rig.queue(rig.backend(server.url), {}, queue.name)
-    const seen = noting(queue)
-    await until('all listen', async () => {
-      const [, count] = (await server.command('PUBSUB', 'NUMSUB', `millrace:{${queue.name}}:hints`)) as [string, number]
-      return Number(count) === 1
-    })
-    await Promise.all([queue, ...others].map((each) => each.stats()))
-    const delays: number[] = []
-    for (let round = 0; round < 10; round += 1) {
-      // The server disconnects the subscriber. The message comes before it reconnects, or at the same time.
-      const subscribed = proxy.count(named('subscribe'))
-      const thrownOut = server.command('CLIENT', 'KILL', 'TYPE', 'pubsub')
-      if (round % 2 === 0) await thrownOut
-      const sentAt = performance.now()
-      await producer.enqueue('a', { id: `a${round}` })
-      await thrownOut
-      await within(6_000, 'it has come', () => seen.has(`a${round}`))
-      delays.push((seen.get(`a${round}`) ?? 0) - sentAt)
-      await until('it is subscribed again', () => proxy.count(named('subscribe')) > subscribed)
-    }
-    expect(Math.max(...delays)).toBeLessThan(1_500)
-    await expectStats(producer, { ackedTotal: 10, ready: 0, claimed: 0 })
+    await until('no connection stays', () => proxy.connections === 0)
   })
 })

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { MillraceError } from 'millrace'
 import { afterAll, expect, it } from 'vitest'
 import type { RedisBackend } from '../../../src/sources/redis/backend.js'
+import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { backendOn, Client } from './harness.js'
 
 const server = await startRedis()
@@ -77,6 +77,6 @@ it('a damaged reply crashes no verb, and lets none hang', async () => {
     })
     expect(answer).not.toSatisfy(hasNoNumber)
   })
-  await fc.assert(property, { seed: 31, numRuns: IS_WHOLE ? 1_500 : 100 })
+  await fc.assert(property, { seed: 31, numRuns: scaled(100) })
   expect(refused).toBeGreaterThan(20)
 })

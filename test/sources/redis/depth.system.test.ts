@@ -2,10 +2,10 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Ageing, Paged } from '../../../src/contract/driver.js'
 import { conserved } from '../../../src/testing/conserved.js'
 import { pause } from '../../support/real-time.js'
+import { scaled } from '../../support/scale.js'
 import { cpuUsOf, infoOf, numberIn } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { message } from '../memory/harness.js'
 import { backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 
@@ -202,17 +202,17 @@ describe('large numbers', () => {
 
   it('of expired claims return in steps that cost as much as those of a small number', async () => {
     const few = await costOfSweeps(10 * SWEEP_LIMIT)
-    const many = await costOfSweeps((IS_WHOLE ? 400 : 200) * SWEEP_LIMIT)
+    const many = await costOfSweeps(scaled(200) * SWEEP_LIMIT)
     expect(many.commands).toBeLessThan(1.1 * few.commands)
     // One command can read a whole set. Only the processor time shows that, and other processes do not add to it.
     expect(many.cpuUs).toBeLessThan(5 * few.cpuUs)
   })
 
-  it.runIf(IS_WHOLE)('of delayed messages, one for each millisecond, cost an idle consumer few commands', async () => {
+  it('of delayed messages, one for each millisecond, cost an idle consumer few commands', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const queue = new Client(backendOn(server.url), 'q')
-    for (let from = 0; from < (IS_WHOLE ? 100_000 : 20_000); from += 10_000) {
+    for (let from = 0; from < scaled(20_000); from += 10_000) {
       await queue.enqueue(
         ...Array.from({ length: 10_000 }, (_, index) => ({ id: `m${from + index}`, delayMs: HOUR_MS + from + index })),
       )
@@ -226,20 +226,33 @@ describe('large numbers', () => {
     const calls = /cmdstat_evalsha:calls=(\d+)/.exec(await redis.info('commandstats'))?.[1] ?? 0
     expect(Number(calls)).toBeLessThan(12)
   })
+})
 
-  it.runIf(IS_WHOLE)('of idle sources share their traffic: two hundred cost as much as one', async () => {
-    const server = await freshServer()
-    const redis = inspect(server)
-    const queue = queueOn(backendOn(server.url), {}, 'q')
-    const subscriptions = Array.from({ length: 200 }, () => queue.source().subscribe())
-    onTestFinished(() => {
-      for (const each of subscriptions) each.unsubscribe()
-    })
-    await until('they listen', async () => ((await redis.pubsub('CHANNELS', '*')) as string[]).length > 0)
-    await until('they have looked', async () => Number(await redis.exists('millrace:{q}:queue')) === 1)
-    await redis.config('RESETSTAT')
-    await pause(5_000)
-    const calls = /cmdstat_evalsha:calls=(\d+)/.exec(await redis.info('commandstats'))?.[1] ?? 0
-    expect(Number(calls)).toBeLessThan(12)
+describe('a client', () => {
+  it('does not make an overload worse by repeating requests: a thousand queues at one moment', async () => {
+    const fresh = await freshServer()
+    const backend = backendOn(fresh.url)
+    const queues = Array.from({ length: 1_000 }, () => queueOn(backend))
+    const payloads = await Promise.all(
+      queues.map(async (queue, index) => {
+        await queue.enqueue(`${index}`)
+        const delivery = await queue.receive()
+        await delivery?.ack()
+        return delivery?.payload
+      }),
+    )
+    expect(payloads).toEqual(queues.map((_, index) => `${index}`))
+    const calls = /cmdstat_evalsha:calls=(\d+)/.exec(await inspect(fresh).info('commandstats'))?.[1]
+    expect(Number(calls)).toBeLessThan(6_000)
+  })
+})
+
+describe('a server that has lost the settings of a queue, and refuses to take them again', () => {
+  it('makes the call reject with that refusal', async () => {
+    const fresh = await freshServer()
+    const queue = queueOn(backendOn(fresh.url), { ageing: { stepMs: 5 } }, 'q')
+    for (const _ of [1, 2, 3]) await queue.enqueueAll(new Array(7_000).fill({ payload: 'a' }))
+    await inspect(fresh).del('millrace:{q}:queue')
+    await expect(queue.enqueue('b')).rejects.toMatchObject({ name: 'UnsupportedError', feature: 'ageing' })
   })
 })

@@ -3,9 +3,13 @@ import { type Backend, Queue, type QueueOptions } from 'millrace'
 import { type RedisBackendOptions, type RedisTarget, redisBackend } from 'millrace/redis'
 import { expect, onTestFinished } from 'vitest'
 import type { Claim, NewMessage, SettleCommand, SettleState } from '../../../src/contract/driver.js'
+import { addressOf } from '../../../src/sources/redis/address/address.js'
+import { RedisBackend } from '../../../src/sources/redis/backend.js'
+import { targetOf } from '../../../src/sources/redis/connection/target.js'
 import { DriverClient } from '../../support/driver-client.js'
+import { HandClock } from '../../support/hand-clock.js'
 import { type RedisServer, type RedisServerOptions, startRedis } from '../../support/servers/redis-server.js'
-import { until } from '../../support/wait.js'
+import { turn, until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 
 /** Starts a server for one test. It is stopped when the test ends. */
@@ -20,6 +24,53 @@ export function backendOn(target: RedisTarget, options: RedisBackendOptions = {}
   const backend = redisBackend(target, options)
   onTestFinished(async () => backend.close())
   return backend
+}
+
+/** Makes a backend whose connections time out only when the test advances the clock. The engine keeps its real time. */
+export function backendByHand(target: RedisTarget): { readonly backend: RedisBackend; readonly clock: HandClock } {
+  const clock = new HandClock()
+  const backend = new RedisBackend(targetOf(addressOf(target), clock), undefined, 0)
+  onTestFinished(async () => {
+    const closing = watched(backend.close())
+    await until('the backend has closed', () => {
+      // A close waits a moment for replies, which the test may hold back.
+      clock.advance(500)
+      return closing.isSettled
+    })
+  })
+  return { backend, clock }
+}
+
+/** Shows whether a promise has settled, and gives its value or its error. */
+export function watched<T>(promise: PromiseLike<T> | T): { isSettled: boolean; readonly result: Promise<T | Error> } {
+  const result = Promise.resolve(promise).catch((error: Error) => error)
+  const state = { isSettled: false, result }
+  void result.then(() => (state.isSettled = true))
+  return state
+}
+
+/** Checks that a call settles after exactly so many milliseconds of the clock. Returns its value or its error. */
+export async function settledAfter<T>(clock: HandClock, ms: number, call: PromiseLike<T>): Promise<T | Error> {
+  const state = watched(call)
+  await turn()
+  clock.advance(ms - 1)
+  await turn()
+  expect(state.isSettled).toBe(false)
+  clock.advance(1)
+  return state.result
+}
+
+/** Reads the clock of the server. */
+export async function timeOf(redis: Redis): Promise<number> {
+  const [seconds, micros] = await redis.time()
+  return Number(seconds) * 1_000 + Number(micros) / 1_000
+}
+
+/** Waits until the clock of the server has moved on by more than `ms`. The script knows no other clock. */
+export async function untilLater(redis: Redis, ms: number): Promise<void> {
+  // The script rounds instants up.
+  const at = (await timeOf(redis)) + ms + 1
+  await until(`the server is ${ms} ms further`, async () => (await timeOf(redis)) > at)
 }
 
 /** Connects a client that reads keys. It is closed when the test ends. */

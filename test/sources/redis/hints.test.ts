@@ -1,11 +1,14 @@
-/** Hints and replies travel on two connections, so either may overtake the other. */
+/** Hints and replies travel on two connections. So either may overtake the other, and a hint may get lost. */
+import type { Backend } from 'millrace'
 import { firstValueFrom } from 'rxjs'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { DriverClient } from '../../support/driver-client.js'
+import { withoutPoll } from '../../support/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
-import { followed } from '../../support/traffic.js'
+import { connects, followed } from '../../support/traffic.js'
 import { turn, until } from '../../support/wait.js'
+import { backendByHand } from './harness.js'
 import { Rig, urlOf } from './rig.js'
 
 it('a cancel aborts the signal, although it came before the subscription, and that overtakes the claim', async () => {
@@ -34,4 +37,44 @@ it('a cancel aborts the signal, although it came before the subscription, and th
   const delivery = await receiving
   await until('the signal aborts', () => delivery?.signal.aborted === true)
   expect(await delivery?.release()).toBe('settled')
+})
+
+describe('a lost hint', () => {
+  /** Fulfils when a consumer has subscribed, and has found its queue empty after that. */
+  async function waiting(prepare: (backend: Backend) => Backend = (backend) => backend) {
+    const rig = new Rig(onTestFinished)
+    const server = await rig.use(startRedis())
+    const relay = await rig.use(startRelay(server.port))
+    const { backend, clock } = backendByHand(urlOf(relay))
+    const queue = rig.queue(prepare(backend))
+    const consumer = followed(queue)
+    await until('it listens', () => relay.subscribers === 1)
+    await firstValueFrom(new DriverClient(backend, 'later').driver.arrivals())
+    for (const _ of ['the first claim', 'the claim after the subscription']) await queue.stats()
+    return { relay, clock, consumer, producer: rig.queue(rig.backend(server.url), {}, queue.name) }
+  }
+
+  it.each(['before', 'while'])(
+    'that was published %s the client subscribed again is made up by a read after the subscription',
+    async (when) => {
+      const { relay, clock, consumer, producer } = await waiting(withoutPoll)
+      relay.reset(({ subscribes }) => subscribes)
+      await until('the client pauses', () => clock.delays.includes(50))
+      const enqueuing = producer.enqueue('a', { id: 'a' })
+      if (when === 'before') await enqueuing
+      clock.advance(50)
+      await until('it has come', () => consumer.seen.length === 1)
+      await until('the source has reconnected', () => connects(consumer.events).length === 2)
+      expect([consumer.seen, connects(consumer.events)]).toEqual([['a 1'], ['reconnecting', 'reconnected']])
+      await enqueuing
+    },
+  )
+
+  it('is made up by the poll until the client notices that its connection is half-open', async () => {
+    const { relay, consumer, producer } = await waiting()
+    expect(relay.deafen(({ subscribes }) => subscribes)).toBe(1)
+    await producer.enqueue('a', { id: 'a' })
+    await until('it has come', () => consumer.seen.length === 1)
+    expect([consumer.seen, relay.made]).toEqual([['a 1'], 2])
+  })
 })

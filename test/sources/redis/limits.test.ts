@@ -51,7 +51,7 @@ it.each(['lines', 'keyed', 'open', 'opening', 'starts', 'messages'])(
       return drained
     }
     const expected = name === 'messages' ? ['new'] : ['b', 'c', 'd', 'f', 'new']
-    await expect.poll(drain, { timeout: 3_000 }).toEqual(expect.arrayContaining(expected))
+    await expect.poll(drain).toEqual(expect.arrayContaining(expected))
     expect(await client.stats()).toMatchObject({ ready: 0, claimed: 0, limited: 0 })
   },
 )

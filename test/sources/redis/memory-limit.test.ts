@@ -1,11 +1,10 @@
 import { BackendError, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
-import { pause } from '../../support/real-time.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { turn } from '../../support/wait.js'
+import { gate, turn } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
-import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
+import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, untilLater } from './harness.js'
 
 /** Sets a memory limit that the server already exceeds. */
 async function fillUp(server: RedisServer): Promise<void> {
@@ -30,7 +29,7 @@ describe('a server whose memory is full', () => {
     const queue = new Client(backendOn(server.url))
     await queue.enqueue({ id: 'due', delayMs: 1 })
     await fillUp(server)
-    await pause(5)
+    await untilLater(inspect(server), 1)
     await expect(queue.enqueue('b')).rejects.toThrow('OOM')
   })
 
@@ -40,7 +39,7 @@ describe('a server whose memory is full', () => {
     await topic.group('mail')
     await topic.publish('due', { delayMs: 1 })
     await fillUp(server)
-    await pause(5)
+    await untilLater(inspect(server), 1)
     await expect(topic.publish('b')).rejects.toThrow('OOM')
   })
 
@@ -53,7 +52,7 @@ describe('a server whose memory is full', () => {
     await fillUp(server)
     for (const _ of ['while a message is due', 'while nothing is due']) {
       // The script tidies the queue once a second, which writes.
-      await pause(1_001)
+      await untilLater(inspect(server), 1_000)
       expect(await enqueue()).toEqual(['enqueued'])
     }
   })
@@ -110,8 +109,9 @@ describe('a server whose memory is full', () => {
 
   it('does not end a source, which delivers new messages when there is memory again', async () => {
     const server = await freshServer()
-    const queue = queueOn(backendOn(server.url), { leaseMs: 300 }, 'q')
+    const queue = queueOn(backendOn(server.url), {}, 'q')
     for (const payload of ['a', 'b', 'c']) await queue.enqueue(payload)
+    const full = gate()
     const payloads: string[] = []
     const errors: unknown[] = []
     const source = queue.source()
@@ -119,13 +119,14 @@ describe('a server whose memory is full', () => {
     const subscription = source.subscribe({
       next: (delivery) => {
         payloads.push(delivery.payload)
-        setTimeout(() => void delivery.ack(), 50)
+        void full.promise.then(() => delivery.ack())
       },
       error: (error) => void errors.push(error),
     })
     onTestFinished(() => subscription.unsubscribe())
     await expect.poll(() => payloads.length).toBe(1)
     await fillUp(server)
+    full.open()
     await expect.poll(async () => (await queue.stats()).ackedTotal).toBe(3)
     expect(await failureOf(() => queue.enqueue('d'))).toBeInstanceOf(BackendError)
     await makeRoom(server)
@@ -140,10 +141,10 @@ describe('a server whose memory is full', () => {
     const backend = backendOn(server.url)
     const [from, to] = [queueOn(backend, {}, 'from'), queueOn(backend, {}, 'to')]
     await Promise.all([from.enqueue('a'), to.stats()])
-    const delivery = await from.receive({ timeoutMs: 2_000 })
+    const delivery = await from.receive()
     await fillUp(server)
     expect(await delivery?.forward(to, 'b')).toBe('settled')
-    expect((await to.receive({ timeoutMs: 2_000 }))?.payload).toBe('b')
+    expect((await to.receive())?.payload).toBe('b')
   })
 
   it('still answers an enqueue that stores nothing new', async () => {
@@ -187,7 +188,7 @@ describe('a server that may evict keys', () => {
     const said = vi.spyOn(console, 'warn').mockImplementation(() => {})
     const queue = queueOn(backendOn(`redis://u:p@127.0.0.1:${server.port}`))
     await queue.enqueue('x')
-    expect((await queue.receive({ timeoutMs: 2_000 }))?.payload).toBe('x')
+    expect((await queue.receive())?.payload).toBe('x')
     expect(seen).toEqual([])
     expect(said.mock.calls).toEqual([])
   })

@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { channelOf, keysOf, prefixOf, tagOf } from '../../../src/sources/redis/keys.js'
+import { withoutPoll } from '../../support/rig.js'
+import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 
@@ -49,13 +51,13 @@ describe('the names of keys', () => {
         const names = new Set(namesAt(one))
         expect(namesAt(other).filter((name) => names.has(name))).toEqual([])
       }),
-      { numRuns: 3_000 },
+      { seed: 1, numRuns: scaled(1_000) },
     )
   })
 
   it('are in the slot of the hash tag, as the server computes it', async () => {
     const redis = inspect(server)
-    const places = fc.sample(place, 300)
+    const places = fc.sample(place, { seed: 2, numRuns: scaled(300) })
     const slotsOf = (keys: readonly string[]) => Promise.all(keys.map((key) => redis.cluster('KEYSLOT', key)))
     for (const each of places) {
       const names = namesAt(each)
@@ -70,6 +72,7 @@ describe('the names of keys', () => {
         fc.pre(one.hashTag !== undefined)
         expect(tagOf(prefixOf(one, queue))).toBe(tagOf(prefixOf(one, one.queue)))
       }),
+      { seed: 3, numRuns: scaled(100) },
     )
   })
 })
@@ -78,10 +81,10 @@ describe('queues of any name', () => {
   it('keep their messages separate, and wake only their own consumers', async () => {
     const { url } = await freshServer()
     const producers = backendOn(url)
-    const consumers = backendOn(url)
+    const consumers = withoutPoll(backendOn(url))
     const received: [string, string | undefined][] = await Promise.all(
       TRICKY.map(async (name) => {
-        const waiting = queueOn(consumers, {}, name).receive({ timeoutMs: 4_000 })
+        const waiting = queueOn(consumers, {}, name).receive()
         await queueOn(producers, {}, name).enqueue(`for ${name}`)
         const delivery = await waiting
         await delivery?.ack()
@@ -128,7 +131,7 @@ describe('a key prefix', () => {
     const redis = inspect(server)
     const client = inspect(server, { keyPrefix: ours })
     const queue = queueOn(backendOn(client), {}, 'q')
-    const waiting = queue.receive({ timeoutMs: 4_000 })
+    const waiting = queue.receive()
     await expect
       .poll(async () => (await redis.pubsub('CHANNELS', '*')) as string[])
       .toEqual([`${ours}millrace:{q}:hints`])

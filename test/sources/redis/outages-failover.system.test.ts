@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { block, pause, within } from '../../support/real-time.js'
+import { block, pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { type RedisCluster, startCluster } from '../../support/servers/redis-cluster.js'
 import { type RedisSentinel, startSentinel } from '../../support/servers/redis-sentinel.js'
@@ -13,7 +13,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { turn, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
@@ -63,7 +63,7 @@ function consuming(queue: Queue<string>) {
  */
 async function expectOnce(consumer: ReturnType<typeof consuming>, confirmed: readonly string[]): Promise<void> {
   const { acked, unknown, effects } = consumer
-  await within(10_000, 'all is handled', () => confirmed.every((id) => acked.has(id) || unknown.has(id)))
+  await until('all is handled', () => confirmed.every((id) => acked.has(id) || unknown.has(id)))
   expect(effects.doubled.filter((id) => !unknown.has(id))).toEqual([])
 }
 
@@ -81,7 +81,7 @@ describe('a failover by Sentinel', async () => {
     const waiter = consuming(waiting)
     await waiting.stats()
     const producers = ['a', 'b'].map((prefix) => producing(working, prefix))
-    await within(10_000, 'it is at work', () => consumer.acked.size > 50)
+    await until('it is at work', () => consumer.acked.size > 50)
     await sentinel.failover()
     // The new master has no replica yet, so it confirms nothing before the old master rejoins.
     await sentinel.rejoin()
@@ -89,7 +89,7 @@ describe('a failover by Sentinel', async () => {
     await until('it is at work again', () => consumer.acked.size > before + 50)
     await Promise.all(producers.map((producer) => producer.end()))
     expect(await waiting.enqueue('late', { id: 'late' })).toEqual({ id: 'late', status: 'enqueued' })
-    await within(5_000, 'the waiting consumer has acked it', () => waiter.acked.size === 1)
+    await until('the waiting consumer has acked it', () => waiter.acked.size === 1)
     const confirmed = producers.flatMap((producer) => producer.confirmed)
     // No confirmed change was lost, so no acked message has come back.
     await expectOnce(consumer, confirmed)
@@ -110,7 +110,7 @@ describe('a failover by Sentinel', async () => {
     const queue = rig.queue(rig.backend(sentinel.options))
     const consumer = consuming(queue)
     const producer = producing(queue, 'c')
-    await within(10_000, 'it is at work', () => consumer.acked.size > 50)
+    await until('it is at work', () => consumer.acked.size > 50)
     await sentinel.failover()
     const before = consumer.acked.size
     await until('it is at work again', () => consumer.acked.size > before + 50)
@@ -128,7 +128,7 @@ describe('a failover by Sentinel', async () => {
     const queue = rig.queue(rig.backend(sentinel.options, { replicas: 1 }))
     const consumer = consuming(queue)
     const producer = producing(queue, 'f')
-    await within(10_000, 'it is at work', () => consumer.acked.size > 30)
+    await until('it is at work', () => consumer.acked.size > 30)
     const frozen = sentinel.master
     frozen.freeze()
     await sentinel.promoted()
@@ -207,7 +207,7 @@ describe('a master with one replica and no Sentinel', async () => {
 })
 
 describe('two sentinels, of which the first is silent', async () => {
-  const sentinel = await startSentinel({ sentinels: 2 })
+  const sentinel = await startSentinel({ sentinels: 2, downAfterMs: 60_000 })
   afterAll(() => sentinel.stop())
 
   it('let the client ask the second one, and a close in the meantime leaves nothing open', async ({
@@ -219,14 +219,15 @@ describe('two sentinels, of which the first is silent', async () => {
     onTestFinished(() => sentinel.sentinels[0]?.thaw())
     const queue = rig.queue(rig.backend(sentinel.options))
     expect(await queue.enqueue('a', { id: 'a' }).catch(({ name }: Error) => name)).toMatchObject({ id: 'a' })
-    expect((await queue.receive({ timeoutMs: 5_000 }))?.id).toBe('a')
+    expect((await queue.receive())?.id).toBe('a')
     await queue.close({ graceMs: 0 })
     const leaving = rig.queue(rig.backend(sentinel.options))
     const answer = leaving.enqueue('b').catch(({ name }: Error) => name)
-    await until('it has begun to connect', () => process.getActiveResourcesInfo().length > before)
+    // The backend begins to connect in this turn.
+    await turn()
     await leaving.close({ graceMs: 0 })
     expect(await answer).toBe('ClosedError')
-    await within(8_000, 'nothing is open', () => process.getActiveResourcesInfo().length <= before)
+    await until('nothing is open', () => process.getActiveResourcesInfo().length <= before)
   })
 })
 
@@ -251,7 +252,7 @@ describe('a cluster', async () => {
   async function queuesOnAllNodes(rig: Rig, backend: ReturnType<Rig['backend']>): Promise<Queue<string>[]> {
     const found = new Map<unknown, string>()
     for (let number = 0; found.size < cluster.servers.length; number += 1) {
-      const name = `cluster-${number}-${Math.random()}`
+      const name = `cluster-${number}-${crypto.randomUUID()}`
       found.set(await cluster.nodeOf(`{${name}}`), name)
     }
     return cluster.servers.map((server) => rig.queue<string>(backend, {}, found.get(server) as string))
@@ -265,20 +266,20 @@ describe('a cluster', async () => {
     const queues = await queuesOnAllNodes(rig, rig.backend(client))
     const consumers = queues.map(consuming)
     const producers = queues.map((queue, index) => producing(queue, `${index}-`))
-    await within(10_000, 'all are at work', () => consumers.every(({ acked }) => acked.size > 20))
+    await until('all are at work', () => consumers.every(({ acked }) => acked.size > 20))
     const [victim] = cluster.servers
     await victim?.kill()
     const sizes = consumers.map(({ acked }) => acked.size)
     const goOn = () => consumers.slice(1).every(({ acked }, index) => acked.size > (sizes[index + 1] ?? 0) + 30)
-    await within(8_000, 'the others go on meanwhile', goOn)
+    await until('the others go on meanwhile', goOn)
     await victim?.restart()
     await cluster.ready()
     const before = consumers[0]?.acked.size ?? 0
-    await within(15_000, 'its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
+    await until('its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
     await Promise.all(producers.map((producer) => producer.end()))
     for (const [index, { confirmed }] of producers.entries()) {
       const { acked, effects, stop } = consumers[index] as ReturnType<typeof consuming>
-      await within(10_000, 'all is handled', () => confirmed.every((id) => acked.has(id)))
+      await until('all is handled', () => confirmed.every((id) => acked.has(id)))
       await stop()
       expect([index, effects.doubled]).toEqual([index, []])
       const { length } = confirmed
@@ -310,10 +311,9 @@ describe('a cluster', async () => {
     const producer = producing(busy, 'busy')
     await quiet.enqueue('a', { id: 'a' })
     const delivery = await quiet.receive()
-    await within(10_000, 'the other is at work', () => consumer.acked.size > 20)
+    await until('the other is at work', () => consumer.acked.size > 20)
     relay.deafen()
-    const settled = delivery?.ack().catch((error: Error) => error.name)
-    expect(await Promise.race([settled, pause(8_000).then(() => 'no answer')])).toBe('settled')
+    expect(await delivery?.ack()).toBe('settled')
     await producer.end()
     await consumer.stop()
     expect(consumer.effects.doubled).toEqual([])

@@ -1,61 +1,13 @@
-import { afterAll, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { expectStats } from '../../support/queues.js'
-import { within } from '../../support/real-time.js'
+import { afterAll, describe, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { startRelay } from '../../support/servers/relay.js'
-import { connects } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
 import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.system.js'
 import { REDIS } from './outage-store.js'
-import { Rig, startLiar, urlOf } from './rig.js'
+import { Rig, startLiar } from './rig.js'
 
 const server = await startRedis()
 afterAll(() => server.stop())
 
 describeNetworkOutages(REDIS, server)
-
-describe.concurrent('a half-open connection', () => {
-  it('for hints is found and replaced, the queue is read again, and a poll finds the messages until then', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const relay = await rig.use(startRelay(server.port))
-    const backend = rig.backend(urlOf(relay))
-    const queue = rig.queue(backend)
-    const producer = rig.queue(rig.backend(server.url), {}, queue.name)
-    const source = queue.source()
-    const events = eventsOf(source)
-    const seen = new Map<string, number>()
-    source.subscribe((delivery) => {
-      seen.set(delivery.id, performance.now())
-      void delivery.ack()
-    })
-    const latency = async (id: string, withinMs: number) => {
-      const sentAt = performance.now()
-      await producer.enqueue(id, { id })
-      await within(withinMs, `${id} has come`, () => seen.has(id))
-      return (seen.get(id) ?? 0) - sentAt
-    }
-    await until('it listens', () => relay.subscribers === 1)
-    await latency('first', 2_500)
-    // Hints announce these, not the poll. It comes every 2 s, so it can find at most one of three in a row.
-    const heard = [await latency('h1', 2_500), await latency('h2', 2_500), await latency('h3', 2_500)]
-    expect(Math.min(...heard)).toBeLessThan(500)
-    const made = relay.made
-    expect(relay.deafen(({ subscribes }) => subscribes)).toBe(1)
-    // The poll finds it, long before the silence of the connection is noticed.
-    await latency('unheard', 3_500)
-    await within(14_000, 'it has noticed', () => events.some(({ type }) => type === 'reconnected'))
-    expect(relay.made - made).toBeLessThanOrEqual(2)
-    await until('it listens again', () => relay.subscribers === 1)
-    const again = [await latency('a1', 2_500), await latency('a2', 2_500), await latency('a3', 2_500)]
-    expect(Math.min(...again)).toBeLessThan(500)
-    expect(connects(events)).toEqual(['reconnecting', 'reconnected'])
-    await source.stop()
-    await expectStats(producer, { ackedTotal: 8, ready: 0, claimed: 0 })
-  })
-})
 
 /** Error replies of servers that are unavailable. */
 const REFUSALS = [

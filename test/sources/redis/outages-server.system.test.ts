@@ -1,17 +1,16 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { timed, within } from '../../support/real-time.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { describeServerOutages } from '../outages/server.system.js'
+import type { Said } from './children/outages.js'
 import { REDIS } from './outage-store.js'
-import type { Said } from './outages-child.js'
 import { Rig, urlOf } from './rig.js'
 
-const CHILD = await bundled(new URL('./outages-child.ts', import.meta.url))
+const CHILD = await bundled(new URL('./children/outages.ts', import.meta.url))
 
 describeServerOutages(REDIS, [
   ['forgets its scripts', 20, Number.POSITIVE_INFINITY, (server) => server.command('SCRIPT', 'FLUSH')],
@@ -38,7 +37,7 @@ describe.concurrent('closing', () => {
     await queue.close({ graceMs: 0 })
     expect(['resumed', 'ClosedError']).toContain(await resuming)
     await other.resume()
-    expect((await other.receive({ timeoutMs: 5_000 }))?.id).toBe('b')
+    expect((await other.receive())?.id).toBe('b')
     expect([first.seen, await first.ended]).toEqual([['a 1'], 'ClosedError'])
     await until('no connection stays', () => relay.subscribers === 0)
   })
@@ -56,22 +55,18 @@ describe('a process in an outage', () => {
     const [idle, working] = [started(), started()]
     await queue.enqueue('a', { id: 'a' })
     await Promise.race([idle.hear(), working.hear()])
-    await within(10_000, 'both listen', async () => {
+    await until('both listen', async () => {
       const channels = (await server.command('PUBSUB', 'NUMSUB', 'millrace:{child}:hints')) as [string, number]
       return Number(channels[1]) === 2
     })
     await server.kill()
     for (const child of [idle, working]) await child.hear((said): said is Said => said === 'reconnecting')
-    const tookMs = await timed(async () => {
-      for (const child of [idle, working]) child.process.kill('SIGTERM')
-      await Promise.all([idle.end(), working.end()])
-    })
-    // The grace, the time limit of a settlement, the release, and the pause before a last try.
-    expect(tookMs).toBeLessThan(500 + 5_000 + 1_000 + 2_000)
+    for (const child of [idle, working]) child.process.kill('SIGTERM')
+    await Promise.all([idle.end(), working.end()])
     const accounts = await Promise.all([idle.hear(released), working.hear(released)])
     expect(accounts.map(({ released }) => released)).toEqual([0, 0])
     expect(accounts.reduce((sum, { abandoned }) => sum + abandoned, 0)).toBeGreaterThanOrEqual(1)
     await server.restart()
-    expect((await queue.receive({ timeoutMs: 8_000 }))?.attempt).toBe(2)
+    expect((await queue.receive())?.attempt).toBe(2)
   })
 })

@@ -1,5 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { until } from '../../support/wait.js'
 import { backendOn, Client, inspect } from './harness.js'
 
 const server = await startRedis()
@@ -70,12 +71,13 @@ describe('outcomes', () => {
     await queue.driver.configure({ retention: { outcomesMs: 50, maxOutcomes: 1_000_000 } })
     await queue.enqueue(...Array.from({ length: 100 }, (_, index) => `first${index}`))
     let acked = 0
-    for (const endsAt = performance.now() + 2_500; performance.now() < endsAt; acked += 1) {
+    await until('most outcomes are gone', async () => {
       await queue.enqueue(`m${acked}`)
       await queue.ack(await queue.one())
-    }
-    // A hundred messages are ready, and the outcomes of the last second may still be stored.
-    expect(await redis.hlen(`millrace:{${queue.name}}:messages`)).toBeLessThan(100 + acked * 0.8)
+      acked += 1
+      // A hundred messages are ready, and the outcomes of the last second may still be stored.
+      return (await redis.hlen(`millrace:{${queue.name}}:messages`)) < 100 + acked * 0.8
+    })
   })
 
   it.each([0, 2])('are never more than %i with that limit, even if more messages end at once', async (maxOutcomes) => {

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
+import { backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf } from './harness.js'
 
 const server = await startRedis()
 afterAll(() => server.stop())
@@ -39,11 +39,17 @@ describe('the time', () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 50 * HOUR_MS })
     onTestFinished(() => void vi.useRealTimers())
     const queue = new Client(backendOn(server.url))
-    const [seconds] = (await inspect(server).time()) as unknown as [string]
+    const redis = inspect(server)
+    const before = await timeOf(redis)
     await queue.enqueue('now', { id: 'later', delayMs: HOUR_MS })
-    const claim = await queue.one({ leaseMs: 10_000 })
-    expect(Math.abs(claim.enqueuedAt - Number(seconds) * 1_000)).toBeLessThan(10_000)
-    expect(claim.leaseExpiresAt - claim.enqueuedAt).toBeLessThan(20_000)
+    const claim = await queue.one({ leaseMs: HOUR_MS })
+    const instants = [
+      Math.floor(before),
+      claim.enqueuedAt,
+      claim.leaseExpiresAt - HOUR_MS,
+      Math.ceil(await timeOf(redis)),
+    ]
+    expect(instants).toEqual(instants.toSorted((one, other) => one - other))
     vi.setSystemTime(Date.now() - 100 * HOUR_MS)
     expect(await queue.claim()).toEqual([])
     expect(await queue.ack(claim)).toEqual(['acked'])
@@ -115,6 +121,7 @@ describe('a server that refuses for a while', () => {
     })
     onTestFinished(() => subscription.unsubscribe())
     await expect.poll(() => payloads).toEqual(['a'])
+    await expect.poll(async () => (await queue.stats()).ackedTotal).toBe(1)
     await redis.replicaof('127.0.0.1', master.port)
     const causes: string[] = []
     for (const act of [() => client.enqueue('x'), () => client.claim(), () => client.stats()]) {
@@ -128,10 +135,10 @@ describe('a server that refuses for a while', () => {
         })
         .toMatch(/READONLY You can't write against a read only replica/)
     }
-    await expect.poll(() => events.length, { timeout: 4_000 }).toBeGreaterThan(0)
+    await expect.poll(() => events.length).toBeGreaterThan(0)
     await redis.replicaof('NO', 'ONE')
     await expect.poll(() => client.enqueue('b').catch((error: Error) => error.message)).toEqual(['enqueued'])
-    await expect.poll(() => payloads.at(-1), { timeout: 4_000 }).toBe('b')
+    await expect.poll(() => payloads.at(-1)).toBe('b')
     expect(errors).toEqual([])
   })
 
@@ -147,7 +154,7 @@ describe('a server that refuses for a while', () => {
     const client = new Client(backendOn(server.url), 'q')
     const refused = await failureOf(() => client.stats())
     expect(refused).toBeInstanceOf(BackendUnavailableError)
-    const calls = Promise.all([queue.enqueue('b'), queue.receive({ timeoutMs: 4_000 }), queue.stats()])
+    const calls = Promise.all([queue.enqueue('b'), queue.receive(), queue.stats()])
     await expect.poll(() => killer.script('KILL')).toBe('OK')
     expect(await spinning).toMatch(/killed/i)
     const [enqueued, delivery] = await calls
@@ -174,6 +181,28 @@ describe('a server that refuses for a while', () => {
     await expect.poll(() => events.length + errors.length).toBeGreaterThan(0)
     expect(errors).toEqual([])
     await redis.config('SET', 'maxclients', 1_000)
-    await expect.poll(() => payloads, { timeout: 4_000 }).toEqual(['a'])
+    await expect.poll(() => payloads).toEqual(['a'])
+  })
+})
+
+describe('a repeated claim', () => {
+  const tokenOf = (seq: number) => ({ session: 's', seq, floor: 1 })
+
+  it('gets its own answer, although another answer has bytes that look like its beginning', async () => {
+    const queue = new Client(backendOn(server.url))
+    await queue.enqueue('a', 'b')
+    // An answer has the time until the lease ends, as a double. `\n2 ` imitates answer 2, and `pB` is the exponent.
+    const leaseMs = Buffer.from('\0\0\0\n2 pB').readDoubleLE()
+    const claimBoth = () => Promise.all([1, 2].map((seq) => queue.one({ leaseMs, token: tokenOf(seq) })))
+    const first = await claimBoth()
+    expect(await claimBoth()).toEqual(first)
+  })
+
+  it('gets its message also after a renewal', async () => {
+    const queue = new Client(backendOn(server.url))
+    await queue.enqueue('a')
+    const { id, token } = await queue.one({ token: tokenOf(1) })
+    await queue.driver.renew([{ id, token, leaseMs: 60_000 }])
+    expect(await queue.one({ token: tokenOf(1) })).toMatchObject({ id, token })
   })
 })

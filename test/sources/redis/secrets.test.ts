@@ -95,7 +95,7 @@ describe('a wrong password', () => {
     await redis.acl('SETUSER', 'late', 'on', `>${SECRET}`, '~*', '&*', '+@all')
     const queue = queueOn(backendOn(urlOf('late')), {}, 'late')
     await queue.enqueue('x')
-    expect((await queue.receive({ timeoutMs: 2_000 }))?.payload).toBe('x')
+    expect((await queue.receive())?.payload).toBe('x')
   })
 })
 

@@ -15,8 +15,6 @@ export interface SeenCommand {
   readonly name: string
   /** The name first. */
   readonly args: RespCommand
-  /** By `performance.now()`. */
-  readonly at: number
   /** Counts connections from 1. */
   readonly connection: number
 }
@@ -53,7 +51,7 @@ export async function startProxy(targetPort: number): Promise<RedisProxy> {
     connections += 1
     const connection = connections
     return tap(drops, (args) => {
-      commands.push({ name: nameOf(args), args, at: performance.now(), connection })
+      commands.push({ name: nameOf(args), args, connection })
     })
   }
 

@@ -9,7 +9,7 @@ import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 const HOST = '127.0.0.1'
 /** Names another binary, such as Valkey. `scripts/setup-servers.mjs` reads the same variable. */
 const BINARY = process.env['MILLRACE_REDIS_SERVER'] || 'redis-server'
-const COMMAND_TIMEOUT_MS = 5_000
+const FROZEN_TIMEOUT_MS = 5_000
 const BUS_OFFSET = 10_000
 
 export interface RedisServerOptions {
@@ -59,6 +59,7 @@ export class RedisServer {
   readonly #options: RedisServerOptions
   readonly #reservation: PortReservation | undefined
   #process: GuardedProcess | undefined
+  #isFrozen = false
 
   /** Use {@link startRedis}. This server is not running yet. */
   constructor(options: RedisServerOptions, reservation: PortReservation | undefined) {
@@ -77,6 +78,7 @@ export class RedisServer {
   async kill(): Promise<void> {
     // SIGKILL also ends a frozen process.
     this.#process?.signal('SIGKILL')
+    this.#isFrozen = false
     await this.#process?.exited
   }
 
@@ -100,16 +102,19 @@ export class RedisServer {
   /** Freezes the process until `thaw`. Its connections stay open. */
   freeze(): void {
     this.#process?.signal('SIGSTOP')
+    this.#isFrozen = true
   }
 
   thaw(): void {
     this.#process?.signal('SIGCONT')
+    this.#isFrozen = false
   }
 
-  /** Runs one command on a new connection. Rejects when there is no answer within 5 s. */
+  /** Runs one command on a new connection. It has no time limit, unless the server is frozen: then it rejects after 5 s. */
   async command(name: string, ...args: readonly (string | number | Buffer)[]): Promise<unknown> {
     const client = new Redis(this.port, HOST, {
-      commandTimeout: COMMAND_TIMEOUT_MS,
+      ...(this.#isFrozen && { commandTimeout: FROZEN_TIMEOUT_MS }),
+      connectTimeout: 0,
       enableReadyCheck: false,
       maxRetriesPerRequest: 0,
       retryStrategy: () => null,
@@ -147,7 +152,7 @@ export class RedisServer {
     if (guarded.exitCode !== undefined) {
       throw new Error(`${BINARY} ended with ${guarded.exitCode}: ${guarded.output().trim()}`)
     }
-    const info = await this.command('INFO', 'server').catch(String)
+    const info = await Promise.race([this.command('INFO', 'server').catch(String), guarded.exited])
     const hasNoInfo = String(info).includes('unknown command')
     if (!hasNoInfo && !String(info).includes(`process_id:${guarded.pid}\r\n`)) return false
     const pong = await this.command('PING').catch(() => '')

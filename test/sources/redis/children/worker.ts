@@ -1,7 +1,7 @@
-/** `worker.ts URL handle|hold|exit` */
+/** `worker.ts URL` */
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { work } from '../../../support/worker.js'
 
-const [, , url = '', what = 'handle'] = process.argv
-await work(new Queue<string>('shared', { backend: redisBackend(url), leaseMs: 600, maxDeliveries: 3 }), what)
+const [, , url = ''] = process.argv
+await work(new Queue<string>('shared', { backend: redisBackend(url) }), 'handle')

@@ -4,9 +4,8 @@ import { describe, it } from 'vitest'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { IS_WHOLE } from '../../../support/whole.js'
 import { Rig } from '../rig.js'
-import { underLoad } from './load.js'
+import { underLoad } from './load.system.js'
 
 describe.concurrent('a frozen member', () => {
   it('of a cluster stops neither the work on the others, nor a new connection', async ({ expect, onTestFinished }) => {
@@ -33,31 +32,25 @@ describe.concurrent('a frozen member', () => {
     await expect.poll(() => stuck.stats()).toMatchObject({ ready: 0 })
   })
 
-  it.runIf(IS_WHOLE)(
-    'of three sentinels does not stop a failover from being followed',
-    async ({ expect, onTestFinished }) => {
-      const rig = new Rig(onTestFinished)
-      const deployment = await rig.use(startSentinel({ sentinels: 3, downAfterMs: 60_000 }))
-      const load = underLoad(rig.queue(rig.backend(deployment.options)))
-      await load.goesOn()
-      const [frozen, leader] = deployment.sentinels
-      frozen?.freeze()
-      await leader?.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
-      await expect.poll(() => deployment.master.command('INFO', 'replication')).toContain('role:slave')
-      await load.goesOn()
-      expect(await load.end()).toMatchObject({ lost: 0, twice: 0, errors: [] })
-    },
-  )
+  it('of three sentinels does not stop a failover from being followed', async ({ expect, onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const deployment = await rig.use(startSentinel({ sentinels: 3, downAfterMs: 60_000 }))
+    const load = underLoad(rig.queue(rig.backend(deployment.options)))
+    await load.goesOn()
+    const [frozen, leader] = deployment.sentinels
+    frozen?.freeze()
+    await leader?.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+    await expect.poll(() => deployment.master.command('INFO', 'replication')).toContain('role:slave')
+    await load.goesOn()
+    expect(await load.end()).toMatchObject({ lost: 0, twice: 0, errors: [] })
+  })
 })
 
-it.runIf(IS_WHOLE)(
-  'a sentinel that needs more than a second to answer is reached',
-  async ({ expect, onTestFinished }) => {
-    const rig = new Rig(onTestFinished)
-    const { options, sentinels } = await rig.use(startSentinel())
-    const line = await rig.use(startTcpProxy(sentinels[0]?.port as number))
-    line.delay(1_200)
-    const queue = rig.queue(rig.backend({ ...options, sentinels: [{ host: '127.0.0.1', port: line.port }] }))
-    expect(await queue.enqueue('a')).toMatchObject({ status: 'enqueued' })
-  },
-)
+it('a sentinel that needs more than a second to answer is reached', async ({ expect, onTestFinished }) => {
+  const rig = new Rig(onTestFinished)
+  const { options, sentinels } = await rig.use(startSentinel())
+  const line = await rig.use(startTcpProxy(sentinels[0]?.port as number))
+  line.delay(1_200)
+  const queue = rig.queue(rig.backend({ ...options, sentinels: [{ host: '127.0.0.1', port: line.port }] }))
+  expect(await queue.enqueue('a')).toMatchObject({ status: 'enqueued' })
+})

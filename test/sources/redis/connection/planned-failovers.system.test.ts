@@ -3,15 +3,15 @@ import { Cluster } from 'ioredis'
 import { Redis as Redis6 } from 'ioredis6'
 import { describe, it } from 'vitest'
 import { block } from '../../../support/real-time.js'
+import { scaled } from '../../../support/scale.js'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { isReplica, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
 import { until } from '../../../support/wait.js'
-import { IS_WHOLE } from '../../../support/whole.js'
 import { Rig } from '../rig.js'
-import { underLoad } from './load.js'
+import { underLoad } from './load.system.js'
 
-const FAILOVERS = IS_WHOLE ? 20 : 1
+const FAILOVERS = scaled(2)
 const NOTHING_WRONG = { lost: 0, twice: 0, errors: [] }
 const SYNC_AT_ONCE = ['--repl-diskless-sync-delay', '0']
 
@@ -42,7 +42,6 @@ describe.concurrent('SENTINEL FAILOVER', () => {
       await goOn()
     }
     const counts = await Promise.all(loads.map((load) => load.end()))
-    if (IS_WHOLE) console.table(Object.fromEntries(Object.keys(targets).map((name, index) => [name, counts[index]])))
     expect(counts).toMatchObject(queues.map(() => NOTHING_WRONG))
 
     await Promise.all(queues.map((queue) => queue.close()))
@@ -50,39 +49,37 @@ describe.concurrent('SENTINEL FAILOVER', () => {
       await expect.poll(async () => (await clientsOf(server)).filter((line) => line.includes('name=ours'))).toEqual([])
   })
 
-  it.runIf(IS_WHOLE)(
-    'is followed by a client whose sentinel was out of reach meanwhile',
-    async ({ expect, onTestFinished }) => {
-      const rig = new Rig(onTestFinished)
-      const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
-      const [sentinel] = deployment.sentinels as [RedisServer]
-      const queue = rig.queue(rig.backend(deployment.options))
-      await queue.enqueue('before')
-      // The old master stays one, and the idle client has lost its subscription.
-      await sentinel.command('SENTINEL', 'DEBUG', 'publish-period', 60_000)
-      await sentinel.command('CLIENT', 'KILL', 'TYPE', 'pubsub')
-      await sentinel.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
-      await deployment.promoted()
-      await queue.enqueue('after')
-      const onNewMaster = rig.queue(rig.backend(deployment.master.url), {}, queue.name)
-      expect(await onNewMaster.size()).toBe(2)
-    },
-  )
+  it('is followed by a client whose sentinel was out of reach meanwhile', async ({ expect, onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+    const [sentinel] = deployment.sentinels as [RedisServer]
+    const queue = rig.queue(rig.backend(deployment.options))
+    await queue.enqueue('before')
+    // The old master stays one, and the idle client has lost its subscription.
+    await sentinel.command('SENTINEL', 'DEBUG', 'publish-period', 60_000)
+    await sentinel.command('CLIENT', 'KILL', 'TYPE', 'pubsub')
+    await sentinel.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+    await deployment.promoted()
+    await queue.enqueue('after')
+    const onNewMaster = rig.queue(rig.backend(deployment.master.url), {}, queue.name)
+    expect(await onNewMaster.size()).toBe(2)
+  })
 
-  it.runIf(IS_WHOLE)('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
+  it('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const { options, sentinels, replica } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
-    const warnings: string[] = []
-    const load = underLoad(rig.queue(rig.backend(options), { onWarning: ({ message }) => warnings.push(message) }))
+    const [sentinel] = sentinels as [RedisServer]
+    const load = underLoad(rig.queue(rig.backend(options)))
     await load.goesOn()
     replica.freeze()
-    await sentinels[0]?.command('SENTINEL', 'FAILOVER', options.name as string)
-    await expect.poll(() => warnings.join()).toMatch(/Sentinel is replacing it|does not answer/)
+    await sentinel.command('SENTINEL', 'FAILOVER', options.name as string)
+    const state = async () => String(await sentinel.command('SENTINEL', 'MASTER', options.name as string))
+    await until('the sentinel has given up', async () => !(await state()).includes('failover_in_progress'))
     await load.goesOn()
     expect(await load.end()).toMatchObject(NOTHING_WRONG)
   })
 
-  it.runIf(IS_WHOLE)('cannot be heard without channels, and a warning says so', async ({ expect, onTestFinished }) => {
+  it('cannot be heard without channels, and a warning says so', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const { options, sentinels } = await rig.use(startSentinel())
     await sentinels[0]?.command('ACL', 'SETUSER', 'u', 'on', '>p', 'resetchannels', '+@all')
@@ -118,7 +115,7 @@ it('a process that was blocked during SENTINEL FAILOVER takes no reply of the ol
   expect(await rig.queue(rig.backend(deployment.master.url), {}, queue.name).size()).toBe(2)
 })
 
-describe.runIf(IS_WHOLE).concurrent('no confirmed message is lost', () => {
+describe.concurrent('no confirmed message is lost', () => {
   it('by FAILOVER, there and back', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const first = await rig.use(startRedis({ args: SYNC_AT_ONCE }))

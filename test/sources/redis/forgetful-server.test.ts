@@ -4,10 +4,9 @@ import type { Queue } from 'millrace'
 import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
-import { pause, timed } from '../../support/real-time.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { turn, withoutTimers } from '../../support/wait.js'
-import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
+import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf, untilLater } from './harness.js'
 import { startLiar } from './rig.js'
 
 const server = await startRedis()
@@ -62,8 +61,7 @@ describe('a server that has lost everything', () => {
 
 describe('a server that has evicted keys', () => {
   const KEYS = ['messages', 'ready', 'claimed', 'delayed', 'expiring', 'dead', 'arrivals', 'notes', 'queue'] as const
-  /** Long enough to delete the key before anything is due, also on a busy machine. */
-  const DUE_MS = 800
+  const DUE_MS = 100
 
   it.each(KEYS)('may have lost the %s of a queue, which goes on', async (key) => {
     const fresh = await freshServer()
@@ -77,21 +75,16 @@ describe('a server that has evicted keys', () => {
       maxClaimed: null,
     } as const
     await queue.driver.settings({ ageing: { stepMs: 1_000, cap: 9 }, limits })
-    await queue.enqueue(
-      'dead',
-      'short',
-      'claimed',
-      'ready',
-      { id: 'late', delayMs: DUE_MS },
-      { id: 'mortal', ttlMs: DUE_MS },
-    )
+    await queue.enqueue('dead', 'short', 'claimed', 'ready')
     const [dead, short, claimed] = await queue.claim(3, { leaseMs: 60_000 })
     await queue.deadLetter(dead as Claim)
     await queue.driver.renew([
       { id: 'short', token: short?.token ?? '', leaseMs: DUE_MS, progress: Buffer.from('half') },
     ])
+    // Only a later call moves these, so their keys are there on any machine.
+    await queue.enqueue({ id: 'late', delayMs: DUE_MS }, { id: 'mortal', ttlMs: DUE_MS })
     expect(await redis.del(`millrace:{q}:${key}`)).toBe(1)
-    await pause(DUE_MS + 50)
+    await untilLater(redis, DUE_MS)
     await queue.enqueue('new')
     const driver = queue.driver
     for (const state of ['ready', 'delayed', 'claimed'] as const) await driver.list(state, { limit: 9 })
@@ -160,30 +153,6 @@ describe('an invalid reply to the script', () => {
   )
 })
 
-describe('a server that was never there', () => {
-  it('is named in the error of a call at its time limit, with the cause', async () => {
-    const queue = queueOn(backendOn('redis://127.0.0.1:1'))
-    let error: Error | undefined
-    const tookMs = await timed(async () => {
-      error = await failureOf(() => queue.receive({ timeoutMs: 300 }))
-    })
-    expect(error?.message).toContain('connect ECONNREFUSED 127.0.0.1:1')
-    expect(tookMs).toBeGreaterThan(250)
-    // The time limit of a call would be 10 s.
-    expect(tookMs).toBeLessThan(5_000)
-  })
-})
-
-describe('a server that has lost the settings of a queue, and refuses to take them again', () => {
-  it('makes the call reject with that refusal', async () => {
-    const fresh = await freshServer()
-    const queue = queueOn(backendOn(fresh.url), { ageing: { stepMs: 5 } }, 'q')
-    for (const _ of [1, 2, 3]) await queue.enqueueAll(new Array(7_000).fill({ payload: 'a' }))
-    await inspect(fresh).del('millrace:{q}:queue')
-    await expect(queue.enqueue('b')).rejects.toMatchObject({ name: 'UnsupportedError', feature: 'ageing' })
-  })
-})
-
 describe('a closing client', () => {
   it('waits for the answer to an enqueue that it has sent', async () => {
     const queue = queueOn(backendOn((await freshServer()).url))
@@ -211,6 +180,7 @@ describe('a closing client', () => {
   it('leaves few keys of an empty queue, which expire unless the queue is used again', async () => {
     const fresh = await freshServer()
     const redis = inspect(fresh)
+    const usedAt = await timeOf(redis)
     for (let index = 0; index < 30; index += 1) {
       const queue = queueOn(backendOn(fresh.url), {}, `q${index % 15}`)
       await queue.enqueue('a')
@@ -220,7 +190,7 @@ describe('a closing client', () => {
     const keys = await allKeys(redis)
     expect(keys).toHaveLength(45)
     const expiries = await Promise.all(keys.map((key) => redis.pttl(key)))
-    expect(Math.min(...expiries)).toBeGreaterThan(3_500_000)
+    expect(Math.min(...expiries)).toBeGreaterThan(3_600_000 - ((await timeOf(redis)) - usedAt) - 1_000)
     // Outcomes stay for an hour, and settings for a month.
     expect(expiries.filter((ms) => ms <= 3_601_000)).toHaveLength(30)
     expect(Math.max(...expiries)).toBeLessThanOrEqual(30 * 24 * 3_600_000)
@@ -228,22 +198,5 @@ describe('a closing client', () => {
     await used.enqueue('kept')
     await used.close()
     for (const key of keys.filter((each) => each.includes('{q0}'))) expect(await redis.pttl(key)).toBe(-1)
-  })
-
-  it('does not make an overload worse by repeating requests: a thousand queues at one moment', async () => {
-    const fresh = await freshServer()
-    const backend = backendOn(fresh.url)
-    const queues = Array.from({ length: 1_000 }, () => queueOn(backend))
-    const payloads = await Promise.all(
-      queues.map(async (queue, index) => {
-        await queue.enqueue(`${index}`)
-        const delivery = await queue.receive()
-        await delivery?.ack()
-        return delivery?.payload
-      }),
-    )
-    expect(payloads).toEqual(queues.map((_, index) => `${index}`))
-    const calls = /cmdstat_evalsha:calls=(\d+)/.exec(await inspect(fresh).info('commandstats'))?.[1]
-    expect(Number(calls)).toBeLessThan(6_000)
   })
 })

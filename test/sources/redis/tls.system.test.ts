@@ -34,7 +34,7 @@ describe('a server with TLS', () => {
   it('is reached with options and the certificate of the caller, for commands and hints', async () => {
     const target = { host: 'localhost', family: 4, port, tls: { ca } }
     const queue = queueOn(backendOn(target), {}, 'by-options')
-    const waiting = queue.receive({ timeoutMs: 4_000 })
+    const waiting = queue.receive()
     await expect.poll(() => server.command('PUBSUB', 'CHANNELS')).toEqual(['millrace:{by-options}:hints'])
     await queue.enqueue('x')
     expect((await waiting)?.payload).toBe('x')

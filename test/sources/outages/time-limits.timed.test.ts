@@ -1,0 +1,142 @@
+/** The outage suite, part three: how long calls, aborts and closes may take in an outage. The client's own timers count too. */
+import { BackendUnavailableError } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { conserved } from '../../../src/testing/conserved.js'
+import { expectStats } from '../../support/queues.js'
+import { pause, timed, within } from '../../support/real-time.js'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { connects, followed, nameOf } from '../../support/traffic.js'
+import { until } from '../../support/wait.js'
+import { isClaim } from '../etcd/rig.js'
+import { OutageRig, type Server } from './store.js'
+import { STORES } from './stores.js'
+
+/** A way to the server. After `silence`, the server still runs the next claim, but no reply arrives any more. */
+type SilentLine = (rig: OutageRig<Server>, port: number) => Promise<{ readonly port: number; silence(): void }>
+
+const SILENT_LINES: Record<'Redis' | 'etcd', SilentLine> = {
+  async Redis(rig, port) {
+    const line = await rig.use(startTcpProxy(port))
+    return { port: line.port, silence: () => line.hold('replies') }
+  },
+  // A claim reads before it writes, so the replies before it must pass.
+  async etcd(rig, port) {
+    const proxy = await rig.use(startEtcdProxy(port))
+    const line = await rig.use(startTcpProxy(proxy.port))
+    const silence = () =>
+      void proxy.dropReply({ match: isClaim, loss: 'silence' }).dropped.then(() => line.hold('replies'))
+    return { port: line.port, silence }
+  },
+}
+
+// Runs first and alone, because it counts the timers of the whole process.
+it.for(STORES)(
+  'on %s, closing in an outage leaves no timer, also while the client waits to connect again',
+  async ([, store], { onTestFinished }) => {
+    const rig = new OutageRig(store, onTestFinished)
+    const server = await rig.server()
+    await server.kill()
+    const timers = () => process.getActiveResourcesInfo().filter((each) => each === 'Timeout').length
+    const before = timers()
+    const queues = Array.from({ length: store.load / 5 }, () => rig.queueAt(server))
+    for (const queue of queues) queue.source().subscribe({ error: () => {} })
+    const answers = queues.map((queue) => queue.enqueue('a').catch(nameOf))
+    await pause(2_000)
+    // Closes the queues at different instants of their pauses between tries.
+    for (const queue of queues) await Promise.all([queue.close({ graceMs: 0 }), pause(1_500 / queues.length)])
+    await within(store.withinMs.lastTimerAfterClose, 'no timer is left', () => timers() <= before)
+    expect(await Promise.all(answers)).toEqual(queues.map(() => 'ClosedError'))
+  },
+)
+
+describe.concurrent('in an outage', () => {
+  it.for(STORES)(
+    'on %s, a server that is down before the first connection: a source waits for it, an abort settles, and a call rejects within 10 s',
+    async ([, store], { onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const server = await rig.server()
+      await server.kill()
+      const queue = rig.queueAt(server)
+      const cancel = new AbortController()
+      const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
+      await until('the source reports the outage', () => cancelled.events.length > 0)
+      const calling = timed(async () => expect(await queue.enqueue('a').catch(nameOf)).toBe('BackendUnavailableError'))
+      // `receive` keeps its own timeout.
+      const receiving = timed(() => expect(queue.receive({ timeoutMs: 700 })).rejects.toThrow(BackendUnavailableError))
+      cancel.abort()
+      expect(await timed(async () => expect(await cancelled.ended).toBe('AbortError'))).toBeLessThan(5_500)
+      expect(await receiving).toBeLessThan(5_000)
+      const callMs = await calling
+      expect(callMs).toBeGreaterThan(store.givesUpMs[0])
+      expect(callMs).toBeLessThan(store.givesUpMs[1])
+      expect(await Promise.race([waiting.ended, pause(100).then(() => 'waits')])).toBe('waits')
+      await server.restart()
+      await queue.enqueue('b', { id: 'b' })
+      await until('it has come', () => waiting.seen.length > 0)
+      await waiting.stop()
+      expect([waiting.seen.at(-1), connects(waiting.events)]).toEqual(['b 1', ['reconnecting', 'reconnected']])
+    },
+  )
+
+  it.for(STORES)(
+    'on %s, a close settles in time while the server is down, or dies in the meantime',
+    async ([, store], { onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const server = await rig.server()
+      const network = await rig.use(startTcpProxy(server.port))
+      const behindNetwork = () => rig.queueAt(network, { leaseMs: 20_000 })
+      const [idle, working, dying] = [behindNetwork(), behindNetwork(), behindNetwork()]
+      const waiting = followed(idle)
+      await Promise.all([working, dying].map((queue) => queue.enqueue('a', { id: 'a' })))
+      await Promise.all([working, dying].map((queue) => queue.receive()))
+      await idle.stats()
+      // The server runs the release of the closing queue, and dies before the reply arrives.
+      network.hold('replies')
+      const onServer = rig.queueAt(server, {}, dying.name)
+      const closingMs = timed(async () => {
+        expect(await dying.close({ graceMs: 300 })).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })
+      })
+      await until('the release has arrived', async () => (await onServer.stats()).ready === 1)
+      await server.kill()
+      network.resetAll()
+      const tookMs = await Promise.all([
+        closingMs,
+        timed(() => idle.close({ graceMs: 300 })),
+        timed(async () => expect(await working.close({ graceMs: 300 })).toMatchObject({ released: 0, abandoned: 1 })),
+      ])
+      for (const ms of tookMs) expect(ms).toBeLessThan(store.withinMs.closingInOutage)
+      expect(await waiting.ended).toBe('ClosedError')
+      await server.restart()
+      network.resume()
+      await expectStats(onServer, { ready: 1, claimed: 0, enqueuedTotal: 1 })
+    },
+  )
+
+  it.for(STORES)(
+    'on %s, a cancel without replies settles in time and reports the unreleased messages, whose leases then end',
+    async ([name, store], { onTestFinished }) => {
+      const rig = new OutageRig(store, onTestFinished)
+      const server = await rig.server()
+      const line = await SILENT_LINES[name](rig, server.port)
+      const queue = rig.queueAt(line, { leaseMs: 2_000 })
+      const direct = rig.queueAt(server, {}, queue.name)
+      // The queue is connected, and has settled a message, before the replies stop.
+      await direct.enqueue('first', { id: 'first' })
+      expect(await (await queue.receive())?.ack()).toBe('settled')
+      await direct.enqueue('a', { id: 'a' })
+      line.silence()
+      const cancel = new AbortController()
+      const source = queue.source({ graceMs: 500, signal: cancel.signal })
+      const ended = source[Symbol.asyncIterator]().next().catch(nameOf)
+      await until('the server has run the claim', async () => (await direct.stats()).claimed === 1)
+      cancel.abort()
+      expect(await timed(async () => expect(await ended).toBe('AbortError'))).toBeLessThan(5_500 + 1_000)
+      expect(await source.stop()).toMatchObject({ released: 0, abandoned: 1 })
+      const again = await direct.receive()
+      expect(again).toMatchObject({ id: 'a', attempt: 2 })
+      await again?.ack()
+      expect(conserved(await direct.stats())).toBe(true)
+    },
+  )
+})

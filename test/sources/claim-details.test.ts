@@ -4,9 +4,10 @@
  * They are no part of the conformance suite, because a driver without them is still right.
  */
 import { type Backend, Queue } from 'millrace'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
 import { STORES } from '../support/course/stores.js'
+import { until } from '../support/wait.js'
 
 const LONG_LEASE_MS = 60_000
 
@@ -61,7 +62,7 @@ describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
     const driver = client.open(queue.name, { close: async () => {} })
     const claim = await claimOne(driver, claimRequest(20))
     await driver.close()
-    await vi.waitUntil(async () => (await queue.stats()).ready === 1, 10_000)
+    await until('the lease has ended', async () => (await queue.stats()).ready === 1)
     if (client !== backend) await client.close()
     return claim
   }
@@ -84,7 +85,7 @@ describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
     await driver.requeueDead(['one'], token())
     expect(await claimOne(driver)).not.toHaveProperty('lostLeases')
     await driver.close()
-  }, 30_000)
+  })
 
   it.each([
     ['the lease lapsed on attempt 1 of 5', 1, 'as an earlier release wrote it'],

@@ -3,9 +3,9 @@ import { expect, it, onTestFinished } from 'vitest'
 import { nextNow } from '../../src/testing/conformance/steps.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/course/stores.js'
-import { IS_WHOLE } from '../support/whole.js'
+import { scaled } from '../support/scale.js'
 
-const FLOOD = IS_WHOLE ? 100_000 : 2_000
+const FLOOD = scaled(2_000)
 
 it.each(['memory', 'sqlite', 'redis'] as const)(
   `%s serves each of 50 keys with one message within 102 claims, while another key has ${FLOOD}`,

@@ -1,7 +1,7 @@
 /**
  * Sends the same random requests to all backends. Every answer, order, number and listing must be equal.
  *
- * Shortens a course with different answers, and prints it. `MILLRACE_COURSE_MS=600000` searches for ten minutes.
+ * Shortens a course with different answers, and prints it. `MILLRACE_SCALE=100` plays a hundred times as many.
  */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
@@ -9,7 +9,7 @@ import type { Backend, DriverFeatures } from 'millrace'
 import { it, onTestFinished } from 'vitest'
 import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/course/comparable.js'
-import { Player } from '../support/course/player.js'
+import { Player } from '../support/course/player.system.js'
 import {
   ephemeralSettings,
   limitedSettings,
@@ -18,18 +18,17 @@ import {
   settings,
   steps,
   topicSteps,
-} from '../support/course/steps.js'
+} from '../support/course/steps.system.js'
 import { STORES, type StoreName } from '../support/course/stores.js'
+import { scaled } from '../support/scale.js'
 
 const COMPARED = Object.keys(STORES) as readonly StoreName[]
 /** Compares the whole queues only after so many steps, because that is slow. */
 const LOOK_EVERY = 6
-const SEARCH_MS = Number(process.env['MILLRACE_COURSE_MS'] ?? 4_000)
-const SHORTEN_MS = 120_000
-/** How many courses it plays before it changes to the next kind. */
-const COURSES = 5
+/** How many courses of each kind it plays. */
+const COURSES = scaled(4)
 
-it('random requests get the same answers from all backends', { timeout: SEARCH_MS + SHORTEN_MS }, async () => {
+it('random requests get the same answers from all backends', { timeout: scaled(200_000) }, async () => {
   const stage = await Promise.all(COMPARED.map(openStore))
   const having = (feature: keyof DriverFeatures) => stage.filter(([client]) => client?.features[feature])
   const kinds = [
@@ -38,13 +37,10 @@ it('random requests get the same answers from all backends', { timeout: SEARCH_M
     [having('topics'), fc.tuple(settings, topicSteps)],
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],
   ] as const
-  const endsAt = performance.now() + SEARCH_MS
-  while (performance.now() < endsAt) {
-    for (const [players, kind] of kinds) {
-      for (const [chosen, course] of fc.sample(kind, COURSES)) {
-        const difference = await play(players, chosen, course)
-        if (difference) throw new Error(await shorten(players, chosen, course, difference))
-      }
+  for (const [players, kind] of kinds) {
+    for (const [chosen, course] of fc.sample(kind, { seed: 1, numRuns: COURSES })) {
+      const difference = await play(players, chosen, course)
+      if (difference) throw new Error(await shorten(players, chosen, course, difference))
     }
   }
 })

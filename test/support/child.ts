@@ -9,6 +9,8 @@ export class Child<Said> {
   readonly said: Said[] = []
   #waiting: (() => void)[] = []
   #err = ''
+  /** Set at `close` and not at `exit`, because the last messages may come between the two. */
+  #hasEnded = false
   readonly #ended: Promise<number | NodeJS.Signals | null>
 
   constructor(program: string, args: readonly string[] = [], run: readonly string[] = [process.execPath]) {
@@ -22,6 +24,7 @@ export class Child<Said> {
       this.#wake()
     })
     this.#ended = once(this.process, 'close').then(([code, signal]) => {
+      this.#hasEnded = true
       this.#wake()
       return signal ?? code
     })
@@ -38,13 +41,12 @@ export class Child<Said> {
     for (;;) {
       const found = this.said.find(fits)
       if (found !== undefined) return found
-      const { exitCode, signalCode } = this.process
-      if (exitCode !== null || signalCode !== null) throw new Error(`ended (${exitCode ?? signalCode}): ${this.#err}`)
+      if (this.#hasEnded) throw new Error(`ended (${await this.#ended}): ${this.#err}`)
       await new Promise<void>((resolve) => this.#waiting.push(resolve))
     }
   }
 
-  /** Waits until the program has ended, and fulfils with its exit code. Rejects if it has written to stderr. */
+  /** Fulfils when the program has ended with the code 0. Otherwise rejects with its stderr. */
   async end(): Promise<void> {
     const code = await this.#ended
     if (code !== 0) throw new Error(`ended with ${code}: ${this.#err}`)

@@ -14,7 +14,7 @@ import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
-import { sampleOf } from '../../support/whole.js'
+import { gate } from '../../support/wait.js'
 
 const program = await bundled(new URL('children/leaving-late.ts', import.meta.url))
 
@@ -46,13 +46,19 @@ it.each([
   async (backend, scheme, start, deeds) => {
     const server = await start()
     onTestFinished(() => server.stop())
-    const runs = Object.entries(MISHAPS).map(async ([mishap, disturb], index) => {
+    const runs: Promise<unknown>[] = []
+    for (const [mishap, disturb] of Object.entries(MISHAPS)) {
       const proxy = await startTcpProxy(server.port)
       onTestFinished(() => proxy.stop())
-      const some = sampleOf(deeds, 2, index)
-      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, some, () => disturb(proxy))
-      return ended.catch((error) => `${mishap}: ${error.message}`)
-    })
+      const started = gate()
+      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, deeds, () => {
+        started.open()
+        return disturb(proxy)
+      })
+      runs.push(ended.catch((error) => `${mishap}: ${error.message}`))
+      // Too many programs that start at once would starve each other.
+      await Promise.race([started.promise, runs.at(-1)])
+    }
     expect((await Promise.all(runs)).filter(Boolean)).toEqual([])
   },
 )

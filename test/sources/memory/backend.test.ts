@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Hint, QueueDriver } from '../../../src/contract/driver.js'
 import { ClosedError, InvalidOptionError } from '../../../src/contract/errors.js'
 import { memoryBackend } from '../../../src/sources/memory/index.js'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { LIMITS, message, Rig } from './harness.js'
 
 const READY: Hint = { kind: 'ready' }
@@ -24,14 +25,13 @@ describe('memoryBackend', () => {
     expect('scheduler' in memoryBackend()).toBe(false)
   })
 
-  it('uses the time of the system without a scheduler', async () => {
-    const driver = memoryBackend().open('q', { close: () => Promise.resolve() })
-    const before = Math.floor(performance.timeOrigin + performance.now())
-    await driver.enqueue([message('a')], { session: 's', seq: 1, floor: 1 })
-    const enqueuedAt = (await driver.list('ready', { limit: 1 })).items[0]?.enqueuedAt ?? 0
-    expect(enqueuedAt).toBeGreaterThanOrEqual(before)
-    expect(enqueuedAt).toBeLessThanOrEqual(performance.timeOrigin + performance.now())
-  })
+  it('uses the time of the system without a scheduler', () =>
+    onFakeClock(async () => {
+      const driver = memoryBackend().open('q', { close: () => Promise.resolve() })
+      await pass(1_000)
+      await driver.enqueue([message('a')], { session: 's', seq: 1, floor: 1 })
+      expect((await driver.list('ready', { limit: 1 })).items[0]?.enqueuedAt).toBe(Date.now())
+    }))
 
   it('shares a queue between drivers of the same name, and of no other', async () => {
     const rig = new Rig()

@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { withWrongClock } from '../../../src/testing/conformance/time.js'
-import { block } from '../../support/real-time.js'
+import { until } from '../../support/wait.js'
 import { Rig } from './harness.js'
 
 describe('the clock of a memory queue', () => {
@@ -45,7 +45,8 @@ describe('the clock of a memory queue', () => {
     const queue = new Queue<string>('q', { backend })
     await queue.enqueue('a', { delayMs: 3_600_000 })
     // The clocks are compared once a millisecond.
-    block(2)
+    const storedAt = Date.now()
+    await until('2 ms have passed', () => Date.now() > storedAt + 2)
     expect(await withWrongClock(7_200_000, () => queue.stats())).toMatchObject({ delayed: 1 })
     vi.useFakeTimers({ toFake: ['Date', 'performance'] })
     try {

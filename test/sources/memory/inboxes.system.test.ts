@@ -6,4 +6,4 @@ it('40 000 inboxes and groups that a program has left keep less than 50 bytes ea
   const program = await bundled(new URL('./children/inboxes.ts', import.meta.url))
   const child = new Child(program, [], [process.execPath, '--expose-gc'])
   expect(await child.hear()).toEqual({ taken: 'still there', groups: [] })
-}, 60_000)
+})

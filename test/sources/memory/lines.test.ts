@@ -13,6 +13,7 @@ import { settle } from '../../../src/sources/lifecycle/settling.js'
 import { nextDueOf, runStep } from '../../../src/sources/lifecycle/upkeep.js'
 import type { MemoryQueue } from '../../../src/sources/memory/memory-queue.js'
 import { Queues } from '../../../src/sources/memory/queues.js'
+import { scaled } from '../../support/scale.js'
 import { message } from './harness.js'
 
 const KEYS = [undefined, 'a', 'b', 'c']
@@ -194,5 +195,5 @@ it('keeps its limits, counts its lines, and can always go on', () => {
     for (const [verb, ...values] of course) (game[verb] as (...values: unknown[]) => void)(...values)
     game.drain()
   }
-  fc.assert(fc.property(limits, steps, play), { numRuns: 100, includeErrorInReport: true })
+  fc.assert(fc.property(limits, steps, play), { seed: 1, numRuns: scaled(100), includeErrorInReport: true })
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SortedList } from '../../../src/sources/memory/sorted-list.js'
+import { scaled } from '../../support/scale.js'
 
 interface Item {
   readonly key: number
@@ -54,7 +55,7 @@ describe('SortedList', () => {
         for (const [kind, key, pick] of steps) STEPS[kind](pair, key, pick, repeat)
         pair.expectEqual()
       }),
-      { numRuns: 30 },
+      { seed: 1, numRuns: scaled(30) },
     )
   })
 

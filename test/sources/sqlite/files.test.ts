@@ -13,7 +13,7 @@ async function refusals(backend: Backend): Promise<Error[]> {
     queue.enqueue('a'),
     queue.enqueueAll([{ payload: 'a' }]),
     queue.tryReceive(),
-    queue.receive({ timeoutMs: 2_000 }),
+    queue.receive({ timeoutMs: 3_600_000 }),
     queue.tryTake(),
     queue.stats(),
     queue.size(),

@@ -1,8 +1,9 @@
 /** The requests of one turn are one transaction, and a request that fails does not disturb the others. */
 import { readFileSync } from 'node:fs'
 import { BackendError, LimitError } from 'millrace'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
+import { stepClock } from './clocks.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
 /** Counts the commits in the write-ahead log: a commit frame has the size of the database. */
@@ -16,15 +17,6 @@ function commits(path: string): number {
     if (log.readUInt32BE(at + 4) > 0) found += 1
   }
   return found
-}
-
-/** Replaces the clock. Each reading advances it by `stepMs`, so that the load of the machine does not matter. */
-function timeGoes(stepMs: number): void {
-  let now = performance.now()
-  vi.spyOn(performance, 'now').mockImplementation(() => {
-    now += stepMs
-    return now
-  })
 }
 
 /** Triggers that make the insert of the message `poison` fail, each in another way. */
@@ -68,7 +60,7 @@ async function commitsOfTurn(stepMs: number): Promise<number> {
   await client.enqueue('a', 'b')
   const claim = await client.one()
   const before = commits(path)
-  timeGoes(stepMs)
+  using _clock = stepClock(stepMs)
   expect(await sendMany(client, claim)).toMatchObject({ ready: 41, claimed: 10, ackedTotal: 1 })
   return commits(path) - before
 }
@@ -134,7 +126,7 @@ describe('a step that fails', () => {
       limits: { maxLength: 2, maxBytes: null, maxPayloadBytes: 8, whenFull: 'reject', maxClaimed: null },
     })
     const before = commits(path)
-    timeGoes(0)
+    using _clock = stepClock(0)
     const [a, large, b, tooMany] = await Promise.allSettled([
       client.enqueue('a'),
       client.enqueue('x', { id: 'large', bytes: new Uint8Array(9) }),

@@ -3,13 +3,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type Database from 'better-sqlite3'
 import { expect, it } from 'vitest'
+import { seeded } from '../../../src/testing/conformance/wait.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { IS_WHOLE } from '../../support/whole.js'
+import { pause } from '../../support/real-time.js'
+import { scaled } from '../../support/scale.js'
 import type { Note } from './children/churn.js'
 import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
-const KILLS = IS_WHOLE ? 200 : 25
+const KILLS = scaled(16)
 /** Starting a process takes most of the time. */
 const AT_ONCE = 4
 
@@ -65,48 +67,54 @@ function expectNoneTwice(notes: readonly Note[]): void {
   expect(ends(notes).filter(({ id, fence }) => latest.get(id)?.fence !== fence)).toEqual([])
 }
 
-it(`${KILLS} kills at any instant lose, repeat and damage nothing`, async () => {
-  const path = freshPath()
-  const queue = queueOn<string>(backendOn(path), { maxDeliveries: 1_000, leaseMs: 250 }, 'churn')
-  await queue.configure({ retention: { maxOutcomes: 1_000_000 } })
-  const database = connect(path)
-  const logs: string[] = []
-  let started = 0
+it(
+  `${KILLS} kills at any instant lose, repeat and damage nothing`,
+  async () => {
+    const path = freshPath()
+    const queue = queueOn<string>(backendOn(path), { maxDeliveries: 1_000, leaseMs: 250 }, 'churn')
+    await queue.configure({ retention: { maxOutcomes: 1_000_000 } })
+    const database = connect(path)
+    const logs: string[] = []
+    const random = seeded(1)
+    let started = 0
 
-  async function startAndKill(): Promise<void> {
-    started += 1
-    const log = join(dirname(path), `${started}.log`)
-    logs.push(log)
-    const atStart = started % 8 === 0
-    const child = new Child<'working'>(churn, [path, log, `p${started}`])
-    // Some die while they open the file, most while they work.
-    if (!atStart) await child.hear()
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * (atStart ? 400 : 40)))
-    await child.kill()
+    async function startAndKill(): Promise<void> {
+      started += 1
+      const log = join(dirname(path), `${started}.log`)
+      logs.push(log)
+      const atStart = started % 8 === 0
+      const lifeMs = random() * (atStart ? 400 : 40)
+      const child = new Child<'working'>(churn, [path, log, String(started)])
+      // Some die while they open the file, most while they work.
+      if (!atStart) await child.hear()
+      await pause(lifeMs)
+      await child.kill()
+      expectWhole(database)
+      expectKept(database, notesIn(log))
+    }
+
+    async function killOnAndOn(): Promise<void> {
+      while (started < KILLS) await startAndKill()
+    }
+
+    await Promise.all(Array.from({ length: AT_ONCE }, killOnAndOn))
+    const notes = logs.flatMap(notesIn)
+    const answered = notes.filter((note) => note.kind === 'enqueue' && note.answered)
+    expect(answered.length).toBeGreaterThan(KILLS)
+    expectKept(database, notes)
+    expectNoneTwice(notes)
+
+    // The messages of the killed processes come back, and this consumer gets them.
+    const source = queue.source({ until: 'idle', leaseMs: 30_000 })
+    const seen: string[] = []
+    for await (const delivery of source) {
+      seen.push(delivery.id)
+      await delivery.ack()
+    }
+    expect(new Set(seen).size).toBe(seen.length)
+    expect(await queue.stats()).toMatchObject({ ready: 0, delayed: 0, claimed: 0 })
+    expectKept(database, notes)
     expectWhole(database)
-    expectKept(database, notesIn(log))
-  }
-
-  async function killOnAndOn(): Promise<void> {
-    while (started < KILLS) await startAndKill()
-  }
-
-  await Promise.all(Array.from({ length: AT_ONCE }, killOnAndOn))
-  const notes = logs.flatMap(notesIn)
-  const answered = notes.filter((note) => note.kind === 'enqueue' && note.answered)
-  expect(answered.length).toBeGreaterThan(KILLS)
-  expectKept(database, notes)
-  expectNoneTwice(notes)
-
-  // The messages of the killed processes come back, and this consumer gets them.
-  const source = queue.source({ until: 'idle', leaseMs: 30_000 })
-  const seen: string[] = []
-  for await (const delivery of source) {
-    seen.push(delivery.id)
-    await delivery.ack()
-  }
-  expect(new Set(seen).size).toBe(seen.length)
-  expect(await queue.stats()).toMatchObject({ ready: 0, delayed: 0, claimed: 0 })
-  expectKept(database, notes)
-  expectWhole(database)
-}, 300_000)
+  },
+  scaled(200_000),
+)

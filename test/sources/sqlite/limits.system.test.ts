@@ -3,16 +3,12 @@ import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.js'
-import { sampleOf } from '../../support/whole.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 const program = await bundled(new URL('./children/limited.ts', import.meta.url))
 
-// The test on Redis samples the other limits.
-const bounds = sampleOf(Object.entries(CLAIM_BOUNDS), 2, 1)
-
-it.each(bounds)('eight processes and kills never exceed the %s', async (_, limits) => {
+it.each(Object.entries(CLAIM_BOUNDS))('eight processes and kills never exceed the %s', async (_, limits) => {
   const path = freshPath()
   const queue = queueOn<string>(backendOn(path), { maxDeliveries: 1_000, leaseMs: 1_000 }, 'limited')
   await expectBoundsKept(queue, limits, async () => {

@@ -1,8 +1,10 @@
 /** Another connection holds the lock of the file. Requests wait and then reject, and never report an empty queue. */
 import { BackendUnavailableError } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { faultyBackend } from 'millrace/testing'
+import { describe, expect, it, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
-import { until } from '../../support/wait.js'
+import { turn, until, withoutTimers } from '../../support/wait.js'
+import { databaseInStoppedTime } from './clocks.js'
 import { backendOn, clientOn, connect, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
 describe('a lock that is held for longer than busyTimeoutMs', () => {
@@ -65,7 +67,7 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
     const client = clientOn(path, { busyTimeoutMs: 20 })
     await client.enqueue('a')
     const token = client.token()
-    const claim = async () => client.driver.claim({ token, max: 1, leaseMs: 1_000, take: false, consumer: 'c' })
+    const claim = async () => client.driver.claim({ token, max: 1, leaseMs: 3_600_000, take: false, consumer: 'c' })
     const holder = lock(path)
     await expect(claim()).rejects.toThrow('is locked by another connection')
     await expect(claim()).rejects.toThrow('is locked by another connection')
@@ -89,20 +91,19 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
 
   it('does not delay the timeout or the abort of a receive', async () => {
     const path = freshPath()
-    const queue = queueOn(backendOn(path))
+    const queue = queueOn(backendOn(path, { busyTimeoutMs: 3_600_000 }))
     await queue.enqueue('a')
     const holder = lock(path)
-    const startedAt = performance.now()
-    await expect(queue.receive({ timeoutMs: 50 })).rejects.toBeInstanceOf(BackendUnavailableError)
-    const abort = new AbortController()
-    const aborted = queue.receive({ signal: abort.signal })
-    abort.abort()
-    await expect(aborted).rejects.toThrow(/cancelled/)
-    const source = queue.source()
-    source.subscribe()
-    expect(await source.stop()).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 0 })
-    // None of these calls waits for the lock, which could take 5 s each.
-    expect(performance.now() - startedAt).toBeLessThan(5_000)
+    await expect(queue.receive({ timeoutMs: 50 })).rejects.toThrow('it has not answered yet')
+    await withoutTimers(async () => {
+      const abort = new AbortController()
+      const aborted = queue.receive({ signal: abort.signal })
+      abort.abort()
+      await expect(aborted).rejects.toThrow(/cancelled/)
+      const source = queue.source()
+      source.subscribe()
+      expect(await source.stop()).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 0 })
+    })
     holder.release()
     const delivery = await queue.tryReceive()
     expect([delivery?.attempt, delivery?.deliveryCount]).toEqual([1, 1])
@@ -130,15 +131,15 @@ describe('a lock that is held for longer than busyTimeoutMs', () => {
 
   it('lets a close settle', async () => {
     const path = freshPath()
-    const queue = queueOn(backendOn(path, { busyTimeoutMs: 30 }))
+    const backend = faultyBackend(backendOn(path, { busyTimeoutMs: 30 }))
+    const queue = queueOn(backend)
     await queue.enqueue('a')
     const source = queue.source()
     const iterator = source[Symbol.asyncIterator]()
     await iterator.next()
     const holder = lock(path)
-    const began = performance.now()
     const closing = queue.close({ graceMs: 50 })
-    await until('it is closing', () => performance.now() - began > 100)
+    await until('the release is repeated', () => backend.calls.filter((verb) => verb === 'settle').length > 1)
     holder.release()
     expect(await closing).toMatchObject({ abandoned: 0 })
     expect(await queueOn(backendOn(path)).stats()).toMatchObject({ ready: 1, claimed: 0 })
@@ -163,30 +164,32 @@ describe('a lock that is held for a moment', () => {
     const client = clientOn(path)
     await client.enqueue('a')
     const holder = lock(path)
-    let turns = 0
-    const ticking = setInterval(() => {
-      turns += 1
-      if (turns === 10) holder.release()
-    }, 10)
-    const claims = await client.claim()
-    clearInterval(ticking)
-    expect(claims.map(({ id }) => id)).toEqual(['a'])
-    expect(turns).toBeGreaterThanOrEqual(10)
+    const claiming = client.claim()
+    for (let turns = 0; turns < 10; turns += 1) await turn()
+    expect(await Promise.race([claiming, 'waits'])).toBe('waits')
+    holder.release()
+    expect((await claiming).map(({ id }) => id)).toEqual(['a'])
   })
 
   it('delays a renewal, which still comes in time', async () => {
-    const path = freshPath()
-    const queue = queueOn(backendOn(path), { leaseMs: 900 })
+    const database = databaseInStoppedTime()
+    const queue = queueOn(backendOn(database), { leaseMs: 7_000 })
     await queue.enqueue('a')
     const delivery = await queue.receive()
-    const leased = delivery?.leaseExpiresAt ?? 0
-    const holder = lock(path)
+    const leased = delivery.leaseExpiresAt
+    const holder = lock(database.name)
     // The first renewal is due after a third of the lease.
-    await until('the renewal is overdue', () => leased - Date.now() < 450)
+    await vi.advanceTimersByTimeAsync(3_000)
+    await turn()
+    expect(delivery.leaseExpiresAt).toBe(leased)
     holder.release()
-    await until('it is renewed', () => (delivery?.leaseExpiresAt ?? 0) > leased)
-    expect(delivery?.signal.aborted).toBe(false)
-    expect(await delivery?.ack()).toBe('settled')
+    // Requests run in order, so this one comes after the renewal.
+    await queue.size()
+    expect(delivery.leaseExpiresAt).toBeGreaterThan(leased)
+    await vi.advanceTimersByTimeAsync(4_500)
+    expect(delivery.signal.aborted).toBe(false)
+    expect(await queueOn(backendOn(database)).tryReceive()).toBeUndefined()
+    expect(await delivery.ack()).toBe('settled')
   })
 
   it('also delays a request that reads first and then writes', async () => {

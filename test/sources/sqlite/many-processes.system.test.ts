@@ -24,6 +24,8 @@ describe('eight consuming and two producing processes', () => {
     const consumers = Array.from({ length: 8 }, () => new Child<Consumed>(consume, [path]))
     await Promise.all(consumers.map((child) => child.hear()))
     const producers = ['a', 'b'].map((name) => new Child<Produced>(enqueue, [path, name, '500']))
+    await Promise.all(consumers.map((child) => child.hear(({ holds }) => holds === true)))
+    for (const child of consumers) child.tell('go')
     const produced = (await Promise.all(producers.map((child) => child.hear()))).flatMap(({ ids }) => ids)
     await Promise.all(producers.map((child) => child.end()))
     expect(produced).toHaveLength(1_000)

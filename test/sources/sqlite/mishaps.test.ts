@@ -1,9 +1,9 @@
 /** Accidents: a deleted file, a clock that jumps, and a close during a request. */
 import { renameSync, rmSync } from 'node:fs'
-import Database from 'better-sqlite3'
 import { BackendError } from 'millrace'
-import { expect, it, onTestFinished, vi } from 'vitest'
-import { until, withoutTimers } from '../../support/wait.js'
+import { expect, it, vi } from 'vitest'
+import { withoutTimers } from '../../support/wait.js'
+import { databaseInStoppedTime, stepClock } from './clocks.js'
 import { backendOn, Client, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
 
 const DAY_MS = 24 * 3_600_000
@@ -19,9 +19,8 @@ it('confirms nothing in a deleted file, and goes on in a new one', async () => {
   const held = await client.one()
   removeFiles(path)
   // While the clock stands still, all three share a transaction. A later one would open the new file.
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  using _clock = stepClock(0)
   const answers = await Promise.allSettled([client.enqueue('c'), client.ack(held), client.stats()])
-  clock.mockRestore()
   for (const answer of answers) expect((answer as PromiseRejectedResult).reason).toBeInstanceOf(BackendError)
   expect(await client.enqueue('d')).toEqual(['enqueued'])
   expect((await clientOn(path).claim(9)).map(({ id }) => id)).toEqual(['d'])
@@ -81,46 +80,32 @@ it('a waiting consumer gets the messages of the file that has replaced its own',
   const path = freshPath()
   const queue = queueOn(backendOn(path))
   await queue.stats()
-  const received = queue.receive({ timeoutMs: 4_000 })
-  // Lets the first claim end. A claim rejects if its file is deleted meanwhile.
-  await new Promise((resolve) => setTimeout(resolve, 50))
+  const received = queue.receive()
+  // A claim rejects if its file is deleted meanwhile. Requests run in order, and a new consumer claims twice.
+  for (let round = 0; round < 3; round += 1) await queue.size()
   removeFiles(path)
   await queueOn(backendOn(path)).enqueue('a')
   expect((await received)?.payload).toBe('a')
 })
 
-let aheadMs = 0
-
-/** A database whose clock a test can set. */
-class Clocked extends Database {
-  constructor(path: string, options?: Database.Options) {
-    super(path, options)
-    this.function('unixepoch', { varargs: true }, () => (Date.now() + aheadMs) / 1_000)
-  }
-}
-
-function clocked(): Clocked {
-  aheadMs = 0
-  const owner = new Clocked(freshPath())
-  onTestFinished(() => void owner.close())
-  return owner
-}
-
 it.each([false, true])(
   'a clock that is set back a day does not close a queue with a rate (perKey: %s)',
   async (perKey) => {
-    const client = clientOn(clocked())
+    let aheadMs = 0
+    const client = clientOn(databaseInStoppedTime(() => aheadMs))
     await client.driver.configure({ rate: { limit: 1, perMs: 100, perKey } })
     await client.enqueue({ id: 'a', key: 'k' }, { id: 'b', key: 'k' })
     expect(await client.claim(2)).toHaveLength(1)
     aheadMs = -DAY_MS
     expect(await client.claim(1)).toEqual([])
-    await until('the next message can start', async () => (await client.claim(1)).length === 1)
+    vi.advanceTimersByTime(100)
+    expect(await client.claim(1)).toHaveLength(1)
   },
 )
 
 it('a clock that is set forward a day and back ends no live claim', async () => {
-  const owner = clocked()
+  let aheadMs = 0
+  const owner = databaseInStoppedTime(() => aheadMs)
   const [one, two] = [clientOn(owner), clientOn(owner)]
   await one.enqueue('a', 'b', 'c')
   const [a, b, c] = await one.claim(3, { leaseMs: 2_000 })
@@ -132,7 +117,9 @@ it('a clock that is set forward a day and back ends no live claim', async () => 
   aheadMs = 0
   expect(await one.ack(b)).toBe('acked')
   // The lease of `c` still ends in time, because its consumer does not renew it.
-  await until('the last lease is over', async () => (await two.stats()).ready === 1)
+  vi.advanceTimersByTime(1_999)
+  expect(await two.stats()).toMatchObject({ ready: 0, claimed: 1 })
+  vi.advanceTimersByTime(1)
   expect((await two.one()).attempt).toBe(2)
 })
 

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import {
-  type Delivery,
   InvalidOptionError,
   mergeMap,
   PayloadError,
@@ -43,12 +42,6 @@ function opened(options: Partial<QueueOptions<string>> = {}): Queue<string> {
   return queue
 }
 
-async function held(queue: Queue<string>): Promise<Delivery<string>> {
-  const delivery = await queue.receive({ timeoutMs: 5_000 })
-  if (delivery === undefined) throw new Error('nothing came')
-  return delivery
-}
-
 const effect = (name: string) => db.prepare('INSERT INTO effects VALUES (?)').run(name)
 const effects = () => (db.prepare('SELECT name FROM effects').all() as { name: string }[]).map(({ name }) => name)
 
@@ -70,7 +63,7 @@ it('a message is stored with the rows of its transaction, in a file that had no 
     return queue.enqueueIn(db, 'order', { id: 'a', priority: 3, headers: { trace: '1' } })
   })()
   expect(stored).toEqual({ id: 'a', status: 'enqueued' })
-  const delivery = await held(queue)
+  const delivery = await queue.receive()
   expect([delivery.payload, delivery.priority, delivery.headers]).toEqual(['order', 3, { trace: '1' }])
   expect(await delivery.ack()).toBe('settled')
   expect(queue.enqueueIn(db, 'order', { id: 'a' }).status).toBe('duplicate')
@@ -85,13 +78,13 @@ it('a rollback removes the message, and the settings of a new queue', async () =
   expect(effects()).toEqual([])
   expect(queue.enqueueIn(db, 'again').status).toBe('enqueued')
   expect(() => queue.enqueueIn(db, 'one more')).toThrow(QueueFullError)
-  expect((await held(queue)).payload).toBe('again')
+  expect((await queue.receive()).payload).toBe('again')
 })
 
 it('the commit of another connection wakes a waiting consumer', async () => {
   const queue = opened()
   await queue.stats()
-  const waiting = queue.receive({ timeoutMs: 10_000 })
+  const waiting = queue.receive()
   db.transaction(() => queue.enqueueIn(db, 'x'))()
   expect((await waiting)?.payload).toBe('x')
 })
@@ -137,7 +130,7 @@ it('only a connection to the same file is accepted', async () => {
 it('an ack is committed with the writes of its handler', async () => {
   const queue = opened()
   await queue.enqueue('a', { id: 'a' })
-  const delivery = await held(queue)
+  const delivery = await queue.receive()
   db.transaction(() => {
     effect('done')
     expect(delivery.ackIn(db, { at: 1 })).toBe('settled')
@@ -152,10 +145,10 @@ it('an ack is committed with the writes of its handler', async () => {
 it('an ack that is rolled back leaves the claim, which can be settled at once', async () => {
   const queue = opened()
   await queue.enqueue('a')
-  const delivery = await held(queue)
+  const delivery = await queue.receive()
   rolledBack(() => expect(delivery.ackIn(db)).toBe('settled'))
   expect(await delivery.requeue()).toBe('settled')
-  const again = await held(queue)
+  const again = await queue.receive()
   expect([again.attempt, again.payload]).toEqual([2, 'a'])
   rolledBack(() => again.ackIn(db))
   await expect.poll(() => again.settled).toBe(false)
@@ -166,7 +159,7 @@ it('an ack that is rolled back leaves the claim, which can be settled at once', 
 it('an ack can be repeated in the next transaction after a rollback', async () => {
   const queue = opened()
   await queue.enqueue('a')
-  const delivery = await held(queue)
+  const delivery = await queue.receive()
   rolledBack(() => delivery.ackIn(db))
   db.transaction(() => {
     effect('done')
@@ -180,7 +173,7 @@ it('an ack can be repeated in the next transaction after a rollback', async () =
 it('an ack of a lost claim is stale, and the handler can undo its writes', async () => {
   const queue = opened()
   await queue.enqueue('a')
-  const delivery = await held(queue)
+  const delivery = await queue.receive()
   await queue.purge({ state: 'claimed' })
   rolledBack(() => {
     effect('done')
@@ -240,7 +233,7 @@ it('a loop that is left after a rolled-back ack releases the message', async () 
 it('without a transaction of the caller, each request runs in its own', async () => {
   const queue = opened()
   queue.enqueueIn(db, 'a')
-  expect((await held(queue)).ackIn(db)).toBe('settled')
+  expect((await queue.receive()).ackIn(db)).toBe('settled')
   expect(await queue.stats()).toMatchObject({ ready: 0, claimed: 0, ackedTotal: 1 })
 })
 
@@ -249,7 +242,7 @@ it('a database in memory can do both', async () => {
   const queue = new Queue<string>('own', { backend: sqliteBackend(memory) })
   queues.push(queue)
   await queue.stats()
-  const waiting = held(queue)
+  const waiting = queue.receive()
   memory.transaction(() => queue.enqueueIn(memory, 'a'))()
   const delivery = await waiting
   memory.transaction(() => delivery.ackIn(memory))()

@@ -1,9 +1,9 @@
 /** Ended messages leave only the outcomes that the retention keeps. */
 import { statSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { requestId } from '../../../src/contract/names.js'
-import { pause } from '../../support/real-time.js'
 import { until } from '../../support/wait.js'
+import { databaseInStoppedTime } from './clocks.js'
 import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }
@@ -40,13 +40,14 @@ describe('outcomes', () => {
   })
 
   it('of requests are deleted together when no requester waits any more', async () => {
-    const path = freshPath()
-    const client = clientOn(path)
+    const database = databaseInStoppedTime()
+    const client = clientOn(database)
     await client.enqueue(...Array.from({ length: 50 }, (_, index) => requestId(1_500, `killed-${index}`)))
     await Promise.all((await client.claim(50)).map((claim) => client.ack(claim)))
-    await pause(1_510)
+    expect(rowsOf(database.name)).toBe(50)
+    vi.advanceTimersByTime(1_501)
     await client.stats()
-    expect(rowsOf(path)).toBe(0)
+    expect(rowsOf(database.name)).toBe(0)
   })
 
   it('beyond the limit are forgotten, and the newest are known', async () => {

@@ -21,9 +21,9 @@ export function freshPath(): string {
   return join(freshFolder(), 'queues.db')
 }
 
-/** Makes a backend that does not sync each commit to the disk. It is closed when the test ends. */
+/** Makes a backend that does not sync each commit to the disk, and waits long for a lock. It is closed when the test ends. */
 export function backendOn(database: string | SqliteDatabase, options: SqliteBackendOptions = {}): Backend {
-  const backend = sqliteBackend(database, { durability: 'normal', ...options })
+  const backend = sqliteBackend(database, { durability: 'normal', busyTimeoutMs: 60_000, ...options })
   onTestFinished(async () => backend.close())
   return backend
 }

@@ -1,27 +1,14 @@
 /** Surroundings that differ from those of most tests: a host that sleeps, faults that pass, an old SQLite, a long reader. */
 import { statSync } from 'node:fs'
-import Database from 'better-sqlite3'
+import type Database from 'better-sqlite3'
 import { BackendError, consume, type QueueOptions } from 'millrace'
 import type { SqliteBackendOptions } from 'millrace/sqlite'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { gate } from '../../support/wait.js'
+import { databaseWith } from './clocks.js'
 import { backendOn, clientOn, connect, freshPath, queueOn } from './rig.js'
 
 const HOUR_MS = 3_600_000
-
-/** A database whose connections, also that of the backend, have the SQL functions that a test gives them. */
-function databaseWith(functions: Record<string, () => unknown>, connections: Database.Database[] = []) {
-  class Changed extends Database {
-    constructor(path: string, options?: Database.Options) {
-      super(path, options)
-      for (const [name, body] of Object.entries(functions)) this.function(name, { varargs: true }, body)
-      connections.push(this)
-    }
-  }
-  const owner = new Changed(freshPath())
-  onTestFinished(() => void owner.close())
-  return owner
-}
 
 function watched(database: Database.Database, options: Partial<QueueOptions<string>> = {}) {
   const warnings: string[] = []
@@ -48,7 +35,7 @@ describe('after the host has slept for eight hours', () => {
   it('a waiting consumer gets a message with a delay of one', async () => {
     const { queue, sleep } = sleepy()
     await queue.enqueue('a', { delayMs: HOUR_MS })
-    const received = queue.receive({ timeoutMs: 4_000 })
+    const received = queue.receive()
     await sleep()
     expect((await received)?.payload).toBe('a')
   })
@@ -57,7 +44,7 @@ describe('after the host has slept for eight hours', () => {
     const { queue, sleep } = sleepy({ rate: { limit: 1, perMs: HOUR_MS } })
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
     const first = await queue.receive()
-    const received = queue.receive({ timeoutMs: 4_000 })
+    const received = queue.receive()
     await sleep()
     expect((await received)?.payload).toBe('b')
     expect(await first.ack()).toBe('settled')
@@ -66,7 +53,7 @@ describe('after the host has slept for eight hours', () => {
   it('a caller who waits for an outcome learns that the time to live has ended', async () => {
     const { queue, sleep } = sleepy()
     const { id } = await queue.enqueue('a', { ttlMs: HOUR_MS })
-    const outcome = queue.outcome(id, { timeoutMs: 4_000 })
+    const outcome = queue.outcome(id)
     await sleep()
     expect(await outcome).toMatchObject({ state: 'expired' })
   })

@@ -49,13 +49,15 @@ describe.each(Object.entries(start))('%s', (_, begin) => {
     await queue.stats()
     const helper = begin(path)
     await until('it has started', () => helper.said.length > 0)
+    await queue.enqueue('0')
+    await until('it has handled the first', async () => (await queue.stats()).ackedTotal === 1)
     const source = queue.source()
     const mine: string[] = []
     source.subscribe((delivery) => {
       mine.push(delivery.payload)
       void delivery.ack()
     })
-    for (let index = 0; index < 400; index += 1) await queue.enqueue(`${index}`)
+    for (let index = 1; index < 400; index += 1) await queue.enqueue(`${index}`)
     await until('all are handled', async () => (await queue.stats()).ackedTotal === 400)
     await source.stop()
     await queue.enqueue('end')
@@ -79,9 +81,11 @@ describe.each(Object.entries(start))('%s', (_, begin) => {
     await until('it works', async () => (await queue.stats()).ackedTotal > 5)
     await helper.stop()
     await working
+    // A fast helper may have handled all the others.
+    await queue.enqueue('last')
     const { ackedTotal, claimed } = await queue.stats()
     expect(claimed).toBeLessThanOrEqual(1)
-    expect(await queue.stats()).toMatchObject({ ready: 300 - ackedTotal - claimed, enqueuedTotal: 300 })
+    expect(await queue.stats()).toMatchObject({ ready: 301 - ackedTotal - claimed, enqueuedTotal: 301 })
     expect((await queue.tryReceive())?.attempt).toBe(1)
     expectWhole(connect(path))
   })

@@ -3,6 +3,7 @@ import type { Backend } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { Hint } from '../../../src/contract/driver.js'
 import { turn, until } from '../../support/wait.js'
+import { stepClock } from './clocks.js'
 import { backendOn, Client, clientOn, freshPath, queueOn } from './rig.js'
 
 /** Records the hints that a client gets from now on. */
@@ -136,10 +137,13 @@ describe('through another backend', () => {
   it('a wait ends when the lease of another consumer expires, even if that consumer came later', async () => {
     const { backend, elsewhere } = await pair()
     const waiter = queueOn(backend)
-    const received = waiter.receive({ timeoutMs: 4_000 })
+    const received = waiter.receive()
     await waiter.stats()
+    // In two transactions, the waiter could claim the message between them.
+    const clock = stepClock(0)
     const claiming = [elsewhere.enqueue({ id: 'a', bytes: Buffer.from('"a"') }), elsewhere.claim(1, { leaseMs: 120 })]
     await Promise.all(claiming)
+    clock[Symbol.dispose]()
     const delivery = await received
     expect(delivery?.id).toBe('a')
     expect(delivery?.attempt).toBe(2)

@@ -7,9 +7,9 @@ import { expect, it } from 'vitest'
 import { readTarget } from '../../../src/sources/etcd/target.js'
 import { addressOf } from '../../../src/sources/redis/address/address.js'
 import { readDatabase } from '../../../src/sources/sqlite/path.js'
-import { IS_WHOLE } from '../../support/whole.js'
+import { scaled } from '../../support/scale.js'
 
-const RUNS = { seed: 31, numRuns: IS_WHOLE ? 3_000 : 200 }
+const RUNS = { seed: 31, numRuns: scaled(200) }
 const SECRET = 's3cr3t'
 const READERS = [addressOf, readTarget, readDatabase, (hosts: string) => readTarget({ hosts })]
 
@@ -88,7 +88,7 @@ it('reads back what was escaped', () => {
 
 // A pattern that backtracks would take minutes here, and the test would time out.
 it.each(['redis:', '://', '@', '?a=', '"', ',', 'password=', ' ', '/'])('ends for 50 000 times %j', (piece) => {
-  for (const start of IS_WHOLE ? ['', 'redis://', 'etcd://h/', 'sqlite://'] : ['redis://']) {
+  for (const start of ['', 'redis://', 'etcd://h/', 'sqlite://']) {
     const target = `${start}${piece.repeat(50_000)}@`
     for (const read of READERS) refusalOf(() => read(target))
     expect(refusalOf(() => new Queue('q', target as never))).toBeDefined()

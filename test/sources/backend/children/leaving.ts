@@ -31,3 +31,10 @@ if (!backend) throw new Error(`no backend ${name}`)
 await DEEDS[deed]?.(new Queue<string>(deed, { backend }))
 process.send?.('done')
 process.disconnect()
+
+// A leftover timer or connection would keep the program alive for a minute or more. Ticks are counted, so a stall is one tick.
+let ticks = 0
+setInterval(() => {
+  ticks += 1
+  if (ticks === 100) throw new Error(`still alive because of ${process.getActiveResourcesInfo()}`)
+}, 100).unref()

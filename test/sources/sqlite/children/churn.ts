@@ -5,6 +5,7 @@
 import { openSync, writeSync } from 'node:fs'
 import { type Delivery, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { seeded } from '../../../../src/testing/conformance/wait.js'
 
 /** `asked` comes before `answered`. If only `asked` is there, the request may have run or not. */
 export type Note =
@@ -20,7 +21,8 @@ export type Note =
 
 type Way = 'ack' | 'requeue' | 'deadLetter' | 'release'
 
-const [path = '', log = '', name = ''] = process.argv.slice(2)
+const [path = '', log = '', seed = ''] = process.argv.slice(2)
+const random = seeded(Number(seed))
 const file = openSync(log, 'a')
 const note = (noted: Note) => writeSync(file, `${JSON.stringify(noted)}\n`)
 
@@ -32,16 +34,16 @@ const queue = new Queue<string>('churn', {
 let count = 0
 
 async function enqueueSome(): Promise<void> {
-  const ids = Array.from({ length: 1 + Math.floor(Math.random() * 4) }, () => `${name}-${++count}`)
+  const ids = Array.from({ length: 1 + Math.floor(random() * 4) }, () => `${seed}-${++count}`)
   note({ kind: 'enqueue', ids, answered: false })
-  const delayMs = Math.random() < 0.3 ? Math.random() * 100 : 0
-  await queue.enqueueAll(ids.map((id) => ({ payload: id, id, delayMs, priority: Math.floor(Math.random() * 3) })))
+  const delayMs = random() < 0.3 ? random() * 100 : 0
+  await queue.enqueueAll(ids.map((id) => ({ payload: id, id, delayMs, priority: Math.floor(random() * 3) })))
   note({ kind: 'enqueue', ids, answered: true })
 }
 
 const WAYS: Readonly<Record<Way, (delivery: Delivery<string>) => Promise<string>>> = {
   ack: (delivery) => delivery.ack('done'),
-  requeue: (delivery) => delivery.requeue({ delayMs: Math.random() < 0.5 ? 0 : 40 }),
+  requeue: (delivery) => delivery.requeue({ delayMs: random() < 0.5 ? 0 : 40 }),
   deadLetter: (delivery) => delivery.deadLetter('at random'),
   release: (delivery) => delivery.release(),
 }
@@ -51,7 +53,7 @@ async function settleOne(): Promise<void> {
   if (delivery === undefined) return
   const { id, fence } = delivery
   note({ kind: 'delivery', id, fence, at: Date.now(), until: delivery.leaseExpiresAt })
-  const chance = Math.random()
+  const chance = random()
   const kind: Way = chance < 0.6 ? 'ack' : chance < 0.8 ? 'requeue' : chance < 0.9 ? 'deadLetter' : 'release'
   note({ kind, id, fence })
   note({ kind, id, fence, answer: await WAYS[kind](delivery) })
@@ -60,7 +62,7 @@ async function settleOne(): Promise<void> {
 /** Produces and consumes without end. Several lanes run at once, so that a kill interrupts some requests. */
 async function lane(): Promise<void> {
   for (let step = 0; step < 60; step += 1) {
-    if (Math.random() < 0.4) await enqueueSome()
+    if (random() < 0.4) await enqueueSome()
     else await settleOne()
   }
 }

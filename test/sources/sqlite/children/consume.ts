@@ -1,9 +1,12 @@
 /** Consumes a queue with eight lanes until the test stops it, and reports the messages that it has handled. */
+
+import { once } from 'node:events'
 import { mergeMap, pipe, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 
 export interface Consumed {
   readonly ids: readonly string[]
+  readonly holds?: true
   readonly released?: { readonly abandoned: number }
 }
 
@@ -11,10 +14,15 @@ const [path = ''] = process.argv.slice(2)
 const queue = new Queue<string>('shared', { backend: sqliteBackend(path, { durability: 'normal' }) })
 const source = queue.source({ credit: 8 })
 let ids: string[] = []
+let mayGo = false
+/** The handlers wait until each process holds a message. Otherwise a fast process could take all. */
+const go = once(process, 'message')
 
 pipe(
   source,
   mergeMap(async (delivery) => {
+    if (!mayGo) tell({ holds: true })
+    await go
     await new Promise((resolve) => setImmediate(resolve))
     ids.push(delivery.payload)
   }, 8),
@@ -28,10 +36,11 @@ function tell(more: Partial<Consumed> = {}): void {
 const telling = setInterval(() => ids.length > 0 && tell(), 20)
 tell()
 
-process.once('message', async () => {
-  const released = await source.stop()
-  await queue.close()
-  clearInterval(telling)
-  tell({ released })
-  process.disconnect()
-})
+await go
+mayGo = true
+await once(process, 'message')
+const released = await source.stop()
+await queue.close()
+clearInterval(telling)
+tell({ released })
+process.disconnect()

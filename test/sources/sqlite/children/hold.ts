@@ -1,12 +1,12 @@
-/** Holds the lock of a file for some milliseconds. */
+/** Holds the lock of a file until the test sends a message. */
 import Database from 'better-sqlite3'
 
-const [path = '', ms = '0'] = process.argv.slice(2)
+const [path = ''] = process.argv.slice(2)
 const database = new Database(path, { timeout: 5_000 })
 database.exec('BEGIN IMMEDIATE')
 process.send?.('held')
-setTimeout(() => {
+process.once('message', () => {
   database.exec('COMMIT')
   database.close()
   process.disconnect()
-}, Number(ms))
+})

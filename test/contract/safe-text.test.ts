@@ -1,7 +1,4 @@
-/** Errors and warnings show no password and no control character, and their ids can be pasted into a shell. */
-import { execFileSync } from 'node:child_process'
 import { inspect } from 'node:util'
-import fc from 'fast-check'
 import { consume, MillraceError, Queue, Topic } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
@@ -9,7 +6,7 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
-import { describeName, printable, shellWord } from '../../src/contract/safe-text.js'
+import { printable } from '../../src/contract/safe-text.js'
 
 const SECRET = 's3cr3t'
 const url = `redis://ada:${SECRET}@127.0.0.1:1`
@@ -77,18 +74,4 @@ it('a warning has one line, the whole id, and no password of a cause', async () 
   expect(warnings[0]?.message).toContain(
     `message '${id}' failed on attempt 1: Error: a\\u001b[2J\\nb\\u009b\\u202e, because of Error: cannot reach redis://ada:PASSWORD@127`,
   )
-})
-
-it('a shell reads each name back as it is', () => {
-  const sign = fc.oneof(
-    fc.constantFrom(...' \'"$`\\!*~#=-\n\x1b\x9b\u202e'),
-    fc.string({ unit: 'binary', maxLength: 1 }),
-  )
-  const name = fc.array(sign).map((signs) => signs.join('').replaceAll('\0', ''))
-  const names = fc.sample(name, { seed: 31, numRuns: 300 })
-  for (const quote of [shellWord, describeName]) {
-    const line = names.map(quote).join(' ')
-    expect(line).not.toMatch(/[\p{Cc}\u202e]/u)
-    expect(String(execFileSync('bash', ['--norc', '-c', `printf '%s\\0' ${line}`])).split('\0')).toEqual([...names, ''])
-  }
 })

@@ -1,17 +1,22 @@
 import { memoryBackend } from 'millrace/memory'
-import { expect, it } from 'vitest'
+import { aroundEach, expect, it } from 'vitest'
 import { retryStep } from '../../src/diagnosis/retry-step.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 import { shop } from './shop.js'
+
+aroundEach(onFakeClock)
 
 it.each(['ship', 'parcels'])('takes the open messages of the step %s from their handlers', async (step) => {
   const backend = memoryBackend()
   const { ship, order } = shop(backend)
   await order.start(step, { id: 'a' })
-  await expect.poll(() => ship.size()).toBe(2)
+  await pass(1)
+  expect(await ship.size()).toBe(2)
   expect(await retryStep(backend, 'order', 'a', step)).toMatchObject({ state: 'ready', count: 0 })
   const hung = [await ship.receive(), await ship.receive()]
   expect(await retryStep(backend, 'order', 'a', step)).toMatchObject({ state: 'retried', count: 2 })
-  await expect.poll(() => hung.map((delivery) => delivery?.signal.aborted)).toEqual([true, true])
+  await pass(1)
+  expect(hung.map((delivery) => delivery?.signal.aborted)).toEqual([true, true])
   for (const _ of hung) await (await ship.receive())?.ack()
   expect(await order.outcome('a')).toMatchObject({ state: 'done' })
   const sentence = expect.stringContaining('has ended, and cannot run again')
@@ -23,12 +28,14 @@ it('replays a blocked run before its timer', async () => {
   const { order, code } = shop(backend)
   await order.start('block', { id: 'a' })
   const retryAt = async () => (await order.status('a'))?.blocked?.retryAt ?? 0
-  await expect.poll(retryAt).toBeGreaterThan(0)
-  // Each replay doubles the pause. Without the retries, the ten would take longer than the test may.
+  await pass(1)
+  expect(await retryAt()).toBeGreaterThan(0)
+  // Each replay doubles the pause. All ten take less time than the first pause.
   for (let replays = 0; replays < 10; replays += 1) {
     const before = await retryAt()
     expect(await retryStep(backend, 'order', 'a')).toMatchObject({ state: 'retried', count: 1 })
-    await expect.poll(retryAt, { interval: 2 }).toBeGreaterThan(before)
+    await pass(1)
+    expect(await retryAt()).toBeGreaterThan(before)
   }
   code.isBroken = false
   await retryStep(backend, 'order', 'a')
@@ -39,7 +46,8 @@ it('ends no sleep, and knows no other step or run', async () => {
   const backend = memoryBackend()
   const { order } = shop(backend)
   await order.start('sleep', { id: 'a' })
-  await expect.poll(async () => (await order.status('a'))?.steps).toHaveLength(1)
+  await pass(1)
+  expect((await order.status('a'))?.steps).toHaveLength(1)
   const calls = [['a'], ['a', 'a day'], ['a', 'typo'], ['typo'], ['@run/open/a']] as const
   const answers = await Promise.all(calls.map(([id, step]) => retryStep(backend, 'order', id, step)))
   expect(answers.map(({ state }) => state)).toEqual(['waiting', 'waiting', 'unknown', 'unknown', 'unknown'])

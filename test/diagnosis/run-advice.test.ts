@@ -1,14 +1,18 @@
 import { memoryBackend } from 'millrace/memory'
-import { expect, it } from 'vitest'
+import { aroundEach, expect, it } from 'vitest'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 import { shop } from './shop.js'
+
+aroundEach(onFakeClock)
 
 it('follows a run through its child to the message that holds it up', async () => {
   const backend = memoryBackend()
   const { ship, order } = shop(backend)
   await ship.pause()
   await order.start('parcels', { id: 'a' })
-  await expect.poll(() => ship.stats()).toMatchObject({ ready: 2 })
+  await pass(1)
+  expect(await ship.stats()).toMatchObject({ ready: 2 })
   const { advice, waits } = await adviseOnRun(backend, 'order', 'a')
   const remedy = { text: 'Resume the queue.', action: { verb: 'resume', queue: 'ship' } }
   expect(advice).toEqual({ reason: 'is running, and waits for one step.', notes: [], remedy })
@@ -30,8 +34,10 @@ it('offers to send a value, and to cancel a blocked run', async () => {
   const { order } = shop(backend)
   for (const id of ['wait', 'block']) await order.start(id, { id })
   const actionOf = async (id: string) => (await adviseOnRun(backend, 'order', id)).advice.remedy.action
-  await expect.poll(() => actionOf('wait')).toEqual({ verb: 'send', workflow: 'order', id: 'wait', name: 'approval' })
-  await expect.poll(() => actionOf('block')).toEqual({ verb: 'cancel-run', workflow: 'order', id: 'block' })
+  await pass(1)
+  expect(await actionOf('wait')).toEqual({ verb: 'send', workflow: 'order', id: 'wait', name: 'approval' })
+  await pass(1)
+  expect(await actionOf('block')).toEqual({ verb: 'cancel-run', workflow: 'order', id: 'block' })
 })
 
 it('quotes the result, unless it must hide payloads', async () => {

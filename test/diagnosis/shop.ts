@@ -1,6 +1,7 @@
 import type { Backend } from 'millrace'
 import { Task, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { onTestFinished } from 'vitest'
+import { until } from '../support/wait.js'
 
 /** A workflow whose input says what a run does. The queue `ship` has no worker. */
 export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
@@ -32,4 +33,11 @@ export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
     await ship.close({ graceMs: 0 })
   })
   return { ship, order, code, stop }
+}
+
+/** Starts runs of one kind, and fulfils when each has had its first turn. */
+export async function startAll(order: Workflow<string>, kind: string, count: number): Promise<void> {
+  const ids = Array.from({ length: count }, (_, at) => `${kind}-${at}`)
+  for (const id of ids) await order.start(kind, { id })
+  for (const id of ids) await until(`${id} has begun`, async () => (await order.status(id))?.startedAt !== undefined)
 }

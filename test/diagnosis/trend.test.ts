@@ -1,6 +1,9 @@
-import { expect, it } from 'vitest'
+import { aroundEach, expect, it } from 'vitest'
 import { trafficBetween } from '../../src/diagnosis/trend.js'
+import { onFakeClock } from '../support/fake-clock.js'
 import { memoryQueue } from '../support/queues.js'
+
+aroundEach(onFakeClock)
 
 it('counts no delayed message as an arrival that is cancelled or purged before it is due', async () => {
   const { queue } = memoryQueue()

@@ -157,8 +157,7 @@ describe('merge', () => {
       expect(letters.inspect().stats).toMatchObject({ ready: 3, claimed: 0 })
     }))
 
-  // As every sweep, it makes hundreds of runs, which take long on a busy machine.
-  it('loses nothing of any queue when it is cancelled at any instant', { timeout: 30_000 }, async () => {
+  it('loses nothing of any queue when it is cancelled at any instant', async () => {
     const others: TestQueue<string>[] = []
     await cancelSweep({
       arrivals: 'ab-c',

@@ -17,7 +17,7 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { IS_WHOLE } from '../support/whole.js'
+import { scaled } from '../support/scale.js'
 import { frames } from './handlers.js'
 
 const LIMIT = { timeoutMs: 20 }
@@ -114,5 +114,5 @@ function sum(numbers: readonly number[]): number {
 it('a random pipeline never holds more than its bound, and accounts for every message', () =>
   fc.assert(
     fc.asyncProperty(plans, (plan) => marbles((helpers) => play(plan, helpers))),
-    { seed: 1, numRuns: IS_WHOLE ? 3_000 : 200, includeErrorInReport: true },
+    { seed: 1, numRuns: scaled(100), includeErrorInReport: true },
   ))

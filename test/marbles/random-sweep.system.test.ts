@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { batch, circuitBreaker, type Delivery, filter, forEach, merge, mergeMap, pipe, retryLater, run } from 'millrace'
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { IS_WHOLE } from '../support/whole.js'
+import { scaled } from '../support/scale.js'
 import { failsAfter, frames, pipelined, takes } from './handlers.js'
 
 const course = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')
@@ -100,15 +100,14 @@ it.each(Object.entries(scenarios))(
     const bounds = fc.record({ graceMs: fc.constantFrom(0, 3, 50), drainMs: fc.constantFrom(0, 4) })
     const property = fc.asyncProperty(
       // A sweep over many messages takes many times as long.
-      fc.oneof({ arbitrary: few, weight: IS_WHOLE ? 1 : 4 }, many),
+      fc.oneof({ arbitrary: few, weight: 4 }, many),
       latencies,
       bounds,
       async ([arrivals, lanes], delays, source) => {
         await cancelSweep({ arrivals, frames: 8, options: { latencies: delays }, source, ...scenarioOf(lanes) })
       },
     )
-    const sample = { numRuns: 1, seed: Object.keys(scenarios).indexOf(name), unbiased: true }
-    return fc.assert(property, IS_WHOLE ? { numRuns: 100 } : sample)
+    return fc.assert(property, { numRuns: scaled(1), seed: Object.keys(scenarios).indexOf(name), unbiased: true })
   },
 )
 

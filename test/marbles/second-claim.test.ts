@@ -4,6 +4,7 @@ import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type Queue
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, type Observable, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { scaled } from '../support/scale.js'
 import { frames, pipelined, takes } from './handlers.js'
 
 const BACKLOG = '(abcdefghijklmnopqrst)'
@@ -102,6 +103,7 @@ describe('eight lanes with a backlog', () => {
           expect(Math.max(...held)).toBe(8)
         }),
       ),
+      { seed: 1, numRuns: scaled(30) },
     ))
 
   it('stop in time while a schema hangs and the second claim grants nothing', () =>

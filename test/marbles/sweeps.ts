@@ -1,3 +1,4 @@
+/** The pipelines and sinks that the cancel sweeps play. */
 import {
   batch,
   circuitBreaker,
@@ -20,17 +21,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { type CancelSweep, cancelSweep, type Latencies } from 'millrace/testing'
 import { map, NEVER, mergeMap as rxMergeMap } from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../support/whole.js'
+import { expect, it } from 'vitest'
 import { failsAfter, frames, takes } from './handlers.js'
-
-/** The latencies of the store: none, of requests, of answers, and of both. */
-const LATENCIES: [string, Latencies][] = [
-  ['at once', {}],
-  ['late requests', { claim: { request: 2 }, settle: { request: 2 } }],
-  ['late replies', { claim: { reply: 2 }, settle: { reply: 2 } }],
-  ['late both ways', { claim: { request: 1, reply: 2 }, settle: { request: 2, reply: 1 } }],
-]
 
 const acksAfter = (count: number) => async (delivery: Delivery<string>) => {
   await frames(count)
@@ -236,19 +228,14 @@ const sinks: Record<string, Sink> = {
     toQueue(source, new Queue<string>('next', { backend: queue.backend }), (d) => d.payload, { signal }),
 }
 
-// Each test makes hundreds of runs, which take long on a busy machine.
-const options = { timeout: 30_000 }
-
-describe.each(LATENCIES)('a cancel at any instant loses nothing when the store answers %s', options, (_, latencies) => {
-  // Each scenario runs with one of the latencies, or in a whole run with all.
-  const place = LATENCIES.findIndex(([, each]) => each === latencies)
-
-  it.each(sampleOf(Object.entries(pipelines), LATENCIES.length, place))('%s', async (_title, sweep) => {
+/** Registers one test for each pipeline and each sink. */
+export function sweepAll(latencies: Latencies): void {
+  it.each(Object.entries(pipelines))('%s', async (_title, sweep) => {
     const { runs, steps } = await cancelSweep({ ...sweep, options: { latencies } })
     expect(runs).toBe(4 * 2 * (sweep.frames + 1 + steps))
   })
 
-  it.each(sampleOf(Object.entries(sinks), LATENCIES.length, place))('%s', async (_title, scenario) => {
+  it.each(Object.entries(sinks))('%s', async (_title, scenario) => {
     const { runs, steps } = await cancelSweep({ arrivals: 'ab-(cd)', frames: 14, scenario, options: { latencies } })
     expect(runs).toBe(2 * 2 * (15 + steps))
   })
@@ -265,4 +252,4 @@ describe.each(LATENCIES)('a cancel at any instant loses nothing when the store a
       options: { latencies, schema: { '~standard': { version: 1, vendor: 'test', validate } } },
     })
   })
-})
+}

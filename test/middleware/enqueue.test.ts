@@ -15,9 +15,10 @@ import {
 } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { marbles } from 'millrace/testing'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
 import { served } from '../http/client.js'
 import { frames } from '../marbles/handlers.js'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats } from '../support/queues.js'
 import { gate, turn, until } from '../support/wait.js'
 import { all } from '../workflow/world.js'
@@ -50,11 +51,12 @@ describe('every way to store passes enqueue', () => {
     for (const group of groups) expect(await all(group.peek())).toMatchObject([STAMPED])
   })
 
-  it('a request', async () => {
-    const queue = queueWith(...stamping().middleware)
-    consume(queue.source(), ({ headers }) => headers).catch(() => {})
-    expect(await queue.request(1)).toEqual(STAMPED.headers)
-  })
+  it('a request', () =>
+    onFakeClock(async () => {
+      const queue = queueWith(...stamping().middleware)
+      consume(queue.source(), ({ headers }) => headers).catch(() => {})
+      expect(await queue.request(1)).toEqual(STAMPED.headers)
+    }))
 
   const MOVES: Record<string, (from: Queue, to: Queue) => Promise<unknown>> = {
     forward: (from, to) => consume(from.source({ until: 'empty' }), (d) => d.forward(to, d.payload)),
@@ -67,6 +69,8 @@ describe('every way to store passes enqueue', () => {
   }
 
   describe.each(['the same', 'another'])('into a queue on %s backend', (which) => {
+    aroundEach(onFakeClock)
+
     const queues = async (middleware: Middleware[]) => {
       const backend = backendOfTest()
       const from = new Queue('from', { backend })

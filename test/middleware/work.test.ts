@@ -20,14 +20,12 @@ import {
   run,
   Topic,
 } from 'millrace'
-import { cancelSweep, marbles } from 'millrace/testing'
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../marbles/handlers.js'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats } from '../support/queues.js'
 import { gate, turn } from '../support/wait.js'
-import { sampleOf } from '../support/whole.js'
 import { aborted, all } from '../workflow/world.js'
 import { backendOfTest } from './kit.js'
 
@@ -47,6 +45,8 @@ async function errorsOf(source: QueueSource<string>, handler: (delivery: Deliver
 }
 
 const fails = () => Promise.reject(new Error('no'))
+
+aroundEach(onFakeClock)
 
 describe('work wraps each kind of handler, which runs in the context of next', () => {
   type Step = () => Promise<void>
@@ -192,19 +192,18 @@ describe('the end of work', () => {
     await expectStats(queue, { delayed: 1 })
   })
 
-  it('counts towards timeoutMs, and sees the timeout of its handler', () =>
-    marbles(async () => {
-      const seen: unknown[] = []
-      const hang = () => new Promise<never>(() => {})
-      const { source } = await filled(
-        ({ deliveries }, next) =>
-          deliveries[0]?.id === 'a' ? hang() : next().catch((error) => seen.push(error) && Promise.reject(error)),
-        'ab',
-      )
-      const errors = await errorsOf(source, ({ signal }) => aborted(signal).catch(fails), { timeoutMs: 5, graceMs: 5 })
-      expect(errors).toEqual([expect.any(HandlerTimeoutError), seen[0]])
-      expect(errors[1]?.cause).toMatchObject({ message: 'no' })
-    }))
+  it('counts towards timeoutMs, and sees the timeout of its handler', async () => {
+    const seen: unknown[] = []
+    const hang = () => new Promise<never>(() => {})
+    const { source } = await filled(
+      ({ deliveries }, next) =>
+        deliveries[0]?.id === 'a' ? hang() : next().catch((error) => seen.push(error) && Promise.reject(error)),
+      'ab',
+    )
+    const errors = await errorsOf(source, ({ signal }) => aborted(signal).catch(fails), { timeoutMs: 5, graceMs: 5 })
+    expect(errors).toEqual([expect.any(HandlerTimeoutError), seen[0]])
+    expect(errors[1]?.cause).toMatchObject({ message: 'no' })
+  })
 })
 
 describe('a batch of two queues', () => {
@@ -280,41 +279,5 @@ describe('a cancel', () => {
     }, 'ab')
     await forEach(source, (delivery) => delivery.ack())
     await expectStats(queue, { cancelledTotal: 1, ackedTotal: 1 })
-  })
-
-  const slow: Work = async (_, next) => {
-    await frames(1)
-    await next().catch(() => {})
-    await frames(1)
-  }
-  const ended = (delivery: Delivery<string>) => frames(2).then(() => delivery.signal.throwIfAborted())
-  const enqueue: Middleware['enqueue'] = ({ entries }, next) => frames(1).then(() => next(entries))
-  const SWEEPS: [string, Parameters<typeof cancelSweep<string>>[0]['scenario']][] = [
-    ['a stream', (source) => pipe(source, mergeMap(takes(2), 2))],
-    ['an async function', (source) => pipe(source, mergeMap(ended, 2))],
-    ['handle', (source) => source.pipe(rx.mergeMap(handle(takes(2)), 2))],
-    [
-      'a batch',
-      (source) =>
-        pipe(
-          source,
-          batch({ size: 2, withinMs: 2 }),
-          concatMap(() => rx.timer(2)),
-        ),
-    ],
-    ['forEach', (source, { signal }) => forEach(source, (d) => ended(d).then(() => d.ack()), { signal })],
-    [
-      'forward',
-      (source, { queue, signal }) => {
-        const to = new Queue<string>('next', { backend: queue.backend, middleware: [{ enqueue }] })
-        return consume(source, (d) => d.forward(to, d.payload), { signal })
-      },
-    ],
-  ]
-
-  it.each(sampleOf(SWEEPS, 3))('at any instant loses nothing of %s inside slow middleware', async (_, scenario) => {
-    const options = { middleware: [{ work: slow }], latencies: { settle: { request: 1, reply: 1 } } }
-    const { runs } = await cancelSweep({ arrivals: 'ab-c', frames: 14, scenario, options })
-    expect(runs).toBeGreaterThan(60)
   })
 })

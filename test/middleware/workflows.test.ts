@@ -1,11 +1,14 @@
 import { type Failure, type Middleware, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { gate, until } from '../support/wait.js'
 import { all, range } from '../workflow/world.js'
 import { backendOfTest, refusing, stamping } from './kit.js'
 
 const inBackground = (work: Promise<unknown>) => void work.catch(() => {})
+
+aroundEach(onFakeClock)
 
 describe('a workflow', () => {
   it('passes its start through enqueue, and shows work the run with those headers at each replay', async () => {

@@ -1,7 +1,10 @@
 import { batch, collect, type Delivery, filter, mergeMap, pipe, run } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, filled } from '../support/queues.js'
 import { turn, until } from '../support/wait.js'
+
+aroundEach(onFakeClock)
 
 describe('batch', () => {
   it('ends a batch by size or by time, and acks every member after the handler', async () => {

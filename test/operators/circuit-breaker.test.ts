@@ -1,27 +1,28 @@
 import { circuitBreaker, mergeMap, pipe, run } from 'millrace'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { aroundEach, describe, expect, it, vi } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { memoryQueue } from '../support/queues.js'
 import { until } from '../support/wait.js'
+
+aroundEach(onFakeClock)
 
 describe('circuitBreaker', () => {
   it('warns when it opens and nobody listens', async () => {
     const warnings: string[] = []
-    const keep = (warning: Error & { readonly code?: string }) => warnings.push(`${warning.code} ${warning.message}`)
-    process.on('warning', keep)
-    onTestFinished(() => void process.off('warning', keep))
-    const { queue } = memoryQueue()
+    const { queue } = memoryQueue({ onWarning: ({ code, message }) => warnings.push(`${code} ${message}`) })
     await queue.enqueue('a')
     const stop = new AbortController()
     const breaker = circuitBreaker({ failures: 1, windowMs: 1_000, halfOpenAfterMs: 60_000 })
     const fail = () => Promise.reject(new Error('the bank is down'))
     const running = run(pipe(queue.source(), breaker, mergeMap(fail, 1)), { signal: stop.signal, onFailure: () => {} })
-    await until('the process warns', () => warnings.length > 0)
+    await until('the queue warns', () => warnings.length > 0)
     expect(warnings).toEqual([
       expect.stringMatching(/^MILLRACE_CIRCUIT_OPENED .*the bank is down.* Nothing is claimed for 60000 ms\.$/),
     ])
     stop.abort()
-    // Its timer of a minute must not keep the process alive.
     expect(await running).toMatchObject({ requeued: 1, abandoned: 0 })
+    // Its timer of a minute must not keep the process alive.
+    expect(vi.getTimerCount()).toBe(0)
   })
 
   it('needs all options', () => {

@@ -1,7 +1,10 @@
 import { type Backoff, collect, consume, type Failure, mergeMap, pipe, retryInPlace, retryLater, run } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
 import { gate, turn } from '../support/wait.js'
+
+aroundEach(onFakeClock)
 
 describe('failure policies', () => {
   it('the policy nearest to the handler decides: retryInPlace before retryLater', async () => {

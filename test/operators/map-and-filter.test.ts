@@ -1,7 +1,10 @@
 import { bytes, collect, concatMap, filter, InvalidOptionError, mapPayload, pipe } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
 import { until } from '../support/wait.js'
+
+aroundEach(onFakeClock)
 
 describe('mapPayload and filter', () => {
   it('mapPayload changes the payload and keeps the claim, and an error fails only its own delivery', async () => {

@@ -1,10 +1,11 @@
 import { collect, concatMap, type Delivery, mergeMap, pipe, mergeMapSettled as processed, run } from 'millrace'
-import { marbles } from 'millrace/testing'
 import { map, NEVER, of, take, throwError, timer } from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { frames } from '../marbles/handlers.js'
-import { expectStats, filled } from '../support/queues.js'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock, pass } from '../support/fake-clock.js'
+import { expectStats, filled, memoryQueue } from '../support/queues.js'
 import { gate, turn } from '../support/wait.js'
+
+aroundEach(onFakeClock)
 
 describe('mergeMap', () => {
   it('accepts a value, an array, a promise, an Observable or an async iterable from its handler', async () => {
@@ -67,13 +68,13 @@ describe('mergeMap', () => {
     await run(
       pipe(
         source,
-        mergeMap(({ payload }) => (payload === 'good' ? { sum: 3 } : { when: new Date() }), 1, { storeResult: true }),
+        mergeMap(({ payload }) => (payload === 'good' ? { sum: 3 } : { when: new Map() }), 1, { storeResult: true }),
       ),
     )
     expect(await queue.outcome('m0')).toEqual({ state: 'done', result: { sum: 3 } })
     expect(await queue.outcome('m1')).toMatchObject({
       state: 'done',
-      resultError: expect.stringContaining('result.when is an instance of Date'),
+      resultError: expect.stringContaining('result.when is an instance of Map'),
     })
     await expectStats(queue, { ackedTotal: 2 })
   })
@@ -147,27 +148,26 @@ describe('mergeMap', () => {
     await expectStats(queue, { ready: 2, claimed: 0 })
   })
 
-  it('unsubscribes from an Observable whose lease is lost, and frees its lane', () =>
-    marbles(async ({ testQueue }) => {
-      const queue = testQueue('', undefined, { leaseMs: 60 })
-      await queue.enqueueAll([{ payload: 'endless' }, { payload: 'next' }])
-      const source = queue.source()
-      const seen: string[] = []
-      const handled = pipe(
-        source,
-        mergeMap(({ payload, attempt }) => {
-          seen.push(`${payload} ${attempt}`)
-          return payload === 'endless' && attempt === 1 ? NEVER : of(payload)
-        }, 1),
-      )
-      const subscription = handled.subscribe()
-      await frames(1)
-      await queue.purge({ state: 'claimed' })
-      await frames(60)
-      expect(seen).toEqual(['endless 1', 'next 1'])
-      subscription.unsubscribe()
-      await source.stop()
-    }))
+  it('unsubscribes from an Observable whose lease is lost, and frees its lane', async () => {
+    const { queue } = memoryQueue({ leaseMs: 60 })
+    await queue.enqueueAll([{ payload: 'endless' }, { payload: 'next' }])
+    const source = queue.source()
+    const seen: string[] = []
+    const handled = pipe(
+      source,
+      mergeMap(({ payload, attempt }) => {
+        seen.push(`${payload} ${attempt}`)
+        return payload === 'endless' && attempt === 1 ? NEVER : of(payload)
+      }, 1),
+    )
+    const subscription = handled.subscribe()
+    await pass(1)
+    await queue.purge({ state: 'claimed' })
+    await pass(60)
+    expect(seen).toEqual(['endless 1', 'next 1'])
+    subscription.unsubscribe()
+    await source.stop()
+  })
 
   it('works on the results of another mergeMap, and fails the stream when its handler fails', async () => {
     const { source } = await filled(1, 2, 3)

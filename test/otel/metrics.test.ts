@@ -1,18 +1,15 @@
 import { existsSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { AggregationTemporality } from '@opentelemetry/sdk-metrics'
 import { type Backend, consume, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { observeQueues, openTelemetry } from 'millrace/otel'
-import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { faultyBackend, marbles } from 'millrace/testing'
+import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
-import { frames } from '../marbles/handlers.js'
+import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
-import { startRedis } from '../support/servers/redis-server.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 import { gate, until } from '../support/wait.js'
 import { range } from '../workflow/world.js'
 import { NAME, startSdk } from './sdk.js'
@@ -20,6 +17,8 @@ import { NAME, startSdk } from './sdk.js'
 const ORDERS = { 'messaging.system': 'millrace', [NAME]: 'orders' }
 const operation = (name: string) => ({ ...ORDERS, 'messaging.operation.name': name, 'messaging.operation.type': name })
 const counted = (count: number) => expect.objectContaining({ count })
+
+aroundEach(onFakeClock)
 
 describe('openTelemetry', () => {
   it('counts and times sends, runs and attempts, for a provider that is registered after its first use', async () => {
@@ -57,15 +56,10 @@ describe('openTelemetry', () => {
 
   it('measures the wait from the end of the delay', async () => {
     const { collect } = startSdk()
-    await marbles(
-      async () => {
-        await using orders = new Queue('orders', { backend: memoryBackend(), middleware: [openTelemetry()] })
-        await orders.enqueue(1, { delayMs: 5_000 })
-        await frames(7_000)
-        await orders.take()
-      },
-      { maxFrames: 10_000 },
-    )
+    await using orders = new Queue('orders', { backend: memoryBackend(), middleware: [openTelemetry()] })
+    await orders.enqueue(1, { delayMs: 5_000 })
+    await pass(7_000)
+    await orders.take()
     expect((await collect())['millrace.wait.duration']).toMatchObject([{ value: { sum: 2 } }])
   })
 
@@ -81,7 +75,8 @@ describe('openTelemetry', () => {
     }
     const end = gate()
     const consuming = consume(queue.source({ until: 'empty' }), () => end.promise, { concurrency: 8 })
-    await expect.poll(lanes).toEqual([2, 8])
+    await pass(1)
+    expect(await lanes()).toEqual([2, 8])
     end.open()
     await consuming
     expect(await lanes()).toEqual([0, 0])
@@ -183,24 +178,6 @@ describe('observeQueues', () => {
     held.release()
     expect((await collecting)['millrace.queue.ready']).toHaveLength(1_000)
     expect(reads()).toBe(1_000)
-  })
-
-  it('on Redis keeps no ephemeral queue alive, and reports no number while the server is down', async () => {
-    const server = await startRedis()
-    onTestFinished(() => server.stop())
-    const { collect } = startSdk(AggregationTemporality.DELTA)
-    const backend = backendOfTest(redisBackend(server.url))
-    await using orders = new Queue('orders', { backend })
-    await using tab = new Queue('tab', { backend, ephemeral: { idleMs: 200 } })
-    await Promise.all([orders.enqueue(1), tab.enqueue(1)])
-    const observer = observe(backend)
-    await until('the store has deleted it', async () => (await collect()) && !(await backend.queues()).includes('tab'))
-    expect((await collect())['millrace.queue.ready']).toContainEqual({ ...ORDERS, value: 1 })
-    await server.kill()
-    const all = await collect()
-    observer.stop()
-    expect(all['millrace.store.up']).toMatchObject([{ value: 0 }])
-    expect(Object.keys(all).filter((name) => name.startsWith('millrace.queue.'))).toEqual([])
   })
 
   it('refuses anything but a backend', () => {

@@ -7,9 +7,9 @@ import { batch, concatMap, consume, pipe, Queue, type QueueOptions, RetryAfter, 
 import { contextOf, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
-import { served } from '../http/client.js'
+import { aroundEach, describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 import { gate, turn } from '../support/wait.js'
 import { aborted, all } from '../workflow/world.js'
 import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from './sdk.js'
@@ -22,10 +22,10 @@ const traced = (more: Partial<QueueOptions<unknown>> = {}) => ({
 const drain = (queue: Queue, ...[work, options]: [Parameters<typeof consume>[1], Parameters<typeof consume>[2]?]) =>
   consume(queue.source({ until: 'idle' }), work, { retry: () => 0, onFailure: () => {}, ...options })
 const inBackground = (work: Promise<unknown>) => void work.catch(() => {})
-const TRACE = '0af7651916cd43dd8448eb211c80319c'
-const TRACEPARENT = `00-${TRACE}-b7ad6b7169203331-01`
 
 class CardRefused extends Error {}
+
+aroundEach(onFakeClock)
 
 describe('one message', () => {
   it('has a send span below the caller, and a process span below that, which is active in the handler', async () => {
@@ -167,17 +167,6 @@ describe('a trace crosses', () => {
     ])
   })
 
-  it('HTTP: the context that a client has pushed stays, and a client that receives gets it', async () => {
-    const { spans, all: ended } = startSdk()
-    const orders = new Queue('orders', traced())
-    const { call, receive } = await served(orders)
-    for (const payload of [1, 2]) await call('push', { payload, headers: { traceparent: TRACEPARENT } })
-    expect(await receive()).toMatchObject({ headers: { traceparent: TRACEPARENT } })
-    await orders.take()
-    expect((await spans('process orders')).map(parentOf)).toEqual(['b7ad6b7169203331'])
-    expect(tracesOf(ended())).toEqual(new Set([TRACE]))
-  })
-
   it('an outbox', async () => {
     const { spans } = startSdk()
     const file = join(mkdtempSync(join(tmpdir(), 'outbox-')), 'jobs.db')
@@ -259,11 +248,10 @@ describe('a delivery without a handler', () => {
     const orders = new Queue('orders', traced())
     await orders.enqueue(1)
     const delivery = await orders.receive()
-    const receivedAt = performance.now()
-    while (performance.now() - receivedAt < 5) await turn()
+    await pass(5)
     await delivery?.fail(new CardRefused())
     const [{ duration, attributes }] = await spans('process orders')
-    expect(duration[0] * 1e3 + duration[1] / 1e6).toBeGreaterThan(4.9)
+    expect(duration[0] * 1e3 + duration[1] / 1e6).toBe(5)
     expect(attributes).toMatchObject({ 'error.type': 'CardRefused', 'messaging.millrace.outcome': 'requeued' })
   })
 })

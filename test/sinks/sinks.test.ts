@@ -12,11 +12,14 @@ import {
   toQueue,
 } from 'millrace'
 import { map, of, throwError } from 'rxjs'
-import { describe, expect, it } from 'vitest'
+import { aroundEach, describe, expect, it } from 'vitest'
+import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
 import { gate, turn, until } from '../support/wait.js'
 
 const NOTHING = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, released: 0, settledDuringGrace: 0, abandoned: 0 }
+
+aroundEach(onFakeClock)
 
 describe('run', () => {
   it('fulfils with a summary when its signal stops it, also through operators of RxJS', async () => {

@@ -4,7 +4,6 @@
 import type { Backend, SinkOptions } from 'millrace'
 import { Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../support/whole.js'
 import { counted, inVirtualTime, range, viewOf, wait } from './world.js'
 
 type Ending = 'done' | 'failed' | 'cancelled'
@@ -122,7 +121,7 @@ async function instantsOf(ending: Ending): Promise<number[]> {
 
 describe.each(['done', 'failed', 'cancelled'] as const)('a run that ends as %s stores each step once', (ending) => {
   it.each(Object.entries(WAYS))('after a %s at each instant', async (name, way) => {
-    for (const instant of sampleOf(await instantsOf(ending), 23, name.length + ending.length)) {
+    for (const instant of await instantsOf(ending)) {
       await play(ending, (store) => way(store, instant)).catch((cause) => {
         throw new Error(`${name} at instant ${instant}: ${cause.message}`, { cause })
       })

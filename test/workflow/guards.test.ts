@@ -2,7 +2,6 @@ import { type Backend, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type Run, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { IS_WHOLE } from '../support/whole.js'
 import { inVirtualTime, range, viewOf, type World } from './world.js'
 
 const invalid = (field: string) => ({ name: 'InvalidOptionError', field })
@@ -110,20 +109,4 @@ describe('a run refuses', () => {
       const tiny = task<string, void>(undefined, { limits: { maxBytes: 100 } })
       expect((await play((run) => run.step('a', tiny, 'x'.repeat(100)))).reason).toContain('maxBytes is 100')
     }))
-
-  it.runIf(IS_WHOLE)('to send more than one large map in a turn, and sends the next in the turn after', () =>
-    inVirtualTime(async ({ task, play }) => {
-      const length = task<string, number>(({ payload }) => payload.length)
-      const inputs = Array(20).fill('x'.repeat(1e6))
-      const { result } = await play((run) => Promise.all(['a', 'b', 'c'].map((name) => run.map(name, length, inputs))))
-      expect(result?.flat()).toEqual(Array(60).fill(1e6))
-    }),
-  )
-
-  it.runIf(IS_WHOLE)('the results of a map beyond 32 MiB', () =>
-    inVirtualTime(async ({ task, play }) => {
-      const large = task<number, string>(() => 'x'.repeat(1e6))
-      expect((await play((run) => run.map('a', large, range(40)))).reason).toContain('more than 32 MiB')
-    }),
-  )
 })

@@ -9,14 +9,14 @@ import { expect, it, onTestFinished } from 'vitest'
 import { range } from '../../src/testing/conformance/wait.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { scaled } from '../support/scale.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { IS_WHOLE } from '../support/whole.js'
 import { EVERY_MS, endOf, openApp, STEPS_OF_RUN } from './children/app.js'
 
-const RUNS = IS_WHOLE ? 500 : 12
+const RUNS = scaled(12)
 const program = await bundled(new URL('children/worker.ts', import.meta.url))
 /** A worker dies after so many steps, and so many milliseconds more. */
-const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: IS_WHOLE ? 120 : 60 }), fc.nat(20)), {
+const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(20)), {
   seed: 1,
   numRuns: 999,
 })
@@ -75,7 +75,6 @@ it.each(['sqlite', 'redis'] as const)(
     const first = Math.min(...slots)
     expect(slots.toSorted()).toEqual(slots.map((_, index) => first + index * EVERY_MS))
     expect(kills).toBeGreaterThan(1)
-    if (IS_WHOLE) console.log(kind, { kills, steps, begunAgain: begun.length - steps, slots: slots.length })
   },
-  600_000,
+  scaled(200_000),
 )

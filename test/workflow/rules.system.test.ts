@@ -6,7 +6,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { freshPath } from '../sources/sqlite/rig.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { sampleOf } from '../support/whole.js'
 import { CASES } from './cases/index.js'
 import { on } from './world.js'
 
@@ -19,17 +18,15 @@ afterAll(async () => {
 })
 
 describe('workflows in SQLite', () => {
-  for (const [title, test] of sampleOf(CASES, 5))
-    it(title, () => on(sqliteBackend(freshPath(), { durability: 'normal' }), test))
+  for (const [title, test] of CASES) it(title, () => on(sqliteBackend(freshPath(), { durability: 'normal' }), test))
 })
 
 describe('workflows on Redis', () => {
-  for (const [title, test] of sampleOf(CASES, 5, 1)) it(title, () => on(redisBackend(server.url), test))
+  for (const [title, test] of CASES) it(title, () => on(redisBackend(server.url), test))
 })
 
 describe('workflows on a Redis Cluster', () => {
-  for (const [title, test] of sampleOf(CASES, 10, 2))
-    it(title, () => on(redisBackend(client, { hashTag: 'shop' }), test))
+  for (const [title, test] of CASES) it(title, () => on(redisBackend(client, { hashTag: 'shop' }), test))
 
   it('need a hashTag', () => {
     const error = { name: 'UnsupportedError', message: expect.stringContaining('give it a hashTag') }

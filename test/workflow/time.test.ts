@@ -2,7 +2,7 @@ import { ClosedError } from 'millrace'
 import { type Run, Task, Workflow } from 'millrace/workflow'
 import { filter } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { IS_WHOLE } from '../support/whole.js'
+import { scaled } from '../support/scale.js'
 import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from './world.js'
 
 describe('the timers of a run', () => {
@@ -112,7 +112,7 @@ describe('the calls to the store', () => {
 
   it('do not grow faster than a map', async () => {
     const perChild = async (n: number) => (await callsOf((run, twice) => run.map('m', twice, range(n)))) / n
-    const [few, many] = [await perChild(IS_WHOLE ? 10_000 : 200), await perChild(IS_WHOLE ? 100_000 : 2_000)]
+    const [few, many] = [await perChild(scaled(200)), await perChild(scaled(2_000))]
     expect(many).toBeLessThanOrEqual(few)
     expect(many).toBeLessThan(1.2)
   })

@@ -20,7 +20,7 @@ export function aborted(signal: AbortSignal): Promise<never> {
 
 /** Fulfils with the first value that is not falsy. Its pauses follow virtual time too. */
 export async function until<T>(find: () => T | Promise<T>): Promise<NonNullable<T>> {
-  for (let tries = 0; tries < 2_500; tries += 1) {
+  for (let tries = 0; tries < 10_000; tries += 1) {
     const found = await find()
     if (found) return found
     await wait(10)

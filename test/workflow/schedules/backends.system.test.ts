@@ -18,7 +18,6 @@ import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
-import { sampleOf } from '../../support/whole.js'
 import { range, World } from './world.js'
 
 const [redis, etcd, cluster] = await Promise.all([startRedis(), startEtcd(), startCluster()])
@@ -165,8 +164,8 @@ function newStore(kind: string): () => Backend {
   return () => closing(open())
 }
 
-describe.each(Object.keys(STORES).map((kind, index) => [kind, index] as const))('a schedule on %s', (kind, index) => {
-  it.each(sampleOf(Object.entries(CASES), 3, index))('%s', (_, test) => test(newStore(kind)))
+describe.each(Object.keys(STORES))('a schedule on %s', (kind) => {
+  it.each(Object.entries(CASES))('%s', (_, test) => test(newStore(kind)))
 })
 
 it.each(['sqlite', 'redis'])('publishes to the groups of a topic on %s', async (kind) => {

@@ -292,12 +292,12 @@ describe('a schedule in trouble', () => {
     inVirtualTime(async ({ backend }) => {
       const world = new World(backend, { limits: { maxLength: 1 } })
       await world.queue.enqueue('other')
-      await world.schedules.set('report', world.queue, null, { cron: '1 0 * * *' })
+      await world.schedules.set('report', world.queue, null, { everyMs: DAY })
       world.work()
-      await wait(20 * HOUR)
+      await wait(DAY + 20 * HOUR)
       await world.take()
       await wait(2 * MINUTE)
-      expect(await world.take()).toMatchObject([{ slotAt: START + MINUTE }])
+      expect(await world.take()).toMatchObject([{ slotAt: START + DAY }])
     }))
 
   const timer = { queue: 'reports', message: {}, options: {} }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { Timetable } from '../../../src/workflow/schedules/timetable.js'
-import { sampleOf } from '../../support/whole.js'
 import { DAY, HOUR, inVirtualTime, MINUTE, wait } from './world.js'
 
 const iso = (instant: number) => new Date(instant).toISOString().replace(/(:00)?\.000Z$/, '')
@@ -83,7 +82,7 @@ describe('at a change of the clock', () => {
     '0 0/2 * * *',
   ]
   const cases = CHANGES.flatMap((change) => PATTERNS.map((cron) => [cron, ...change] as const))
-  it.each(sampleOf(cases, 4))('%s has the same slots from each instant, in %s at %s', (cron, timeZone, change) => {
+  it.each(cases)('%s has the same slots from each instant, in %s at %s', (cron, timeZone, change) => {
     const changeAt = Date.parse(change)
     const timetable = new Timetable([{ timing: { cron, timeZone }, since: changeAt - 2 * DAY }])
     const slots = [timetable.next()]

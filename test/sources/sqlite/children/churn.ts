@@ -62,12 +62,13 @@ async function settleOne(): Promise<void> {
 /** Produces and consumes without end. Several lanes run at once, so that a kill interrupts some requests. */
 async function lane(): Promise<void> {
   for (let step = 0; step < 60; step += 1) {
+    // Not at the first step, because on a slow machine each process would be killed before it had settled a message.
+    if (step === 3) process.send?.('working')
     if (random() < 0.4) await enqueueSome()
     else await settleOne()
   }
 }
 
 process.on('disconnect', () => process.exit())
-await enqueueSome()
-process.send?.('working')
+await Promise.all([enqueueSome(), enqueueSome()])
 await Promise.all([lane(), lane(), lane(), lane()])

@@ -4,12 +4,13 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { until } from '../../support/wait.js'
-import { isUnary, startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { isUnary } from './rig.js'
 
 /** Calls that a queue object makes once: for a lease, the head, the other sessions, and the number of outcomes. */
 const TO_BEGIN = 8
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 let proxy: EtcdProxy
 
 beforeEach(async () => {
@@ -45,7 +46,7 @@ async function handle(queue: Queue<number>, count: number, lanes: number): Promi
 
 const entries = (count: number) => Array.from({ length: count }, (_, payload) => ({ payload }))
 
-describe('the number of calls to etcd', { timeout: 30_000 }, () => {
+describe('the number of calls to etcd', () => {
   it.each([1, 10, 100])('is one for the claims and the previous acks of %d handlers', async (lanes) => {
     const { counted, other } = await both()
     for (let turn = 0; turn < 20; turn += 1) await other.enqueueAll(entries(lanes))
@@ -75,14 +76,13 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
     const calls = await callsOf(async () => {
       for (let payload = 0; payload < 10; payload += 1) {
         await other.enqueue(payload)
-        await until('it is acked', async () => (await other.stats()).ackedTotal === payload + 1)
+        await rig.until('it is acked', async () => (await other.stats()).ackedTotal === payload + 1)
       }
     })
     stop.abort()
     await running
     expect(handled).toEqual(entries(10).map(({ payload }) => payload))
-    // A few more calls are polls and sweeps.
-    expect(calls).toBeLessThanOrEqual(2 * 10 + TO_BEGIN + 5)
+    expect(calls).toBeLessThanOrEqual(2 * 10 + TO_BEGIN)
   })
 
   it('is one for an enqueue, and two when another client has changed the queue', async () => {
@@ -132,14 +132,14 @@ describe('the number of calls to etcd', { timeout: 30_000 }, () => {
   })
 })
 
-describe('the end of a watch', { timeout: 30_000 }, () => {
+describe('the end of a watch', () => {
   it('disturbs neither the other calls nor the connection', async () => {
     const { counted, other } = await both()
     for (let payload = 0; payload < 10; payload += 1) {
       // Each `take` opens a watch, and closes it at the end.
       const taking = counted.take()
       await other.enqueue(payload)
-      expect(await taking).toBe(payload)
+      expect(await rig.finish(taking)).toBe(payload)
       await Promise.all([counted.stats(), counted.stats()])
     }
     // At most one connection for the calls, and one for each kind of stream.
@@ -148,7 +148,7 @@ describe('the end of a watch', { timeout: 30_000 }, () => {
   })
 })
 
-describe('what a queue object remembers', { timeout: 30_000 }, () => {
+describe('what a queue object remembers', () => {
   it('does not make it refuse a forward when there is room again', async () => {
     const { backend, counted } = await both()
     const there = rig.queue<number>(rig.backend(server.url), { limits: { maxLength: 1 } })

@@ -5,9 +5,10 @@ import type { DriverClient } from '../../support/driver-client.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
-import { isTxn, startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { isTxn } from './rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 const KIB = 1_024
 let queues = 0
 
@@ -41,14 +42,15 @@ describe('a token', () => {
 describe('leaseExpiresAt', () => {
   it('is never after the end of the shared lease, for a claim and for a renewal', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
-    const { client } = await filled(1_000, undefined, proxy.url)
-    const leaseMs = 3_000
+    const { client } = await filled(40, undefined, proxy.url)
+    const leaseMs = 120_000
     const isRenewal = ofMethod('Lease/LeaseGrant', 'Lease/LeaseKeepAlive')
-    const now = () => performance.timeOrigin + performance.now()
+    const now = () => rig.clock.now()
     const first = await client.one({ leaseMs })
-    // etcd began the present term before this instant.
     let [terms, begunBy] = [proxy.count(isRenewal), now()]
-    await until('the lease was renewed twice', async () => {
+    // Some claims come while the lease is fresh, and some when it is worn.
+    for (let left = 12; left > 0; left -= 1) {
+      await rig.pass(300)
       const sentAt = now()
       const [claim, [renewal]] = await Promise.all([
         client.one({ leaseMs }),
@@ -60,8 +62,8 @@ describe('leaseExpiresAt', () => {
         // The engine counts from its request.
         expect(sentAt + grantedMs).toBeLessThanOrEqual(leaseExpiresAt)
       }
-      return terms > 2
-    })
+    }
+    expect(terms).toBeGreaterThan(2)
   })
 
   it('holds when the process closes that has claimed the message, or has extended the claim', async () => {

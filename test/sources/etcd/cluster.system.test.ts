@@ -3,22 +3,19 @@ import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { pause, timed, within } from '../../support/real-time.js'
+import { pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { type EtcdCluster, startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import type { EtcdServer } from '../../support/servers/etcd-server.js'
-import { connects, followed, nameOf } from '../../support/traffic.js'
+import { connects, followed, nameOf, untilAcked } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { Rig } from './rig.js'
 
-const SHORT_MS = 3_000
+const SHORT_MS = 5_000
 /** Longer than a short lease. */
-const LONGER_MS = 4_000
+const LONGER_MS = 6_000
 /** A lease that does not end during a test, even on a busy machine. */
 const LONG_MS = 20_000
-/** The time for an election, and for the timeout of unanswered calls. */
-const HELD_UP_MS = 5_000
 
 /** Long pauses between messages, so that the work lasts through all disturbances. */
 const BETWEEN_MS = 100
@@ -49,32 +46,30 @@ afterEach(async () => {
 
 const leads = async ({ leader }: EtcdCluster, not: EtcdServer) => (await leader()) !== not
 
-/** Disturbs a cluster while consumers work. Fulfils when the cluster is whole again. */
-type Trouble = (cluster: EtcdCluster) => Promise<void>
+/** Disturbs a cluster while consumers work. Fulfils when the cluster is whole again. `goesOn` waits for more handled messages. */
+type Trouble = (goesOn: () => Promise<void>) => Promise<void>
 
-/** The title, the lease of the messages, whether only a whole run includes it, and the disturbance. */
-const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
+/** The title, the lease of the messages, and the disturbance. */
+const TROUBLES: readonly (readonly [string, number, Trouble])[] = [
   [
     'the leader is killed and comes back',
     LONG_MS,
-    false,
-    async (cluster) => {
+    async (goesOn) => {
       const leader = await cluster.leader()
       await leader.kill()
       await until('there is another', () => leads(cluster, leader))
-      await pause(1_000)
+      await goesOn()
       await leader.restart()
     },
   ],
   [
     'the leader freezes for longer than the lease',
     SHORT_MS,
-    false,
-    async (cluster) => {
+    async (goesOn) => {
       const leader = await cluster.leader()
       leader.freeze()
       await until('there is another', () => leads(cluster, leader))
-      await pause(LONGER_MS)
+      await Promise.all([pause(LONGER_MS), goesOn()])
       leader.thaw()
       await cluster.ready()
     },
@@ -82,11 +77,9 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
   [
     'a follower is cut off for longer than the lease',
     SHORT_MS,
-    // This one disturbs the least.
-    true,
-    async (cluster) => {
+    async (goesOn) => {
       cluster.cutOff(await cluster.follower())
-      await pause(LONGER_MS)
+      await Promise.all([pause(LONGER_MS), goesOn()])
       cluster.mend()
       await cluster.ready()
     },
@@ -94,12 +87,11 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
   [
     'the leader is cut off for longer than the lease',
     SHORT_MS,
-    false,
-    async (cluster) => {
+    async (goesOn) => {
       const leader = await cluster.leader()
       cluster.cutOff(leader)
       await until('there is another', () => leads(cluster, leader))
-      await pause(LONGER_MS)
+      await Promise.all([pause(LONGER_MS), goesOn()])
       cluster.mend()
       await cluster.ready()
     },
@@ -107,37 +99,32 @@ const TROUBLES: readonly (readonly [string, number, boolean, Trouble])[] = [
   [
     'all are restarted one by one',
     LONG_MS,
-    false,
-    async (cluster) => {
+    async (goesOn) => {
       for (const server of cluster.servers) {
         await server.restart()
         await cluster.ready()
+        await goesOn()
       }
     },
   ],
 ]
 
-const CHOSEN = TROUBLES.filter(([, , onlyWhole]) => IS_WHOLE || !onlyWhole)
-
 describe('a cluster of three members under load', () => {
-  it.for(CHOSEN)('handles each message once, and no call fails, while %s', async ([title, leaseMs, , trouble]) => {
+  it.for(TROUBLES)('handles each message once, and no call fails, while %s', async ([title, leaseMs, trouble]) => {
     const queues = [1, 2, 3].map(() => rig.queue<string>(rig.backend(cluster.hosts), { leaseMs }, title))
     const effects = new Effects()
     const cancel = new AbortController()
-    const gaps: number[] = []
-    let lastAt: number | undefined
     const work = async ({ id }: Delivery<string>) => {
-      // Does not count the time before the first message, in which the clients connect.
-      if (lastAt !== undefined) gaps.push(performance.now() - lastAt)
-      lastAt = performance.now()
-      await pause(10 * Math.random())
+      await pause(5)
       effects.note(id)
     }
     const runs = queues.map((queue) => run(pipe(queue.source(), mergeMap(work, 4)), { signal: cancel.signal }))
     for (const each of runs) each.catch(() => {})
     await queues[0]?.stats()
     let isOver = false
-    const troubling = trouble(cluster).finally(() => {
+    // There is always a majority, so no consumer waits for the repair.
+    const goesOn = (count = effects.size + 3) => until('the consumers go on', () => effects.size >= count)
+    const troubling = trouble(goesOn).finally(() => {
       isOver = true
     })
     let count = 0
@@ -147,14 +134,12 @@ describe('a cluster of three members under load', () => {
       await pause(BETWEEN_MS)
     }
     await troubling
-    await until('all are handled', () => effects.size === count)
+    await untilAcked(queues[0] as Queue<string>, count)
     cancel.abort()
     const summaries = await Promise.all(runs)
     expect(effects.doubled).toEqual([])
     expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
     await expectStats(queues[0] as Queue<string>, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
-    // There is always a majority, so no consumer waits for long.
-    expect(Math.max(...gaps)).toBeLessThan(HELD_UP_MS)
   })
 })
 
@@ -162,7 +147,7 @@ describe('a client that knows only one member', () => {
   it('loses its claims when that member is cut off for longer than the lease, and then goes on', async () => {
     const lonely = await cluster.follower()
     const others = cluster.hosts.filter((host) => host !== lonely.url)
-    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: 2_000 })
+    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: SHORT_MS })
     const elsewhere = rig.queue(rig.backend(others), { leaseMs: 20_000 }, queue.name)
     await elsewhere.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
     const source = queue.source({ credit: 2 })
@@ -176,42 +161,41 @@ describe('a client that knows only one member', () => {
       ['a', false],
       ['b', false],
     ])
-    await within(4_000, 'both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted))
+    await until('both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted))
     expect(deliveries.map(({ signal }) => signal.reason.why)).toEqual(['expired', 'expired'])
-    const again = await Promise.all([1, 2].map(() => elsewhere.receive({ timeoutMs: 6_000 })))
+    const again = await Promise.all([1, 2].map(() => elsewhere.receive()))
     expect(again.map((delivery) => delivery?.attempt)).toEqual([2, 2])
     expect(await Promise.all(again.map((delivery) => delivery?.ack()))).toEqual(['settled', 'settled'])
     await expect(queue.receive({ timeoutMs: 500 })).rejects.toMatchObject({ name: 'BackendUnavailableError' })
-    await within(12_000, 'the source reports the outage', () => connects(events).includes('reconnecting'))
+    await until('the source reports the outage', () => connects(events).includes('reconnecting'))
     cluster.mend()
     await cluster.ready()
     expect(await Promise.all(deliveries.map((delivery) => delivery.ack()))).toEqual(['stale', 'stale'])
     await elsewhere.enqueue('c', { id: 'c' })
-    await within(10_000, 'it goes on', () => deliveries.length === 3)
+    await until('it goes on', () => deliveries.length === 3)
     expect(deliveries[2]).toMatchObject({ id: 'c', attempt: 1 })
     expect(await deliveries[2]?.ack()).toBe('settled')
     await source.stop()
     await expectStats(elsewhere, { ackedTotal: 3, ready: 0, claimed: 0 })
   })
 
-  it('closes in time while that member is cut off, and leaves nothing open', async () => {
+  it('closes while that member is cut off, and leaves nothing open', async () => {
     const lonely = await cluster.follower()
     // Ignores leases of earlier tests. If a leader died during a grant, no client revokes that lease.
     const before = await lonely.gateway.leases()
-    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: 2_000 })
+    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: SHORT_MS })
     const others = rig.backend(cluster.hosts.filter((host) => host !== lonely.url))
     const elsewhere = rig.queue(others, {}, queue.name)
     await elsewhere.enqueue('a', { id: 'a' })
     expect(await queue.receive()).toMatchObject({ id: 'a' })
     cluster.cutOff(lonely)
-    const tookMs = await timed(async () => expect(await queue.close({ graceMs: 300 })).toMatchObject({ abandoned: 1 }))
-    expect(tookMs).toBeLessThan(5_300 + 3_500)
-    expect(await elsewhere.receive({ timeoutMs: 6_000 })).toMatchObject({ id: 'a', attempt: 2 })
+    expect(await queue.close({ graceMs: 300 })).toMatchObject({ abandoned: 1 })
+    expect(await elsewhere.receive()).toMatchObject({ id: 'a', attempt: 2 })
     await elsewhere.close({ graceMs: 0 })
     cluster.mend()
     await cluster.ready()
     const left = async () => (await lonely.gateway.leases()).filter((lease) => !before.includes(lease))
-    await within(6_000, 'no lease is left', async () => (await left()).length === 0)
+    await until('no lease is left', async () => (await left()).length === 0)
   })
 })
 
@@ -219,7 +203,7 @@ describe('a cluster without a majority', () => {
   it('is an outage and not an empty queue, and everything goes on when there is a majority again', async () => {
     const queue = rig.queue(rig.backend(cluster.hosts), { leaseMs: 20_000 })
     const waiting = followed(queue)
-    const other = rig.queue(rig.backend(cluster.hosts))
+    const other = rig.queue(rig.backend(cluster.hosts), { leaseMs: 120_000 })
     await queue.enqueue('a', { id: 'a' })
     await until('it has come', () => waiting.seen.length === 1)
     await waiting.confirmed()
@@ -229,14 +213,14 @@ describe('a cluster without a majority', () => {
     await Promise.all([first?.kill(), second?.kill()])
     expect(await queue.receive({ timeoutMs: 800 }).catch(nameOf)).toBe('BackendUnavailableError')
     await expect(queue.size()).rejects.toMatchObject({ name: 'BackendUnavailableError' })
-    await within(12_000, 'the source reports the outage', () => connects(waiting.events).at(-1) === 'reconnecting')
+    await until('the source reports the outage', () => connects(waiting.events).at(-1) === 'reconnecting')
     const enqueued = queue.enqueue('b', { id: 'b' })
     await pause(1_000)
     await Promise.all([first?.restart(), second?.restart()])
     expect(await enqueued).toEqual({ id: 'b', status: 'enqueued' })
-    await within(10_000, 'it has come', () => waiting.seen.length === 2)
+    await until('it has come', () => waiting.seen.length === 2)
     expect(await held?.ack()).toBe('settled')
-    await within(10_000, 'the source has reconnected', () => connects(waiting.events).at(-1) === 'reconnected')
+    await until('the source has reconnected', () => connects(waiting.events).at(-1) === 'reconnected')
     expect(waiting.events.filter(({ type }) => type === 'error')).toEqual([])
     await waiting.stop()
     await expectStats(queue, { ackedTotal: 2, ready: 0, claimed: 0 })

@@ -3,12 +3,12 @@ import { mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { Effects } from '../../support/rig.js'
+import { scaled } from '../../support/scale.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE, sampleOf } from '../../support/whole.js'
 import { isTxn, lostIn, Rig } from './rig.js'
 
 const CONSUMERS = 8
@@ -74,7 +74,7 @@ async function fill(producer: Queue<string>, ids: readonly string[]): Promise<vo
 }
 
 describe('eight consumers of one queue', () => {
-  it.each(sampleOf([1, 10, 100], 3, 1))(
+  it.each([1, 10, 100])(
     'with %i handlers each handle each message once, in at most 2.5 transactions',
     async (lanes) => {
       const { proxy, producer, queues } = await rivals()
@@ -87,10 +87,10 @@ describe('eight consumers of one queue', () => {
     },
   )
 
-  it.runIf(IS_WHOLE)('that wait get each message once, and do not all try to claim it', async () => {
+  it('that wait get each message once, and do not all try to claim it', async () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
-    const ids = idsOf(IS_WHOLE ? 300 : 200)
+    const ids = idsOf(scaled(200))
     // One quick consumer could keep up with the producer. So each stays busy until all others have woken.
     let started = 0
     const sharing = share(queues, ids.length, 1, async () => {
@@ -184,7 +184,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
 
   it('gets its turn to claim and to ack', () =>
     besideNearOnes(async (far) => {
-      const delivery = await far.receive({ timeoutMs: 20_000 })
+      const delivery = await far.receive()
       await delivery?.ack()
       expect(await far.outcome(delivery?.id ?? '')).toMatchObject({ state: 'done' })
     }))

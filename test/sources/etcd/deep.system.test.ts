@@ -2,16 +2,16 @@
 import type { Delivery, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { pause, timed, within } from '../../support/real-time.js'
+import { scaled } from '../../support/scale.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { followed } from '../../support/traffic.js'
 import { turn, until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
-import { isUnary, keysIn, rangesIn, startRig } from './rig.js'
+import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { isUnary, keysIn, rangesIn } from './rig.js'
 
 const FEW = 10
-const MANY = IS_WHOLE ? 100_000 : 10_000
+const MANY = scaled(10_000)
 const BATCH = 500
 /** A claim reads at most so many ready messages, however long the queue is. */
 const WINDOW = 256
@@ -24,7 +24,7 @@ function callsOfWaiting(ms: number): number {
   return CALLS_OF_A_POLL * (Math.floor(ms / POLL_MS) + 1)
 }
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 async function fill(queue: Queue<string>, count: number, more: object = {}): Promise<void> {
   for (let left = count; left > 0; left -= BATCH) {
@@ -37,29 +37,18 @@ interface Cost {
   readonly keys: number
   /** The number of ranges that the server had to sort. It reads all their keys for that. */
   readonly sorted: number
-  readonly ms: number
 }
 
 /** Measures the cost of some work by the calls to the server. */
 async function costOf(proxy: EtcdProxy, work: () => Promise<unknown>): Promise<Cost> {
   proxy.forget()
-  const ms = await timed(work)
+  await work()
   const ranges = rangesIn(proxy).filter(({ end, countOnly }) => end !== '' && !countOnly)
   return {
     calls: proxy.count(isUnary),
     keys: keysIn(proxy),
     sorted: ranges.filter(({ isSorted }) => isSorted).length,
-    ms,
   }
-}
-
-/** Waits until the first calls of all queues are done. */
-function quiet(proxy: EtcdProxy): Promise<void> {
-  return until('no client sends calls', async () => {
-    const before = proxy.count(isUnary)
-    await pause(300)
-    return proxy.count(isUnary) === before
-  })
 }
 
 /** These calls must cost the same in a queue of any length. */
@@ -153,27 +142,25 @@ describe('a queue of ten thousand messages', () => {
     for (const { key } of looks) expect(key >= (keys[800] as string)).toBe(true)
   })
 
-  it.runIf(IS_WHOLE)(
-    'is read in short ranges, because the server walks over all keys of a range whatever the limit',
-    async () => {
-      const proxy = await rig.use(startEtcdProxy(server.port))
-      const filler = rig.queue(rig.backend(server.url))
-      await fill(filler, MANY)
-      const ready = `millrace/${filler.name}/r/`
-      const keys = await server.gateway.keys(ready)
-      const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
-      for (let left = 100; left > 0; left -= 1) expect(await queue.tryTake()).toBe('x')
-      expect(await queue.size()).toBe(MANY - 100)
-      const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
-      expect(Math.max(...walked)).toBeGreaterThan(0)
-      expect(Math.max(...walked)).toBeLessThan(MANY / 2)
-    },
-  )
+  it('is read in short ranges, because the server walks over all keys of a range whatever the limit', async () => {
+    const proxy = await rig.use(startEtcdProxy(server.port))
+    const filler = rig.queue(rig.backend(server.url))
+    await fill(filler, MANY)
+    const ready = `millrace/${filler.name}/r/`
+    const keys = await server.gateway.keys(ready)
+    const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
+    for (let left = 100; left > 0; left -= 1) expect(await queue.tryTake()).toBe('x')
+    expect(await queue.size()).toBe(MANY - 100)
+    const walked = rangesIn(proxy).map(({ key, end }) => keys.filter((each) => each >= key && each < end).length)
+    expect(Math.max(...walked)).toBeGreaterThan(0)
+    expect(Math.max(...walked)).toBeLessThan(MANY / 2)
+  })
 
   it('shows its last dead letters without a walk over the others', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url), { ttlMs: 1, whenExpired: 'dead-letter' })
     await fill(filler, 2_000)
+    await rig.pass(2)
     await until('all are dead', async () => (await filler.stats()).dead === 2_000)
     const keys = await server.gateway.keys(`millrace/${filler.name}/x/`)
     const driver = rig.backend(proxy.url).open(filler.name, { close: () => driver.close() })
@@ -189,66 +176,64 @@ describe('a queue of ten thousand messages', () => {
     await queue.enqueue('urgent', { priority: 0 })
     for (const payload of ['first', 'second']) {
       await queue.enqueue(payload, { priority: 1 })
-      await pause(500)
+      await rig.pass(500)
     }
     await fill(queue, 5_000, { priority: 1 })
     const other = rig.queue(rig.backend(server.url), {}, queue.name)
     for (const payload of ['urgent', 'first', 'second', 'x']) expect(await other.tryTake()).toBe(payload)
   })
 
-  it.runIf(IS_WHOLE)('keeps an idle consumer no busier than an empty queue if they are all delayed', async () => {
+  it('keeps an idle consumer no busier than an empty queue if they are all delayed', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url))
     await fill(filler, 500, { delayMs: 3_600_000 })
     const queue = rig.queue(rig.backend(proxy.url), {}, filler.name)
     const waiting = followed(queue)
     await until('it watches', () => proxy.messagesIn('Watch/Watch') > 0)
-    await quiet(proxy)
-    const cost = await costOf(proxy, () => pause(4_000))
-    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
+    await rig.pass(0)
+    const cost = await costOf(proxy, () => rig.pass(4_000))
+    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(4_000))
     expect(cost.keys).toBeLessThan(100)
     await waiting.stop()
   })
 })
 
 describe('waiting', () => {
-  it.runIf(IS_WHOLE)(
-    'costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue',
-    async () => {
-      const own = await rig.use(startEtcd())
-      const proxy = await rig.use(startEtcdProxy(own.port))
-      const backend = rig.backend(proxy.url)
-      const queues = Array.from({ length: 20 }, (_, index) => rig.queue(backend, {}, `idle-${index}`))
-      const seen: Delivery<string>[] = []
-      for (const queue of queues) {
-        for (let count = 0; count < 10; count += 1) {
-          queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
-        }
+  it('costs the same for 200 sources on 20 queues as for one, with one connection and one watch for each queue', async () => {
+    const own = await rig.use(startEtcd())
+    const proxy = await rig.use(startEtcdProxy(own.port))
+    const backend = rig.backend(proxy.url)
+    const queues = Array.from({ length: 20 }, (_, index) => rig.queue(backend, {}, `idle-${index}`))
+    const seen: Delivery<string>[] = []
+    for (const queue of queues) {
+      for (let count = 0; count < 10; count += 1) {
+        queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
       }
-      await within(10_000, 'all watch', async () => (await own.gateway.watchers()) >= 20)
-      // A queue answers in order, so its first claims are over after this.
-      for (const queue of queues) await queue.stats()
-      await quiet(proxy)
-      const cost = await costOf(proxy, () => pause(6_000))
-      expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
-      expect(cost.calls).toBeGreaterThan(0)
-      expect(await own.gateway.watchers()).toBeLessThanOrEqual(20)
-      expect(proxy.connections).toBeLessThanOrEqual(2)
+    }
+    await until('all watch', async () => (await own.gateway.watchers()) >= 20)
+    // A queue answers in order, so its first claims are over after this.
+    for (const queue of queues) await queue.stats()
+    // The first queues poll early once, because few others were waiting when they began.
+    await rig.pass(20 * POLL_MS)
+    const cost = await costOf(proxy, () => rig.pass(120_000))
+    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(120_000))
+    expect(cost.calls).toBeGreaterThan(0)
+    expect(await own.gateway.watchers()).toBeLessThanOrEqual(20)
+    expect(proxy.connections).toBeLessThanOrEqual(2)
 
-      // One message for each queue reaches one of its sources, and costs a few calls.
-      proxy.forget()
-      const producers = queues.map((_, index) => rig.queue(rig.backend(own.url), {}, `idle-${index}`))
-      await Promise.all(producers.map((queue) => queue.enqueue('a')))
-      await until('all have come', () => seen.length === 20)
-      await pause(500)
-      expect(proxy.count(isUnary)).toBeLessThanOrEqual(20 * 6)
-      await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
-      await within(1_000, 'no connection stays', () => proxy.connections === 0)
-      await Promise.all(producers.map((queue) => queue.close()))
-      await until('nobody watches', async () => (await own.gateway.watchers()) === 0)
-      expect(await own.gateway.leases()).toEqual([])
-    },
-  )
+    // One message for each queue reaches one of its sources, and costs a few calls.
+    proxy.forget()
+    const producers = queues.map((_, index) => rig.queue(rig.backend(own.url), {}, `idle-${index}`))
+    await Promise.all(producers.map((queue) => queue.enqueue('a')))
+    await rig.until('all have come', () => seen.length === 20)
+    await rig.pass(500)
+    expect(proxy.count(isUnary)).toBeLessThanOrEqual(20 * 6)
+    await Promise.all(queues.map((queue) => queue.close({ graceMs: 0 })))
+    await until('no connection stays', () => proxy.connections === 0)
+    await Promise.all(producers.map((queue) => queue.close()))
+    await until('nobody watches', async () => (await own.gateway.watchers()) === 0)
+    expect(await own.gateway.leases()).toEqual([])
+  })
 
   it('leaves no watch and no lease after a thousand waits that were given up', async () => {
     const own = await rig.use(startEtcd())
@@ -256,7 +241,7 @@ describe('waiting', () => {
     for (let round = 0; round < 1_000; round += 1) {
       const subscription = queue.source().subscribe({ error: () => {} })
       if (round % 3 === 0) await turn()
-      if (round % 50 === 0) await pause(5)
+      if (round % 50 === 0) await rig.pass(5)
       subscription.unsubscribe()
     }
     await until('at most one is left', async () => (await own.gateway.watchers()) <= 1)
@@ -265,17 +250,16 @@ describe('waiting', () => {
     expect(await own.gateway.leases()).toEqual([])
   })
 
-  it.runIf(IS_WHOLE)('costs an idle consumer that has claimed once only a rare keepalive', async () => {
-    const LEASE_MS = 3_000
+  it('costs an idle consumer that has claimed once only a rare keepalive', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
-    const queue = rig.queue(rig.backend(proxy.url), { leaseMs: LEASE_MS })
+    const queue = rig.queue(rig.backend(proxy.url))
     const waiting = followed(queue)
     await queue.enqueue('a', { id: 'a' })
-    await until('it is acked', async () => (await queue.stats()).ackedTotal === 1)
-    const cost = await costOf(proxy, () => pause(4_000))
+    await rig.until('it is acked', async () => (await queue.stats()).ackedTotal === 1)
+    const cost = await costOf(proxy, () => rig.pass(LEASE_MS))
     // The client renews a lease three times in its term.
-    expect(proxy.messagesIn('Lease/LeaseKeepAlive')).toBeLessThanOrEqual(cost.ms / (LEASE_MS / 3) + 1)
-    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(cost.ms))
+    expect(proxy.messagesIn('Lease/LeaseKeepAlive')).toBe(3)
+    expect(cost.calls).toBeLessThanOrEqual(callsOfWaiting(LEASE_MS))
     expect(proxy.count(ofMethod('Lease/LeaseGrant'))).toBe(0)
     await waiting.stop()
   })

@@ -3,13 +3,12 @@ import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
 import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { message } from '../memory/harness.js'
-import { startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { revokeLeases } from './rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 /** The largest payloads that each change of their message writes again. A hundred do not fit into one transaction. */
 const LARGE = 'x'.repeat(16_000)
@@ -24,7 +23,7 @@ async function filled(): Promise<Queue<string>> {
 /** Lets another process claim all messages, and ends its lease. */
 async function loseClaims(queue: Queue<string>): Promise<void> {
   expect(await rig.client(server.url, queue.name).claim(COUNT)).toHaveLength(COUNT)
-  for (const lease of await server.gateway.leases()) await server.gateway.revoke(lease)
+  await revokeLeases(server)
 }
 
 describe('a hundred large messages', () => {
@@ -49,7 +48,7 @@ describe('a hundred large messages', () => {
     const fields = { bytes: Buffer.from(LARGE), ttlMs: 1_000, whenExpired: 'dead-letter' } as const
     const batchOf = (name: string) => Array.from({ length: 80 }, (_, at) => message({ ...fields, id: name + at }))
     for (const name of ['a', 'b']) await client.driver.enqueue(batchOf(name), client.token())
-    await pause(fields.ttlMs)
+    rig.clock.advance(fields.ttlMs)
     expect(await client.claim(200)).toEqual([])
     await until('all are dead', async () => (await client.stats()).dead === 160)
   })
@@ -72,7 +71,7 @@ it('a request that is too large by itself is refused before the upkeep, of which
   expect(await server.gateway.count(`millrace/${queue.name}/r/`)).toBe(0)
 })
 
-it.runIf(IS_WHOLE)('the claims of many dead processes return, although their records exceed one request', async () => {
+it('the claims of many dead processes return, although their records exceed one request', async () => {
   const clients = Array.from({ length: 8 }, () => rig.client(server.url, 'crowded'))
   const [first] = clients as [DriverClient]
   for (let batch = 0; batch < 4; batch += 1) {
@@ -82,7 +81,7 @@ it.runIf(IS_WHOLE)('the claims of many dead processes return, although their rec
   const request = { consumer: 'c'.repeat(3_000), leaseMs: 600_000 }
   // The oldest claims belong to all processes.
   for (const count of [1, 99]) for (const client of clients) await client.claim(count, request)
-  for (const lease of await server.gateway.leases()) await server.gateway.revoke(lease)
+  await revokeLeases(server)
   const rescuer = rig.client(server.url, 'crowded')
   await until('all are ready', async () => (await rescuer.stats()).ready === 800)
 })
@@ -93,6 +92,7 @@ it('the outcomes of more transactions than one step deletes are all deleted', as
   await queue.enqueueAll(new Array(10).fill({ payload: 'x' }))
   while (await queue.tryTake());
   await queue.configure({ retention: { outcomesMs: 1 } })
+  await rig.pass(2_000)
   const stored = () => queue.size().then(() => server.gateway.count(`millrace/${queue.name}/m/`))
   await until('no outcome is stored', async () => (await stored()) === 0)
 })

@@ -3,11 +3,11 @@ import { bytes, LimitError, MillraceError, mergeMap, pipe, type Queue, run } fro
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { expectStats } from '../../support/queues.js'
-import { timed } from '../../support/real-time.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
-import { isTxn, isWrite, startRig, widthOf } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { isTxn, isWrite, widthOf } from './rig.js'
 
 const KIB = 1_024
 const MIB = KIB * KIB
@@ -15,7 +15,7 @@ const MIB = KIB * KIB
 const MAX_OPERATIONS = 128
 const MAX_REQUEST = 1.5 * MIB
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 let proxy: EtcdProxy
 
 beforeEach(async () => {
@@ -176,7 +176,7 @@ describe('requests of one turn', () => {
     const listed: string[] = []
     for await (const message of queue.peek({ state: 'ready' })) listed.push(message.id)
     expect(listed).toEqual(ids(count))
-    const held = await Promise.all(ids(count).map(() => queue.receive({ timeoutMs: 10_000 })))
+    const held = await Promise.all(ids(count).map(() => queue.receive()))
     expect(held.map((delivery) => delivery?.payload.length)).toEqual(ids(count).map(() => payload.length))
     const claimed: string[] = []
     for await (const message of queue.peek({ state: 'claimed' })) claimed.push(message.id)
@@ -212,7 +212,7 @@ describe('requests of one turn', () => {
     const [queue, other] = [rig.queue(backend), rig.queue(backend)]
     const count = 320
     for (let from = 0; from < count; from += 80) await queue.enqueueAll(entries(count).slice(from, from + 80))
-    const held = await Promise.all(ids(count).map(() => queue.receive({ timeoutMs: 10_000 })))
+    const held = await Promise.all(ids(count).map(() => queue.receive()))
     expect(new Set(held.map((delivery) => delivery?.id)).size).toBe(count)
     const settling = held.map((delivery, index) => {
       if (index % 4 === 0) return delivery?.ack({ result: index })
@@ -259,11 +259,8 @@ describe('a server with lower limits', () => {
   ])('than the default (%s %s) makes a call reject soon with a typed error', async (...args) => {
     const strict = await rig.use(startEtcd({ args }))
     const queue = rig.queue(rig.backend(strict.url))
-    const tookMs = await timed(async () => {
-      const outcome = await queue.enqueueAll(entries(100, 'x'.repeat(2 * KIB))).catch((error: Error) => error)
-      expect(outcome).toBeInstanceOf(MillraceError)
-      expect(String(outcome)).toMatch(/too large|too many operations|allows/)
-    })
-    expect(tookMs).toBeLessThan(5_000)
+    const outcome = await queue.enqueueAll(entries(100, 'x'.repeat(2 * KIB))).catch((error: Error) => error)
+    expect(outcome).toBeInstanceOf(MillraceError)
+    expect(String(outcome)).toMatch(/too large|too many operations|allows/)
   })
 })

@@ -3,12 +3,13 @@ import { connect, createServer, type Socket } from 'node:net'
 import { bytes } from 'millrace'
 import { upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { EtcdBackend } from '../../../src/sources/etcd/backend.js'
+import { REAL_CLOCK } from '../../../src/contract/clock.js'
+import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
+import { clientFactory } from '../../../src/sources/etcd/target.js'
 import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import { ROOT, turnAuthOn } from '../../support/servers/etcd-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { until } from '../../support/wait.js'
-import { sampleOf } from '../../support/whole.js'
 import { Rig, startRig, urlOf } from './rig.js'
 
 const auth = { username: ROOT.name, password: ROOT.password }
@@ -16,11 +17,8 @@ const { server, rig } = await startRig()
 
 /** Opens a backend whose first call goes to the first host. */
 function beginningAtFirst(hosts: string[], options = {}): EtcdBackend {
-  const backend = rig.backend(hosts, options) as EtcdBackend
-  const random = vi.spyOn(Math, 'random').mockReturnValue(0)
-  backend.openClient()
-  random.mockRestore()
-  rig.defer(() => backend.close())
+  const backend = new EtcdBackend(clientFactory({ hosts, ...options }), { ...REAL_CLOCK, random: () => 0 })
+  onTestFinished(() => backend.close())
   return backend
 }
 
@@ -54,6 +52,17 @@ describe('when the member in use falls silent,', () => {
     expect(await clients[1].client.renew(id)).toMatchObject({ id })
     await clients[2].client.revoke(id)
     expect(await server.gateway.leases()).not.toContain(id)
+  })
+
+  it('a close ends, also under the fake timers of a test runner', async () => {
+    const line = await rig.use(startTcpProxy(server.port))
+    const { driver } = rig.client(urlOf(line), 'faked')
+    await driver.configure({ maxDeliveries: 1 })
+    line.hold()
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    driver.stats().catch(() => {})
+    await driver.close()
   })
 
   it.each(['before', 'after'])('a watch moves to another one, %s its start', async (when) => {
@@ -96,7 +105,7 @@ async function slowLine(rig: Rig, bytesPerMs: number): Promise<string> {
 }
 
 describe.concurrent('over a slow line to three hosts', () => {
-  it.for(sampleOf([8, 2], 2))('of %d Mbit/s, a message of 900 kB is stored and delivered', async (rate, context) => {
+  it.for([8, 2])('of %d Mbit/s, a message of 900 kB is stored and delivered', async (rate, context) => {
     const rig = new Rig(context.onTestFinished)
     const hosts = await Promise.all([1, 2, 3].map(() => slowLine(rig, 125 * rate)))
     const queue = rig.queue<Uint8Array>(rig.backend(hosts), { codec: bytes() })

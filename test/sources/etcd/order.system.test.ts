@@ -1,16 +1,16 @@
 /** Messages are in the order of their commits, whatever the clocks of the producers say. */
 import { type Delivery, type Entry, MillraceError, mergeMap, pipe, type Queue, run } from 'millrace'
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { seeded } from '../../../src/testing/conformance/wait.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
-import { pause } from '../../support/real-time.js'
+import { scaled } from '../../support/scale.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
-import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import type { ProducerMessage } from './children/producer.js'
-import { startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { Rig } from './rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 const MINUTE_MS = 60_000
 const program = await bundled(new URL('children/producer.ts', import.meta.url))
@@ -66,8 +66,7 @@ const MOVES: readonly Move[] = [
   async (queue) => (await queue.tryReceive())?.release(),
   async (queue) => {
     await (await queue.tryReceive())?.requeue({ delayMs: 1 })
-    // It must not become due between the listing and the claim that the test compares.
-    await until('it is due', async () => (await queue.stats()).delayed === 0)
+    await rig.pass(1)
   },
   async (queue) => (await queue.tryReceive())?.deadLetter('no'),
   (queue) => queue.deadLetters.requeueAll(),
@@ -75,7 +74,8 @@ const MOVES: readonly Move[] = [
 ]
 
 describe('a consumer that remembers where the queue began', () => {
-  const any = <T>(all: readonly T[]) => all[Math.floor(Math.random() * all.length)] as T
+  const random = seeded(1)
+  const any = <T>(all: readonly T[]) => all[Math.floor(random() * all.length)] as T
   let queues: readonly Queue<string>[]
   let held: Delivery<string>[]
   let count: number
@@ -96,16 +96,16 @@ describe('a consumer that remembers where the queue began', () => {
   async function disorder(round: number): Promise<void> {
     if (round % 20 === 0) await any(queues).enqueueAll(entries([next(), next(), next(), next(), next()]))
     await any(MOVES)(any(queues), next)
-    if (round % 3 === 0) await held.splice(Math.floor(Math.random() * held.length), 1)[0]?.release()
+    if (round % 3 === 0) await held.splice(Math.floor(random() * held.length), 1)[0]?.release()
   }
 
   async function keepOrAck(delivery: Delivery<string>): Promise<void> {
-    if (Math.random() < 0.5) held.push(delivery)
+    if (random() < 0.5) held.push(delivery)
     else await delivery.ack()
   }
 
   it('gets the first message, whatever others add in front, claim and release in the meantime', async () => {
-    const rounds = IS_WHOLE ? 400 : 40
+    const rounds = scaled(100)
     for (let round = 0; round < rounds; round += 1) {
       await disorder(round)
       // A listing always reads from the true beginning.
@@ -155,9 +155,10 @@ describe('the order of a batch', () => {
     const queue = rig.queue(rig.backend(server.url))
     const ids = reversed(0, 140)
     await queue.enqueueAll(ids.map((id) => ({ payload: id, id, delayMs: 400 })))
+    await rig.pass(400)
     const found: string[] = []
     for (let left = ids.length; left > 0; left -= 1) {
-      const delivery = await queue.receive({ timeoutMs: 5_000 })
+      const delivery = await queue.receive()
       found.push(delivery?.id ?? 'nothing')
       await delivery?.ack()
     }
@@ -167,6 +168,7 @@ describe('the order of a batch', () => {
 
 describe('producers whose clocks differ by minutes', () => {
   it('keep the order of their calls. A delay is wrong by as much as the clock, and no message is stuck', async () => {
+    const rig = new Rig(onTestFinished)
     const queue = rig.queue(rig.backend(server.url))
     const ours: Producing = (ids) => queue.enqueueAll(entries(ids)).then(() => {})
     const [late, early] = await Promise.all([producer(queue, 10 * MINUTE_MS), producer(queue, -10 * MINUTE_MS)])
@@ -184,20 +186,20 @@ describe('producers whose clocks differ by minutes', () => {
         for (let count = 0; count < 20; count += 1) await put([`p${index}-${count}-a`, `p${index}-${count}-b`])
       }),
     )
-    await expectOrderOfRevisions(await listed(queue), 120)
+    await expectOrderOfRevisions(queue.name, await listed(queue), 120)
     await drained(queue)
 
     await early(['overdue'], 5 * MINUTE_MS)
     // It is due in five minutes by the producer's clock, but was due five minutes ago by ours.
-    expect((await queue.receive({ timeoutMs: 4_000 }))?.id).toBe('overdue')
+    expect((await queue.receive())?.id).toBe('overdue')
   })
 })
 
 /** Checks that messages, enqueued in pairs, are in the order of their transactions. */
-async function expectOrderOfRevisions(ids: readonly string[], count: number): Promise<void> {
+async function expectOrderOfRevisions(name: string, ids: readonly string[], count: number): Promise<void> {
   expect(ids).toHaveLength(count)
   // The enqueueing transaction has created the key with the payload.
-  const stored = await server.gateway.list()
+  const stored = await server.gateway.list(`millrace/${name}/`)
   const revisionOf = (id: string) =>
     stored.find(({ value }) => value.includes(id) && value.length < 400)?.createRevision ?? 0
   const revisions = ids.map(revisionOf)
@@ -224,6 +226,7 @@ describe('the place of a message', () => {
   })
 
   it('is decided by priority and then by commit, also after a restart of the server', async () => {
+    const rig = new Rig(onTestFinished)
     const own = await rig.use(startEtcd())
     const queue = rig.queue(rig.backend(own.url))
     for (const [id, priority] of [
@@ -241,7 +244,7 @@ describe('the place of a message', () => {
   it('gets better as the message ages, and no later message overtakes it after that', async () => {
     const queue = rig.queue(rig.backend(server.url), { ageing: { stepMs: 1 } })
     await queue.enqueue('old', { id: 'old', priority: 50 })
-    await new Promise((resolve) => setTimeout(resolve, 100))
+    await rig.pass(100)
     await queue.enqueue('new', { id: 'new', priority: 0 })
     await queue.enqueue('low', { id: 'low', priority: 5_000 })
     expect(await drained(queue)).toEqual(['old', 'new', 'low'])
@@ -255,7 +258,7 @@ describe('new ageing', () => {
     await (await other.tryReceive())?.release()
     await queue.configure({ ageing: { stepMs: 1 } })
     // Five steps of priority are worth five milliseconds of age.
-    await pause(20)
+    await rig.pass(20)
     await queue.enqueue('new', { id: 'new' })
     expect([await other.tryTake(), await other.tryTake()]).toEqual(['old', 'new'])
   })
@@ -270,7 +273,7 @@ describe('new ageing', () => {
     for (let left = count; left > 0; left -= 100)
       await queue.enqueueAll(Array.from({ length: Math.min(100, left) }, () => ({ payload, priority: 9 })))
     await expect(queue.configure({ ageing: { stepMs: 1 } })).rejects.toBeInstanceOf(MillraceError)
-    await pause(20)
+    await rig.pass(20)
     await other.enqueue('new', { id: 'new' })
     expect([await queue.tryTake(), await other.tryTake()]).toEqual(['new', 'old'])
     expect((await other.stats()).ready).toBe(count)

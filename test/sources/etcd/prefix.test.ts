@@ -2,7 +2,7 @@ import { Etcd3 } from 'etcd3'
 import { InvalidOptionError, type Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { pause } from '../../support/real-time.js'
+import { until } from '../../support/wait.js'
 import { startRig } from './rig.js'
 
 const { server, rig } = await startRig()
@@ -13,8 +13,9 @@ beforeEach(async () => {
 
 /** Uses every request that watches, leases or stores keys. */
 async function lifeOf(queue: Queue<string>): Promise<void> {
-  const waiting = queue.receive({ timeoutMs: 10_000 })
-  await pause(200)
+  await until('no earlier watch is left', async () => (await server.gateway.watchers()) === 0)
+  const waiting = queue.receive()
+  await until('it watches', async () => (await server.gateway.watchers()) === 1)
   await queue.enqueue('a', { id: 'a' })
   const delivery = await waiting
   expect(delivery).toMatchObject({ id: 'a', payload: 'a' })

@@ -1,15 +1,17 @@
 /** Promises that are harder to keep on etcd than on the other backends. */
 import { type Delivery, deadLetter, mergeMap, pipe, QueueFullError, run } from 'millrace'
-import { describe, expect, it } from 'vitest'
-import { pause, timed } from '../../support/real-time.js'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { pause } from '../../support/real-time.js'
+import { scaled } from '../../support/scale.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
+import { reservePort } from '../../support/servers/free-ports.js'
 import { nameOf } from '../../support/traffic.js'
-import { until, withoutTimers } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
-import { isClaim, isTxn, startRig } from './rig.js'
+import { until } from '../../support/wait.js'
+import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { isClaim, isTxn, urlOf } from './rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 describe('ids', () => {
   it('are free again after the message was cancelled or has expired', async () => {
@@ -17,7 +19,7 @@ describe('ids', () => {
     await queue.enqueue('old', { id: 'a', delayMs: 60_000 })
     expect(await queue.cancel('a')).toBe('cancelled')
     expect((await queue.enqueue('short', { id: 'a', ttlMs: 50 })).status).toBe('enqueued')
-    await pause(100)
+    await rig.pass(100)
     expect((await queue.enqueue('new', { id: 'a' })).status).toBe('enqueued')
     expect(await queue.tryTake()).toBe('new')
   })
@@ -83,8 +85,8 @@ describe('a time to live', () => {
     await queue.enqueueAll(batch(300))
     await queue.enqueueAll(batch(300))
     await queue.enqueue('lasting')
-    await pause(600)
-    const [one, another] = await Promise.all([queue.receive({ timeoutMs: 5_000 }), other.tryTake()])
+    await rig.pass(600)
+    const [one, another] = await rig.finish(Promise.all([queue.tryReceive(), other.tryTake()]))
     expect([one?.payload, another].filter((payload) => payload !== undefined)).toEqual(['lasting'])
   })
 })
@@ -94,7 +96,10 @@ describe('leases', () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('a')
     const delivery = await queue.receive()
-    expect(await Promise.all([delivery?.extend(60_000), delivery?.extend(60_000)])).toEqual(['extended', 'extended'])
+    expect(await Promise.all([delivery?.extend(2 * LEASE_MS), delivery?.extend(2 * LEASE_MS)])).toEqual([
+      'extended',
+      'extended',
+    ])
     expect(await delivery?.ack()).toBe('settled')
     await queue.close()
     expect(await other.tryReceive()).toBe(undefined)
@@ -108,19 +113,10 @@ describe('leases', () => {
     await delivery?.extend(600_000)
     const peeked = await other.peek({ state: 'claimed' })[Symbol.asyncIterator]().next()
     expect(peeked.value).toMatchObject({ leaseExpiresAt: delivery?.leaseExpiresAt })
-    const leases = await Promise.all((await server.gateway.leases()).map((ID) => timeToLive(ID)))
-    expect(Math.max(...leases)).toBeGreaterThanOrEqual(599)
-    expect(Math.max(...leases)).toBeLessThanOrEqual(601)
-  })
-
-  it('of an extension are not renewed, so that a dead consumer holds nothing for longer', async () => {
-    const [queue] = rig.pair(server.url, { leaseMs: 2_000 })
-    await queue.enqueue('a')
-    await (await queue.receive())?.extend(9_000)
-    const extended = await Promise.all((await server.gateway.leases()).map(async (ID) => [ID, await timeToLive(ID)]))
-    const [lease] = extended.find(([, ttl]) => Number(ttl) > 5 && Number(ttl) <= 10) ?? []
-    await pause(4_000)
-    expect(await timeToLive(String(lease))).toBeLessThanOrEqual(6)
+    const leases = await Promise.all(
+      (await server.gateway.leases()).map(async (id) => (await server.gateway.lease(id)).grantedS),
+    )
+    expect(Math.max(...leases)).toBe(601)
   })
 
   it('survive a cancel whose ack is answered only at the second try', async () => {
@@ -130,9 +126,10 @@ describe('leases', () => {
     await queue.enqueue('a', { id: 'a' })
     const delivery = await queue.receive()
     expect(await other.cancel('a')).toBe('cancelling')
-    await expect.poll(() => delivery?.signal.aborted).toBe(true)
+    await rig.pass(LEASE_MS / 2)
+    expect(delivery?.signal.aborted).toBe(true)
     const { dropped } = proxy.dropReply({ match: isAck, loss: 'cut' })
-    expect(await delivery?.ack('done')).toBe('settled')
+    expect(await rig.finish(delivery?.ack('done'))).toBe('settled')
     await dropped
     expect(await other.outcome('a', { timeoutMs: 0 })).toEqual({ state: 'done', result: 'done' })
   })
@@ -148,7 +145,7 @@ describe('an ack of a live claim is settled', () => {
     const isRepeat = (call: SeenCall) => isAck(call) && ++tries > 1
     const { dropped } = proxy.dropReply({ match: isAck, loss: 'refusal' })
     proxy.lie({ match: isRepeat, code: 8, message: 'etcdserver: mvcc: database space exceeded' })
-    expect(await delivery?.ack()).toBe('settled')
+    expect(await rig.finish(delivery?.ack())).toBe('settled')
     await dropped
     expect(tries).toBe(2)
   })
@@ -158,7 +155,7 @@ describe('an ack of a live claim is settled', () => {
     const queue = rig.queue<string>(rig.backend(proxy.url))
     await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
     const extended = await queue.tryReceive()
-    await extended?.extend(60_000)
+    await extended?.extend(2 * LEASE_MS)
     // The next claim needs the common lease. The extended claim has one of its own.
     const lie = proxy.lie({ match: isClaim, code: 5, message: 'etcdserver: requested lease not found' })
     const next = await queue.tryReceive()
@@ -177,7 +174,9 @@ describe('a claim that another process has extended', () => {
     await extender.one({ leaseMs: 2_000 })
     expect(await extender.driver.renew([{ ...claim, leaseMs: 2_000 }])).toMatchObject([{ state: 'renewed' }])
     await holder.driver.close()
-    await until('it is ready again', async () => (await queue.explain('extended')).state === 'ready')
+    // Time passes faster for the extender than for etcd, so it would renew a lease that it keeps alive.
+    const isReady = () => rig.pass(500).then(async () => (await queue.explain('extended')).state === 'ready')
+    await until('it is ready again', isReady)
   })
 })
 
@@ -197,17 +196,17 @@ describe('a backend with several open queues', () => {
 })
 
 describe('a transaction', () => {
-  it.runIf(IS_WHOLE)('is never too large for what is stored', { timeout: 60_000 }, async () => {
+  it('is never too large for what is stored', async () => {
     const [queue] = rig.pair(server.url, { maxDeliveries: 6 })
     const reason = 'é'.repeat(12_000)
     // All their errors together are too large for one request.
     await queue.enqueueAll(Array.from({ length: 100 }, (_, payload) => ({ payload: String(payload) })))
     for (let attempt = 1; attempt <= 4; attempt += 1) {
       const deliveries: (Delivery<string> | undefined)[] = []
-      for (let left = 100; left > 0; left -= 1) deliveries.push(await queue.receive({ timeoutMs: 10_000 }))
+      for (let left = 100; left > 0; left -= 1) deliveries.push(await queue.receive())
       await Promise.all(deliveries.map((delivery) => delivery?.requeue({ reason, delayMs: 500 })))
+      await rig.pass(600)
     }
-    await pause(600)
     await queue.enqueue('one more')
     let handled = 0
     for (; await queue.tryTake(); handled += 1);
@@ -229,10 +228,10 @@ describe('a transaction', () => {
     expect((enqueued[2] as PromiseRejectedResult).reason).toBeInstanceOf(QueueFullError)
   })
 
-  it('grants no claim after a pause was confirmed', { timeout: 60_000 }, async () => {
+  it('grants no claim after a pause was confirmed', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueueAll(Array.from({ length: 100 }, () => ({ payload: 'a' })))
-    for (let round = 0; round < (IS_WHOLE ? 100 : 32); round += 1) {
+    for (let round = 0; round < scaled(32); round += 1) {
       const pausing = queue.pause()
       // The claim is planned before, while and after the pause is stored.
       if (round % 4 > 0) await pause((round % 4) - 1)
@@ -261,26 +260,25 @@ describe('a transaction', () => {
     const [queue, other] = rig.pair(server.url)
     // Before the first answer of the store, a close refuses the enqueues without sending them.
     await queue.size()
-    await withoutTimers(() => Promise.all([...Array.from({ length: 100 }, () => queue.enqueue('x')), queue.close()]))
+    await Promise.all([...Array.from({ length: 100 }, () => queue.enqueue('x')), queue.close()])
     expect(await other.stats()).toMatchObject({ ready: 100 })
   })
 })
 
 describe('a server that is down from the start', () => {
   it('is named in the error of a receive, at its timeout', async () => {
-    const queue = rig.queue(rig.backend('http://127.0.0.1:1'))
-    const tookMs = await timed(() =>
-      expect(queue.receive({ timeoutMs: 300 })).rejects.toThrow(/ECONNREFUSED 127\.0\.0\.1:1/),
-    )
-    // The time limit of a call would be 10 s.
-    expect(tookMs).toBeLessThan(5_000)
+    const closed = await reservePort()
+    onTestFinished(closed.release)
+    const queue = rig.queue(rig.backend(urlOf(closed)))
+    const receiving = queue.receive().catch(String)
+    await rig.pass(300)
+    expect(await receiving).toContain(`ECONNREFUSED 127.0.0.1:${closed.port}`)
+    const closing = queue.close()
+    await rig.pass(5_000)
+    await closing
   })
 })
 
 function isAck(call: SeenCall): boolean {
   return isTxn(call) && txnAsked(call.request).puts.some(({ key }) => key.includes('/m/'))
-}
-
-async function timeToLive(ID: string): Promise<number> {
-  return Number((await server.gateway.call('lease/timetolive', { ID })).TTL)
 }

@@ -3,13 +3,11 @@ import { type Delivery, deadLetter, InvalidOptionError, mergeMap, pipe, retryLat
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
-import { pause, within } from '../../support/real-time.js'
 import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { until } from '../../support/wait.js'
-import { startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
+import { revokeLeases } from './rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 describe('a FIFO queue with at-most-once take', () => {
   it('takes messages in the order of their enqueues, and then finds the queue empty', async () => {
@@ -28,7 +26,7 @@ describe('a FIFO queue with at-most-once take', () => {
     const [producer, taker] = rig.pair(server.url)
     const cancel = new AbortController()
     const taking = taker.take({ signal: cancel.signal })
-    await pause(100)
+    await rig.pass(100)
     cancel.abort()
     await expect(taking).rejects.toMatchObject({ name: 'AbortError' })
     await producer.enqueue('a')
@@ -39,7 +37,9 @@ describe('a FIFO queue with at-most-once take', () => {
     const [producer, taker] = rig.pair(server.url)
     await producer.enqueue('a')
     expect(await producer.take()).toBe('a')
-    expect(await taker.take({ timeoutMs: 300 })).toBe(undefined)
+    const taking = taker.take({ timeoutMs: 300 })
+    await rig.pass(300)
+    expect(await taking).toBe(undefined)
     await expectStats(taker, { ready: 0, claimed: 0, dead: 0, enqueuedTotal: 1 })
   })
 })
@@ -59,7 +59,7 @@ describe('a priority queue', () => {
     ] as const
     for (const [payload, priority] of entries) await producer.enqueue(payload, { priority })
     const taken: (string | undefined)[] = []
-    for (let left = entries.length; left > 0; left -= 1) taken.push(await taker.take({ timeoutMs: 1_000 }))
+    for (let left = entries.length; left > 0; left -= 1) taken.push(await taker.take())
     expect(taken.join('')).toBe('abcdlmxy')
   })
 
@@ -86,7 +86,7 @@ describe('a work queue', () => {
       { payload: 'bad', id: 'bad' },
     ])
     const attempts: string[] = []
-    const summary = await run(
+    const running = run(
       pipe(
         worker.source({ until: 'idle' }),
         retryLater({ baseMs: 50 }),
@@ -96,6 +96,7 @@ describe('a work queue', () => {
         }, 2),
       ),
     )
+    const summary = await rig.finish(running)
     expect(attempts.sort()).toEqual(['bad 1', 'bad 2', 'bad 3', 'good 1'])
     expect(summary).toMatchObject({ acked: 1, requeued: 2, deadLettered: 1 })
     const letters: unknown[] = []
@@ -122,12 +123,11 @@ describe('a work queue', () => {
         }, 1),
       ),
     )
-    expect(await hopeless.receive({ timeoutMs: 1_000 })).toMatchObject({ payload: 'bad' })
+    expect(await hopeless.receive()).toMatchObject({ payload: 'bad' })
   })
 
   it('reports what happens to its lease', async () => {
-    const own = await rig.use(startEtcd())
-    const queue = rig.queue(rig.backend(own.url), { leaseMs: 2_000 })
+    const queue = rig.queue(rig.backend(server.url))
     await queue.enqueue('a', { id: 'a' })
     const source = queue.source()
     const events = eventsOf(source)
@@ -137,39 +137,38 @@ describe('a work queue', () => {
       if (delivery.attempt === 2) void delivery.ack()
     }
     source.subscribe({ next: begin, error: () => {} })
-    await until(
+    await rig.until(
       'it is claimed',
-      async () => (await own.gateway.leases()).length > 0 && events.some(({ type }) => type === 'delivered'),
+      async () => (await server.gateway.leases()).length > 0 && events.some(({ type }) => type === 'delivered'),
     )
-    for (const lease of await own.gateway.leases()) await own.gateway.revoke(lease)
-    await until('the source reports the lost lease', () =>
+    await revokeLeases(server)
+    await rig.until('the source reports the lost lease', () =>
       events.some(({ type }) => type === 'lease-expired' || type === 'lease-lost'),
     )
-    await within(5_000, 'it has come again', async () => (await queue.stats()).ackedTotal === 1)
+    await rig.until('it has come again', async () => (await queue.stats()).ackedTotal === 1)
     expect(reasons).toHaveLength(1)
     await source.stop()
   })
 
   it('leaves nothing in etcd except the numbers and outcomes', async () => {
-    const own = await rig.use(startEtcd())
-    const queue = rig.queue<string>(rig.backend(own.url), { retention: { outcomesMs: 0, maxOutcomes: 0 } })
+    await server.gateway.deletePrefix()
+    const queue = rig.queue<string>(rig.backend(server.url), { retention: { outcomesMs: 0, maxOutcomes: 0 } })
     const secret = 'the payload of it'
     for (let round = 0; round < 5; round += 1) {
       await queue.enqueue(secret, { id: `secret-${round}` })
       expect(await (await queue.receive())?.ack()).toBe('settled')
     }
     await queue.close()
-    const left = await own.gateway.list()
+    const left = await server.gateway.list()
     expect(
       left.filter(({ key, value }) => key.includes('secret') || value.includes(secret)).map(({ key }) => key),
     ).toEqual([])
     expect(left.length).toBeLessThan(12)
-    expect(await own.gateway.leases()).toEqual([])
+    expect(await server.gateway.leases()).toEqual([])
   })
 
   it('writes a payload once, however often its message is claimed and released', async () => {
-    const own = await rig.use(startEtcd())
-    const proxy: EtcdProxy = await rig.use(startEtcdProxy(own.port))
+    const proxy: EtcdProxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue<string>(rig.backend(proxy.url))
     const payload = `mark-${'x'.repeat(20_000)}`
     await queue.enqueue(payload)

@@ -2,12 +2,11 @@
 import { QueueFullError } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { DriverClient } from '../../support/driver-client.js'
-import { pause } from '../../support/real-time.js'
 import { until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
-import { startRig } from './rig.js'
+import { startHandRig } from './hand-rig.js'
 
-const { server, rig } = await startRig()
+const { server, rig } = await startHandRig()
 
 const enqueue = (by: DriverClient, id: string) => by.driver.enqueue([message({ id })], by.token())
 
@@ -44,7 +43,7 @@ describe('the number of messages ahead', () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('a')
     await other.enqueue('b', { id: 'b' })
-    await pause(2)
+    await rig.pass(2)
     const [, explanation] = await Promise.all([queue.enqueue('b', { id: 'b' }), queue.explain('b')])
     expect(explanation).toMatchObject({ ahead: 1 })
   })
@@ -61,7 +60,7 @@ it('a former holder does not refuse the id of a message that another process has
   expect(await holder.driver.outcome('a', false)).toMatchObject({ state: 'dead' })
   await other.driver.purgeDead(['a'], other.token())
   await enqueue(other, 'b')
-  await until('the watch has shown all changes', () => hints.includes('ready'))
+  await rig.until('the watch has shown all changes', () => hints.includes('ready'))
   expect(await enqueue(holder, 'a')).toEqual(['enqueued'])
 })
 
@@ -98,5 +97,6 @@ it('a forward finds room in its target when etcd has ended the lease of the mess
   // The end of a lease does not write the head of the target.
   for (const { lease } of await server.gateway.list(`millrace/${target.name}/`))
     if (lease !== '0') await server.gateway.revoke(lease)
-  await expect.poll(forward).toEqual([{ state: 'forwarded' }])
+  await rig.pass(1_501)
+  expect(await forward()).toEqual([{ state: 'forwarded' }])
 })

@@ -45,6 +45,16 @@ export class Rig extends QueueRig {
   }
 }
 
+/** Stops the engine from polling this backend. A consumer that misses a hint then waits for ever. */
+export function unpolled(backend: Backend): Backend {
+  return Object.assign(backend, { features: { ...backend.features, exactHints: true } })
+}
+
+/** Ends all leases of a server. */
+export async function revokeLeases({ gateway }: EtcdServer): Promise<void> {
+  for (const lease of await gateway.leases()) await gateway.revoke(lease)
+}
+
 /** Returns the states of etcd leases that a source has reported. */
 export function leaseStates(events: readonly SourceEvent[]): string[] {
   return events.flatMap((event) => (event.type === 'lease' ? [event.state] : []))

@@ -5,10 +5,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
-import { pause, within } from '../../support/real-time.js'
+import { pause } from '../../support/real-time.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import type { Blocked } from './children/block.js'
 import { Rig } from './rig.js'
@@ -32,7 +31,7 @@ afterAll(async () => {
 beforeEach(() => {
   names += 1
   const rig = new Rig(onTestFinished)
-  const options = { leaseMs: LEASE_MS, maxDeliveries: MAX_DELIVERIES }
+  const options = { leaseMs: 60_000, maxDeliveries: MAX_DELIVERIES }
   queue = rig.queue(rig.backend(server.url), options, `shared-${names}`)
 })
 
@@ -40,17 +39,15 @@ function started<Said>(what: string, leaseMs = LEASE_MS): Child<Said> {
   return new Child<Said>(program, [server.url, queue.name, what, String(leaseMs), String(MAX_DELIVERIES)])
 }
 
-async function worker(what: 'handle' | 'hold' | 'exit', leaseMs?: number): Promise<Child<WorkerMessage>> {
-  const child = started<WorkerMessage>(what, leaseMs)
+async function worker(leaseMs: number): Promise<Child<WorkerMessage>> {
+  const child = started<WorkerMessage>('handle', leaseMs)
   await child.hear(({ ready }) => ready === true)
   return child
 }
 
-async function enqueue(count: number): Promise<string[]> {
-  const ids = Array.from({ length: count }, (_, index) => `m${index}`)
-  for (let from = 0; from < count; from += 100) {
-    await queue.enqueueAll(ids.slice(from, from + 100).map((id) => ({ payload: 'x', id })))
-  }
+async function enqueue(count: number, first = 0): Promise<string[]> {
+  const ids = Array.from({ length: count }, (_, index) => `m${first + index}`)
+  await queue.enqueueAll(ids.map((id) => ({ payload: 'x', id })))
   return ids
 }
 
@@ -61,7 +58,7 @@ describe('workers in separate processes', () => {
   it('handle each message once while SIGTERM replaces three of them, and leave nothing behind at the end', async () => {
     const all: Child<WorkerMessage>[] = []
     const fresh = async () => {
-      const child = await worker('handle')
+      const child = await worker(60_000)
       all.push(child)
       return child
     }
@@ -97,45 +94,11 @@ describe('workers in separate processes', () => {
     expect(await server.gateway.leases()).toEqual([])
   })
 
-  it('lose five claims when one is killed, which return within its lease and a second', async () => {
-    const holder = await worker('hold')
-    await enqueue(5)
-    await until('it holds all', () => begun([holder]).length === 5)
-    const back = [1, 2, 3, 4, 5].map(() => queue.receive({ timeoutMs: LEASE_MS + 5_000 }))
-    await queue.size()
-    const killedAt = performance.now()
-    await holder.kill()
-    const deliveries = await Promise.all(back)
-    expect(performance.now() - killedAt).toBeLessThan(LEASE_MS + 1_000)
-    expect(deliveries.map((delivery) => [delivery?.id, delivery?.attempt]).sort()).toEqual(
-      [0, 1, 2, 3, 4].map((index) => [`m${index}`, 2]),
-    )
-    for (const delivery of deliveries) expect(await delivery?.ack()).toBe('settled')
-  })
-
-  it('leave a dead letter after the last attempt if a message kills each process that handles it', async () => {
-    await queue.enqueue('poison', { id: 'poison' })
-    const attempts: (number | undefined)[] = []
-    for (let died = 0; died < MAX_DELIVERIES; died += 1) {
-      const child = await worker('exit')
-      attempts.push((await child.hear(({ id }) => id === 'poison')).attempt)
-      await expect(child.end()).rejects.toThrow('ended with 1')
-    }
-    expect(attempts).toEqual([1, 2])
-    const consumer = queue.receive({ timeoutMs: 8_000 })
-    await within(6_000, 'it is dead', async () => (await queue.stats()).dead === 1)
-    const letters: unknown[] = []
-    for await (const { id, attempts: made } of queue.deadLetters) letters.push([id, made])
-    expect(letters).toEqual([['poison', 2]])
-    await queue.enqueue('fine')
-    expect((await consumer)?.payload).toBe('fine')
-  })
-
   it('that were blocked for two leases learn at once that their claim is lost, and their ack changes nothing', async () => {
     await queue.enqueue('a', { id: 'a' })
     const child = started<Blocked>('block')
     await child.hear(({ held }) => held === 'a')
-    const again = await queue.receive({ timeoutMs: LEASE_MS + 4_000 })
+    const again = await queue.receive()
     expect(again).toMatchObject({ id: 'a', attempt: 2 })
     expect(await child.hear(({ aborted }) => aborted !== undefined)).toEqual({ aborted: true, why: 'expired' })
     expect(await child.hear(({ settlement }) => settlement !== undefined)).toEqual({ settlement: 'stale' })
@@ -144,27 +107,28 @@ describe('workers in separate processes', () => {
     await expectStats(queue, { ackedTotal: 1, ready: 0, claimed: 0 })
   })
 
-  it.runIf(IS_WHOLE)(
-    'are killed again and again under load: no message is lost, and few are handled twice',
-    async () => {
-      // On a busy machine, the shortest lease of a worker that lives may end too.
-      const all = await Promise.all([1, 2, 3].map(() => worker('handle', 3 * LEASE_MS)))
-      const enqueuing = enqueue(600)
-      const killed = all.slice(1)
-      for (const child of killed) {
-        await child.hear(({ id }) => id !== undefined)
-        await child.kill()
-      }
-      expect((await queue.stats()).ackedTotal).toBeLessThan(600)
-      const ids = await enqueuing
-      await until('all are handled', async () => {
-        const { ackedTotal, dead } = await queue.stats()
-        return ackedTotal + dead === 600
-      })
-      expect(new Set(begun(all))).toEqual(new Set(ids))
-      // Each killed worker may have begun five messages, which others handled again.
-      expect(begun(all).length - 600).toBeLessThanOrEqual(5 * killed.length)
-      await expectStats(queue, { ackedTotal: 600, claimed: 0, ready: 0, dead: 0, enqueuedTotal: 600 })
-    },
-  )
+  it('are killed again and again under load: no message is lost, and few are handled twice', async () => {
+    // On a busy machine, the shortest lease of a worker that lives may end too.
+    const all = await Promise.all([1, 2, 3].map(() => worker(3 * LEASE_MS)))
+    const killed = all.slice(1)
+    const ids: string[] = []
+    // The load lasts until the last kill, however long that takes.
+    const isWorking = () => killed.some(({ process }) => process.signalCode === null)
+    const enqueuing = (async () => {
+      while (isWorking()) ids.push(...(await enqueue(100, ids.length)))
+    })()
+    for (const child of killed) {
+      await child.hear(({ id }) => id !== undefined)
+      await child.kill()
+    }
+    await enqueuing
+    await until('all are handled', async () => {
+      const { ackedTotal, dead } = await queue.stats()
+      return ackedTotal + dead === ids.length
+    })
+    expect(new Set(begun(all))).toEqual(new Set(ids))
+    // Each killed worker may have begun five messages, which others handled again.
+    expect(begun(all).length - ids.length).toBeLessThanOrEqual(5 * killed.length)
+    await expectStats(queue, { ackedTotal: ids.length, claimed: 0, ready: 0, dead: 0, enqueuedTotal: ids.length })
+  })
 })

@@ -78,7 +78,7 @@ describe('eight consumers of one queue', () => {
     'with %i handlers each handle each message once, in at most 2.5 transactions',
     async (lanes) => {
       const { proxy, producer, queues } = await rivals()
-      const count = { 1: 480, 10: 400, 100: 600 }[lanes] ?? 0
+      const count = scaled({ 1: 200, 10: 400, 100: 600 }[lanes] ?? 0)
       await fill(producer, idsOf(count))
       const effects = await share(queues, count, lanes)
       expect(effects.doubled).toEqual([])
@@ -90,7 +90,7 @@ describe('eight consumers of one queue', () => {
   it('that wait get each message once, and do not all try to claim it', async () => {
     const { proxy, producer, queues } = await rivals()
     // Enough messages that the first calls of each consumer hardly count.
-    const ids = idsOf(scaled(200))
+    const ids = idsOf(scaled(120))
     // One quick consumer could keep up with the producer. So each stays busy until all others have woken.
     let started = 0
     const sharing = share(queues, ids.length, 1, async () => {

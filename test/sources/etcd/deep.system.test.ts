@@ -29,6 +29,8 @@ const { server, rig } = await startHandRig()
 async function fill(queue: Queue<string>, count: number, more: object = {}): Promise<void> {
   for (let left = count; left > 0; left -= BATCH) {
     await queue.enqueueAll(Array.from({ length: Math.min(BATCH, left) }, () => ({ payload: 'x', ...more })))
+    // The keys of messages hold the instant of their arrival.
+    await rig.pass(10)
   }
 }
 
@@ -160,7 +162,6 @@ describe('a queue of ten thousand messages', () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url), { ttlMs: 1, whenExpired: 'dead-letter' })
     await fill(filler, 2_000)
-    await rig.pass(2)
     await until('all are dead', async () => (await filler.stats()).dead === 2_000)
     const keys = await server.gateway.keys(`millrace/${filler.name}/x/`)
     const driver = rig.backend(proxy.url).open(filler.name, { close: () => driver.close() })

@@ -8,6 +8,7 @@ import type { Backend, Queue, QueueOptions } from 'millrace'
 import type { EtcdOptions } from 'millrace/etcd'
 import { type SchedulerLike, Subscription } from 'rxjs'
 import { afterAll, onTestFinished } from 'vitest'
+import { type Clock, REAL_CLOCK } from '../../../src/contract/clock.js'
 import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { EtcdClient } from '../../../src/sources/etcd/client/client.js'
 import { HandClock } from '../../support/hand-clock.js'
@@ -17,7 +18,7 @@ import { Rig } from './rig.js'
 
 /** etcd ends a lease by its own clock. This one outlasts each test. */
 export const LEASE_MS = 300_000
-/** Waits for a turn and first pauses between tries are at most so long. Polls, restarts of a watch and timeouts are longer. */
+/** Turns to claim and first pauses between tries are at most so long. Polls, restarts of a watch and timeouts are longer. */
 const SHORT_MS = 200
 /** After so many turns without a call, no step is about to send one. */
 const CALM_TURNS = 3
@@ -36,7 +37,7 @@ export class HandRig extends Rig {
 
   override backend(hosts: string | string[], { prefix = '' }: Pick<EtcdOptions, 'prefix'> = {}): EtcdBackend {
     const connect = (options: IOptions) => this.#connect(options)
-    const backend = new EtcdBackend((clock) => new EtcdClient(connect, { hosts }, prefix, clock), this.clock)
+    const backend = new EtcdBackend((clock) => new EtcdClient(connect, { hosts }, prefix, clock), withRealLine(this.clock))
     return Object.assign(backend, { scheduler: schedulerOf(this.clock) })
   }
 
@@ -110,6 +111,15 @@ export class HandRig extends Rig {
 function firstAnswerOf(reply: object): Promise<unknown> | undefined {
   if (!('once' in reply)) return undefined
   return new Promise((resolve) => (reply as NodeJS.EventEmitter).once('data', resolve).once('status', resolve))
+}
+
+/**
+ * Lets the wait in the writer line run in real time. Otherwise each call of a test could hang behind an idle process. This wait is
+ * the only short timer that keeps the process alive, and no result depends on its length.
+ */
+function withRealLine(hand: HandClock): Clock {
+  const after: Clock['after'] = (ms, work, options) => (options?.unref || ms > SHORT_MS ? hand : REAL_CLOCK).after(ms, work)
+  return { ...REAL_CLOCK, now: () => hand.now(), random: hand.random, after }
 }
 
 /** The engine takes its time from the scheduler of a backend. Work without a delay runs in the next turn. */

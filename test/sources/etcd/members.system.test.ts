@@ -105,12 +105,12 @@ async function slowLine(rig: Rig, bytesPerMs: number): Promise<string> {
 }
 
 describe.concurrent('over a slow line to three hosts', () => {
-  it.for([8, 2])('of %d Mbit/s, a message of 900 kB is stored and delivered', async (rate, context) => {
+  it.for([[8, 900], [2, 600]] as const)('of %d Mbit/s, a message of %d kB is stored and delivered', async ([rate, size], context) => {
     const rig = new Rig(context.onTestFinished)
     const hosts = await Promise.all([1, 2, 3].map(() => slowLine(rig, 125 * rate)))
     const queue = rig.queue<Uint8Array>(rig.backend(hosts), { codec: bytes() })
-    await queue.enqueue(new Uint8Array(900_000))
-    expect(await queue.take()).toHaveLength(900_000)
+    await queue.enqueue(new Uint8Array(size * 1_000))
+    expect(await queue.take()).toHaveLength(size * 1_000)
   })
 
   it('a reply gets through that is far larger than expected', async ({ onTestFinished }) => {

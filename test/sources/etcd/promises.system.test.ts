@@ -1,5 +1,5 @@
 /** Promises that are harder to keep on etcd than on the other backends. */
-import { type Delivery, deadLetter, mergeMap, pipe, QueueFullError, run } from 'millrace'
+import { deadLetter, mergeMap, pipe, QueueFullError, run } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
@@ -126,8 +126,7 @@ describe('leases', () => {
     await queue.enqueue('a', { id: 'a' })
     const delivery = await queue.receive()
     expect(await other.cancel('a')).toBe('cancelling')
-    await rig.pass(LEASE_MS / 2)
-    expect(delivery?.signal.aborted).toBe(true)
+    await rig.until('the delivery is aborted', () => delivery?.signal.aborted === true)
     const { dropped } = proxy.dropReply({ match: isAck, loss: 'cut' })
     expect(await rig.finish(delivery?.ack('done'))).toBe('settled')
     await dropped
@@ -202,8 +201,7 @@ describe('a transaction', () => {
     // All their errors together are too large for one request.
     await queue.enqueueAll(Array.from({ length: 100 }, (_, payload) => ({ payload: String(payload) })))
     for (let attempt = 1; attempt <= 4; attempt += 1) {
-      const deliveries: (Delivery<string> | undefined)[] = []
-      for (let left = 100; left > 0; left -= 1) deliveries.push(await queue.receive())
+      const deliveries = await Promise.all(Array.from({ length: 100 }, () => queue.receive()))
       await Promise.all(deliveries.map((delivery) => delivery?.requeue({ reason, delayMs: 500 })))
       await rig.pass(600)
     }
@@ -270,7 +268,7 @@ describe('a server that is down from the start', () => {
     const closed = await reservePort()
     onTestFinished(closed.release)
     const queue = rig.queue(rig.backend(urlOf(closed)))
-    const receiving = queue.receive().catch(String)
+    const receiving = queue.receive({ timeoutMs: 300 }).catch(String)
     await rig.pass(300)
     expect(await receiving).toContain(`ECONNREFUSED 127.0.0.1:${closed.port}`)
     const closing = queue.close()

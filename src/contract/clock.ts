@@ -45,10 +45,11 @@ export function keepProcessAlive(): Timer {
   return { stop: () => clearInterval(interval) }
 }
 
-const ORIGIN = performance.timeOrigin
+/** The real clock counts from this instant. */
+export const CLOCK_ORIGIN = performance.timeOrigin
 
 export const REAL_CLOCK: Clock = {
-  now: () => ORIGIN + performance.now(),
+  now: () => CLOCK_ORIGIN + performance.now(),
   after: realTimer,
   afterTurn: (work) => process.nextTick(work),
   // Not the global one, because a close must end under the fake timers of a test runner too.

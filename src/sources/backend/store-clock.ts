@@ -5,7 +5,7 @@
  * every such jump counts as one. This clock never goes back. Each store moves its leases by a jump, so that no live claim ends.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Clock, REAL_CLOCK, waitAtMost } from '../../contract/clock.js'
+import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/clock.js'
 
 /** If the wall clock jumps by more than this, it was set, or the host has slept. */
 export const CLOCK_TOLERANCE_MS = 1_000
@@ -34,7 +34,7 @@ export function storeNow(clock: Clock = REAL_CLOCK): number {
 /** Turns a reading of `Clock.now()` into an instant of this clock. */
 export function storeTimeOf(instant: number): number {
   // The origins differ only under the fake timers of a test runner. This clock then shows their date.
-  return instant + (performance.timeOrigin - ORIGIN) + slept
+  return instant + (performance.timeOrigin - CLOCK_ORIGIN) + slept
 }
 
 /** The sum of all jumps, up to the last call of `storeNow`. */

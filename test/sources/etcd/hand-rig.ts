@@ -37,7 +37,10 @@ export class HandRig extends Rig {
 
   override backend(hosts: string | string[], { prefix = '' }: Pick<EtcdOptions, 'prefix'> = {}): EtcdBackend {
     const connect = (options: IOptions) => this.#connect(options)
-    const backend = new EtcdBackend((clock) => new EtcdClient(connect, { hosts }, prefix, clock), withRealLine(this.clock))
+    const backend = new EtcdBackend(
+      (clock) => new EtcdClient(connect, { hosts }, prefix, clock),
+      withRealLine(this.clock),
+    )
     return Object.assign(backend, { scheduler: schedulerOf(this.clock) })
   }
 
@@ -118,7 +121,8 @@ function firstAnswerOf(reply: object): Promise<unknown> | undefined {
  * the only short timer that keeps the process alive, and no result depends on its length.
  */
 function withRealLine(hand: HandClock): Clock {
-  const after: Clock['after'] = (ms, work, options) => (options?.unref || ms > SHORT_MS ? hand : REAL_CLOCK).after(ms, work)
+  const after: Clock['after'] = (ms, work, options) =>
+    (options?.unref || ms > SHORT_MS ? hand : REAL_CLOCK).after(ms, work)
   return { ...REAL_CLOCK, now: () => hand.now(), random: hand.random, after }
 }
 

@@ -105,7 +105,10 @@ async function slowLine(rig: Rig, bytesPerMs: number): Promise<string> {
 }
 
 describe.concurrent('over a slow line to three hosts', () => {
-  it.for([[8, 900], [2, 600]] as const)('of %d Mbit/s, a message of %d kB is stored and delivered', async ([rate, size], context) => {
+  it.for([
+    [8, 900],
+    [2, 600],
+  ] as const)('of %d Mbit/s, a message of %d kB is stored and delivered', async ([rate, size], context) => {
     const rig = new Rig(context.onTestFinished)
     const hosts = await Promise.all([1, 2, 3].map(() => slowLine(rig, 125 * rate)))
     const queue = rig.queue<Uint8Array>(rig.backend(hosts), { codec: bytes() })

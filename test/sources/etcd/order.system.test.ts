@@ -172,32 +172,25 @@ describe('producers whose clocks differ by minutes', () => {
     const queue = rig.queue(rig.backend(server.url))
     const ours: Producing = (ids) => queue.enqueueAll(entries(ids)).then(() => {})
     const [late, early] = await Promise.all([producer(queue, 10 * MINUTE_MS), producer(queue, -10 * MINUTE_MS)])
-    console.log("at const expected".length, `const expected`)//DBG
     const expected: string[] = []
     for (let round = 0; round < 12; round += 1) {
       const ids = reversed(expected.length, 1 + (round % 4))
       await [late, early, ours][round % 3]?.(ids)
       expected.push(...ids)
     }
-    console.log("at expect(await listed".length, `expect(await listed`)//DBG
     expect(await listed(queue)).toEqual(expected)
     expect(await drained(queue)).toEqual(expected)
 
-    console.log("at await Promise.all(".length, `await Promise.all(`)//DBG
     await Promise.all(
       [late, early, ours].map(async (put, index) => {
         for (let count = 0; count < 20; count += 1) await put([`p${index}-${count}-a`, `p${index}-${count}-b`])
       }),
     )
-    console.log("at await expectOrderOf".length, `await expectOrderOf`)//DBG
     await expectOrderOfRevisions(queue.name, await listed(queue), 120)
-    console.log("at await drained".length, `await drained`)//DBG
     await drained(queue)
 
-    console.log("at await early(".length, `await early(`)//DBG
     await early(['overdue'], 5 * MINUTE_MS)
     // It is due in five minutes by the producer's clock, but was due five minutes ago by ours.
-    console.log("at expect((await queue.rec".length, `expect((await queue.rec`)//DBG
     expect((await queue.receive())?.id).toBe('overdue')
   })
 })

@@ -1,7 +1,7 @@
 /**
  * A worker in its own process. `block` holds a message, and blocks the event loop for two leases.
  *
- * Usage: `worker.ts HOSTS QUEUE handle|hold|exit|block LEASE_MS MAX_DELIVERIES`
+ * Usage: `worker.ts HOSTS QUEUE handle|block LEASE_MS MAX_DELIVERIES`
  */
 import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'

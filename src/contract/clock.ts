@@ -4,7 +4,6 @@
  * Real time never jumps: otherwise a correction of the system clock could end all leases at once. Instants look like epoch
  * milliseconds. In a marble test, time comes from the test's scheduler.
  */
-import type { Abortable } from 'node:events'
 import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
 
@@ -21,6 +20,11 @@ export interface Timer {
 export interface TimerOptions {
   /** With `true`, the timer does not keep the process alive. Default `false`. */
   readonly unref?: boolean
+}
+
+/** Not with Node's `Abortable`, because the published types must compile without those of Node. */
+export interface SleepOptions extends TimerOptions {
+  readonly signal?: AbortSignal | undefined
 }
 
 export interface Clock {
@@ -88,7 +92,7 @@ function virtualClock(scheduler: SchedulerLike): Clock {
 }
 
 /** Fulfils after `ms`. When the signal aborts, the timer stops and the promise rejects with the signal's reason. */
-export function sleep(clock: Clock, ms: number, { signal, ...options }: TimerOptions & Abortable = {}): Promise<void> {
+export function sleep(clock: Clock, ms: number, { signal, ...options }: SleepOptions = {}): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     const onAbort = () => {

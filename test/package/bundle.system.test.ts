@@ -1,11 +1,10 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest'
+import { afterAll, describe, expect, inject, it } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { IS_WHOLE } from '../support/whole.js'
-import { CLIENTS, Project } from './project.js'
-import { ROOT } from './run.js'
+import { Project } from './project.js'
+import { ROOT, run } from './run.js'
 
 const node = inject('nodes')[24]
 const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
@@ -19,12 +18,11 @@ http
 sqlite
 `
 
-const bare = Project.bare({ node })
-const full = new Project({ node })
-beforeAll(async () => {
-  await full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'better-sqlite3', '@vercel/nft@1.11.23')
-  for (const { folder } of [bare, full]) cpSync(new URL('worker.mjs', import.meta.url), join(folder, 'worker.mjs'))
-})
+const WORKER = new URL('worker.mjs', import.meta.url)
+/** It has no better-sqlite3, so its worker runs on `node:sqlite`. */
+const bare = Project.sharing('bare', { node })
+const full = Project.sharing('full', { node })
+for (const { folder } of [bare, full]) cpSync(WORKER, join(folder, 'worker.mjs'))
 
 describe.each([
   ['esm', 'bundle.mjs'],
@@ -52,11 +50,14 @@ it('a worker that is not bundled works with the clients, and says what to instal
   expect(await bare.run('node', 'worker.mjs', ...WAYS)).toBe(WITHOUT_CLIENTS)
 })
 
-it.runIf(IS_WHOLE)('a file tracer finds all that the worker needs', async () => {
+it('a file tracer finds all that the worker needs', async () => {
   const trace = `require('@vercel/nft').nodeFileTrace(['worker.mjs']).then(({ fileList }) => console.log([...fileList].join('\\n')))`
-  const files = (await full.run('node', '--eval', trace)).trim().split('\n')
+  // The tracer follows no link out of its folder, so it runs in the install itself.
+  const folder = join(inject('projects'), 'full')
+  cpSync(WORKER, join(folder, 'worker.mjs'))
+  const files = (await run(folder, [node, '--eval', trace])).trim().split('\n')
   const traced = new Project({ node })
-  for (const file of files) cpSync(join(full.folder, file), join(traced.folder, file))
+  for (const file of files) cpSync(join(folder, file), join(traced.folder, file))
   expect(await traced.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
   // The worker would fall back to node:sqlite in silence.
   await expect(traced.run('node', '--eval', `new (require('better-sqlite3'))(':memory:')`)).resolves.toBe('')

@@ -1,55 +1,66 @@
 /**
  * The package check uses Millrace as a stranger would, outside the checkout. It needs the npm registry, and fails without it.
  *
- *   global-setup.ts      packs the tarball, installs it once with only RxJS, and fetches other versions of Node
- *   run.ts               runs a program
- *   project.ts           a stranger's project
- *   git.test.ts          the install from a git URL
- *   tarball.test.ts      the install from the tarball, on each Node
- *   types.test.ts        the published types, under each setting of the compiler
- *   bundle.test.ts       worker.mjs, bundled and traced
- *   node-sqlite.test.ts  the conformance suite on `node:sqlite`
+ *   global-setup.ts         fetches other versions of Node, and makes the two installs that the tests share
+ *   pack.ts                 packs the tarball
+ *   run.ts                  runs a program
+ *   project.ts              a stranger's project
+ *   git.system.test.ts      the install from a git URL
+ *   tarball.system.test.ts  the install from the tarball, on each Node
+ *   types.system.test.ts    the published types, under each setting of the compiler
+ *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
+ *   upgrade.system.test.ts  the code for old formats loads only for an old store
  */
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { IS_WHOLE } from '../support/whole.js'
-import { INSTALL, ROOT, run } from './run.js'
+import { packed } from './pack.js'
+import { CLIENTS, INSTALL, run } from './run.js'
 
 declare module 'vitest' {
   interface ProvidedContext {
     tarball: string
-    /** A `node_modules` with only the tarball and RxJS. The tests share it, and must not change it. */
-    bareModules: string
-    /** The program of each major version: the one that runs the tests, 24, and in a whole run 22. */
+    /**
+     * The folder for all projects, which goes with the run. The tests share two of them, and must not change their packages.
+     * `bare` has only the tarball and RxJS. `full` is made by Node 24, and also has the newest clients and the tools below.
+     */
+    projects: string
+    /** The program of each major version: 22, 24 and the one that runs the tests. */
     nodes: Record<string, string> & Record<'24', string>
   }
 }
 
+const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20']
+
 export async function setup(project: TestProject): Promise<() => void> {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-tarball-'))
-  const nodes = mkdtempSync(join(tmpdir(), 'millrace-nodes-'))
-  const [older, node24, tarball] = await Promise.all([
-    IS_WHOLE && findNode('22.24.0', nodes).then((node) => ({ 22: node })),
-    findNode('24.24.0', nodes),
-    packAndInstall(folder),
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
+  const [bare, full] = [emptyProject(folder, 'bare'), emptyProject(folder, 'full')]
+  const node24 = findNode('24.24.0', folder)
+  const [tarball, node22] = await Promise.all([
+    packed(),
+    node24.then(() => findNode('22.24.0', folder)),
+    node24.then((node) => installFull(full, node)),
+    packed().then((tarball) => run(bare, [...INSTALL, tarball, 'rxjs'])),
   ])
   project.provide('tarball', tarball)
-  project.provide('bareModules', join(folder, 'node_modules'))
-  project.provide('nodes', { ...older, 24: node24, [Number.parseInt(process.versions.node, 10)]: process.execPath })
-  return () => {
-    for (const each of [folder, nodes]) rmSync(each, { recursive: true, force: true })
-  }
+  project.provide('projects', folder)
+  const own = Number.parseInt(process.versions.node, 10)
+  project.provide('nodes', { 22: node22, 24: await node24, [own]: process.execPath })
+  return () => rmSync(folder, { recursive: true, force: true })
 }
 
-/** Returns the path of the tarball. */
-async function packAndInstall(folder: string): Promise<string> {
-  await run(ROOT, ['npm', 'pack', '--pack-destination', folder])
-  const tarball = join(folder, readdirSync(folder)[0] as string)
+function emptyProject(parent: string, name: string): string {
+  const folder = join(parent, name)
+  mkdirSync(folder)
   writeFileSync(join(folder, 'package.json'), '{}')
-  await run(folder, [...INSTALL, tarball, 'rxjs'])
-  return tarball
+  return folder
+}
+
+async function installFull(folder: string, node: string): Promise<void> {
+  await run(folder, [...INSTALL, 'rxjs', ...CLIENTS, 'better-sqlite3', ...TOOLS], { node })
+  // In one command, npm would choose the clients by our peer ranges, and hide a range that is too narrow.
+  await run(folder, [...INSTALL, await packed()], { node })
 }
 
 /** Takes conda-forge's build where micromamba is installed. Otherwise takes the copy on npm, which Node's makers do not publish. */

@@ -1,13 +1,8 @@
 /** A stranger's project: a folder outside the checkout, with only the packages that npm installs there. */
-import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, inject } from 'vitest'
-import { INSTALL, ROOT, type RunOptions, run } from './run.js'
-
-const manifest: { name: string; version: string; exports: object; peerDependenciesMeta: object } = JSON.parse(
-  readFileSync(join(ROOT, 'package.json'), 'utf8'),
-)
+import { expect, inject } from 'vitest'
+import { INSTALL, manifest, ROOT, type RunOptions, run } from './run.js'
 
 export const ENTRIES = Object.keys(manifest.exports)
   .filter((path) => !path.endsWith('.json'))
@@ -16,16 +11,10 @@ export const ENTRIES = Object.keys(manifest.exports)
 /** The entries that load without an optional package. */
 export const BARE_ENTRIES = ENTRIES.filter((entry) => entry !== 'millrace/otel')
 
-/** The optional packages, without versions, as the manual names them. better-sqlite3 may need a compiler, and is left out. */
-export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
-
 const README_WORKER = /## A worker\n.*?```js\n(.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? ''
 
-const projects = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))
-afterAll(() => rmSync(projects, { recursive: true, force: true }))
-
 export class Project {
-  readonly folder = mkdtempSync(join(projects, 'project-'))
+  readonly folder = mkdtempSync(join(inject('projects'), 'project-'))
   readonly #options: RunOptions
 
   constructor(options: RunOptions = {}) {
@@ -33,10 +22,10 @@ export class Project {
     this.write('package.json', '{}')
   }
 
-  /** Makes a project that has only the tarball and RxJS. It must install nothing more. */
-  static bare(options?: RunOptions): Project {
+  /** Makes a project with the packages of a shared install. It must install nothing more. */
+  static sharing(install: 'bare' | 'full', options?: RunOptions): Project {
     const project = new Project(options)
-    symlinkSync(inject('bareModules'), join(project.folder, 'node_modules'), 'junction')
+    symlinkSync(join(inject('projects'), install, 'node_modules'), join(project.folder, 'node_modules'), 'junction')
     return project
   }
 

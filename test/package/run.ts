@@ -1,8 +1,16 @@
 import { execFile } from 'node:child_process'
-import { delimiter, dirname } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+export const manifest: { name: string; version: string; exports: object; peerDependenciesMeta: object } = JSON.parse(
+  readFileSync(join(ROOT, 'package.json'), 'utf8'),
+)
+
+/** The optional packages, without versions, as the manual names them. better-sqlite3 may need a compiler, and is left out. */
+export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
 
 export const INSTALL = ['npm', 'install', '--prefer-offline', '--no-audit']
 

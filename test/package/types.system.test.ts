@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeAll, expect, inject, it } from 'vitest'
-import { IS_WHOLE } from '../support/whole.js'
-import { BARE_ENTRIES, CLIENTS, ENTRIES, Project } from './project.js'
+import { expect, inject, it } from 'vitest'
+import { BARE_ENTRIES, ENTRIES, Project } from './project.js'
 import { ROOT, run } from './run.js'
 
 /** `await using` needs the types of disposables, which the settings do not name. The wrong payload shows that types arrive. */
@@ -20,11 +19,8 @@ const PROGRAM = `
 
 const COMPILERS = { 5: 'node_modules/typescript/bin/tsc', 7: join(ROOT, 'node_modules/typescript/bin/tsc') }
 
-const bare = Project.bare()
-const full = new Project()
-beforeAll(
-  async () => IS_WHOLE && full.install(inject('tarball'), 'rxjs', ...CLIENTS, 'typescript@5.9.3', '@types/node@20'),
-)
+const bare = Project.sharing('bare')
+const full = Project.sharing('full')
 
 /** Compiles and runs a program that imports the entries. Returns the output of both. */
 async function compileAndRun(project: Project, tsc: string, entries: string[], file: string, settings: object) {
@@ -43,7 +39,7 @@ const SETTINGS = [
   [7, 'main.mts', 'esnext', 'bundler'],
 ] as const
 
-it.runIf(IS_WHOLE).each(SETTINGS)(
+it.each(SETTINGS)(
   'TypeScript %i compiles %s as %s, resolving as %s',
   async (version, file, module, moduleResolution) => {
     // TypeScript 5 takes seconds to check the libraries, so it does that once.

@@ -5,7 +5,7 @@ import { expect, inject, it } from 'vitest'
 import { fileOf } from '../releases/stores/stores.js'
 import { BARE_ENTRIES, Project } from './project.js'
 
-const project = Project.bare({ node: inject('nodes')['24'] })
+const project = Project.sharing('bare', { node: inject('nodes')['24'] })
 
 /** Imports the entries, takes a message from a file, and prints it with the loaded modules that know an old format. */
 const WORKER = `

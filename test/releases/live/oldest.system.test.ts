@@ -2,61 +2,41 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
 import { consume, Queue } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { scaled } from '../../support/scale.js'
 import { until } from '../../support/wait.js'
 import { payloadsOf } from '../stores/expectations.js'
 import { KINDS, type Store, startStores } from '../stores/stores.js'
-import { distOf, OLDEST, Process, TODAY } from './releases.js'
+import { codeOf, Process } from './process.js'
+import { OLDEST, TODAY } from './releases.js'
 
 const { empty } = await startStores()
 
-const COUNTS = { sqlite: 100_000, redis: 100_000, etcd: 10_000 }
+const COUNTS = { sqlite: scaled(10_000), redis: scaled(10_000), etcd: scaled(1_000) }
+const KILLER = new URL('children/kill-upgrade.mjs', import.meta.url)
 
-function startCommand({ url }: Store) {
-  const child = spawn(process.execPath, [join(distOf(TODAY), 'cli/main.js'), 'upgrade', url, '--yes'])
+/** Runs `millrace upgrade` with these flags of Node. Fulfils with its exit code and its signal. */
+function runUpgrade({ url }: Store, ...flags: string[]): Promise<unknown[]> {
+  const command = [join(codeOf(TODAY), 'cli/main.js'), 'upgrade', url, '--yes']
+  const child = spawn(process.execPath, [...flags, ...command], { stdio: 'ignore' })
   onTestFinished(() => void child.kill('SIGKILL'))
-  let progress = ''
-  child.stderr.on('data', (chunk) => (progress += chunk))
-  return { child, ended: once(child, 'close'), lines: () => progress.split('\n').length - 1 }
-}
-
-/** The upgrade of SQLite is one transaction, and reports nothing on the way. Its lock shows that it runs. */
-function isLocked({ url }: Store): boolean {
-  const database = new Database(url.slice('sqlite:'.length), { timeout: 0 })
-  try {
-    database.exec('BEGIN IMMEDIATE; ROLLBACK')
-    return false
-  } catch {
-    return true
-  } finally {
-    database.close()
-  }
+  return once(child, 'close')
 }
 
 describe.each(KINDS)('on %s', (kind) => {
-  it(`${COUNTS[kind]} messages come through an upgrade that is killed three times, each once and in order`, async ({
-    annotate,
-  }) => {
+  it(`${COUNTS[kind]} messages come through an upgrade that is killed three times, each once and in order`, async () => {
     const store = empty(kind)
     const old = new Process(OLDEST, store)
     await old.ask('addMany', 'q', 'm', COUNTS[kind])
     await old.ask('call', 'q', 'close')
     await old.kill()
-    for (const round of [1, 2, 3]) {
-      const { child, ended, lines } = startCommand(store)
-      let seenLocked = 0
-      const isUnderWay = () => (kind === 'sqlite' ? isLocked(store) && ++seenLocked > round : lines() > 1 + round)
-      await expect.poll(isUnderWay, { interval: 20 }).toBe(true)
-      child.kill('SIGKILL')
-      expect(await ended).toEqual([null, 'SIGKILL'])
+    for (const point of [0, 1, 2]) {
+      expect(await runUpgrade(store, `--import=${KILLER}?kind=${kind}&point=${point}`)).toEqual([null, 'SIGKILL'])
       expect(await planUpgrade(store.backend())).toBeDefined()
     }
-    const began = performance.now()
-    expect(await startCommand(store).ended).toEqual([0, null])
-    await annotate(`the last run took ${Math.round(performance.now() - began)} ms`)
+    expect(await runUpgrade(store)).toEqual([0, null])
     const delivered: string[] = []
     const source = new Queue<string>('q', { backend: store.backend() }).source({ until: 'idle' })
     await consume(source, ({ payload }) => void delivered.push(payload), { concurrency: 100 })
@@ -91,12 +71,13 @@ describe.each(KINDS)('on %s', (kind) => {
   it('old workers and producers that run into the upgrade lose no confirmed message', async () => {
     const store = empty(kind)
     const [producer, worker] = [new Process(OLDEST, store), new Process(OLDEST, store)]
-    await producer.ask('addMany', 'q', 'first-', 2_000)
+    const length = COUNTS[kind] / 5
+    await producer.ask('addMany', 'q', 'first-', length)
     await worker.ask('work', 'q')
     const producing = producer.ask('addUntilRefused', 'q')
     await until('it works', async () => (await worker.ask('handled')).length > 0)
     await upgrade(store.backend())
-    const confirmed = [...Array.from({ length: 2_000 }, (_, index) => `first-${index}`), ...(await producing)]
+    const confirmed = [...Array.from({ length }, (_, index) => `first-${index}`), ...(await producing)]
     await worker.ask('stop').catch(() => {})
     const ended = new Set(await worker.ask('handled'))
     const queue = new Queue('q', { backend: store.backend() })

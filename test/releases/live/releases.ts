@@ -1,49 +1,69 @@
-/** Builds the releases from the history of this repository, and runs `program.mjs` on them. */
-import { mkdirSync } from 'node:fs'
+/** The global set-up of Vitest: builds the releases from the history of this repository, and unpacks today's tarball. */
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { Child } from '../../support/child.js'
-import { buildRelease, ROOT } from './build-release.js'
+import { build } from 'esbuild'
+import type { TestProject } from 'vitest/node'
+import { packed } from '../../package/pack.js'
+import { run } from '../../package/run.js'
+import { checkOutRelease, ROOT } from './build-release.js'
 
-const PROGRAM = fileURLToPath(new URL('program.mjs', import.meta.url))
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** The folder that has a folder for each release, with its `bundle`. */
+    releases: string
+  }
+}
 
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
 export const SAME_FORMAT = ['57a0385']
 export const TODAY = 'today'
 
-export function distOf(release: string): string {
-  return join(release === TODAY ? ROOT : join(tmpdir(), release), 'dist')
+/** The modules that the tests load. The oldest release lacks some. */
+const ENTRIES = ['index', 'cli/main', 'http/index', 'sources/sqlite/index', 'sources/redis/index', 'sources/etcd/index']
+
+export async function setup(project: TestProject): Promise<() => void> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-releases-'))
+  const folderOf = (release: string) => mkdirSync(join(folder, release), { recursive: true }) as string
+  const earlier = [OLDEST, ...SAME_FORMAT].map((release) => {
+    const cwd = folderOf(release)
+    checkOutRelease(release, cwd)
+    return cwd
+  })
+  await Promise.all([...earlier.map(compile), unpackToday(folderOf(TODAY))])
+  project.provide('releases', folder)
+  return () => rmSync(folder, { recursive: true, force: true })
 }
 
-/** The global set-up of Vitest. */
-export function setup(): void {
-  for (const release of [OLDEST, ...SAME_FORMAT]) {
-    const cwd = join(tmpdir(), release)
-    mkdirSync(cwd)
-    buildRelease(release, cwd)
-  }
+/** Runs the steps of a release's build that make its code. The others check and write types, and take much longer. */
+async function compile(cwd: string): Promise<void> {
+  const noTypes = ['--noCheck', '--declaration', 'false', '--declarationMap', 'false', '--sourceMap', 'false']
+  await run(cwd, ['node', 'node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json', ...noTypes])
+  await run(cwd, ['node', '--import', 'tsx', 'scripts/embed-lua.ts'])
+  await bundle(cwd)
 }
 
-/** A process of a release on one store. */
-export class Process {
-  readonly #child: Child<{ number: number; result?: unknown; error?: object }>
-  #asked = 0
+async function unpackToday(cwd: string): Promise<void> {
+  await run(cwd, ['tar', '-xzf', await packed(), '--strip-components', '1'])
+  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction')
+  await bundle(cwd)
+}
 
-  constructor(release: string, { url }: { readonly url: string }) {
-    this.#child = new Child(PROGRAM, [distOf(release), url])
-  }
-
-  async ask(task: string, ...args: unknown[]) {
-    const number = ++this.#asked
-    this.#child.tell({ number, task, args })
-    const { result, error } = await this.#child.hear((said) => said.number === number)
-    if (error) throw Object.assign(new Error(), error)
-    return result
-  }
-
-  kill(): Promise<void> {
-    return this.#child.kill()
-  }
+/** The tests start a hundred processes. With all the files of `dist` and RxJS, each would take twice as long to start. */
+async function bundle(cwd: string): Promise<void> {
+  await build({
+    entryPoints: ENTRIES.map((entry) => join(cwd, 'dist', `${entry}.js`)).filter(existsSync),
+    outbase: join(cwd, 'dist'),
+    outdir: join(cwd, 'bundle'),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    platform: 'node',
+    alias: { rxjs: join(ROOT, 'node_modules/rxjs/dist/esm') },
+    external: ['better-sqlite3', 'ioredis', 'etcd3'],
+    banner: {
+      js: "import { createRequire as requireAt } from 'node:module'; const require = requireAt(import.meta.url)",
+    },
+  })
 }

@@ -1,11 +1,15 @@
 /** A release and today's code share a store, as in a rolling deploy and in a rollback. */
 import { describe, expect, it } from 'vitest'
+import { scaled } from '../../support/scale.js'
 import { KINDS, startStores } from '../stores/stores.js'
-import { Process, SAME_FORMAT, TODAY } from './releases.js'
+import { Process } from './process.js'
+import { SAME_FORMAT, TODAY } from './releases.js'
 
 const { empty } = await startStores()
 
-const COUNT = 1_000
+/** The ids count from 0, and a message dies if its id ends in 00. */
+const COUNT = scaled(200)
+const DEAD_OF_COUNT = COUNT / 100 - 1
 const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
   [release, TODAY],
   [TODAY, release],
@@ -29,7 +33,7 @@ describe.each(KINDS)('on %s', (kind) => {
     const early = await leaving.ask('stop')
     await leaving.ask('addMany', 'q', 'last-', COUNT)
     const total = COUNT * (2 + 2 * rounds)
-    const dead = 9 * (total / COUNT)
+    const dead = DEAD_OF_COUNT * (total / COUNT)
     const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
     await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
     const handled = [...early, ...(await coming.ask('stop'))]
@@ -57,9 +61,10 @@ describe.each(KINDS)('on %s', (kind) => {
     await old.ask('add', 'q', [['page', 'first']])
     await old.ask('hold', 'q')
     await today.ask('call', 'q', 'enqueue', 'second', { id: 'page', ifExists: 'again' })
-    for (const each of [old, today]) expect(await each.ask('call', 'q', 'take', { timeoutMs: 3_000 })).toBeFalsy()
+    const early = await Promise.all([old, today].map((each) => each.ask('call', 'q', 'take', { timeoutMs: 3_000 })))
+    expect(early.filter(Boolean)).toEqual([])
     await old.ask('settle', 'ack')
-    expect(await today.ask('call', 'q', 'take', { timeoutMs: 20_000 })).toBe('second')
+    expect(await today.ask('call', 'q', 'take')).toBe('second')
     expect(await old.ask('call', 'q', 'stats')).toMatchObject({ ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 })
   })
 

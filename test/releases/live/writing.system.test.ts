@@ -2,7 +2,8 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { fileOf, KINDS, type Kind, type Store, startStores } from '../stores/stores.js'
-import { OLDEST, Process, SAME_FORMAT } from './releases.js'
+import { Process } from './process.js'
+import { OLDEST, SAME_FORMAT } from './releases.js'
 
 const { empty } = await startStores()
 

@@ -1,6 +1,9 @@
-/** What the task `fill` of `live/program.mjs` has stored, as today's code must find it. */
+/** What the task `fill` of `live/children/program.mjs` has stored, as today's code must find it. */
 import { type Backend, bytes, type Delivery, Queue } from 'millrace'
 import { expect } from 'vitest'
+
+/** The error for a queue that needs an upgrade. */
+export const REFUSED = { code: 'ERR_MILLRACE_STORE_VERSION', message: expect.stringContaining('npx millrace upgrade') }
 
 /** Receives and acks until no message is ready. */
 export async function workOff<T>(queue: Queue<T>): Promise<Delivery<T>[]> {

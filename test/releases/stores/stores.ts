@@ -27,7 +27,7 @@ export interface Store {
   load(text: string): Promise<void>
 }
 
-/** The file with a store that `npm run test:releases` has let a release write. */
+/** The file with a store that a release has written in `live/writing.system.test.ts`. */
 export function fileOf(name: string, kind: Kind): URL {
   return new URL(`written/${name}.${kind}.${kind === 'sqlite' ? 'sql' : 'jsonl'}`, import.meta.url)
 }

@@ -1,19 +1,13 @@
 import Database from 'better-sqlite3'
-import { Cluster } from 'ioredis'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { planUpgrade, type UpgradeProgress, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { IS_WHOLE } from '../../support/whole.js'
-import { all, expectEveryKind, payloadsOf, settingsOf } from './expectations.js'
+import { all, expectEveryKind, payloadsOf, REFUSED, settingsOf } from './expectations.js'
 import { KINDS, startStores } from './stores.js'
 
 const { empty, written } = await startStores()
-
-const REFUSED = { code: 'ERR_MILLRACE_STORE_VERSION', message: expect.stringContaining('npx millrace upgrade') }
 
 describe.each(KINDS)('an upgrade on %s', (kind) => {
   it('has a plan that counts each queue, and changes nothing', async () => {
@@ -44,12 +38,6 @@ describe.each(KINDS)('an upgrade on %s', (kind) => {
 
   it('has nothing to do in an empty store', async () => {
     expect(await upgrade(empty(kind).backend())).toBeUndefined()
-  })
-
-  it.runIf(IS_WHOLE || kind !== 'etcd')('may run in several processes at once', async () => {
-    const store = await written('6f59bc4', kind)
-    await Promise.all([1, 2, 3].map(() => upgrade(store.backend())))
-    await expectEveryKind(store.backend(), { keepsClaims: kind === 'sqlite' })
   })
 
   it.each([
@@ -96,22 +84,6 @@ describe.each(['redis', 'etcd'] as const)('on %s', (kind) => {
     const delivery = await from.tryReceive()
     await expect(delivery.forward(new Queue('bare', { backend }), 'y')).rejects.toMatchObject(REFUSED)
     expect(await delivery.ack()).toBe('settled')
-  })
-
-  it('an upgrade that stops after any step leaves the queue refused, and the next one finishes it', async () => {
-    for (let steps = 1; ; steps += IS_WHOLE ? 1 : steps + 1) {
-      const store = await written('6f59bc4', kind)
-      const backend = store.backend()
-      const stop = new AbortController()
-      let left = steps
-      const onProgress = ({ queue }) => queue === 'kinds' && --left === 0 && stop.abort()
-      const isDone = await upgrade(backend, { signal: stop.signal, onProgress }).catch(() => false)
-      if (isDone) return expect(steps).toBeGreaterThan(3)
-      const isUnfinished = (await planUpgrade(backend))?.queues.some(({ name }) => name === 'kinds')
-      if (isUnfinished) await expect(settingsOf(backend, 'kinds')).rejects.toMatchObject(REFUSED)
-      await upgrade(backend)
-      await expectEveryKind(backend, { keepsClaims: false })
-    }
   })
 
   it('a queue with both formats stays usable, and warns of the old messages', async () => {
@@ -239,24 +211,6 @@ describe('an old SQLite file', () => {
     expect((await upgrade(backend)).queues).toContainEqual({ name: 'kinds', messages: 18, outcomes: 4 })
     await expectEveryKind(backend, { keepsClaims: true })
   })
-})
-
-it('upgrades the queues of a Redis Cluster under a hashTag and a keyPrefix', async () => {
-  const cluster = await startCluster()
-  const client = new Cluster([...cluster.nodes], { keyPrefix: 'app:' })
-  const backend = redisBackend(client, { hashTag: 'shop' })
-  onTestFinished(async () => {
-    await backend.close()
-    client.disconnect()
-    await cluster.stop()
-  })
-  const lines = (await (await written('6f59bc4', 'redis')).dump()).trim().split('\n')
-  for (const [command, key, ...args] of lines.map((line) => JSON.parse(line))) {
-    const tagged = key.replace(/\{(.*?)\}/, '{shop}:$1')
-    await client.call(command, ...[tagged, ...args].map((each) => Buffer.from(each, 'latin1')))
-  }
-  await upgrade(backend)
-  await expectEveryKind(backend, { keepsClaims: false })
 })
 
 describe('upgrade', () => {

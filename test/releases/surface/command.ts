@@ -2,9 +2,9 @@
  * Reads the verbs, arguments and flags of the command from its parser.
  */
 import { Command } from 'commander'
+import { runCommand } from '../../../src/cli/program.js'
 import type { Surface } from './entries.js'
 
-/** Works once in a process, because the command is a module that runs when it is loaded. */
 export async function readCommand(): Promise<Surface> {
   const surface: Surface = new Map()
   const { parseAsync } = Command.prototype
@@ -12,7 +12,7 @@ export async function readCommand(): Promise<Surface> {
     addCommand(surface, 'command:millrace', this)
     return this
   }
-  await import('../../../src/cli/main.js').finally(() => Object.assign(Command.prototype, { parseAsync }))
+  await runCommand([]).finally(() => Object.assign(Command.prototype, { parseAsync }))
   return surface
 }
 

@@ -9,7 +9,11 @@ async function withLines(lines: readonly string[], options = {}) {
   const store = await openStore(options)
   const file = join(store.folder, 'lines.jsonl')
   writeFileSync(file, lines.join('\n'))
-  const run = (...more: string[]) => millrace('enqueue', store.url, 'q', '--file', file, ...more)
+  const run = async (...more: string[]) => {
+    const ended = await millrace('enqueue', store.url, 'q', '--file', file, ...more)
+    // An import shows its progress every two seconds, so only a slow machine sees these lines.
+    return { ...ended, err: ended.err.replaceAll(/^\d+ stored, up to .*\n/gm, '') }
+  }
   const texts = async () => (await messagesOf(store.queue)).map(({ text }) => text)
   return { ...store, file, run, texts }
 }

@@ -35,17 +35,23 @@ export async function millrace(...words: readonly string[]) {
   }
 }
 
-/** A new SQLite file with the queue `q`. */
-export async function openStore(options: Partial<QueueOptions<unknown>> = {}) {
+/** A new SQLite file with one queue. */
+export async function openStore(options: Partial<QueueOptions<unknown>> = {}, name = 'q') {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-command-'))
   const backend = sqliteBackend(join(folder, 'x.db'), { durability: 'normal' })
-  const queue = new Queue('q', { ...options, backend })
+  const queue = new Queue(name, { ...options, backend })
   onTestFinished(async () => {
     await queue.close({ graceMs: 0 })
     await backend.close()
   })
   await queue.stats()
   return { folder, url: `sqlite:${folder}/x.db`, backend, queue }
+}
+
+/** Makes a dead letter of each id. The queue must have no ready message. */
+export async function bury(queue: Queue, ids: readonly string[], reason = 'no paper'): Promise<void> {
+  await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
+  for (const _ of ids) await (await queue.tryReceive())?.deadLetter(reason)
 }
 
 export async function messagesOf(queue: Queue) {

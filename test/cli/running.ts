@@ -21,6 +21,14 @@ export function start(command: string, args: readonly string[], env: NodeJS.Proc
   return { child, ended }
 }
 
+/** The program and the arguments that run a command under `script`. The one of util-linux takes a line, and BSD's takes words. */
+function inTerminal(words: readonly string[]): [string, string[]] {
+  const line = words.map((word) => `'${word}'`).join(' ')
+  if (process.platform === 'linux') return ['script', ['--quiet', '--command', line, '/dev/null']]
+  // Node gives a child a socket as its input, which BSD's `script` refuses. `cat` makes a pipe of it.
+  return ['bash', ['--norc', '-c', 'exec script -q /dev/null "$@" < <(cat)', 'bash', ...words]]
+}
+
 export async function bundleCommand() {
   const program = await bundled(new URL('../../src/cli/main.ts', import.meta.url))
 
@@ -33,8 +41,7 @@ export async function bundleCommand() {
     args: readonly string[],
     { answer = '', env = {}, meanwhile = async () => {} } = {},
   ): Promise<string> {
-    const command = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ')
-    const { child, ended } = start('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
+    const { child, ended } = start(...inTerminal([process.execPath, program, ...args]), {
       TERM: 'xterm-256color',
       ...env,
     })

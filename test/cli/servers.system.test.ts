@@ -14,7 +14,6 @@ import { reservePort } from '../support/servers/free-ports.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { IS_WHOLE } from '../support/whole.js'
 import { bundleCommand, start } from './running.js'
 
 const { program } = await bundleCommand()
@@ -70,7 +69,6 @@ it('etcd with a password, its own authority and client certificates', async () =
   await started(startEtcd({ auth: {}, args, moreClientUrls: [`https://127.0.0.1:${port}`] }))
   const url = `etcds://${ROOT.name}:${ROOT.password}@localhost:${port}/team/`
   await expectOneStore(`${url}?${FILES}`, etcdBackend)
-  if (!IS_WHOLE) return
   for (const wrong of [url, `${url}?ca=${cert}`, `${url.replace(ROOT.password, 's3cr3t')}?${FILES}`]) {
     await expectNoSecret(wrong, etcdBackend)
   }
@@ -85,7 +83,7 @@ it('a verb for one queue does not list the others', async () => {
   expect(await millrace(server.url, 'peek', 'a')).toMatchObject({ code: 0, err: '' })
 })
 
-describe.runIf(IS_WHOLE)('Redis', () => {
+describe('Redis', () => {
   it('with TLS and client certificates, and on a socket', async () => {
     const [port, socket] = [await freePort(), join(folder, 'r.sock')]
     const files = ['--tls-cert-file', cert, '--tls-key-file', key, '--tls-ca-cert-file', cert]

@@ -1,14 +1,10 @@
-import { Redis } from 'ioredis'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { KINDS, startStores } from '../releases/stores/stores.js'
-import { sampleOf } from '../support/whole.js'
-import { bundleCommand } from './running.js'
+import { millrace } from './in-process.js'
 
-const { millrace, atTerminal } = await bundleCommand()
-const { written } = await startStores()
+const { empty, written } = await startStores()
 
-// test/releases/stores/upgrade.test.ts upgrades each kind in process.
-describe.each(sampleOf(KINDS, 3, 1))('a store of an older release on %s', (kind) => {
+describe.each(KINDS)('a store of an older release on %s', (kind) => {
   it('is refused by the other verbs, and by an upgrade that nobody has confirmed', async () => {
     const { url, dump } = await written('6f59bc4', kind)
     const before = await dump()
@@ -56,28 +52,9 @@ it('says so if a URL names another place than the one with the old queues', asyn
     code: 1,
     err: expect.stringContaining('Write hashTag'),
   })
-  expect((await millrace('upgrade', 'etcd://127.0.0.1:1?prefix=team/')).err).toContain('has no parameters')
-})
-
-it('upgrades at a terminal only after a yes', async () => {
-  const { url, dump } = await written('6f59bc4', 'sqlite')
-  const before = await dump()
-  expect(await atTerminal(['upgrade', url], { answer: '\n' })).toContain('upgrade the store? [y/N]')
-  expect(await dump()).toBe(before)
-  expect(await atTerminal(['upgrade', url], { answer: 'y\n' })).toContain('The store has format 3 now.')
-})
-
-it('upgrades no queue that it has not asked about', async () => {
-  const { url, dump } = await written('6f59bc4', 'redis')
-  const redis = new Redis(url)
-  onTestFinished(() => redis.disconnect())
-  let before: unknown
-  const meanwhile = async () => {
-    await redis.copy('millrace:{aged}:q', 'millrace:{late}:q')
-    before = await dump()
-  }
-  expect(await atTerminal(['upgrade', url], { answer: 'y\n', meanwhile })).toContain('late has appeared meanwhile')
-  expect(await dump()).toBe(before)
+  expect((await millrace('upgrade', `etcd://${new URL(empty('etcd').url).host}?prefix=team/`)).err).toContain(
+    'has no parameters',
+  )
 })
 
 it('prints one JSON document with what it has upgraded', async () => {

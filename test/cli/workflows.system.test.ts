@@ -2,11 +2,9 @@
 import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startStores } from '../releases/stores/stores.js'
-import { sampleOf } from '../support/whole.js'
-import { bundleCommand } from './running.js'
+import { KINDS, startStores } from '../releases/stores/stores.js'
+import { millrace } from './in-process.js'
 
-const { millrace } = await bundleCommand()
 const { empty } = await startStores()
 
 /** A shop whose queue `ship` has no worker. */
@@ -35,7 +33,7 @@ function shop(backend: Backend) {
   return { ship, refund, order }
 }
 
-describe.each(sampleOf(['sqlite', 'redis'] as const, 2))('on %s', (kind) => {
+describe.each(['sqlite', 'redis'] as const)('on %s', (kind) => {
   it('lists runs, follows one to the message that holds it up, and cancels it', async () => {
     const { url, backend } = empty(kind)
     const { ship, refund, order } = shop(backend())
@@ -44,12 +42,10 @@ describe.each(sampleOf(['sqlite', 'redis'] as const, 2))('on %s', (kind) => {
     await Promise.all([order.outcome('bad'), order.outcome('quick')])
     await expect.poll(() => ship.stats()).toMatchObject({ ready: 2 })
 
-    const [failed, all, why, status] = await Promise.all([
-      millrace('runs', url, 'order', '--state', 'failed'),
-      millrace('runs', url, '--json'),
-      millrace('why', url, 'order', 'slow'),
-      millrace('status', url),
-    ])
+    const failed = await millrace('runs', url, 'order', '--state', 'failed')
+    const all = await millrace('runs', url, '--json')
+    const why = await millrace('why', url, 'order', 'slow')
+    const status = await millrace('status', url)
     expect(failed.out).toMatch(/^WORKFLOW .*\norder +bad +failed .* Error: no \\u001b\[31mstock\n$/)
     expect(
       JSON.parse(all.out)
@@ -81,10 +77,10 @@ describe.each(sampleOf(['sqlite', 'redis'] as const, 2))('on %s', (kind) => {
     const { url, backend } = empty(kind)
     await new Queue('order', { backend: backend() }).enqueue('x', { id: 'message' })
     await new Workflow('order', { backend: backend() }).start('x', { id: 'run' })
-    const [message, run, unknown, peek] = await Promise.all([
-      ...['message', 'run', 'typo'].map((id) => millrace('why', url, 'order', id)),
-      millrace('peek', url, '@workflow/order'),
-    ])
+    const message = await millrace('why', url, 'order', 'message')
+    const run = await millrace('why', url, 'order', 'run')
+    const unknown = await millrace('why', url, 'order', 'typo')
+    const peek = await millrace('peek', url, '@workflow/order')
     expect(message.out).toContain('is the next one')
     expect(run.out).toContain('Run run has not begun.')
     expect(unknown).toMatchObject({ code: 1, out: expect.stringContaining('is unknown') })
@@ -118,20 +114,21 @@ it('says what holds up a run whose workers are gone, and why an undo has failed'
   await Promise.all([order.send('sent', 'approval'), order.cancel('cancelled')])
   await expect.poll(async () => Date.now() > Number((await order.status('blocked'))?.blocked?.retryAt)).toBe(true)
 
-  const [all, onlyBlocked, sent, cancelled, blocked, failed] = await Promise.all([
-    millrace('runs', url),
-    millrace('runs', url, '--blocked', '--json'),
-    ...ids.map((id) => millrace('why', url, 'order', id)),
-  ])
+  const all = await millrace('runs', url)
+  const onlyBlocked = await millrace('runs', url, '--blocked', '--json')
+  const sent = await millrace('why', url, 'order', 'sent')
+  const cancelled = await millrace('why', url, 'order', 'cancelled')
+  const blocked = await millrace('why', url, 'order', 'blocked')
+  const failed = await millrace('why', url, 'order', 'failed')
   expect(all.out).toMatch(/failed .* undo failed: refund; Error: no stock/)
   expect(JSON.parse(onlyBlocked.out)).toMatchObject([{ id: 'blocked' }])
-  expect(sent?.out).toMatch(/no worker has seen it.*\n.*start a worker.*\n.*not waited for.*aproval/)
-  expect(cancelled?.out).toMatch(/cancel.*\nNext: start a worker/)
-  expect(blocked?.out).toContain('the next free worker tries again.')
-  expect(failed?.out).toMatch(/Undo refund failed: .*no bank\nNext: check/)
+  expect(sent.out).toMatch(/no worker has seen it.*\n.*start a worker.*\n.*not waited for.*aproval/)
+  expect(cancelled.out).toMatch(/cancel.*\nNext: start a worker/)
+  expect(blocked.out).toContain('the next free worker tries again.')
+  expect(failed.out).toMatch(/Undo refund failed: .*no bank\nNext: check/)
 })
 
-it.each(sampleOf(['etcd', 'sqlite', 'redis'] as const, 3))('lists schedules on %s, and runs one now', async (kind) => {
+it.each(KINDS)('lists schedules on %s, and runs one now', async (kind) => {
   const store = empty(kind)
   const backend = store.backend()
   const reports = new Queue<string>('reports', { backend })
@@ -139,11 +136,9 @@ it.each(sampleOf(['etcd', 'sqlite', 'redis'] as const, 3))('lists schedules on %
     cron: '30 2 1 7 *',
     timeZone: 'Asia/Tokyo',
   })
-  const [listed, status, typo] = await Promise.all([
-    millrace('schedules', store.url),
-    millrace('status', store.url, '--json'),
-    millrace('run-now', store.url, 'shops', 'report'),
-  ])
+  const listed = await millrace('schedules', store.url)
+  const status = await millrace('status', store.url, '--json')
+  const typo = await millrace('run-now', store.url, 'shops', 'report')
   const sent = await millrace('run-now', store.url, 'shop', 'report')
   expect(listed.out).toMatch(/\nshop +report +30 2 1 7 \* Asia\/Tokyo +reports +- +in /)
   expect(JSON.parse(status.out)).toMatchObject([{ queue: 'reports', delayed: 0 }])

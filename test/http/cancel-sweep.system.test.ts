@@ -6,7 +6,6 @@ import { afterAll, describe, expect, it, vi } from 'vitest'
 import { expectStats, queueOn } from '../support/queues.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { gate, turn, until } from '../support/wait.js'
-import { IS_WHOLE } from '../support/whole.js'
 import { served, socketPair, untilNoConsumer, untilWaiting } from './client.js'
 
 const redis = await startRedis()
@@ -126,7 +125,7 @@ async function cutAndCheck(stage: Stage, cut: (typeof CUTS)[number]) {
 
 describe.each(['memory', 'redis'] as const)('on %s', (store) => {
   describe.each(Object.entries(REQUESTS))('%s consumes nothing', (_, request) => {
-    describe.each(store === 'memory' || IS_WHOLE ? CUTS : (['the client resets'] as const))('if %s', (cut) => {
+    describe.each(CUTS)('if %s', (cut) => {
       // A huge message takes its time on Redis, so one kind of cut must do there.
       const hasWrite = store === 'memory' || cut === 'the client resets'
       it.each(Object.entries({ ...POINTS, ...(hasWrite && { 'in the write': inTheWrite }) }))(

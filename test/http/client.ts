@@ -9,13 +9,16 @@ import { onTestFinished } from 'vitest'
 import { openQueueOf } from '../../src/engine/store/open-queue.js'
 import { gate, until } from '../support/wait.js'
 
+/** A timeout that fires in no test. */
+export const NEVER_MS = 3_600_000
+
 interface Body {
   readonly token: string
   readonly [field: string]: unknown
 }
 
 export async function served(queue: Served, options: Partial<HttpOptions> = {}) {
-  const server = await serve({ queues: [queue], authorize: () => true, ...options })
+  const server = await serve({ queues: [queue], authorize: () => true, bodyTimeoutMs: NEVER_MS, ...options })
   onTestFinished(() => server.close())
   return { server, ...clientOf(server.url, queue.name) }
 }
@@ -48,7 +51,13 @@ async function listen(url: string) {
     while (!head.startsWith('event: ')) head = await line()
     return { event: head.slice('event: '.length), ...(JSON.parse((await line()).slice('data: '.length)) as Body) }
   }
-  return { line, next, leave: () => request.destroy() }
+  /** A stream says `reconnecting` and `reconnected` if its queue takes half a second to open. This skips them. */
+  const nextOfQueue = async () => {
+    let event = await next()
+    while (event.event.startsWith('reconnect')) event = await next()
+    return event
+  }
+  return { line, next, nextOfQueue, leave: () => request.destroy() }
 }
 
 /** Connects, and fulfils with both ends. So a test can wait until the server has read something, or has seen the end. */

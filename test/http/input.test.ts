@@ -8,7 +8,7 @@ import { decodeText } from '../../src/http/input/body.js'
 import { membersOf, parseExactly } from '../../src/http/input/json.js'
 import { decodeToken, encodeToken } from '../../src/http/wire.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { IS_WHOLE } from '../support/whole.js'
+import { scaled } from '../support/scale.js'
 import { refusal, served, socketPair } from './client.js'
 
 const CLEAN = '{"id":"é€","priority":5000,"payload":{"name":"Zoë €"}}'
@@ -163,7 +163,7 @@ describe('a URL', () => {
 })
 
 describe('the parsers', () => {
-  const runs = { seed: 1, numRuns: IS_WHOLE ? 20_000 : 200 }
+  const runs = { seed: 1, numRuns: scaled(200) }
   const space = fc.constantFrom('', ' ', '\r\n', '\t')
   const number = fc.stringMatching(/^-?(0|[1-9]\d{0,25})(\.\d{1,25})?([eE][+-]?\d{1,3})?$/)
   const string = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom(...'"\\{}[]:, ') }))

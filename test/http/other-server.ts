@@ -5,5 +5,5 @@ import { backendOf } from './backends.js'
 
 const [store = '', address = '', name = ''] = process.argv.slice(2)
 const queue = new Queue(name, { backend: backendOf(store, address) })
-const server = await serve({ queues: [queue], authorize: () => true })
+const server = await serve({ queues: [queue], authorize: () => true, bodyTimeoutMs: 3_600_000 })
 process.send?.(server.url)

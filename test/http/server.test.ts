@@ -96,7 +96,7 @@ describe('actions', () => {
     const { queue, backend } = memoryQueue()
     const ids = Array.from({ length: 20 }, (_, index) => `m${index}`)
     await queue.enqueueAll(
-      ids.map((id, index) => ({ id, payload: 'x'.repeat(40_000), delayMs: index > 9 ? 60_000 : 0 })),
+      ids.map((id, index) => ({ id, payload: 'x'.repeat(40_000), delayMs: index > 9 ? 3_600_000 : 0 })),
     )
     const { call } = await served(queue)
     expect((await call('peek?limit=19')).body).toMatchObject({ messages: ids.slice(0, 19).map((id) => ({ id })) })

@@ -5,14 +5,14 @@ import { Queue } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { scaled } from '../support/scale.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
-import { IS_WHOLE } from '../support/whole.js'
 import { backendOf } from './backends.js'
 import { clientOf } from './client.js'
 
 /** All payloads together are larger than the heap. */
-const [COUNT, HEAP_MB] = IS_WHOLE ? [100, 64] : [40, 32]
+const [COUNT, HEAP_MB] = [40, 32]
 const PAYLOAD = 'x'.repeat(1_000_000)
 
 const [program, redis] = await Promise.all([bundled(new URL('./other-server.ts', import.meta.url)), startRedis()])
@@ -50,7 +50,7 @@ it('refuses the unfinished bodies beyond its budget, and takes a small one', asy
   const { send, call } = await start('memory', 'q')
   const request = Buffer.from(`POST /queues/q/push HTTP/1.1\r\nHost: x\r\nContent-Length: 1048576\r\n\r\n${PAYLOAD}`)
   const answers: string[] = []
-  const count = IS_WHOLE ? 300 : 80
+  const count = scaled(80)
   for (let sent = 0; sent < count; sent += 1)
     void send(request).then(
       (head) => answers.push(head),

@@ -65,7 +65,7 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
   it('the lease of a silent client ends, although its server lives', async () => {
     const { other, receive, call } = await setUp({ leaseMs: 300 })
     const { token, attempt } = await receive()
-    expect((await other.receive({ timeoutMs: 20_000 }))?.attempt).toBe(Number(attempt) + 1)
+    expect((await other.receive())?.attempt).toBe(Number(attempt) + 1)
     expect(await call('extend', { token })).toMatchObject(refusal(409, 'LEASE_LOST'))
   })
 
@@ -188,7 +188,7 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
     expect(JSON.parse(letters).messages[0].reason).toBe(expectWhole(letters).reason)
     await queue.deadLetters.requeueAll()
     const { token } = expectWhole(await text('receive', {}))
-    const outcome = text('outcome?id=a%00😀&timeoutMs=20000')
+    const outcome = text('outcome?id=a%00😀&timeoutMs=300000')
     await call('ack', `{"token":"${token}","result":${value}}`)
     expect(await outcome).toBe(`{"state":"done","result":${value}}\n`)
   })

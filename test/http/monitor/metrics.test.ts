@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { BackendError } from 'millrace'
 import { register } from 'prom-client'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { HOUR_MS, watchMemory } from './rig.js'
+import { HOUR_MS, ODD_NAMES, watchMemory } from './rig.js'
 
 function scraper() {
   const rig = watchMemory()
@@ -129,17 +128,9 @@ it('has no depth for a store that is down, or for a queue that cannot be read', 
   expect(await scrape()).toEqual({ 'millrace_store_up{store="memory"}': 1, 'millrace_queue_up{queue="q"}': 0 })
 })
 
-it('keeps odd names as text, and passes the check of promtool', async () => {
+it('keeps odd names as text', async () => {
   const { make, answer, scrape } = scraper()
-  const names = [
-    'a"} 1\nmillrace_store_up{x="',
-    'back\\slash',
-    '\u001b[2J\0',
-    '__proto__',
-    'ü,state:ready',
-    '(ephemeral)',
-  ]
-  for (const name of names) await (await make(name)).add(1)
+  for (const name of ODD_NAMES) await (await make(name)).add(1)
   await make('reply', { ephemeral: { idleMs: HOUR_MS } })
   const { text, contentType } = await answer()
   expect(contentType).toBe('text/plain; version=0.0.4; charset=utf-8')
@@ -155,6 +146,4 @@ it('keeps odd names as text, and passes the check of promtool', async () => {
       'ü,state:ready',
     ].map((label) => `millrace_queue_up{queue="${label}"}`),
   ])
-  const checked = spawnSync('promtool', ['check', 'metrics'], { input: text, encoding: 'utf8' })
-  expect(checked).toMatchObject({ status: 0, stdout: '', stderr: '' })
 })

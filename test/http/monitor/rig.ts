@@ -14,6 +14,16 @@ import { turn } from '../../support/wait.js'
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 3_600_000
 
+/** Names of queues that could break the text of the metrics. */
+export const ODD_NAMES = [
+  'a"} 1\nmillrace_store_up{x="',
+  'back\\slash',
+  '\u001b[2J\0',
+  '__proto__',
+  'ü,state:ready',
+  '(ephemeral)',
+]
+
 let ids = 0
 
 class Worker extends DriverClient {
@@ -44,7 +54,7 @@ class Worker extends DriverClient {
 }
 
 /** Watches a store. Only the monitor's own calls pass `backend`, so a test can count them and let them fail. */
-export function watch(store: Backend, scheduler: SchedulerLike) {
+function watch(store: Backend, scheduler: SchedulerLike) {
   const faulty = faultyBackend(store)
   const lists = { count: 0 }
   const open = new Set<string>()
@@ -76,6 +86,17 @@ export function watch(store: Backend, scheduler: SchedulerLike) {
   const codesOf = async (queue: string) => (await summaryOf(queue)).findings.map(({ code }) => code)
   const countOf = (verb: string) => backend.calls.filter((each) => each === verb).length
   return { store, backend, monitor, lists, open, make, names, summaryOf, codesOf, countOf }
+}
+
+/** Watches a real store. The monitor's clock runs ahead, so that no test waits for the next round. */
+export function watchAhead(store: Backend, schedule: SchedulerLike['schedule']) {
+  let aheadMs = 0
+  const rig = watch(store, { now: () => Date.now() + aheadMs, schedule })
+  const nextRound = () => {
+    aheadMs += 6_000
+    return rig.monitor.overview()
+  }
+  return { ...rig, nextRound }
 }
 
 /** Watches a store in memory, in virtual time. */

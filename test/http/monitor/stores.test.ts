@@ -1,30 +1,22 @@
-/** The monitor on real stores. Its own clock runs ahead, so that no test waits for the next round. */
+/** The monitor on real stores. */
 import { mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Backend, BackendUnavailableError } from 'millrace'
+import type { Backend } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { asyncScheduler } from 'rxjs'
+import { Subscription } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { KINDS, startStores } from '../../releases/stores/stores.js'
-import { allKeys, backendOn, freshServer, inspect } from '../../sources/redis/harness.js'
+import { backendOn, freshServer, inspect } from '../../sources/redis/harness.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
-import { watch } from './rig.js'
+import { watchAhead } from './rig.js'
 
 const { empty } = await startStores()
 
-function watchStore(store: Backend) {
-  let aheadMs = 0
-  const rig = watch(store, { now: () => Date.now() + aheadMs, schedule: asyncScheduler.schedule.bind(asyncScheduler) })
-  const nextRound = () => {
-    aheadMs += 6_000
-    return rig.monitor.overview()
-  }
-  return { ...rig, nextRound }
-}
+/** No timer of this monitor fires, so it waits for a slow store. */
+const watchStore = (store: Backend) => watchAhead(store, () => new Subscription())
 
-describe.each(IS_WHOLE ? KINDS : (['sqlite', 'redis'] as const))('on %s', (kind) => {
+describe.each(KINDS)('on %s', (kind) => {
   it('counts all messages whose delay has ended while no worker ran', async () => {
     const { make, summaryOf, backend } = watchStore(empty(kind).backend())
     const [worker, count] = [await make('q'), kind === 'etcd' ? 500 : 2_500]
@@ -60,28 +52,6 @@ it('makes no SQLite file', async () => {
 })
 
 describe('on a Redis server of its own', () => {
-  it('keeps no ephemeral queue or group alive', async () => {
-    const server = await freshServer()
-    const { make, monitor, nextRound } = watchStore(backendOn(server.url))
-    for (const name of ['reply', '@topic/news/tab']) await (await make(name, { ephemeral: { idleMs: 500 } })).add(1)
-    await until('they are gone', async () => (await nextRound()).queues.length === 0)
-    await monitor.close()
-    expect(await allKeys(inspect(server))).toEqual([])
-  })
-
-  it('rejects while the server is down, and brings back no queue that it has lost', async () => {
-    const server = await freshServer()
-    const { make, monitor, nextRound } = watchStore(backendOn(server.url))
-    await (await make('q')).add(1)
-    await nextRound()
-    await server.kill()
-    await expect(nextRound()).rejects.toThrow(BackendUnavailableError)
-    await server.restart()
-    await expect.poll(async () => (await nextRound()).queues).toEqual([])
-    await monitor.close()
-    expect(await allKeys(inspect(server))).toEqual([])
-  })
-
   it('gives a queue with a key of the wrong type its error', async () => {
     const server = await freshServer()
     const { make, nextRound } = watchStore(backendOn(server.url))
@@ -93,16 +63,5 @@ describe('on a Redis server of its own', () => {
       { name: 'damaged', error: expect.stringContaining(ready) },
       { name: 'sound', stats: { ready: 1 } },
     ])
-  })
-
-  it.runIf(IS_WHOLE)('rejects while the server is frozen, and recovers', async () => {
-    const server = await freshServer()
-    const { make, nextRound } = watchStore(backendOn(server.url))
-    await (await make('q')).add(1)
-    await nextRound()
-    server.freeze()
-    await expect(nextRound()).rejects.toThrow(BackendUnavailableError)
-    server.thaw()
-    await expect.poll(async () => (await nextRound()).queues).toMatchObject([{ stats: { ready: 1 } }])
   })
 })

@@ -4,8 +4,7 @@ import type { DashboardOptions } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { within } from '../../support/real-time.js'
-import { turn } from '../../support/wait.js'
+import { turn, until } from '../../support/wait.js'
 import { refusal } from '../client.js'
 import { opened } from './mounts.js'
 
@@ -16,7 +15,7 @@ async function withMessages(payloads: readonly string[], options: Partial<Dashbo
   const queue = new Queue('orders', { backend })
   await queue.enqueueAll(payloads.map((payload, index) => ({ payload, id: `m${index}` })))
   const untilClaimed = (count: number) =>
-    within(4_000, `${count} are claimed`, async () => (await queue.stats()).claimed === count)
+    until(`${count} are claimed`, async () => (await queue.stats()).claimed === count)
   return { ...opened({ ...options, backend }), backend, queue, untilClaimed }
 }
 
@@ -107,7 +106,7 @@ it.each([
     'INVALID_OPTION',
   ],
 ])('a body that %s is refused', async (_, source, status, code) => {
-  const { call } = opened({ maxBodyBytes: 1_000, bodyTimeoutMs: 50 })
+  const { call } = opened({ maxBodyBytes: 1_000, ...(code === 'TIMEOUT' && { bodyTimeoutMs: 50 }) })
   const init = { method: 'POST', body: new ReadableStream(source), duplex: 'half' } as const
   expect(await call('/queues/orders/push', undefined, init)).toMatchObject(refusal(status, code))
 })

@@ -75,8 +75,9 @@ it('hidePayloads lets no payload, header, progress or result out of the routes o
   const held = await queue.receive()
   held?.progress('SECRET')
   await held?.extend(60_000)
-  onTestFinished(async () => void (await held?.release()))
   const shown = opened({ backend })
+  // The last clean-up runs first. A backend that closes before the release would wait for its whole grace.
+  onTestFinished(async () => void (await held?.release()))
   for (const read of ['peek', 'dead-letters', 'explain?id=held', 'outcome?id=done']) {
     const [hidden, whole] = await Promise.all([call, shown.call].map((each) => each(`/queues/orders/${read}`)))
     expect(JSON.stringify(whole)).toContain('SECRET')

@@ -4,13 +4,12 @@ import { Hono } from 'hono'
 import { Queue } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { clientOf, refusal } from '../client.js'
 import { listening, MOUNTS, opened } from './mounts.js'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
 
-describe.each(Object.entries(MOUNTS))('a dashboard in %s', (way, [basePath, mount]) => {
+describe.each(Object.entries(MOUNTS))('a dashboard in %s', (_, [basePath, mount]) => {
   async function mounted(name = 'orders') {
     const urls: string[] = []
     const { ops, backend } = opened({ basePath, authorize: ({ request }) => urls.push(request.url) > 0 })
@@ -54,8 +53,7 @@ describe.each(Object.entries(MOUNTS))('a dashboard in %s', (way, [basePath, moun
     expect(await call('stats')).toMatchObject(refusal(503, 'CLOSED'))
   })
 
-  const isSampled = IS_WHOLE || way === 'Express' || way === "Hono's mount"
-  it.runIf(isSampled)('releases a message when its client leaves in the middle of it', async () => {
+  it('releases a message when its client leaves in the middle of it', async () => {
     const { queue, base } = await mounted()
     const huge = 'x'.repeat(12_000_000)
     await queue.configure({ limits: { maxPayloadBytes: 2 * huge.length } })

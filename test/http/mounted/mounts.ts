@@ -8,10 +8,11 @@ import { Hono } from 'hono'
 import { type Dashboard, type DashboardOptions, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { onTestFinished } from 'vitest'
+import { NEVER_MS } from '../client.js'
 
 export function opened(options: Partial<DashboardOptions> = {}) {
   const { backend = memoryBackend() } = options
-  const ops = dashboard({ authorize: () => true, ...options, backend })
+  const ops = dashboard({ authorize: () => true, bodyTimeoutMs: NEVER_MS, ...options, backend })
   onTestFinished(async () => {
     await ops.close()
     await backend.close()

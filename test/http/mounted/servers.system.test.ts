@@ -1,8 +1,8 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { backendOf } from '../backends.js'
 import { clientOf, refusal } from '../client.js'
 import { listening, opened } from './mounts.js'
@@ -39,10 +39,18 @@ it('refuses a group on etcd, which has no topics', async () => {
   expect(await call('/queues/news/receive?group=mail', {})).toMatchObject(refusal(501, 'UNSUPPORTED'))
 })
 
+it('finds no run on etcd, which has no workflows', async () => {
+  const { call } = opened({ backend: backendOf('etcd', etcd.url) })
+  const answers = [call('/workflows/order/runs'), call('/workflows/order/cancel-run', { id: 'a' })]
+  expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(404, 'NOT_FOUND')))
+})
+
 it.each(['redis', 'etcd'])('answers 503 while %s is down, and begins a stream', async (store) => {
-  const server = await (store === 'redis' ? startRedis() : startEtcd())
-  await server.stop()
-  const { ops, call } = opened({ backend: backendOf(store, server.url) })
+  const { port, release } = await reservePort()
+  onTestFinished(release)
+  const { ops, call } = opened({
+    backend: backendOf(store, `${store === 'redis' ? 'redis' : 'http'}://127.0.0.1:${port}`),
+  })
   const stream = await clientOf(await listening(ops.listener), 'a').listen()
   expect(await stream.next()).toMatchObject({ event: 'reconnecting' })
   const answers = [
@@ -56,7 +64,7 @@ it.each(['redis', 'etcd'])('answers 503 while %s is down, and begins a stream', 
   expect(await stream.next()).toMatchObject({ event: 'end' })
 })
 
-it.runIf(IS_WHOLE).each([
+it.each([
   ['redis', redis],
   ['etcd', etcd],
 ])('answers 503 while %s hangs', async (store, server) => {

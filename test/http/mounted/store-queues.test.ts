@@ -5,6 +5,7 @@ import { bytes, type Middleware, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { describe, expect, it, vi } from 'vitest'
+import { onFakeClock } from '../../support/fake-clock.js'
 import { until } from '../../support/wait.js'
 import { refusal } from '../client.js'
 import { opened } from './mounts.js'
@@ -64,17 +65,18 @@ it('a plain name means the queue where a topic has the same', async () => {
   expect([(await queue.stats()).ready, (await mail.stats()).ready]).toEqual([2, 0])
 })
 
-it('a read does not bring a removed group or an ephemeral queue back', async () => {
-  const { call, backend } = opened()
-  const topic = new Topic('news', { backend })
-  await topic.group('mail')
-  const brief = new Queue('brief', { backend, ephemeral: { idleMs: 1_000 } })
-  await brief.enqueue(1)
-  for (const base of [GROUP, '/queues/brief']) expect((await call(`${base}/stats`)).status).toBe(200)
-  await topic.removeGroup('mail')
-  await until('the store has deleted the queue', async () => !(await backend.queues()).includes('brief'))
-  for (const base of [GROUP, '/queues/brief']) expect(await call(`${base}/pause`, {})).toMatchObject(NOT_FOUND)
-})
+it('a read does not bring a removed group or an ephemeral queue back', () =>
+  onFakeClock(async () => {
+    const { call, backend } = opened()
+    const topic = new Topic('news', { backend })
+    await topic.group('mail')
+    const brief = new Queue('brief', { backend, ephemeral: { idleMs: 1_000 } })
+    await brief.enqueue(1)
+    for (const base of [GROUP, '/queues/brief']) expect((await call(`${base}/stats`)).status).toBe(200)
+    await topic.removeGroup('mail')
+    await until('the store has deleted the queue', async () => !(await backend.queues()).includes('brief'))
+    for (const base of [GROUP, '/queues/brief']) expect(await call(`${base}/pause`, {})).toMatchObject(NOT_FOUND)
+  }))
 
 it.each([bytes(), { ...bytes(), name: 'protobuf' }])(
   'reads, feeds and steers a queue of the codec $name',

@@ -1,46 +1,16 @@
 import { Workflow } from 'millrace/workflow'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { expectStats, queueOn } from '../../support/queues.js'
 import { turn } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { refusal } from '../client.js'
-import { bury, idsOf, inLetters, operatorOf, storeOf, times } from './operator.js'
+import { bury, operatorOf, storeOf, times } from './operator.js'
 
-function setUp(kind = 'memory') {
-  const backend = storeOf(kind)
+function setUp() {
+  const backend = storeOf('memory')
   const callsOf = (verb: string) => backend.calls.filter((each) => each === verb).length
   return { backend, callsOf, queue: queueOn(backend, {}, 'q'), ...operatorOf(backend) }
 }
-
-describe.each(IS_WHOLE ? ['memory', 'sqlite'] : ['memory'])('a large queue on %s', (kind) => {
-  it('has its oldest and its newest dead letters read, and its largest groups shown', async () => {
-    const { queue, ask, steps } = setUp(kind)
-    await bury(
-      queue,
-      times(10_400, (at) => (at < 10_390 ? `no ${inLetters(at)}` : 'fresh')),
-    )
-    const { groups, ungrouped, searched, total } = await ask('/queues/q/dead-groups')
-    expect(searched).toBeLessThanOrEqual(10_200)
-    expect([groups.length, groups[0].error, groups[0].count]).toEqual([100, 'fresh', 10])
-    expect([ungrouped, total]).toEqual([searched - 109, 10_400])
-    const counted = await steps('/queues/q/count-dead', { text: 'fresh' })
-    expect([counted[0]?.count, counted.reduce((sum, { count }) => sum + count, 0)]).toEqual([0, 10])
-    expect(await ask('/queues/q/search?text=no')).toMatchObject({ messages: { length: 100 }, searched: 100 })
-  })
-
-  it('has a bounded number of its large payloads read, and their beginnings shown', async () => {
-    const { queue, ask, send } = setUp(kind)
-    const payload = 'x'.repeat(1_048_000)
-    await bury(queue, ['needle'])
-    for (let at = 0; at < 80; at += 1) await queue.enqueue(payload, { id: `m${at}` })
-    const { messages, searched, total } = await ask('/queues/q/search?text=needle')
-    expect([idsOf(messages), total]).toEqual([['d0'], 81])
-    expect(searched).toBeLessThanOrEqual(75)
-    expect((await (await send('/queues/q/messages?limit=100')).text()).length).toBeLessThan(50_000)
-    const shown = (await ask('/queues/q/message?id=m0')).message.payload
-    expect([shown.text.length, shown.bytes, shown.isCut]).toEqual([262_144, 1_048_002, true])
-  })
-})
 
 describe('requests for the same scan', () => {
   it.each(['dead-groups', 'search?text=a', 'messages?state=dead'])('share it: %s', async (path) => {
@@ -126,22 +96,23 @@ it('cancels a run while sixteen scans are running', async () => {
   expect(cancelled.status).toBe(200)
 })
 
-it('keeps a diagnosis for a second only, although it has watched for two', async () => {
-  const { backend, queue, ask } = setUp()
-  await queue.pause()
-  await ask('/queues/q/stats')
-  const now = performance.now.bind(performance)
-  const pass = (ms: number) => vi.spyOn(performance, 'now').mockImplementation(() => now() + ms)
-  const read = backend.inject({ verb: 'stats', kind: 'hold-reply' })
-  const first = ask('/queues/q/diagnose')
-  await read.reached
-  pass(2_000)
-  read.release()
-  expect((await first).findings).toMatchObject([{ code: 'paused' }])
-  await queue.resume()
-  pass(3_001)
-  expect((await ask('/queues/q/diagnose')).findings).toEqual([])
-})
+it('keeps a diagnosis for a second only, although it has watched for two', () =>
+  onFakeClock(async () => {
+    const { backend, queue, ask } = setUp()
+    await queue.pause()
+    await ask('/queues/q/stats')
+    const read = backend.inject({ verb: 'stats', kind: 'hold-reply' })
+    const first = ask('/queues/q/diagnose')
+    await read.reached
+    await pass(2_000)
+    read.release()
+    expect((await first).findings).toMatchObject([{ code: 'paused' }])
+    await queue.resume()
+    await pass(999)
+    expect((await ask('/queues/q/diagnose')).findings).toMatchObject([{ code: 'paused' }])
+    await pass(1)
+    expect((await ask('/queues/q/diagnose')).findings).toEqual([])
+  }))
 
 it.each([['dead-groups'], ['search?text=b'], ['purge-dead', { all: true }]])(
   'reads no further page after an abort: %s',

@@ -54,7 +54,7 @@ async function fill(backend: FaultyBackend): Promise<void> {
   ;(await queue.receive())?.progress(SECRET)
   await until('the progress is stored', async () => 'progress' in (await queue.explain('claimed')))
   await queue.enqueue(SECRET, { id: 'ready', ...extras })
-  await queue.enqueue(SECRET, { id: 'delayed', delayMs: 60_000, ...extras })
+  await queue.enqueue(SECRET, { id: 'delayed', delayMs: 3_600_000, ...extras })
   const schedules = new Schedules('shop', { backend })
   await schedules.set('daily', queue, SECRET, { cron: '@daily', ...extras })
 }
@@ -80,7 +80,7 @@ async function startRuns(backend: FaultyBackend): Promise<void> {
   await until('the progress is stored', async () => 'progress' in (await ship.explain(step?.id ?? '')))
 }
 
-async function readAll(use: Use, hasRuns: boolean): Promise<void> {
+async function readAll(use: Use): Promise<void> {
   for (const action of ['about', 'queues', 'workflows', 'stats', 'peek', 'dead-letters', 'metrics']) await use(action)
   expect((await use('history')).claims).toMatchObject([{ id: 'claimed' }])
   for (const state of ['ready', 'delayed', 'claimed', 'dead'])
@@ -93,12 +93,11 @@ async function readAll(use: Use, hasRuns: boolean): Promise<void> {
   expect((await use('dead-groups')).groups).toHaveLength(3)
   expect(await use('count-dead', { all: true })).toMatchObject({ count: 3 })
   expect((await use('schedules')).schedules).toMatchObject([{ name: 'daily' }])
-  if (!hasRuns) return void (await Promise.all([use('runs', {}, 404), use('run', { id: 'open' }, 404)]))
   expect((await use('runs')).runs).toHaveLength(3)
   for (const id of ['done', 'failed', 'open']) expect((await use('run', { id })).status).toMatchObject({ id })
 }
 
-async function steer(use: Use, hasRuns: boolean): Promise<void> {
+async function steer(use: Use): Promise<void> {
   const { next } = await use('messages', { state: 'dead', limit: 1 })
   expect((await use('messages', { state: 'dead', after: next })).messages).toMatchObject([{ id: 'd1' }, { id: 'dead' }])
   const { after } = await use('purge-dead', { all: true, limit: 1 })
@@ -119,28 +118,26 @@ async function steer(use: Use, hasRuns: boolean): Promise<void> {
   await Promise.all([use('receive', { timeoutMs: 0 }, 204), use('stream'), use('page'), use('openapi')])
   expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))
   await use('resume')
-  const status = hasRuns ? 200 : 404
   const answers = [
-    await use('retry-step', { id: 'open', step: 'ship' }, status),
-    await use('send', { id: 'open', name: 'approval', value: true }, status),
-    await use('cancel-run', { id: 'open' }, status),
+    await use('retry-step', { id: 'open', step: 'ship' }),
+    await use('send', { id: 'open', name: 'approval', value: true }),
+    await use('cancel-run', { id: 'open' }),
   ]
-  if (hasRuns) expect(answers.map(({ state }) => state)).toEqual(['retried', 'sent', 'cancelling'])
+  expect(answers.map(({ state }) => state)).toEqual(['retried', 'sent', 'cancelling'])
 }
 
 export async function takeCourse(backend: FaultyBackend): Promise<void> {
-  const hasRuns = backend.features.claimLimits
   await fill(backend)
-  if (hasRuns) await startRuns(backend)
+  await startRuns(backend)
 
   const hiding = clientOf(backend, { hidePayloads: true })
   const { use, unused } = clientOf(backend)
   // Side by side, because each first scrape waits for a second round of samples.
-  await Promise.all([readAll(hiding.use, hasRuns), readAll(use, hasRuns)])
+  await Promise.all([readAll(hiding.use), readAll(use)])
   expect((await hiding.use('search', { text: SECRET })).messages).toEqual([])
   expect(hiding.texts.filter((text) => text.includes(SECRET) || text.includes(IN_BASE64))).toEqual([])
 
   expect((await use('search', { text: SECRET })).messages).toHaveLength(4)
-  await steer(use, hasRuns)
+  await steer(use)
   expect([...unused]).toEqual([])
 }

@@ -72,7 +72,7 @@ it('hides the quote in the last error of a message that waits', async () => {
   const queue = queueOn(backend, {}, 'q')
   await queue.enqueue(SECRET, { id: 'a' })
   const cause = await new Queue('next', { backend, schema }).enqueue(SECRET).catch((error) => error)
-  await (await queue.receive())?.requeue({ delayMs: 60_000, reason: new Error('no invoice', { cause }) })
+  await (await queue.receive())?.requeue({ delayMs: 3_600_000, reason: new Error('no invoice', { cause }) })
   const paths = ['peek', 'explain?id=a', 'message?id=a', 'messages?state=delayed']
   await expectHidden(
     backend,

@@ -40,7 +40,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     await bury(queue, ['no stock\nin any store'])
     await queue.enqueue('c', { id: 'c', key: 'k', headers: { trace: 't' } })
     ;(await queue.receive())?.progress(0.5)
-    await queue.enqueue('l', { id: 'l', delayMs: 60_000 })
+    await queue.enqueue('l', { id: 'l', delayMs: 3_600_000 })
     await until('the progress is stored', async () => 'progress' in (await queue.explain('c')))
     const first = async (state: string) => (await ask(`/queues/q/messages?state=${state}`)).messages[0]
     const instant = expect.any(Number)
@@ -97,7 +97,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
 
   it('pauses, resumes, retries and cancels, and the next answer shows it', async () => {
     const { queue, ask } = setUp({ perKey: { concurrency: 1 } })
-    await queue.enqueue('a', { id: 'm', key: 'k', delayMs: 60_000 })
+    await queue.enqueue('a', { id: 'm', key: 'k', delayMs: 3_600_000 })
     const shown = async () => ({
       ...(await ask('/queues/q/history')).stats,
       ids: idsOf((await ask('/queues/q/messages')).messages),

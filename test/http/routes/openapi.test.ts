@@ -5,10 +5,9 @@ import { ACTIONS } from '../../../src/http/actions.js'
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
 import { VERSION } from '../../../src/http/dashboard/version.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { takeCourse } from './course.js'
 import { argumentsOf, OPERATIONS, resolved } from './described.js'
-import { LOCAL_STORES, operatorOf, storeOf } from './operator.js'
+import { operatorOf, storeOf } from './operator.js'
 
 const SERVED = [
   ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
@@ -23,7 +22,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
     expect(file.info.version).toBe(VERSION)
   })
 
-  it.runIf(IS_WHOLE)('has the present types and comments', async () => {
+  it('has the present types and comments', async () => {
     const { makeDocument } = await import('../../../scripts/openapi/document.js')
     expect(file).toEqual(JSON.parse(JSON.stringify(makeDocument())))
   })
@@ -78,4 +77,5 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
   })
 })
 
-it.each(LOCAL_STORES)('each route answers as the OpenAPI file says, on %s', (kind) => takeCourse(storeOf(kind)))
+// The routes shape their answers themselves, and the conformance suite holds each store to the same contract.
+it('each route answers as the OpenAPI file says, on memory', () => takeCourse(storeOf('memory')))

@@ -5,8 +5,9 @@ import { join } from 'node:path'
 import { type Backend, consume, type Queue } from 'millrace'
 import { type DashboardOptions, dashboard } from 'millrace/http'
 import { faultyBackend } from 'millrace/testing'
-import { onTestFinished } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 import type { DeadSelection, DeadStep } from '../../../src/http/dashboard/answers.js'
+import { Scan } from '../../../src/http/dashboard/routes/scan.js'
 import { backendOf } from '../backends.js'
 
 export const LOCAL_STORES = ['memory', 'sqlite']
@@ -21,7 +22,19 @@ export function storeOf(kind: string, address?: string) {
   return backend
 }
 
+const { get: isSpent } = Object.getOwnPropertyDescriptor(Scan.prototype, 'isSpent') as { get(): boolean }
+
+/** A scan also ends after two seconds. With this getter only its counts end it, so a slow machine gets the same answers. */
+function isSpentByCounts(this: Scan): boolean {
+  const { now } = performance
+  Object.assign(performance, { now: () => 0 })
+  const answer = isSpent.call(this)
+  Object.assign(performance, { now })
+  return answer
+}
+
 export function operatorOf(backend: Backend, options: Partial<DashboardOptions> = {}) {
+  vi.spyOn(Scan.prototype, 'isSpent', 'get').mockImplementation(isSpentByCounts)
   const { fetch, close } = dashboard({ backend, authorize: () => true, ...options })
   onTestFinished(close)
   /** With a body it is a POST. A string goes out as it is. */

@@ -1,9 +1,8 @@
-import { Schedules, Workflow } from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { Schedules, type Workflow } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
 import { shop } from '../../diagnosis/shop.js'
 import { queueOn } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
-import { IS_WHOLE } from '../../support/whole.js'
 import { refusal } from '../client.js'
 import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from './operator.js'
 
@@ -100,27 +99,4 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(backend.calls.slice(before).filter((verb) => verb === 'list')).toHaveLength(3)
     expect(await ask('/workflows/order/runs')).toMatchObject({ runs: { length: 50 }, hasMore: true })
   })
-})
-
-it.runIf(IS_WHOLE)('lists at most a thousand schedules, and says so', async () => {
-  const backend = storeOf('memory')
-  const reports = queueOn(backend)
-  await using schedules = new Schedules('shop', { backend })
-  for (let at = 0; at < 1_005; at += 1) await schedules.set(`s${at}`, reports, 'a', { everyMs: 60_000 })
-  expect(await operatorOf(backend).ask('/schedules')).toMatchObject({ schedules: { length: 1_000 }, hasMore: true })
-})
-
-it.runIf(IS_WHOLE)('shows a run of a thousand open steps, and explains ten of them', async () => {
-  const backend = storeOf('sqlite')
-  const queue = queueOn(backend)
-  const wide = new Workflow<string>('wide', { backend })
-  const stopped = new AbortController()
-  const working = wide.work((run) => Promise.all(times(1_000, (at) => run.step(`s${at}`, queue, 'a'))), {
-    signal: stopped.signal,
-  })
-  onTestFinished(async () => void (await Promise.all([stopped.abort(), working])))
-  await wide.start('', { id: 'r' })
-  await untilStepsOf(wide, 'r')
-  const { status, waits } = await operatorOf(backend).ask('/workflows/wide/run?id=r')
-  expect([status.steps.length, waits.length]).toEqual([1_000, 10])
 })

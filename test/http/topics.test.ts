@@ -1,5 +1,6 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { reservePort } from '../support/servers/free-ports.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { backendOf } from './backends.js'
 import { refusal, served } from './client.js'
@@ -8,9 +9,9 @@ const redis = await startRedis()
 afterAll(() => redis.stop())
 
 it('the stream of a new group begins while Redis is down, and shows no password', async () => {
-  const down = await startRedis()
-  await down.stop()
-  const backend = backendOf('redis', down.url.replace('//', '//:sesame@'))
+  const { port, release } = await reservePort()
+  onTestFinished(release)
+  const backend = backendOf('redis', `redis://:sesame@127.0.0.1:${port}`)
   onTestFinished(() => backend.close())
   const { server, listen } = await served(new Topic('news', { backend }))
   const stream = await listen('group=a')
@@ -31,10 +32,11 @@ describe.each(['memory', 'redis'])('on %s', (store) => {
     const opened = vi.spyOn(topic, 'group')
     const { call, listen } = await served(topic, { authorize: ({ group }) => group !== 'spy' })
     const stream = await listen('group=a%2Fb')
+    await expect.poll(() => topic.groups()).toEqual(['a/b'])
     await call('receive?group=1', { timeoutMs: 0 })
     await call('push', { payload: 'a' })
     const { body } = await call('receive?group=1', {})
-    expect([body, await stream.next()]).toMatchObject([{ payload: 'a' }, { payload: 'a' }])
+    expect([body, await stream.nextOfQueue()]).toMatchObject([{ payload: 'a' }, { payload: 'a' }])
     expect((await call('ack?group=a%2Fb', { token: body.token })).status).toBe(409)
     expect((await call('ack?group=1', { token: body.token })).status).toBe(200)
     expect(await call('stream?group=spy')).toMatchObject(refusal(403, 'FORBIDDEN'))
@@ -68,6 +70,7 @@ describe.each(['memory', 'redis'])('on %s', (store) => {
     expect(await call('stats?group=a')).toMatchObject(refusal(404, 'NOT_FOUND'))
     expect(await backend.queues()).not.toContain('@topic/quiet')
     await listen('group=a')
+    await expect.poll(() => backend.queues()).toContain('@topic/quiet/a')
     expect(await call('receive?group=b', {})).toMatchObject(refusal(429, 'TOO_MANY_WAITERS'))
     expect(await new Topic('quiet', { backend }).groups()).toEqual(['a'])
   })
@@ -85,7 +88,7 @@ describe.each(['memory', 'redis'])('on %s', (store) => {
     await topic.group('slow')
     for (const price of [1, 2, 3]) await topic.publish(price)
     const stream = await (await served(topic)).listen('group=slow')
-    expect(await stream.next()).toEqual({ event: 'gap', missed: 2 })
+    expect(await stream.nextOfQueue()).toEqual({ event: 'gap', missed: 2 })
     expect(await stream.next()).toMatchObject({ payload: 3 })
   })
 

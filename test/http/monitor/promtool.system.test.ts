@@ -1,0 +1,144 @@
+/** promtool checks the metrics, and runs the files of the folder `prometheus`. JSON is YAML, so the cases are written here. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
+import { ALERTS, namesIn, pathOf, SCALING, textOf } from './prometheus-files.js'
+import { HOUR_MS, ODD_NAMES, watchMemory } from './rig.js'
+
+function expectSuccess(...args: string[]): void {
+  const { status, stdout, stderr } = spawnSync('promtool', args, { encoding: 'utf8' })
+  expect(status, stdout + stderr).toBe(0)
+}
+
+/** A case has one value for each minute, from two servers. `answers` has the labels and the value that a query must give. */
+function caseOf(name: string, series: Record<string, string>, answers: [minute: number, string, object[]][]) {
+  const input_series = Object.entries(series).flatMap(([each, values]) =>
+    ['a', 'b'].map((instance) => ({ series: each.replace('{', `{job="j", instance="${instance}", `), values })),
+  )
+  const promql_expr_test = answers.map(([minute, expr, exp_samples]) => ({
+    expr,
+    eval_time: `${minute}m`,
+    exp_samples,
+  }))
+  return { name, interval: '1m', input_series, promql_expr_test }
+}
+
+function expectToHold(rules: string, tests: readonly object[]): void {
+  const file = join(mkdtempSync(join(tmpdir(), 'rules-')), 'cases.json')
+  writeFileSync(file, JSON.stringify({ rule_files: [pathOf(rules)], evaluation_interval: '1m', tests }))
+  expectSuccess('test', 'rules', file)
+}
+
+it('has metrics that promtool accepts, also for odd names', async () => {
+  const { make, monitor, awaiting } = watchMemory()
+  for (const name of ODD_NAMES) await (await make(name)).add(1)
+  await make('reply', { ephemeral: { idleMs: HOUR_MS } })
+  const { text } = await awaiting(metricsOf(monitor))
+  const checked = spawnSync('promtool', ['check', 'metrics'], { input: text, encoding: 'utf8' })
+  expect(checked).toMatchObject({ status: 0, stdout: '', stderr: '' })
+})
+
+it('has rules that promtool accepts, and ships them', () => {
+  expectSuccess('check', 'rules', '--lint-fatal', pathOf(ALERTS), pathOf(SCALING))
+  expect(JSON.parse(textOf('package.json')).files).toContain('prometheus')
+})
+
+const finding = (code: string, severity: string) =>
+  `millrace_queue_findings{queue="q", code="${code}", severity="${severity}"}`
+const ofWorkflow = (code: string, severity: string) =>
+  `millrace_workflow_findings{workflow="w", code="${code}", severity="${severity}"}`
+const STORE_UP = 'millrace_store_up{store="redis"}'
+
+/** Each alert, its minutes, a series that raises it, and one that does not. */
+const TROUBLES: readonly [alert: string, minutes: number, bad: [string, string], good: [string, string]][] = [
+  ['MillraceMetricsMissing', 5, [STORE_UP, '_'], [STORE_UP, '1']],
+  ['MillraceStoreDown', 1, [STORE_UP, '0'], [STORE_UP, '1']],
+  ['MillraceQueueUnreadable', 5, ['millrace_queue_up{queue="q"}', '0'], ['millrace_queue_up{queue="q"}', '1']],
+  ['MillraceQueueAlarm', 5, [finding('failing', 'alarm'), '1'], [finding('failing', 'warning'), '1']],
+  ['MillraceNoConsumer', 5, [finding('no-consumer', 'alarm'), '1'], [finding('stuck', 'alarm'), '1']],
+  ['MillraceFallingBehind', 10, [finding('falling-behind', 'warning'), '1'], [finding('falling-behind', 'note'), '1']],
+  ['MillraceStuck', 5, [finding('stuck', 'warning'), '1'], [finding('stuck', 'note'), '1']],
+  ['MillraceFailing', 5, [finding('failing', 'warning'), '1'], [finding('failing', 'note'), '1']],
+  ['MillraceNearlyFull', 5, [finding('nearly-full', 'warning'), '1'], [finding('limited', 'note'), '1']],
+  ['MillracePaused', 60, [finding('paused', 'warning'), '1'], [finding('paused', 'note'), '1']],
+  ['MillraceWorkflowInTrouble', 5, [ofWorkflow('stuck', 'alarm'), '1'], [ofWorkflow('waiting', 'note'), '1']],
+]
+
+const firing = (alert: string) => `count(ALERTS{alertname="${alert}", alertstate="firing"})`
+const ONCE = [{ labels: '{}', value: 1 }]
+
+it('raises each alert once when its trouble has lasted, and not before or without it', () => {
+  expect(TROUBLES.map(([alert]) => alert).sort()).toEqual(namesIn(textOf(ALERTS), /(?<=- alert: )\w+/g))
+  const tests = TROUBLES.flatMap(([alert, minutes, bad, good]) => {
+    const lasting = ([series, value]: [string, string]) => ({ [series]: `${value} `.repeat(minutes + 1).trim() })
+    return [
+      caseOf(`${alert} fires`, lasting(bad), [
+        [minutes - 1, firing(alert), []],
+        [minutes, firing(alert), ONCE],
+      ]),
+      caseOf(`${alert} is silent`, lasting(good), [[minutes, firing(alert), []]]),
+    ]
+  })
+  const flickering = {
+    [finding('stuck', 'warning')]: '1 1 stale _ _ 1 stale',
+    [finding('stuck', 'alarm')]: '_ _ _ 1 1 stale',
+  }
+  const stuck = firing('MillraceStuck')
+  expectToHold(ALERTS, [
+    ...tests,
+    caseOf('a finding flickers, changes its severity and ends', flickering, [
+      [5, stuck, ONCE],
+      [9, stuck, []],
+    ]),
+    caseOf('a finding is brief', { [finding('stuck', 'warning')]: '1 1 stale' }, [[5, stuck, []]]),
+  ])
+})
+
+/** Rates are messages a second. */
+const IDLE = { arrivals: 0, finishes: 0, claimed: 0, ready: 0, oldestSeconds: 0, limited: 0, paused: 0 }
+/** Each message takes half a second. */
+const BUSY = { ...IDLE, arrivals: 30, finishes: 30, claimed: 15 }
+const BACKLOG = { ...BUSY, ready: 18_000, oldestSeconds: 600 }
+
+const LOADS: readonly [name: string, load: typeof IDLE, lanes: number, workersOfTenLanes: number][] = [
+  ['an idle queue', IDLE, 0, 0],
+  ['messages wait, and no worker runs', { ...IDLE, ready: 500, oldestSeconds: 600 }, 1, 1],
+  ['workers keep up', BUSY, 19, 2],
+  ['three times as many arrive as finish', { ...BUSY, arrivals: 90, ready: 900, oldestSeconds: 10 }, 57, 6],
+  ['a young backlog', { ...BACKLOG, oldestSeconds: 30 }, 19, 2],
+  ['an old backlog', BACKLOG, 57, 6],
+  ['a limit holds the backlog back', { ...BACKLOG, arrivals: 90, limited: 18_000 }, 19, 2],
+  ['a pause holds the backlog back', { ...BACKLOG, finishes: 0, claimed: 0, paused: 1 }, 0, 0],
+  ['long messages are at work, and none has finished', { ...IDLE, claimed: 15 }, 19, 2],
+  ['the last messages are at work', { ...BUSY, arrivals: 0 }, 15, 2],
+]
+
+function seriesOf(load: typeof IDLE, end = ''): Record<string, string> {
+  const [flat, rising] = [(value: number) => `${value}+0x10${end}`, (rate: number) => `0+${60 * rate}x10${end}`]
+  return {
+    'millrace_queue_messages{queue="q", state="ready"}': flat(load.ready),
+    'millrace_queue_messages{queue="q", state="claimed"}': flat(load.claimed),
+    'millrace_queue_limited_messages{queue="q"}': flat(load.limited),
+    'millrace_queue_paused{queue="q"}': flat(load.paused),
+    'millrace_queue_oldest_ready_age_seconds{queue="q"}': flat(load.oldestSeconds),
+    'millrace_queue_enqueued_total{queue="q"}': rising(load.arrivals),
+    'millrace_queue_ended_total{queue="q", outcome="acked"}': rising(load.finishes / 2),
+    'millrace_queue_ended_total{queue="q", outcome="forwarded"}': rising(load.finishes / 2),
+    'millrace_queue_ended_total{queue="q", outcome="purged"}': rising(100),
+  }
+}
+
+it('gives the number of lanes and workers that a load needs, and none in an outage', () => {
+  const lanes = 'queue:millrace_wanted_lanes:max'
+  const valued = (value: number) => [{ labels: '{job="j", queue="q"}', value }]
+  const tests = LOADS.map(([name, load, wanted, workers]) =>
+    caseOf(name, seriesOf(load), [
+      [10, `${lanes} + 0`, valued(wanted)],
+      [10, `ceil(${lanes} / 10)`, valued(workers)],
+    ]),
+  )
+  expectToHold(SCALING, [...tests, caseOf('the store is down', seriesOf(BUSY, ' stale'), [[11, lanes, []]])])
+})

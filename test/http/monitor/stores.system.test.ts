@@ -1,0 +1,44 @@
+/** The monitor on a server that forgets, dies or freezes in real time. */
+import { type Backend, BackendUnavailableError } from 'millrace'
+import { asyncScheduler } from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { allKeys, backendOn, freshServer, inspect } from '../../sources/redis/harness.js'
+import { until } from '../../support/wait.js'
+import { watchAhead } from './rig.js'
+
+const watchStore = (store: Backend) => watchAhead(store, asyncScheduler.schedule.bind(asyncScheduler))
+
+describe('on a Redis server of its own', () => {
+  it('keeps no ephemeral queue or group alive', async () => {
+    const server = await freshServer()
+    const { make, monitor, nextRound } = watchStore(backendOn(server.url))
+    for (const name of ['reply', '@topic/news/tab']) await (await make(name, { ephemeral: { idleMs: 2_000 } })).add(1)
+    await until('they are gone', async () => (await nextRound()).queues.length === 0)
+    await monitor.close()
+    expect(await allKeys(inspect(server))).toEqual([])
+  })
+
+  it('rejects while the server is down, and brings back no queue that it has lost', async () => {
+    const server = await freshServer()
+    const { make, monitor, nextRound } = watchStore(backendOn(server.url))
+    await (await make('q')).add(1)
+    await nextRound()
+    await server.kill()
+    await expect(nextRound()).rejects.toThrow(BackendUnavailableError)
+    await server.restart()
+    await expect.poll(async () => (await nextRound()).queues).toEqual([])
+    await monitor.close()
+    expect(await allKeys(inspect(server))).toEqual([])
+  })
+
+  it('rejects while the server is frozen, and recovers', async () => {
+    const server = await freshServer()
+    const { make, nextRound } = watchStore(backendOn(server.url))
+    await (await make('q')).add(1)
+    await nextRound()
+    server.freeze()
+    await expect(nextRound()).rejects.toThrow(BackendUnavailableError)
+    server.thaw()
+    await expect.poll(async () => (await nextRound()).queues).toMatchObject([{ stats: { ready: 1 } }])
+  })
+})

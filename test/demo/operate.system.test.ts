@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-const WAITING = { interval: 1_000, timeout: 90_000 }
+const WAITING = { interval: 1_000 }
 
-it('shows five troubles, and loses no message when they are mended', { timeout: 240_000 }, async () => {
+it('shows five troubles, and loses no message when they are mended', async () => {
   const child = spawn(process.execPath, ['--import', 'tsx', 'demo/operate/main.ts'], { cwd: ROOT })
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''

@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { launchChromium } from '../support/chromium.js'
+import { HANG_MS } from '../support/real-time.js'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { startTcpProxy } from '../support/servers/tcp-proxy.js'
@@ -39,6 +40,7 @@ async function openRoom() {
   const network = await startTcpProxy(port)
   onTestFinished(() => network.stop())
   const window = await browser.newContext()
+  window.setDefaultTimeout(HANG_MS)
   onTestFinished(() => window.close())
   const openTab = async (name: string, { port }: { port: number }) => {
     const tab = await window.newPage()
@@ -52,7 +54,7 @@ async function openRoom() {
 }
 
 const expectTexts = (selector: string) => (tab: Page, texts: string[]) =>
-  expect.poll(() => tab.locator(selector).allTextContents(), { timeout: 30_000 }).toEqual(texts)
+  expect.poll(() => tab.locator(selector).allTextContents()).toEqual(texts)
 const expectPeople = expectTexts('#people li')
 const expectLog = expectTexts('#log p')
 

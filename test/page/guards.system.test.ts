@@ -9,9 +9,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { listening } from '../http/mounted/mounts.js'
 import { expectStats } from '../support/queues.js'
 import { pause } from '../support/real-time.js'
-import { IS_WHOLE, sampleOf } from '../support/whole.js'
 import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from './stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from './tab.js'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from './tab.system.js'
 
 const { open, newTab } = useBrowser()
 
@@ -98,7 +97,7 @@ describe('access', () => {
     tab.page.on('response', (response) => bodies.push(response.text().catch(() => '')))
     await tab.load()
     await tab.sees('Read-only')
-    for (const [view, text] of sampleOf(VIEWS, 3, 1)) {
+    for (const [view, text] of VIEWS) {
       await tab.go(view)
       await tab.sees(text)
       const buttons = await tab.get('main').getByRole('button').allInnerTexts()
@@ -178,25 +177,15 @@ describe('access', () => {
 
 describe("users' text", () => {
   const MIXED = `<img src=x onerror=alert(1)>"'../a//b/..?c=d&e#f%2F%+ \\שלום`
-  const PLAIN = [
-    '</script>&amp;',
-    '18446744073709551615',
-    'null',
-    '__proto__',
-    '..',
-    '%2E%2E',
-    '#key=x',
-    'W'.repeat(60),
+  const LONG = `#key=x</script>&amp;${'W'.repeat(60)}`
+  /** These are odd only as a whole name. The other odd parts share two texts. */
+  const WHOLE_NAMES = ['18446744073709551615', 'null', '__proto__', '..', '%2E%2E']
+  /** The page writes each `text` as `shown`. */
+  const TEXTS = [
+    { text: `${MIXED}\u001b[2J\u202e\n!`, shown: `${MIXED}\\u001b[2J\\u202e\\n!` },
+    { text: `${LONG}\u0000b`, shown: `${LONG}\\u0000b` },
+    ...WHOLE_NAMES.map((text) => ({ text, shown: text })),
   ]
-  /** The page writes each `text` as `shown`. The default run takes the first. */
-  const TEXTS = sampleOf(
-    [
-      { text: `${MIXED}\u001b[2J\u202e\n!`, shown: `${MIXED}\\u001b[2J\\u202e\\n!` },
-      { text: 'a\u0000b', shown: 'a\\u0000b' },
-      ...PLAIN.map((text) => ({ text, shown: text })),
-    ],
-    100,
-  )
 
   it.each(TEXTS)('stays text as a name, id, key, header, error and payload: $shown', async ({ text, shown }) => {
     const { backend, watched } = onSqlite()
@@ -216,7 +205,8 @@ describe("users' text", () => {
     await tab.sees(shown.split('\\n')[0] ?? '', tab.get('region', 'Errors'))
     expect(JSON.parse(await textOf(tab.get('region', 'Payload').locator('pre')))).toBe(text)
     expect(await tab.text()).not.toMatch(/[\p{Cc}\u202e]/u)
-    expect(await tab.flaws(NARROW, 'dark')).toEqual([])
+    // A short name cannot break the layout.
+    if (!WHOLE_NAMES.includes(text)) expect(await tab.flaws(NARROW, 'dark')).toEqual([])
     await tab.press('Requeue')
     await tab.sees('is requeued')
 
@@ -231,7 +221,7 @@ describe("users' text", () => {
     await expectStats(queue, { ready: 1, dead: 0 })
   })
 
-  it.runIf(IS_WHOLE).each(TEXTS)(
+  it.each(TEXTS)(
     'stays text as the name of a group, schedule, workflow, run and step: $shown',
     async ({ text, shown }) => {
       const { backend, watched } = onSqlite()
@@ -327,11 +317,10 @@ describe('accessibility', () => {
     await expectStats(queue, { ready: 2, dead: 0, purgedTotal: 0 })
   })
 
+  /** The width changes the layout, and the theme changes the colours. So two looks have each of both. */
   const LOOKS = [
-    [WIDE, 'light', ''],
-    [NARROW, 'dark', 'queues/orders'],
-    [WIDE, 'dark'],
-    [NARROW, 'light'],
+    [WIDE, 'light'],
+    [NARROW, 'dark'],
   ] as const
 
   it('gives axe-core nothing serious, and never scrolls sideways', { timeout: 600_000 }, async () => {
@@ -339,14 +328,12 @@ describe('accessibility', () => {
     const tab = await open(await serve(watched))
     const flaws: string[] = []
     for (const [view, text] of VIEWS) {
-      for (const [width, theme] of LOOKS.filter(([, , sample]) => IS_WHOLE || sample === view)) {
-        await tab.go(view)
-        await tab.sees(text)
-        flaws.push(...(await tab.flaws(width, theme)))
-      }
+      await tab.go(view)
+      await tab.sees(text)
+      for (const [width, theme] of LOOKS) flaws.push(...(await tab.flaws(width, theme)))
     }
     const dialogs = { 'queues/orders/dead': 'Requeue all', 'workflows/order/runs/waiting': 'Send value' }
-    for (const [view, button] of IS_WHOLE ? Object.entries(dialogs) : []) {
+    for (const [view, button] of Object.entries(dialogs)) {
       await tab.go(view)
       await tab.press(button)
       await tab.get('dialog').getByRole('button').nth(1).waitFor()

@@ -37,7 +37,7 @@ function closedAtEnd(backend: Backend): Backend {
 }
 
 export async function claim<T>(queue: Queue<T>): Promise<Delivery<T>> {
-  const delivery = await queue.receive({ timeoutMs: 20_000 })
+  const delivery = await queue.receive()
   if (!delivery) throw new Error(`no message came on ${queue.name}`)
   onTestFinished(async () => void (delivery.settled || (await delivery.release())))
   return delivery

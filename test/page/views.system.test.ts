@@ -3,9 +3,8 @@ import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../support/queues.js'
-import { IS_WHOLE, sampleOf } from '../support/whole.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
-import { serve, useBrowser } from './tab.js'
+import { serve, useBrowser } from './tab.system.js'
 
 const { open, newTab } = useBrowser()
 const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)
@@ -31,8 +30,12 @@ describe('all queues', () => {
     const [age, any] = [expect.stringMatching(/\d s$/), expect.any(String)]
     await tab.lists(row.getByRole('cell'), ['1', age, '1', '1', '2', any, expect.stringMatching(/queue is paused/)])
 
-    await queue.enqueueAll(numbered(50, 'new-').map((id) => ({ id, payload: 0 })))
-    await tab.get('img', /^Arriving [1-9].*, finishing 0/, row).waitFor()
+    // The label has the rate of the last round, so messages must keep arriving.
+    const showsArrivals = async () => {
+      await queue.enqueueAll(numbered(10, '').map((payload) => ({ payload })))
+      return await tab.get('img', /^Arriving [1-9].*, finishing 0/, row).isVisible()
+    }
+    await expect.poll(showsArrivals, { interval: 500 }).toBe(true)
     await tab.press('Resume queue', row)
     await tab.sees('“zebra” is resumed')
     await expectStats(queue, { paused: false })
@@ -125,7 +128,7 @@ describe('one queue', () => {
     await tab.sees('This message is unknown')
   })
 
-  it.runIf(IS_WHOLE)('says how far a search of a deep queue has read', async () => {
+  it('says how far a search of a deep queue has read', async () => {
     const { backend, watched } = onSqlite()
     const queue = new Queue('orders', { backend })
     for (const prefix of ['a', 'b']) await queue.enqueueAll(numbered(6_000, prefix).map((payload) => ({ payload })))
@@ -133,7 +136,7 @@ describe('one queue', () => {
     await tab.sees(/Searched [\d,]+ of 12,000 messages, and found none/)
   })
 
-  it.runIf(IS_WHOLE)('names a handler that hangs, and frees its message with one press', async () => {
+  it('names a handler that hangs, and frees its message with one press', async () => {
     const { backend, watched } = onSqlite()
     const queue = new Queue('invoices', { backend, consumer: 'billing-1' })
     await queue.enqueue(1, { id: 'hung' })
@@ -146,7 +149,7 @@ describe('one queue', () => {
           await (await claim(queue)).ack()
           return await tab.text()
         },
-        { interval: 200, timeout: 60_000 },
+        { interval: 500 },
       )
       .toMatch('Message "hung" has been with "billing-1"')
     await tab.press('Retry message')
@@ -328,7 +331,20 @@ describe('schedules and workflows', () => {
   })
 })
 
-describe.each(sampleOf(['Redis', 'etcd'] as const, 2))('on %s', (store) => {
+const OTHER_VIEWS = [
+  'dead',
+  'workflows',
+  'schedules',
+  'queues/orders',
+  'queues/orders/dead',
+  'queues/orders/messages/x',
+]
+
+// A view gets the same status 503 from each store. So only Redis shows all views in its outage.
+describe.each([
+  ['Redis', OTHER_VIEWS],
+  ['etcd', []],
+] as const)('on %s', (store, otherViews) => {
   it('finds a queue, mends it, and never shows an outage as an empty store', async () => {
     const { backend, watched, network } = await onServer(store)
     const { queue } = await fillQueue(backend)
@@ -352,8 +368,7 @@ describe.each(sampleOf(['Redis', 'etcd'] as const, 2))('on %s', (store) => {
     network.resetAll()
     await tab.sees(/The store cannot be reached. The numbers below are old/, tab.get('alert'))
     await tab.lists(ready, ['4'])
-    const others = ['dead', 'workflows', 'schedules', 'queues/orders', 'queues/orders/dead', 'queues/orders/messages/x']
-    for (const view of [...(IS_WHOLE ? others : []), '']) {
+    for (const view of [...otherViews, '']) {
       await tab.go(view)
       await tab.page.reload()
       await tab.sees('The store cannot be reached', tab.get('alert'))

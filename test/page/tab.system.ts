@@ -9,11 +9,10 @@ import type { Browser, Locator, Page, Request } from 'playwright-core'
 import { afterAll, expect, onTestFinished, vi } from 'vitest'
 import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
 import { launchChromium } from '../support/chromium.js'
+import { HANG_MS } from '../support/real-time.js'
 import { gate } from '../support/wait.js'
 
 export const [WIDE, NARROW] = [1280, 390]
-/** It only ends a test that hangs. */
-const PATIENCE_MS = 30_000
 
 type Role = Parameters<Page['getByRole']>[0]
 
@@ -46,7 +45,7 @@ export function useBrowser() {
   const newPage = async () => {
     browser ??= launchChromium()
     const page = await (await browser).newPage({ viewport: { width: WIDE, height: 844 }, reducedMotion: 'reduce' })
-    page.setDefaultTimeout(PATIENCE_MS)
+    page.setDefaultTimeout(HANG_MS)
     await page.addInitScript("addEventListener('securitypolicyviolation', (event) => console.error(event.blockedURI))")
     return page
   }
@@ -153,12 +152,12 @@ export class Tab {
 
   /** Waits until the text is on the screen. */
   async sees(text: string | RegExp, within: Locator = this.page.locator('body')): Promise<void> {
-    await expect.poll(() => textOf(within), { interval: 150, timeout: PATIENCE_MS }).toMatch(text)
+    await expect.poll(() => textOf(within), { interval: 150 }).toMatch(text)
   }
 
   /** Waits until the elements have exactly these texts, in this order. */
   async lists(elements: Locator, texts: readonly unknown[]): Promise<void> {
-    await expect.poll(() => elements.allInnerTexts(), { interval: 150, timeout: PATIENCE_MS }).toEqual(texts)
+    await expect.poll(() => elements.allInnerTexts(), { interval: 150 }).toEqual(texts)
   }
 
   /** The first link in each row of a table. */

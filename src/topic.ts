@@ -162,8 +162,11 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     group.topic = this.#queue
     this.#groups.add(group)
     this.#unstoredGroups.add(group)
-    // Its consumers try again, and get the error. A publish gets it only while the store is down.
-    this.#storeGroup(group).catch(() => {})
+    // After a failure its consumers and the next publish try again, and get the error.
+    group.agreement.start().then(
+      () => this.#unstoredGroups.delete(group),
+      () => {},
+    )
     return queue
   }
 

@@ -1,8 +1,7 @@
 import type { Finding } from '../contract/finding.js'
 import { deferred } from '../engine/async/deferred.js'
-import { onAbort } from '../engine/async/signals.js'
+import { cancelled, onAbort } from '../engine/async/signals.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { cancelled } from './enqueue.js'
 
 let loading: Promise<typeof import('../diagnosis/sampling.js')> | undefined
 
@@ -17,7 +16,9 @@ export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | und
   const { promise, resolve, reject } = deferred<{ readonly findings: Finding[] }>()
   const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   loadDiagnosis()
-    .then(({ diagnoseQueue }) => diagnoseQueue(queue.name, (read) => queue.call(read), { clock: queue.clock, signal }))
+    .then(({ diagnoseQueue }) =>
+      diagnoseQueue(queue.name, (read) => queue.call(read, signal), { clock: queue.clock, signal }),
+    )
     .then(resolve, reject)
   return (await promise.finally(forgetSignal)).findings
 }

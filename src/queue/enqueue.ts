@@ -1,8 +1,7 @@
 import type { NewMessage } from '../contract/driver.js'
-import { CancelledError } from '../contract/errors.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
 import { type Deferred, deferred } from '../engine/async/deferred.js'
-import { onAbort } from '../engine/async/signals.js'
+import { cancelled, onAbort } from '../engine/async/signals.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
@@ -71,6 +70,7 @@ async function store<T>(
   }
   const mustWait = (after ?? passed) !== undefined || prepared.some((message) => message instanceof Promise)
   const storing = queue.calls.change((driver, token) => driver.enqueue(isWithdrawn?.() ? [] : messages, token), {
+    signal,
     before: mustWait ? untilAbort(complete(), signal) : undefined,
     check() {
       if (!isCodecKnown) for (const { payload } of entries) confirmCodec(queue, payload)
@@ -88,8 +88,4 @@ function untilAbort<R>(pending: Promise<R>, signal: AbortSignal | undefined): Pr
     const forget = onAbort(signal, () => reject(cancelled(signal)))
     pending.then(resolve, reject).finally(forget)
   })
-}
-
-export function cancelled(signal: AbortSignal | undefined): CancelledError {
-  return new CancelledError('idle', { cause: signal?.reason })
 }

@@ -19,8 +19,8 @@ const POLLED_AT_ONCE = 100
 
 export interface Waiter {
   readonly id: string
-  /** Reads the outcome, and calls `resolve` or `reject` if the wait is over. Never rejects. */
-  readonly read: () => Promise<void>
+  /** Reads the outcome, and calls `resolve` or `reject` if the wait is over. Never rejects. `signal` aborts when the waiter leaves. */
+  readonly read: (signal: AbortSignal) => Promise<void>
   readonly resolve: (outcome: Outcome) => void
   readonly reject: (error: unknown) => void
 }
@@ -30,8 +30,7 @@ export class OutcomeWatch<T> implements Member {
   /** In the order in which the poll reads for them. */
   readonly #waiters = new Set<Waiter>()
   readonly #waitersOf = new Map<string, Set<Waiter>>()
-  /** The waiters that are reading, and whether each must read once more after that. */
-  readonly #reading = new Map<Waiter, boolean>()
+  readonly #reading = new Map<Waiter, { readonly controller: AbortController; mustReadAgain: boolean }>()
   readonly #poll: Alarm
   /** A request was made since the last poll. More may follow, and to listen again may take a new connection. */
   #keepsListening = false
@@ -56,16 +55,23 @@ export class OutcomeWatch<T> implements Member {
     const others = this.#waitersOf.get(waiter.id)
     if (others?.delete(waiter) && others.size === 0) this.#waitersOf.delete(waiter.id)
     this.#waiters.delete(waiter)
+    this.#reading.get(waiter)?.controller.abort()
     if (this.#waiters.size === 0 && !this.#keepsListening) this.#leave()
   }
 
   /** Reads for a waiter. A read that is on its way may be too old, so another follows it. */
   async read(waiter: Waiter): Promise<void> {
-    if (this.#reading.has(waiter)) return void this.#reading.set(waiter, true)
+    const running = this.#reading.get(waiter)
+    if (running) {
+      running.mustReadAgain = true
+      return
+    }
+    const reading = { controller: new AbortController(), mustReadAgain: false }
+    this.#reading.set(waiter, reading)
     do {
-      this.#reading.set(waiter, false)
-      await waiter.read()
-    } while (this.#reading.get(waiter) && this.#waiters.has(waiter))
+      reading.mustReadAgain = false
+      await waiter.read(reading.controller.signal)
+    } while (reading.mustReadAgain && this.#waiters.has(waiter))
     this.#reading.delete(waiter)
   }
 
@@ -109,8 +115,9 @@ export async function readOutcome<T>(
   { queue, decode }: OutcomeWatch<T>,
   id: string,
   isWatched: boolean,
+  signal: AbortSignal | undefined,
 ): Promise<Outcome> {
-  const outcome = await queue.call((driver) => driver.outcome(id, isWatched))
+  const outcome = await queue.call((driver) => driver.outcome(id, isWatched), signal)
   if (outcome.state !== 'done') return outcome
   return { state: 'done', ...(outcome.result ? decode(outcome.result) : { result: undefined }) }
 }

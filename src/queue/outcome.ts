@@ -1,9 +1,8 @@
 import { BackendUnavailableError, describeValue } from '../contract/errors.js'
 import type { Outcome, ReceiveOptions } from '../contract/queue.js'
 import { deferred } from '../engine/async/deferred.js'
-import { onAbort } from '../engine/async/signals.js'
+import { cancelled, onAbort } from '../engine/async/signals.js'
 import { FIRST_ANSWER_MS } from '../engine/consumer/receive.js'
-import { cancelled } from './enqueue.js'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
 
 /**
@@ -18,13 +17,14 @@ export async function outcomeOf<T>(
   const { queue } = watch
   queue.assertUsable()
   if (signal?.aborted) throw cancelled(signal)
-  if (timeoutMs === 0) return readOutcome(watch, id, false)
+  if (timeoutMs === 0) return readOutcome(watch, id, false, signal)
   const { promise, resolve, reject } = deferred<Outcome>()
   let isTimeUp = false
   const onRead = (outcome: Outcome) => {
     if (outcome.state !== 'pending' || isTimeUp) resolve(outcome)
   }
-  const waiter: Waiter = { id, resolve, reject, read: () => readOutcome(watch, id, true).then(onRead, reject) }
+  const read = (left: AbortSignal) => readOutcome(watch, id, true, left).then(onRead, reject)
+  const waiter: Waiter = { id, resolve, reject, read }
   const onSilence = () => {
     const cause = queue.hints.outage
     const why = cause?.message ?? 'the backend did not answer in time'

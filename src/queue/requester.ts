@@ -11,10 +11,10 @@ import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { requestId } from '../contract/names.js'
 import type { Outcome, RequestOptions } from '../contract/queue.js'
 import { deferred } from '../engine/async/deferred.js'
-import { onAbort } from '../engine/async/signals.js'
+import { cancelled, onAbort } from '../engine/async/signals.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { cancelled, enqueue } from './enqueue.js'
+import { enqueue } from './enqueue.js'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
 
 const DEFAULT_TIMEOUT_MS = 10_000
@@ -45,7 +45,7 @@ export class Requester<T> implements Member {
     const id = requestId(timeoutMs, queue.session.nextId())
     const endsAt = queue.clock.now() + timeoutMs - ROUNDING_MS
     const { promise, resolve, reject } = deferred<Outcome>()
-    const waiter: Waiter = { id, resolve, reject, read: () => this.#read(waiter, stored) }
+    const waiter: Waiter = { id, resolve, reject, read: (left) => this.#read(waiter, stored, left) }
     let hasFailed = false
     const stored: Promise<unknown> = enqueue(queue, [{ ...options, id, payload }], { isWithdrawn: () => hasFailed })
     this.#watch.add(waiter)
@@ -102,10 +102,10 @@ export class Requester<T> implements Member {
   }
 
   /** Before it has answered the enqueue, the store may not know the request. */
-  async #read({ id, resolve, reject }: Waiter, stored: Promise<unknown>): Promise<void> {
+  async #read({ id, resolve, reject }: Waiter, stored: Promise<unknown>, left: AbortSignal): Promise<void> {
     try {
       await stored
-      const outcome = await readOutcome(this.#watch, id, false)
+      const outcome = await readOutcome(this.#watch, id, false, left)
       if (outcome.state !== 'pending') resolve(outcome)
     } catch (error) {
       // After an outage, the next poll reads the reply.

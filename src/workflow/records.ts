@@ -2,6 +2,7 @@
  * Messages as records. A record is a delayed message in a queue that keeps no outcomes. There an ack frees the id, so the
  * same settlement can store the next version. The claim is the lock, and its token refuses a writer that has lost it.
  */
+
 import { asBuffer, json } from '../contract/codec.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Backend, CarriedMessage, EnqueueStatus, NewMessage, QueueDriver } from '../contract/driver.js'
@@ -11,6 +12,7 @@ import * as rules from '../contract/rules.js'
 import type { QueueSource } from '../contract/source.js'
 import { deferred } from '../engine/async/deferred.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import { endSignalOf, isEndedWithClaim } from '../engine/claims/end-signal.js'
 import { REPORT_PRIORITY } from '../engine/claims/report.js'
 import { Source } from '../engine/flow/source.js'
 import { type HookedQueue, Hooks } from '../engine/store/hooks.js'
@@ -69,13 +71,13 @@ export class Records implements HookedQueue {
   }
 
   /** Reads records without claiming them. It stores no settings, so it does not create the queue. */
-  async read<T>(ids: readonly string[]): Promise<(T | undefined)[]> {
+  async read<T>(ids: readonly string[], signal?: AbortSignal): Promise<(T | undefined)[]> {
     this.assertSupported()
     const { codec = json() } = this.queue.options
     const values: (T | undefined)[] = []
     for (let at = 0; at < ids.length; at += PORTION) {
       const portion = ids.slice(at, at + PORTION)
-      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(portion))
+      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(portion), { signal })
       values.push(...payloads.map((bytes) => bytes && (codec.decode(bytes) as T)))
     }
     return values
@@ -105,21 +107,23 @@ export class Records implements HookedQueue {
  * Acks a delivery, and stores the messages of `turn` in the same atomic step. A failure never makes it a dead letter.
  *
  * `turn` gets a promise for middleware. It fulfils when the store has these messages, and rejects if it will not get them.
+ * `turn` also gets a signal for its calls to the store, which aborts when the claim is over.
  */
 export async function commit(
   delivery: Delivery<unknown>,
-  turn: (stored: Promise<void>) => Promise<readonly CarriedMessage[]>,
+  turn: (stored: Promise<void>, signal: AbortSignal) => Promise<readonly CarriedMessage[]>,
 ) {
   const { held, id } = delivery as DeliveryHandle<unknown>
   const stored = deferred()
   stored.promise.catch(() => {})
   try {
-    const settlement = await held.settle({ kind: 'ack', carry: await turn(stored.promise) })
+    const settlement = await held.settle({ kind: 'ack', carry: await turn(stored.promise, endSignalOf(held)) })
     if (settlement === 'settled') stored.resolve()
     else stored.reject(held.abortReason ?? new LeaseLostError(id, 'taken'))
     return settlement
   } catch (error) {
     stored.reject(error)
+    if (isEndedWithClaim(error)) return 'stale'
     if (delivery.attempt < LAST_COUNTED_ATTEMPT) throw error
     held.reporter.onError(error)
     return delivery.requeue({ delayMs: UNCOUNTED_RETRY_MS, countAttempt: false, reason: error })

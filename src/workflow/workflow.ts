@@ -116,7 +116,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     this.name = name
     this.#records = records
     this.#host = { records, keepMs, checkMs, queueNamed: (queue) => this.#queueNamed(queue) }
-    this.#watch = new RunWatch(records, (id) => this.#read(id))
+    this.#watch = new RunWatch(records, (id, signal) => this.#read(id, signal))
     recipients.set(this, {
       queue: records.queue,
       hooked: records,
@@ -267,10 +267,10 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   }
 
   /** Reads the record of a run, after the earlier calls of this object. */
-  async #read(id: string): Promise<RunRecord | undefined> {
+  async #read(id: string, signal?: AbortSignal): Promise<RunRecord | undefined> {
     rules.name(id, 'id')
     await this.#records.queue.calls.whenStarted()
-    return isRunId(id) ? (await this.#records.read<RunRecord>([id]))[0] : undefined
+    return isRunId(id) ? (await this.#records.read<RunRecord>([id], signal))[0] : undefined
   }
 
   /** The queue is never made ready, so it needs no codec and stores no settings. */

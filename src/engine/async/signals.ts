@@ -4,7 +4,9 @@
  * An application may pass one signal to thousands of waits. With a listener for each, Node warns from the eleventh, and
  * removing one gets slow.
  */
+
 import { keepProcessAlive } from '../../contract/clock.js'
+import { CancelledError } from '../../contract/errors.js'
 
 /** The functions that wait for a signal, and how to stop listening to it. */
 interface SharedListener {
@@ -24,6 +26,11 @@ export function onAbort(signal: AbortSignal | undefined, work: () => void): () =
   return () => {
     if (works.delete(run) && works.size === 0) stop()
   }
+}
+
+/** The error of a call whose signal has aborted. */
+export function cancelled(signal: AbortSignal | undefined): CancelledError {
+  return new CancelledError('idle', { cause: signal?.reason })
 }
 
 function listenTo(signal: AbortSignal): SharedListener {

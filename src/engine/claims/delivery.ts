@@ -72,7 +72,9 @@ export class DeliveryHandle<T> implements Delivery<T> {
     return this.held.claim.fence
   }
   get signal(): AbortSignal {
-    return this.passage.runSignal ?? this.held.signal
+    // Read in any case, because it notices a lease that has ended while the event loop was blocked.
+    const { signal } = this.held
+    return this.passage.runSignal ?? signal
   }
   get settled(): boolean {
     return this.held.isSettled

@@ -91,7 +91,7 @@ export async function decide(delivery: FailedDelivery, error: unknown, run?: num
     return { kind: 'again', delayMs: backoffMs({ ...backoff, baseMs }, run, held.queue.clock.random()) }
   if (isRequest(delivery.id)) return { kind: 'dead-letter', to: undefined }
   if (retriesNothing(policies)) return { kind: 'dead-letter', to: policies.exhaustedTo }
-  await held.queue.refreshSettings()
+  await held.queue.refreshSettings(held.signal)
   if (policies.exhaustedTo && isLastAttempt(delivery)) return { kind: 'dead-letter', to: policies.exhaustedTo }
   return { kind: 'requeue', delayMs: await retryDelayMs(delivery, error) }
 }

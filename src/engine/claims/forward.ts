@@ -5,6 +5,7 @@
  * message is stored in the other queue first and then acked in this one. A crash in between repeats the first step with the
  * same id, so it stores nothing twice. A queue of another copy of Millrace counts as one on another backend.
  */
+
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { isTransient } from '../../contract/checks.js'
@@ -20,6 +21,7 @@ import { confirmCodec, prepare } from '../store/messages.js'
 import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
 import { encodeResultError } from '../store/stored-result.js'
 import { ACK, type Command } from './commands.js'
+import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
 
 /** After this the store's clock shows another millisecond, although a timer may fire one too early. */
@@ -75,10 +77,11 @@ export async function moveCommand(cause: Cause, to: ForwardTarget<never>, reason
 }
 
 /** A move keeps stored JSON as it is, unless a schema has changed the payload. A decode may have rounded its numbers. */
-async function payloadToMove({ queue, claim, payload }: HeldClaim, to: ForwardTarget<never>): Promise<unknown> {
+async function payloadToMove(held: HeldClaim, to: ForwardTarget<never>): Promise<unknown> {
+  const { queue, claim, payload } = held
   const { codec, options } = queue as OpenQueue<unknown>
   const target = openQueueOf(to)
-  await target?.ready()
+  await target?.ready(endSignalOf(held))
   if (codec?.name !== 'json' || target?.codec?.name !== 'json') return payload
   const isChanged = options.schema && !isDeepStrictEqual(payload, await codec.decode(claim.bytes))
   return isChanged ? payload : new Encoded(claim.bytes)
@@ -94,7 +97,7 @@ async function carryOrStore<U>(cause: Cause, to: ForwardTarget<U>, entry: Entry<
     await to.enqueue(payload, { ...options, id: entry.id ?? (await copyId(held)) })
     return undefined
   }
-  const message = await prepareFor(target, entry, isCopy)
+  const message = await prepareFor(target, entry, isCopy, held)
   if (target.backend !== held.queue.backend) {
     await store(cause, target, entry, { ...message, id: entry.id ?? (await copyId(held)) })
     return undefined
@@ -118,12 +121,19 @@ function store<U>(cause: Cause, target: OpenQueue<U>, entry: Entry<U>, message: 
   return passEnqueue(target, { entries: [entry], cause }, (passed) => send(withHeaders([message], passed)))
 }
 
-async function prepareFor<U>(target: OpenQueue<U>, entry: Entry<U>, isCopy: boolean): Promise<NewMessage> {
+/** With `held`, the calls to the store end when that claim is over. */
+async function prepareFor<U>(
+  target: OpenQueue<U>,
+  entry: Entry<U>,
+  isCopy: boolean,
+  held?: HeldClaim,
+): Promise<NewMessage> {
   const message = await prepare(target, entry)
-  await target.ready()
+  const signal = () => held && endSignalOf(held)
+  if (!target.isReady) await target.ready(signal())
   confirmCodec(target, entry.payload)
   // The store may have deleted the queue. Only a call of its own driver makes it again with its settings.
-  if (isTransient(target.name, target.settings)) await target.request((driver) => driver.sweep(1))
+  if (isTransient(target.name, target.settings)) await target.request((driver) => driver.sweep(1), { signal: signal() })
   return isCopy ? { ...message, isCopy } : message
 }
 

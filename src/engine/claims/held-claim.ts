@@ -8,6 +8,7 @@
  * Two facts beside the state change what a settlement answers. *Seen*: user code has the message. *Revoked*: the engine has
  * taken it away from user code.
  */
+
 import { hasLines } from '../../contract/checks.js'
 import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
@@ -19,6 +20,7 @@ import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
 import { ACK, type Command, endOf, forClaim } from './commands.js'
 import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
+import { isEndedWithClaim } from './end-signal.js'
 import { Lease } from './lease.js'
 import type { Workload } from './workload.js'
 
@@ -233,8 +235,9 @@ export class HeldClaim {
     const prepared = prepare().finally(() => {
       this.#isPreparing = false
     })
-    this.#settling = prepared.then((command) =>
-      this.isHeld && !this.loseIfOverdue() ? this.#send(command) : this.#answer(),
+    this.#settling = prepared.then(
+      (command) => (this.isHeld && !this.loseIfOverdue() ? this.#send(command) : this.#answer()),
+      (error) => (isEndedWithClaim(error) ? this.#answer() : Promise.reject(error)),
     )
     return this.#settling
   }
@@ -317,7 +320,10 @@ export class HeldClaim {
     if (command.kind === 'release' && command.restMs) this.#beginCooldown(command.restMs)
     let result: SettleResult
     try {
-      result = await this.queue.settlements.settle(forClaim(command, this.claim, this.queue))
+      result = await this.queue.settlements.settle(
+        forClaim(command, this.claim, this.queue),
+        this.#workload.settleBoundMs?.(),
+      )
       // User code has left the message, and will not settle it again.
       if (result.state === 'refused' && this.#isRevoked) throw result.error
     } catch (error) {

@@ -13,7 +13,7 @@ const LATENCY_SPREAD_MS = 100
 export class Renewals {
   readonly #context: Context
   readonly #alarm: Alarm
-  /** The renewals on their way. Extensions are not among them, because their callers wait for the store's answer. */
+  /** The renewals and extensions on their way. */
   readonly #calls = new Set<StoreCall<readonly RenewResult[]>>()
   /** The claims whose last renewal has failed. */
   readonly #failing = new WeakSet<HeldClaim>()
@@ -52,7 +52,7 @@ export class Renewals {
     lease.keepUntil(until)
     try {
       // Waits no longer than the present lease. After it, the answer cannot save the claim.
-      const extending = this.#renew([claim], { boundMs: lease.deadline - this.#now, outlastsStop: true })
+      const extending = this.#renew([claim], lease.deadline - this.#now)
       // The next renewal may travel faster than this one. Without the margin it would end the lease a little earlier.
       lease.keepUntil(until + LATENCY_SPREAD_MS)
       const [result] = await extending
@@ -129,14 +129,11 @@ export class Renewals {
     else this.#setAlarm(givesUpAt)
   }
 
-  async #renew(
-    claims: readonly HeldClaim[],
-    { boundMs = this.#context.options.leaseMs, outlastsStop = false } = {},
-  ): Promise<readonly RenewResult[]> {
+  async #renew(claims: readonly HeldClaim[], boundMs = this.#context.options.leaseMs): Promise<readonly RenewResult[]> {
     const sentAt = this.#now
     const renewals = claims.map(({ claim: { id, token }, lease }) => ({ id, token, ...lease.beginRenewal(sentAt) }))
     const call = this.#context.queue.send((driver) => driver.renew(renewals), boundMs)
-    if (!outlastsStop) this.#calls.add(call)
+    this.#calls.add(call)
     try {
       const results = await call.answer
       for (const [index, claim] of claims.entries()) this.#onRenewed(claim, results[index], sentAt)

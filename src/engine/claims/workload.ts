@@ -14,6 +14,8 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
 }
 
 export class Workload<Claim> {
+  /** Set while releasing: how long a settlement that begins now may wait for the store. */
+  settleBoundMs: (() => number) | undefined
   readonly #claims = new Set<Claim>()
   #phase: Phase = 'open'
   #live = 0

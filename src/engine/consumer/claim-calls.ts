@@ -28,6 +28,11 @@ export class ClaimCalls {
     readonly waiter: Waiter,
   ) {}
 
+  /** Aborts when the consumer stops. It withdraws the claims, and ends the reads of the claim loop. */
+  get withdrawal(): AbortSignal {
+    return this.#withdrawal.signal
+  }
+
   get isClaiming(): boolean {
     return this.#calls.size > 0
   }
@@ -89,9 +94,8 @@ export class ClaimCalls {
   }
 
   /** Asks the store not to grant the claims, and awaits their answers for `boundMs` at most. */
-  withdraw(boundMs: number): void {
-    if (!this.isClaiming) return
-    this.#withdrawal.abort()
+  withdraw(boundMs: number, reason: unknown): void {
+    this.#withdrawal.abort(reason)
     const { queue, options } = this.context
     for (const call of this.#calls) {
       // After the lease that the claim would grant, its answer is of no use.

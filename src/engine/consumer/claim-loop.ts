@@ -45,7 +45,7 @@ export class ClaimLoop {
     this.#isRunning = true
     while (this.calls.wanted > 0) {
       try {
-        const earlierCalls = this.#hasBegun ? undefined : queue.calls.whenReadable()
+        const earlierCalls = this.#hasBegun ? undefined : queue.calls.whenReadable(this.calls.withdrawal)
         if (earlierCalls !== undefined) await earlierCalls
         this.#hasBegun = true
         await this.#claim()

@@ -125,9 +125,9 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   stop(options: StopOptions): Promise<Released> {
     const { waiter } = this.#calls
     this.#error ??= options.error
+    const cancelled = new CancelledError(this.#phase(), { cause: options.reason })
     if (this.#stopping) this.#stopping.shorten(options)
     else {
-      const cancelled = new CancelledError(this.#phase(), { cause: options.reason })
       this.downstream.drain?.leave(waiter)
       this.#calls.claimant.setExhausted(true)
       this.#stopping = new Stopping(this.#context, this.#calls, options)
@@ -135,7 +135,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     }
     waiter.stop()
     this.#quarantine.onProgress()
-    this.#calls.withdraw(this.#stopping.graceMs + SETTLE_BOUND_MS)
+    this.#calls.withdraw(this.#stopping.graceMs + SETTLE_BOUND_MS, cancelled)
     return this.closed
   }
 

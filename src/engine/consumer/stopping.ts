@@ -5,12 +5,16 @@
  *
  * While draining, handlers go on undisturbed. Then their signals abort, and during the grace they may still settle. Then the
  * engine releases the other messages, and late settlements answer `'stale'`.
+ *
+ * The whole stop has one deadline: 5 s after its drain and its grace. A claim may be answered just before that. The release of its
+ * messages then gets only the time that is left.
  */
 
 import type { Timer } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import type { Context } from '../claims/held-claim.js'
+import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'
 import { releaseNewestFirst } from './inbox.js'
 
@@ -27,6 +31,7 @@ type Step = 'drainMs' | 'graceMs'
 
 export class Stopping {
   readonly #bounds: Record<Step, number>
+  #deadline = Number.POSITIVE_INFINITY
   #step: Step | undefined
   #stepBeganAt = 0
   #timer: Timer | undefined
@@ -38,6 +43,7 @@ export class Stopping {
     { drainMs = context.options.drainMs, graceMs = context.options.graceMs }: StopOptions,
   ) {
     this.#bounds = { drainMs, graceMs }
+    this.#shortenDeadline()
   }
 
   get graceMs(): number {
@@ -54,6 +60,9 @@ export class Stopping {
     for (const claim of workload.claims) if (claim.isHeld) claim.abort(cancelled)
     if (this.#hasOpenWork && this.#bounds.graceMs > 0) await this.#wait('graceMs')
     workload.enter('releasing')
+    // A blocked event loop may have used up the time. The store must get a chance to answer all the same.
+    this.#deadline = Math.max(this.#deadline, this.#now + SETTLE_BOUND_MS)
+    workload.settleBoundMs = () => this.#settleBoundMs
     releaseNewestFirst(workload.claims)
     if (this.calls.isBusy) await this.#wait(undefined)
     close()
@@ -64,12 +73,27 @@ export class Stopping {
     const bounds = this.#bounds
     bounds.drainMs = Math.min(bounds.drainMs, drainMs ?? bounds.drainMs)
     bounds.graceMs = Math.min(bounds.graceMs, graceMs ?? bounds.graceMs)
+    this.#shortenDeadline()
     if (this.#step) this.#arm(this.#step)
   }
 
   /** A message was settled, a handler has ended, or a claim was answered. */
   onProgress(): void {
     if (!(this.#step ? this.#hasOpenWork : this.calls.isBusy)) this.#endWait?.()
+  }
+
+  get #now(): number {
+    return this.context.queue.clock.now()
+  }
+
+  /** In steps of 10 ms, so that the releases of one turn have the same bound, and share one call. */
+  get #settleBoundMs(): number {
+    return Math.min(SETTLE_BOUND_MS, Math.max(0, 10 * Math.ceil((this.#deadline - this.#now) / 10)))
+  }
+
+  #shortenDeadline(): void {
+    const { drainMs, graceMs } = this.#bounds
+    this.#deadline = Math.min(this.#deadline, this.#now + drainMs + graceMs + SETTLE_BOUND_MS)
   }
 
   /** A handler has not ended, or user code holds a message that it can still settle. */
@@ -82,7 +106,7 @@ export class Stopping {
     const over = deferred()
     this.#endWait = over.resolve
     this.#step = step
-    this.#stepBeganAt = this.context.queue.clock.now()
+    this.#stepBeganAt = this.#now
     if (step) this.#arm(step)
     await over.promise
     this.#timer?.stop()

@@ -51,7 +51,9 @@ export class Until {
 
   async #isEmpty(): Promise<boolean> {
     const { queue, options } = this.context
-    const { ready, delayed, claimed } = await queue.request((driver) => driver.stats())
+    const { ready, delayed, claimed } = await queue.request((driver) => driver.stats(), {
+      signal: this.calls.withdrawal,
+    })
     return !this.calls.isBusy && ready + (options.until === 'idle' ? delayed + claimed : 0) === 0
   }
 }

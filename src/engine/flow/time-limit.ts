@@ -3,6 +3,9 @@ import { HandlerTimeoutError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 
+/** While a consumer runs, its own timers keep the process alive. After its stop, the limit of a hung handler must not. */
+const UNREF = { unref: true }
+
 /**
  * Limits the time of one run of a handler. When the time is up, the signals of its deliveries abort. Then the handler may take
  * `graceMs` to end by itself.
@@ -21,12 +24,13 @@ export class TimeLimit {
     { held }: DeliveryHandle<unknown>,
   ) {
     const { clock } = held.queue
-    this.#timer = clock.after(timeoutMs, () => {
+    const onTime = () => {
       const error = new HandlerTimeoutError(timeoutMs)
       this.error = error
-      this.#timer = clock.after(held.options.graceMs, () => this.#graceIsOver.reject(error))
+      this.#timer = clock.after(held.options.graceMs, () => this.#graceIsOver.reject(error), UNREF)
       for (const controller of this.#controllers) controller.abort(error)
-    })
+    }
+    this.#timer = clock.after(timeoutMs, onTime, UNREF)
   }
 
   /** Gives a delivery the signal of this run, which also aborts when the signal of the claim does. */

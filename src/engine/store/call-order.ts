@@ -7,9 +7,11 @@
  */
 import { deferred } from '../async/deferred.js'
 import { Changes } from './changes.js'
-import { CALL_BOUND_MS, type CallContext, type Verb } from './store-call.js'
+import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
 
 export interface Conditions {
+  /** After an abort the call does not wait for the settings any more. A call that has started goes on. */
+  readonly signal?: AbortSignal | undefined
   /** The call and all later changes wait for this. If it rejects, so does the call. */
   readonly before?: Promise<unknown> | undefined
   /** Runs right before the call starts. If it throws, nothing is sent. */
@@ -21,10 +23,10 @@ export type Send = <R>(verb: Verb<R>) => Promise<R>
 
 interface QueueState {
   /** Returns a promise while the store does not have the queue's settings. */
-  readonly whenReady: () => Promise<void> | undefined
+  readonly whenReady: (signal?: AbortSignal) => Promise<void> | undefined
   /** Returns an error once the queue is closed. */
   readonly closedError: () => Error | undefined
-  readonly request: <R>(verb: Verb<R>, boundMs: number) => Promise<R>
+  readonly request: <R>(verb: Verb<R>, options: CallOptions) => Promise<R>
 }
 
 /** A call that has not started, or that runs alone. */
@@ -56,14 +58,14 @@ export class CallOrder {
   }
 
   /** Fulfils when a read or a first claim may start. `undefined` if it may now. */
-  whenReadable(): Promise<void> | undefined {
-    const ready = this.#queue.whenReady()
+  whenReadable(signal: AbortSignal): Promise<void> | undefined {
+    const ready = this.#queue.whenReady(signal)
     return this.#first && this.#preparing === 0 ? this.#inTurn(ready, async () => {}) : ready
   }
 
   /** Sends a verb that takes a token. */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
-    const ready = this.#queue.whenReady()
+    const ready = this.#queue.whenReady(conditions?.signal)
     if (ready === undefined && !this.#first && conditions?.before === undefined)
       return this.#change(verb, CALL_BOUND_MS)
     return this.#inTurn(this.#prepare(ready, conditions?.before), (boundMs) => {
@@ -73,10 +75,11 @@ export class CallOrder {
   }
 
   /** Sends a verb that changes nothing. It does not wait for an async schema, because that may be the caller. */
-  read<R>(verb: Verb<R>): Promise<R> {
-    const ready = this.#queue.whenReady()
-    if (this.#first && this.#preparing === 0) return this.#inTurn(ready, (boundMs) => this.#read(verb, boundMs()))
-    return ready?.then(() => this.#read(verb, CALL_BOUND_MS)) ?? this.#read(verb, CALL_BOUND_MS)
+  read<R>(verb: Verb<R>, signal?: AbortSignal): Promise<R> {
+    const ready = this.#queue.whenReady(signal)
+    if (this.#first && this.#preparing === 0)
+      return this.#inTurn(ready, (boundMs) => this.#read(verb, { boundMs: boundMs(), signal }))
+    return ready?.then(() => this.#read(verb, { signal })) ?? this.#read(verb, { signal })
   }
 
   /**
@@ -97,14 +100,14 @@ export class CallOrder {
   }
 
   /** Reads again if it may have overtaken an earlier change. */
-  #read<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+  #read<R>(verb: Verb<R>, options: CallOptions): Promise<R> {
     const { last, stalls } = this.#changes
     const { request } = this.#queue
-    if (!last) return request(verb, boundMs)
-    return request(verb, boundMs).then(async (answer) => {
+    if (!last) return request(verb, options)
+    return request(verb, options).then(async (answer) => {
       if (!this.#changes.isStalled && this.#changes.stalls === stalls) return answer
       await last.answer.catch(ignore)
-      return request(verb, boundMs)
+      return request(verb, options)
     })
   }
 

@@ -15,6 +15,7 @@ import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
+import { cancelled } from '../async/signals.js'
 import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
 import { CallOrder } from './call-order.js'
@@ -24,8 +25,9 @@ import { Hooks } from './hooks.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
 import { Settlements } from './settlements.js'
+import { SharedTask } from './shared-task.js'
 import { SharedTimer } from './shared-timer.js'
-import { CALL_BOUND_MS, type CallContext, StoreCall, type Verb } from './store-call.js'
+import { CALL_BOUND_MS, type CallContext, type CallOptions, StoreCall, type Verb } from './store-call.js'
 
 /** Another process may have changed settings that are older. */
 const SETTINGS_AGE_MS = 5_000
@@ -52,7 +54,9 @@ export class OpenQueue<T> implements Closable {
   readonly hints: Hints
   /** The calls of the program, in their order. */
   readonly calls: CallOrder
-  readonly settlements = new Settlements((verb, boundMs) => this.request(verb, boundMs))
+  readonly settlements = new Settlements((verb, boundMs) => this.request(verb, { boundMs }))
+  /** Agrees on the shared settings with the store. */
+  readonly agreement = new SharedTask((signal) => this.#agree(signal))
   readonly warnings: Warnings
   readonly hooks: Hooks
   codec: AsyncCodec<T> | undefined
@@ -65,7 +69,6 @@ export class OpenQueue<T> implements Closable {
   #settings: SharedSettings | undefined
   #generation: number | undefined
   #settingsReadAt = Number.NEGATIVE_INFINITY
-  #ready: Promise<void> | undefined
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
 
@@ -88,9 +91,9 @@ export class OpenQueue<T> implements Closable {
     this.hints = new Hints(backend, driver, clock, (limit) => this.send(() => driver.sweep(limit), CALL_BOUND_MS))
     this.#context = { clock, driver, session, hints: this.hints, timer: new SharedTimer(clock) }
     this.calls = new CallOrder(this.#context, {
-      whenReady: () => (this.isReady ? undefined : this.ready()),
+      whenReady: (signal) => (this.isReady ? undefined : this.ready(signal)),
       closedError: () => (this.isClosed ? this.#closedError() : undefined),
-      request: (verb, boundMs) => this.request(verb, boundMs),
+      request: (verb, options) => this.request(verb, options),
     })
     register(backend, this)
     openQueueOfQueue.set(owner, this as unknown as OpenQueue<never>)
@@ -148,22 +151,22 @@ export class OpenQueue<T> implements Closable {
   }
 
   /** As `send`, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */
-  request<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
-    return this.isClosed ? Promise.reject(this.#closedError()) : this.send(verb, boundMs).answer
+  request<R>(verb: Verb<R>, { boundMs = CALL_BOUND_MS, signal }: CallOptions = {}): Promise<R> {
+    if (this.isClosed) return Promise.reject(this.#closedError())
+    if (signal?.aborted) return Promise.reject(cancelled(signal))
+    const call = this.send(verb, boundMs)
+    if (signal) call.endOn(signal)
+    return call.answer
   }
 
   /** Reads from the store for the program: after the settings are agreed on, and after its earlier changes. */
-  call<R>(read: (driver: QueueDriver) => Promise<R>): Promise<R> {
-    return this.calls.read(read)
+  call<R>(read: (driver: QueueDriver) => Promise<R>, signal?: AbortSignal): Promise<R> {
+    return this.calls.read(read, signal)
   }
 
-  /** Agrees on the shared settings with the store, once. After a failure, the next call tries again. */
-  ready(): Promise<void> {
-    this.#ready ??= this.#agree().catch((error) => {
-      this.#ready = undefined
-      throw error
-    })
-    return this.#ready
+  /** Agrees on the shared settings with the store, once. It ends early if the signals of all its callers abort. */
+  ready(signal?: AbortSignal): Promise<void> {
+    return this.agreement.join(this.isReady ? undefined : signal)
   }
 
   get proposedSettings(): Partial<SharedSettings> {
@@ -179,12 +182,14 @@ export class OpenQueue<T> implements Closable {
   }
 
   /** Reads the settings again if they are old. If the backend does not answer, the known ones stay. */
-  async refreshSettings(): Promise<void> {
+  async refreshSettings(signal?: AbortSignal): Promise<void> {
     const now = this.clock.now()
     if (now - this.#settingsReadAt < SETTINGS_AGE_MS) return
     // Set first, so that many failures at once read them once.
     this.#settingsReadAt = now
-    const stored = await this.request((driver) => driver.settings({}), SETTINGS_BOUND_MS).catch(() => undefined)
+    const stored = await this.request((driver) => driver.settings({}), { boundMs: SETTINGS_BOUND_MS, signal }).catch(
+      () => undefined,
+    )
     if (stored) this.#keepSettings(stored)
   }
 
@@ -226,15 +231,16 @@ export class OpenQueue<T> implements Closable {
     return this.#stopped
   }
 
-  async #agree(): Promise<void> {
-    if (this.topic) await this.topic.ready()
-    const { generation, ...stored } = await this.request((driver) => driver.settings(this.proposedSettings))
+  async #agree(signal: AbortSignal): Promise<void> {
+    const request = <R>(verb: Verb<R>) => this.request(verb, { signal })
+    if (this.topic) await this.topic.ready(signal)
+    const { generation, ...stored } = await request((driver) => driver.settings(this.proposedSettings))
     this.#generation = generation
     if (stored.ephemeral && !this.options.ephemeral) leftDrivers.register(this, this.driver)
     this.adoptSettings(stored)
     const changes = differences(this.options, stored)
     if (changes.length > 0) {
-      this.adoptSettings(await this.request((driver) => driver.configure(settingsOf(this.options, stored))))
+      this.adoptSettings(await request((driver) => driver.configure(settingsOf(this.options, stored))))
       for (const change of changes) this.#emit(change)
     }
     this.isReady = true

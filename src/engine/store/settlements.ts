@@ -23,11 +23,15 @@ interface Caller {
 export class Settlements {
   #commands: SettleCommand[] = []
   #callers: Caller[] = []
+  #boundMs = SETTLE_BOUND_MS
 
   constructor(readonly send: <R>(verb: Verb<R>, boundMs: number) => Promise<R>) {}
 
   /** Fulfils with the store's answer. Rejects when the store may have carried out the settlement or not. */
-  settle(command: SettleCommand): Promise<SettleResult> {
+  settle(command: SettleCommand, boundMs = SETTLE_BOUND_MS): Promise<SettleResult> {
+    // The commands of one call share its bound.
+    if (boundMs !== this.#boundMs) this.flush()
+    this.#boundMs = boundMs
     if (this.#commands.push(command) === 1) void NOW.then(this.flush)
     return new Promise((resolve, reject) => this.#callers.push({ resolve, reject }))
   }
@@ -45,12 +49,13 @@ export class Settlements {
   }
 
   #send(commands: readonly SettleCommand[], callers: readonly Caller[]): void {
-    this.send((driver, token) => driver.settle(commands, token), SETTLE_BOUND_MS).then(
+    const boundMs = this.#boundMs
+    this.send((driver, token) => driver.settle(commands, token), boundMs).then(
       (results) => {
         for (let at = 0; at < callers.length; at += 1) callers[at]?.resolve(results[at] as SettleResult)
       },
       (error) => {
-        const rejection = rejectionFor(error)
+        const rejection = rejectionFor(error, boundMs)
         for (const { resolve, reject } of callers) {
           if (rejection) reject(rejection)
           else resolve({ state: 'refused', error })
@@ -61,9 +66,9 @@ export class Settlements {
 }
 
 /** Returns `undefined` for an error that is an answer of the store, which has changed nothing. */
-function rejectionFor(error: unknown): Error | undefined {
+function rejectionFor(error: unknown, boundMs: number): Error | undefined {
   if (error instanceof ClosedError || error instanceof TokenExpiredError) return error
   if (!(error instanceof BackendUnavailableError)) return undefined
-  const message = `the backend did not confirm a settlement within ${SETTLE_BOUND_MS} ms: ${error.message}`
+  const message = `the backend did not confirm a settlement within ${boundMs} ms: ${error.message}`
   return new SettlementUnknownError(message, { cause: error })
 }

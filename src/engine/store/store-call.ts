@@ -7,6 +7,7 @@
 import { type Clock, clockOf, type Timer } from '../../contract/clock.js'
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
+import { cancelled, onAbort } from '../async/signals.js'
 import type { Hints } from './hints.js'
 import { Session } from './session.js'
 import type { SharedTimer } from './shared-timer.js'
@@ -17,9 +18,18 @@ export const CALL_BOUND_MS = 10_000
 const SILENCE_LIMIT_MS = 5_000
 const FIRST_PAUSE_MS = 50
 const MAX_PAUSE_MS = 2_000
+/** No pause reaches into the last moments of a call. Otherwise it could give up long after the store has come back. */
+const LAST_TRY_MS = 500
 const NEVER = Number.POSITIVE_INFINITY
 
 export type Verb<R> = (driver: QueueDriver, token: RequestToken) => Promise<R>
+
+export interface CallOptions {
+  /** How long the call tries. Default `CALL_BOUND_MS`. */
+  readonly boundMs?: number
+  /** Aborts when the caller has gone. The call ends then, because its repeats would keep the process alive. */
+  readonly signal?: AbortSignal | undefined
+}
 
 /** The parts of an open queue that all its calls share. */
 export interface CallContext {
@@ -104,6 +114,14 @@ export class StoreCall<T> {
     if (this.#end(false)) this.#resolve(answer)
   }
 
+  /** When the signal aborts, ends the tries and rejects with an `AbortError`. */
+  endOn(signal: AbortSignal): void {
+    const forgetSignal = onAbort(signal, () => {
+      if (this.#end(false)) this.#reject(cancelled(signal))
+    })
+    this.answer.then(forgetSignal, forgetSignal)
+  }
+
   setOwnTimer(): void {
     const { clock, timer } = this.#context
     timer.delete(this)
@@ -127,7 +145,9 @@ export class StoreCall<T> {
     const { clock } = this.#context
     this.#countFailure(error)
     const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** (this.#failures - 1), MAX_PAUSE_MS)
-    this.#resendAt = clock.now() + pauseMs * (0.5 + clock.random() / 2)
+    const [now, lastTryAt] = [clock.now(), this.#deadline - LAST_TRY_MS]
+    this.#resendAt = now + pauseMs * (0.5 + clock.random() / 2)
+    if (now + FIRST_PAUSE_MS <= lastTryAt) this.#resendAt = Math.min(this.#resendAt, lastTryAt)
     this.setOwnTimer()
   }
 

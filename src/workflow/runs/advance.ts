@@ -110,7 +110,7 @@ async function begin(draft: Draft, { inputs, ms, ...named }: Call, isAlongside =
     ended: 0,
     ...(isAlongside && { isAlongside }),
   }
-  const messages = await inputs?.messages(draft.turn.delivery, async () => {
+  const messages = await inputs?.messages(draft.turn, async () => {
     await draft.turn.stored
     if (step.sent === 0 && !step.feeds) throw new StepError(step.name, 0, 'failed', 'its messages could not be stored')
     return series(draft.ids.messagePrefix(step), 0, step.total)

@@ -42,7 +42,7 @@ async function cancelPortion(draft: Draft, step: Step): Promise<void> {
   step.stopped = Math.min(step.sent, from + PORTION)
   const cancel = async ({ id, reportId }: Unreported) => {
     if (step.kind === 'workflow') return draft.carry({ queue: step.queue, message: cancelMessage(id) })
-    const reply = await draft.host.queueNamed(step.queue).request((driver, token) => driver.cancel(id, token))
+    const reply = await draft.callQueueOf(step, (driver, token) => driver.cancel(id, token))
     // A claimed message may still end well. Otherwise it ends without a report, and a check finds that.
     if (reply === 'cancelled') draft.carry(reportOf(reportId, STOPPED))
   }
@@ -79,10 +79,9 @@ async function checkStep(draft: Draft, step: Step): Promise<boolean> {
   return found > 0 || (open.length === 0 && to < step.sent)
 }
 
-async function silentEndOf({ host }: Draft, step: Step, id: string): Promise<End | undefined> {
-  const queue = host.queueNamed(step.queue)
-  const outcome = await queue.request((driver) => driver.outcome(id, false))
-  if (outcome.state === 'dead') await queue.request((driver, token) => driver.purgeDead([id], token))
+async function silentEndOf(draft: Draft, step: Step, id: string): Promise<End | undefined> {
+  const outcome = await draft.callQueueOf(step, (driver) => driver.outcome(id, false))
+  if (outcome.state === 'dead') await draft.callQueueOf(step, (driver, token) => driver.purgeDead([id], token))
   return endOf(outcome, step)
 }
 

@@ -1,10 +1,12 @@
 /**
  * The changes of one turn: the record in its next version, and the messages that the ack will store with it.
  */
+
 import type { Delivery } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { End } from '../../engine/claims/report.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
+import type { Verb } from '../../engine/store/store-call.js'
 import type { Records } from '../records.js'
 import { hasMessages, Ids, isOver, MAX_RECORD_DELAY_MS, type RunRecord, type Step, type Timer } from './record.js'
 
@@ -17,12 +19,14 @@ export interface Host {
   queueNamed(name: string): OpenQueue<unknown>
 }
 
-/** A turn as middleware sees it. */
+/** The claim behind a turn. */
 export interface Turn {
-  /** Has the id and the headers of the run. */
+  /** The delivery that middleware sees. It has the id and the headers of the run. */
   readonly delivery: Delivery<unknown>
   /** Fulfils when the store has the changes of the turn. */
   readonly stored: Promise<void>
+  /** Ends the calls of the turn to the store when the claim is over. */
+  readonly signal: AbortSignal
 }
 
 export class Draft {
@@ -70,8 +74,14 @@ export class Draft {
 
   /** Reads stored values, and those that this turn keeps. The caller may change them. */
   readonly read = async <T>(ids: readonly string[]): Promise<(T | undefined)[]> => {
-    const stored = (await this.host.records.read<T>(ids.filter((id) => !this.#kept.has(id)))).values()
+    const missing = ids.filter((id) => !this.#kept.has(id))
+    const stored = (await this.host.records.read<T>(missing, this.turn.signal)).values()
     return ids.map((id) => (this.#kept.has(id) ? structuredClone(this.#kept.get(id) as T) : stored.next().value))
+  }
+
+  /** Calls the queue of a step. */
+  callQueueOf<R>({ queue }: Step, verb: Verb<R>): Promise<R> {
+    return this.host.queueNamed(queue).request(verb, { signal: this.turn.signal })
   }
 
   /** Ends a step whose end no stored report holds. */

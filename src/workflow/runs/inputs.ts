@@ -1,7 +1,7 @@
 /**
  * Makes the messages of a step of its inputs.
  */
-import type { Delivery } from '../../contract/delivery.js'
+
 import type { NewMessage } from '../../contract/driver.js'
 import { InvalidOptionError, LimitError } from '../../contract/errors.js'
 import { STEP } from '../../contract/names.js'
@@ -11,6 +11,7 @@ import { confirmCodec, prepare } from '../../engine/store/messages.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Recipient } from '../records.js'
 import type { StepOptions } from '../run.js'
+import type { Turn } from './draft.js'
 import { BYTES_OF_CHILD, MAX_MAP_BYTES } from './limits.js'
 import { firstRecord, type Step, turnMessage } from './record.js'
 
@@ -51,10 +52,13 @@ export class Inputs {
    * Checks the messages against the stored settings of their queue, and passes them through its middleware. Rejects only if it
    * cannot open that queue. `whenStored` fulfils with their ids.
    */
-  async messages(cause: Delivery<unknown>, whenStored: () => Promise<string[]>): Promise<NewMessage[] | Refusal> {
+  async messages(
+    { delivery: cause, signal }: Turn,
+    whenStored: () => Promise<string[]>,
+  ): Promise<NewMessage[] | Refusal> {
     if (this.#refusal) return this.#refusal
-    await this.queue.ready()
-    await this.queue.refreshSettings()
+    await this.queue.ready(signal)
+    await this.queue.refreshSettings(signal)
     const messages: NewMessage[] = []
     let total = 0
     try {

@@ -54,16 +54,17 @@ async function tryTurn(
   const report = (error: unknown) => held.reporter.onFailed({ id: run, attempt, error, next: 'none', delayMs: 0 })
   let draft: Draft | undefined
   try {
-    await commit(delivery, async (stored) => {
+    await commit(delivery, async (stored, signal) => {
       // The first try has changed the payload.
       const isAtHand = id === run && fullQueues.length === 0
-      const [record] = isAtHand ? [payload as RunRecord] : await host.records.read<RunRecord>([run])
+      const [record] = isAtHand ? [payload as RunRecord] : await host.records.read<RunRecord>([run], signal)
       // The ack of a record that has ended forgets the run.
       if (!record || record.end) return []
       if (id === run && record.tag === undefined && held.claim.headers) record.headers = held.claim.headers
       draft = new Draft(host, run, record, now, fullQueues, report, {
         delivery: new RunDelivery(delivery, record),
         stored,
+        signal,
       })
       await play(draft, work, delivery)
       return draft.toCarry()

@@ -8,10 +8,9 @@ import type { Hint } from '../../contract/driver.js'
 import { NOTHING_RELEASED, type Released } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
 import { type Deferred, deferred } from '../../engine/async/deferred.js'
-import { onAbort } from '../../engine/async/signals.js'
+import { cancelled, onAbort } from '../../engine/async/signals.js'
 import type { End } from '../../engine/claims/report.js'
 import type { Member } from '../../engine/store/hints.js'
-import { cancelled } from '../../queue/enqueue.js'
 import type { Records } from '../records.js'
 import { endIn, OPEN, openMark, type RunRecord } from './record.js'
 
@@ -28,7 +27,8 @@ interface Waiter {
   news: Deferred<void>
   /** Ends the wait, also during a read. */
   readonly fail: (error: unknown) => void
-  hasLeft: boolean
+  /** Aborts when the waiter has left. */
+  readonly left: AbortSignal
 }
 
 export class RunWatch implements Member {
@@ -37,18 +37,20 @@ export class RunWatch implements Member {
 
   constructor(
     readonly records: Records,
-    readonly readRecord: (id: string) => Promise<RunRecord | undefined>,
+    readonly readRecord: (id: string, signal?: AbortSignal) => Promise<RunRecord | undefined>,
   ) {}
 
   async outcome(id: string, { signal, timeoutMs = Number.POSITIVE_INFINITY }: ReceiveOptions): Promise<RunOutcome> {
     if (signal?.aborted) throw cancelled(signal)
     const failure = deferred<never>()
-    const waiter: Waiter = { id, news: deferred(), fail: failure.reject, hasLeft: false }
+    const leaving = new AbortController()
+    const waiter: Waiter = { id, news: deferred(), fail: failure.reject, left: leaving.signal }
     const forgetSignal = onAbort(signal, () => waiter.fail(cancelled(signal)))
     try {
       return await Promise.race([this.#wait(waiter, this.records.queue.clock.now() + timeoutMs), failure.promise])
     } finally {
       forgetSignal()
+      leaving.abort()
       this.#delete(waiter)
     }
   }
@@ -65,30 +67,32 @@ export class RunWatch implements Member {
 
   async #wait(waiter: Waiter, endsAt: number): Promise<RunOutcome> {
     const { clock } = this.records.queue
-    let record = await this.readRecord(waiter.id)
-    const isWaiting = () => record && !record.end && !waiter.hasLeft && clock.now() < endsAt
+    let record = await this.readRecord(waiter.id, waiter.left)
+    const isWaiting = () => record && !record.end && !waiter.left.aborted && clock.now() < endsAt
     for (let pollMs = FIRST_POLL_MS; isWaiting(); pollMs = Math.min(2 * pollMs, MAX_POLL_MS)) {
       waiter.news = deferred()
       this.#add(waiter)
-      record = await this.#watchMark(waiter.id, record)
+      record = await this.#watchMark(waiter, record)
       if (!isWaiting()) break
       const timer = clock.after(Math.min(pollMs, endsAt - clock.now()), waiter.news.resolve)
       await waiter.news.promise
       timer.stop()
-      if (!waiter.hasLeft) record = await this.readRecord(waiter.id)
+      if (!waiter.left.aborted) record = await this.readRecord(waiter.id, waiter.left)
     }
     return record?.end ? endIn(record.end) : { state: record ? 'pending' : 'unknown' }
   }
 
   /** Makes the store send a hint when the mark ends. Fulfils with the record, read again if the mark was missing. */
-  async #watchMark(id: string, known: RunRecord | undefined): Promise<RunRecord | undefined> {
+  async #watchMark({ id, left }: Waiter, known: RunRecord | undefined): Promise<RunRecord | undefined> {
     const { records } = this
-    const watch = () => records.queue.request((driver) => driver.outcome(OPEN + id, true))
-    if (known?.tag && (await watch()).state === 'pending') return known
+    const watch = (signal?: AbortSignal) =>
+      records.queue.request((driver) => driver.outcome(OPEN + id, true), { signal })
+    if (known?.tag && (await watch(left)).state === 'pending') return known
     // No worker has begun the run, so it has no mark yet.
     const [status] = known?.tag ? [] : await records.store([openMark(records, id).message])
+    // A mark that this waiter has stored may have to go again, so these reads go on after it has left.
     if (status) await watch()
-    const record = await this.readRecord(id)
+    const record = await this.readRecord(id, status ? undefined : left)
     // The run has ended in between, and its sweep may be over.
     if (status === 'enqueued' && (!record || record.end)) await records.delete(OPEN + id)
     return record
@@ -103,7 +107,6 @@ export class RunWatch implements Member {
   #delete(waiter: Waiter): void {
     const mark = OPEN + waiter.id
     const others = this.#waiters.get(mark)
-    waiter.hasLeft = true
     waiter.news.resolve()
     if (others?.delete(waiter) && others.size === 0) this.#waiters.delete(mark)
     if (this.#waiters.size === 0) this.records.queue.hints.leave(this)

@@ -80,8 +80,11 @@ export class ScheduleStore {
   }
 
   /** Fulfils with `undefined` if there is no such schedule. Rejects with a `DecodeError` if its timer is broken. */
-  async read(name: string): Promise<Schedule | undefined> {
-    const [timer, cursor, manual] = await this.records.read(KINDS.map((kind) => `${kind}/${name}`))
+  async read(name: string, signal?: AbortSignal): Promise<Schedule | undefined> {
+    const [timer, cursor, manual] = await this.records.read(
+      KINDS.map((kind) => `${kind}/${name}`),
+      signal,
+    )
     if (timer === undefined) return undefined
     try {
       return scheduleOf(name, timer as Timer, (cursor ?? {}) as Cursor, (manual ?? undefined) as Sent | undefined)

@@ -33,18 +33,18 @@ export function callOf({ hooks }: HookedQueue, queue: string, message: NewMessag
 }
 
 /** Whether a message or a run has not ended. A run that has ended is still a record. */
-export async function isUnderWay(backend: Backend, { queue, id }: Sent): Promise<boolean> {
+export async function isUnderWay(backend: Backend, { queue, id }: Sent, signal?: AbortSignal): Promise<boolean> {
   if (!queue.startsWith(WORKFLOW))
-    return (await callTarget(backend, queue, (driver) => driver.outcome(id, false))).state === 'pending'
-  const [run] = await callTarget(backend, queue, async (driver) => (await driver.read?.([id])) ?? [])
+    return (await callTarget(backend, queue, (driver) => driver.outcome(id, false), signal)).state === 'pending'
+  const [run] = await callTarget(backend, queue, async (driver) => (await driver.read?.([id])) ?? [], signal)
   return run !== undefined && JSON.parse(Buffer.from(run).toString()).end === undefined
 }
 
 /** Makes one call without agreeing on settings, so it needs no codec. */
-export async function callTarget<R>(backend: Backend, name: string, verb: Verb<R>): Promise<R> {
+export async function callTarget<R>(backend: Backend, name: string, verb: Verb<R>, signal?: AbortSignal): Promise<R> {
   const queue = new OpenQueue(name, { backend }, {})
   try {
-    return await queue.request(verb)
+    return await queue.request(verb, { signal })
   } finally {
     await queue.close()
   }

@@ -27,6 +27,13 @@ interface Plan {
   readonly events: readonly ScheduleEvent[]
 }
 
+/** One try of a tick. */
+interface Try {
+  readonly now: number
+  readonly maxSlots: number
+  readonly signal: AbortSignal
+}
+
 const NOTHING: Plan = { carry: [], events: [] }
 
 /** Fulfils with the events of the ack. `schedules` is the name of the `Schedules`. */
@@ -37,9 +44,10 @@ export async function tick(schedules: string, store: ScheduleStore, timer: Deliv
   for (let maxSlots = MAX_SLOTS; ; ) {
     let plan = NOTHING
     try {
-      const settlement = await commit(timer, async (stored) => {
-        const schedule = await store.read(nameOf(timer.id))
-        if (schedule) plan = await planOf(schedules, store, schedule, now, timer.attempt > 1 ? 1 : maxSlots)
+      const settlement = await commit(timer, async (stored, signal) => {
+        const schedule = await store.read(nameOf(timer.id), signal)
+        if (schedule)
+          plan = await planOf(schedules, store, schedule, { now, maxSlots: timer.attempt > 1 ? 1 : maxSlots, signal })
         return store.records.hooks.enqueue ? passSlots(store.records, plan.carry, stored) : plan.carry
       })
       return settlement === 'settled' && timer.held.endedAs === 'acked' ? plan.events : []
@@ -62,7 +70,7 @@ async function passSlots(records: Records, carry: readonly CarriedMessage[], sto
   return Promise.all(passing)
 }
 
-async function planOf(schedules: string, store: ScheduleStore, schedule: Schedule, now: number, maxSlots: number) {
+async function planOf(schedules: string, store: ScheduleStore, schedule: Schedule, { now, maxSlots, signal }: Try) {
   const { name, definition, cursor, manual } = schedule
   const { queue, message, options } = definition
   const { backend } = store.records.queue
@@ -70,7 +78,7 @@ async function planOf(schedules: string, store: ScheduleStore, schedule: Schedul
     now,
     maxSlots: Math.min(maxSlots, Math.ceil(MAX_BYTES / JSON.stringify(message).length)),
     async isBusy() {
-      const answers = await Promise.all([cursor.sent, manual].map((last) => last && isUnderWay(backend, last)))
+      const answers = await Promise.all([cursor.sent, manual].map((last) => last && isUnderWay(backend, last, signal)))
       return answers.includes(true)
     },
   })

@@ -1,4 +1,5 @@
 /** User code that never ends, and ignores its signal. */
+
 import {
   batch,
   collect,
@@ -12,8 +13,10 @@ import {
   Queue,
 } from 'millrace'
 import { marbles } from 'millrace/testing'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { frames } from '../../marbles/handlers.js'
+import { onFakeClock } from '../../support/fake-clock.js'
+import { memoryQueue } from '../../support/queues.js'
 
 const NEVER = new Promise<never>(() => {})
 /** A lease of 300 ms is capped at 600 ms, and lost at 770 ms. */
@@ -143,4 +146,18 @@ it('a loop whose body never ends holds a cancelled message only for the grace', 
     await frames(51)
     expect(await queue.outcome('a', { timeoutMs: 0 })).toEqual({ state: 'cancelled' })
     expect(await value.ack()).toBe('stale')
+  }))
+
+it('the signal of a handler with a time limit knows at once that a blocked event loop has cost the lease', () =>
+  onFakeClock(async () => {
+    const { queue } = memoryQueue({ leaseMs: 1_000 })
+    await queue.enqueue('a')
+    const aborted: boolean[] = []
+    const blockOnce = (delivery: Delivery<string>) => {
+      // Time passes, and no timer fires.
+      if (delivery.attempt === 1) vi.setSystemTime(Date.now() + 1_000)
+      aborted.push(delivery.signal.aborted)
+    }
+    await consume(queue.source({ until: 'idle' }), blockOnce, { timeoutMs: 60_000 })
+    expect(aborted).toEqual([true, false])
   }))

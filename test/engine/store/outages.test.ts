@@ -13,7 +13,8 @@ import { NEVER, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, takes } from '../../marbles/handlers.js'
 import { revocable } from '../../support/clients.js'
-import { expectStats } from '../../support/queues.js'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { expectStats, memoryQueue } from '../../support/queues.js'
 import { gate } from '../../support/wait.js'
 
 /** Makes all calls fail for so many frames. */
@@ -234,3 +235,15 @@ describe('leases while the backend cannot be reached', () => {
       expect(queue.inspect().stats).toMatchObject({ ready: 0, claimed: 0, ackedTotal: 6 })
     }))
 })
+
+it('confirms an ack after an outage that ends shortly before its 5 s, however the pauses of its tries fall', () =>
+  onFakeClock(async () => {
+    const { queue, backend } = memoryQueue()
+    for (let round = 0; round < 20; round++) {
+      await queue.enqueue('a')
+      const delivery = await queue.receive()
+      const outage = backend.inject({ verb: 'settle', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
+      void pass(4_400).then(() => outage.remove())
+      expect(await delivery.ack()).toBe('settled')
+    }
+  }))

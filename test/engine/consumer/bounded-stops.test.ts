@@ -1,8 +1,9 @@
-import { batch, mergeMap, pipe, type StandardSchemaV1 } from 'millrace'
+import { batch, consume, mergeMap, pipe, type StandardSchemaV1 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { firstValueFrom, timer } from 'rxjs'
-import { describe, expect, it } from 'vitest'
-import { memoryQueue } from '../support/queues.js'
+import { describe, expect, it, vi } from 'vitest'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
+import { memoryQueue } from '../../support/queues.js'
 
 const silentSchema: StandardSchemaV1<unknown, string> = {
   '~standard': { version: 1, vendor: 'test', validate: () => new Promise(() => {}) },
@@ -49,3 +50,41 @@ describe('a stop in virtual time', () => {
     })
   })
 })
+
+it('has one deadline for a late claim and for the release of its messages', () =>
+  onFakeClock(async () => {
+    const { queue, backend } = memoryQueue()
+    await queue.enqueue('a')
+    const claim = backend.inject({ verb: 'claim', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
+    backend.inject({ verb: 'settle', kind: 'drop-request', times: Number.POSITIVE_INFINITY })
+    const source = queue.source({ graceMs: 50 })
+    const consuming = consume(source, () => {})
+    await claim.reached
+
+    const elapsed = stopwatch()
+    const stopping = source.stop()
+    await pass(5_000)
+    claim.release()
+
+    expect(await stopping).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })
+    expect(elapsed()).toBe(5_050)
+    await consuming
+    expect(vi.getTimerCount()).toBe(0)
+  }))
+
+it('does not let the time limit of a hung handler keep the process alive, nor the grace behind that limit', () =>
+  onFakeClock(async () => {
+    const { queue } = memoryQueue()
+    await queue.enqueue('a')
+    const timers = vi.spyOn(globalThis, 'setTimeout')
+    const source = queue.source({ graceMs: 7_777 })
+    const consuming = consume(source, () => new Promise(() => {}), { timeoutMs: 66_666 })
+    await pass(70_000)
+    await source.stop({ graceMs: 0 })
+    await consuming
+
+    const { calls, results } = timers.mock
+    const keepsAlive = [66_666, 7_777].map((ms) => results[calls.findIndex((call) => call[1] === ms)]?.value.hasRef())
+    timers.mockRestore()
+    expect(keepsAlive).toEqual([false, false])
+  }))

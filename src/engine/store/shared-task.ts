@@ -1,0 +1,50 @@
+/**
+ * A task that runs once for all its callers. When the last caller has gone the task aborts, because in an outage its repeats would
+ * keep the process alive. After an abort or a failure, the next caller starts it anew.
+ */
+import { onAbort } from '../async/signals.js'
+
+interface Run {
+  readonly done: Promise<void>
+  readonly controller: AbortController
+  callers: number
+}
+
+export class SharedTask {
+  #run: Run | undefined
+
+  constructor(readonly task: (signal: AbortSignal) => Promise<void>) {}
+
+  /** Starts the task for callers that may come later. Settles as the task does. */
+  start(): Promise<void> {
+    return this.#currentRun().done
+  }
+
+  /** Settles as the task does. The caller counts until its signal aborts. */
+  join(signal?: AbortSignal): Promise<void> {
+    const run = this.#currentRun()
+    run.callers += 1
+    if (!signal) return run.done
+    const forgetSignal = onAbort(signal, () => {
+      run.callers -= 1
+      if (run.callers > 0) return
+      this.#forget(run)
+      run.controller.abort(signal.reason)
+    })
+    run.done.then(forgetSignal, forgetSignal)
+    return run.done
+  }
+
+  #currentRun(): Run {
+    if (this.#run) return this.#run
+    const controller = new AbortController()
+    const run = { done: this.task(controller.signal), controller, callers: 0 }
+    run.done.catch(() => this.#forget(run))
+    this.#run = run
+    return run
+  }
+
+  #forget(run: Run): void {
+    if (this.#run === run) this.#run = undefined
+  }
+}

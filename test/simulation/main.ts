@@ -1,0 +1,38 @@
+/** `npm run simulate` searches for a seed that breaks a rule, or shows the history of one seed. */
+import { Command, Option } from 'commander'
+import { wholeNumber } from '../workload/flags.js'
+import { PLANTED_FAULTS } from './planted-faults.js'
+import { replay, search } from './simulator.js'
+
+const { seeds, from, seed, shrink, plant } = new Command('npm run simulate --')
+  .description('Plays several processes on one store in virtual time, and checks their history.')
+  .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
+  .option('--from <seed>', 'the first of these seeds', wholeNumber, 1)
+  .addOption(
+    new Option('--seed <seed>', 'print the history of one seed').argParser(wholeNumber).conflicts(['seeds', 'from']),
+  )
+  .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
+  .addOption(new Option('--plant <fault>', 'put a known fault into the library').choices(Object.keys(PLANTED_FAULTS)))
+  .parse()
+  .opts()
+const planted = PLANTED_FAULTS[plant]
+
+if (seed === undefined) {
+  const total = await search({ from, seeds }, planted)
+  const hours = Math.round(total.simulatedMs / 3_600_000)
+  console.log(`${total.seeds} seeds, ${hours} simulated hours, ${total.claims} claims, ${total.faults} faults`)
+  const broken = Object.entries(total.broken)
+  for (const [rule, all] of broken)
+    console.log(`BROKEN ${rule}: by ${all.length}, such as --seed ${all.slice(0, 5).join(', ')}`)
+  end(broken.length)
+} else {
+  const { scenario, lines, violations } = await replay({ seed, shrinks: shrink }, planted)
+  console.log([JSON.stringify(scenario), ...lines].join('\n'))
+  for (const { rule, detail } of violations) console.log(`BROKEN ${rule}: ${detail}`)
+  end(violations.length)
+}
+
+function end(brokenRules: number): void {
+  if (brokenRules > 0) process.exitCode = 1
+  else console.log('no rule was broken')
+}

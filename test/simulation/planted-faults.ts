@@ -1,0 +1,75 @@
+/** Small changes that break a promise of Millrace. A simulator that misses one of them proves little when it finds nothing. */
+
+export interface PlantedFault {
+  readonly file: string
+  /** Texts in the file, each with the text that replaces it. */
+  readonly changes: Readonly<Record<string, string>>
+  /** The rule that must notice the change. */
+  readonly rule: string
+}
+
+export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
+  'cancel-in-outage': {
+    file: 'src/engine/consumer/inbox.ts',
+    changes: { 'this.#hasMissedHints ||= wasDown': '' },
+    rule: 'a cancel reaches its handler',
+  },
+  'hint-before-reply': {
+    file: 'test/simulation/network.ts',
+    changes: { "hint.kind !== 'up' || this.#openClaims.size === 0": 'true' },
+    rule: 'a cancel reaches its handler',
+  },
+  'restored-without-failure': {
+    file: 'src/engine/claims/renewals.ts',
+    changes: {
+      'held.filter((claim) => this.#failing.delete(claim) && claim.isHeld)': 'this.#failing.delete(this) ? held : []',
+      'for (const claim of held) this.#failing.add(claim)': 'this.#failing.add(this)',
+    },
+    rule: 'only a lease whose renewal has failed is restored',
+  },
+  'sweep-after-stop': {
+    file: 'src/engine/store/hints.ts',
+    changes: { 'this.#sweeping?.abandon({ moved: 0 })': '' },
+    rule: 'a program that has ended leaves no timer',
+  },
+  'late-claim': {
+    file: 'src/engine/consumer/stopping.ts',
+    changes: { 'if (this.calls.isBusy) await': 'if (workload.hasClaims) await' },
+    rule: 'a stop leaves no claim that it does not report',
+  },
+  'counted-release': {
+    file: 'src/engine/claims/held-claim.ts',
+    changes: {
+      "{ kind: 'release', delivered: this.#isSeen }": "{ kind: 'requeue', delayMs: 0, countAttempt: this.#isSeen }",
+    },
+    rule: 'only a failure counts an attempt',
+  },
+  'new-token': {
+    file: 'src/engine/store/store-call.ts',
+    changes: {
+      'this.#verb(this.#context.driver, token)':
+        'this.#verb(this.#context.driver, tries > 1 ? { ...token, session: token.session + tries } : token)',
+    },
+    rule: 'an enqueue stores once',
+  },
+  'lease-from-reply': {
+    file: 'src/engine/consumer/claim-calls.ts',
+    changes: { 'this.inbox.hold(claim, sentAt)': 'this.inbox.hold(claim, queue.clock.now())' },
+    rule: 'a signal aborts before its lease ends',
+  },
+  'endless-stop': {
+    file: 'src/engine/consumer/claim-calls.ts',
+    changes: { 'Math.min(Math.max(0, leaseEndsInMs), boundMs)': 'Math.max(0, leaseEndsInMs)' },
+    rule: 'a stop, a request and a wait for an outcome end in time',
+  },
+  'calls-overtake': {
+    file: 'src/sources/backend/reply-cache.ts',
+    changes: { 'if (earlier && !earlier.isLost) return': 'if (!earlier?.isLost) return' },
+    rule: 'messages come by priority, then by arrival',
+  },
+  'no-poll': {
+    file: 'src/engine/store/hints.ts',
+    changes: { '!this.#hasEnded && backend.features.exactHints': '!this.#hasEnded' },
+    rule: 'all work ends when the faults end',
+  },
+}

@@ -1,0 +1,178 @@
+/** Plays one scenario: starts its processes and its faults, ends the faults, lets all work drain, and checks the history. */
+
+import assert from 'node:assert'
+import { type Backend, type ClaimReply, type ClaimRequest, Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { Actor, type Queues, sleep } from '../workload/actor.js'
+import { check } from '../workload/checker/check.js'
+import { type Entry, type Note, witnessed } from '../workload/history.js'
+import { runProducer } from '../workload/producer.js'
+import { Random } from '../workload/random.js'
+import { runFinisher, runWorker } from '../workload/workers.js'
+import { Link, type Network } from './network.js'
+import type { FaultKind, Host, Scenario } from './scenario.js'
+import { Process, world } from './world.js'
+
+/** After the storm, the last fault and the last late packet need this long to pass. */
+const AFTERMATH_MS = 40_000
+/** A run that takes more time or more events has hung. */
+const MAX_MS = 900_000
+const MAX_STEPS = 300_000
+/** Longer than any call tries, and than any lease. */
+const LAST_CALL_MS = 45_000
+
+interface Member {
+  readonly actor: Actor
+  readonly link: Link
+  hasEnded: boolean
+}
+
+export class Play {
+  readonly history: Entry[] = []
+  readonly #members: Member[] = []
+  readonly #network: Network
+  readonly #store: Backend
+  readonly #random: Random
+  #isOver = false
+
+  constructor(readonly scenario: Scenario) {
+    const { isOrdered, latencyMs, hasExactHints, noise, finisher } = scenario
+    world.reset()
+    this.#network = { isOrdered, latencyMs, hasExactHints, loss: 0, lateness: 0, hintLoss: 0 }
+    for (const { kind, share } of noise) this.#network[kind] = share
+    this.#store = memoryBackend({
+      scheduler: { now: () => world.now, schedule: () => assert.fail('the store has set a timer') },
+    })
+    this.#random = new Random(finisher.seed + 1)
+  }
+
+  async run() {
+    const { plan, stormMs, noise } = this.scenario
+    const onRejection = (error: Error) => this.#break('no rejection is unhandled', `${error?.stack}`)
+    this.#startProcesses()
+    for (const { kind, at, ms, target } of this.scenario.faults)
+      this.#later(this.#partOfStorm(at), () =>
+        this.#strike(this.#members[target % this.#members.length] as Member, kind, ms),
+      )
+    this.#later(stormMs, () => Object.assign(this.#network, { loss: 0, lateness: 0, hintLoss: 0 }))
+    process.on('unhandledRejection', onRejection)
+    await world.play(() => this.#isOver || world.elapsedMs > MAX_MS || world.steps > MAX_STEPS)
+    process.off('unhandledRejection', onRejection)
+    if (!this.#isOver)
+      this.#break('all work ends when the faults end', `${this.#busy().map(({ actor }) => actor.name)} went on`)
+    return check(this.history, { plan, isExact: true, clockErrorMs: 0, slackMs: 0, isNetworkSound: noise.length === 0 })
+  }
+
+  #startProcesses(): void {
+    const { producers, workers, finisher, stormMs, stranded } = this.scenario
+    for (const producer of producers)
+      this.#start('producer', producer, 0, async ({ actor, link }, queues) => {
+        await runProducer(actor, queues, producer.calls, stormMs / 3)
+        await this.#exit(link, LAST_CALL_MS)
+      })
+    for (const worker of workers)
+      this.#start('worker', worker, worker.start, async (member, queues) => {
+        const { actor, link } = member
+        const lifeMs = this.#partOfStorm(worker.life)
+        if (actor.random.chance(stranded))
+          this.#later(actor.random.span(lifeMs), () =>
+            this.#strike(member, actor.random.pick(['cut', 'silence']), 2 * MAX_MS),
+          )
+        await runWorker(actor, queues, worker.consumers, lifeMs)
+        // The consumer behind an aborted `receive` waits for the reply to its claim in the background.
+        await this.#exit(link, actor.plan.faces.includes('receive') ? LAST_CALL_MS : 1)
+      })
+    this.#start('finisher', finisher, finisher.start, async ({ actor, link }, queues) => {
+      await runFinisher(actor, queues, this.#whenCalm(), 5_000)
+      await this.#exit(link, 1)
+      this.#isOver = true
+    })
+  }
+
+  #start(
+    role: string,
+    { seed, clockOffsetMs }: Host,
+    start: number,
+    main: (member: Member, queues: Queues) => Promise<void>,
+  ): void {
+    const name = `${role}${this.#members.length}`
+    const process = new Process(name, seed, clockOffsetMs)
+    const note = (each: Note) => this.#note(name, each)
+    const link = new Link(process, witnessed(this.#store, note), this.#network, new Random(seed + 2))
+    const actor = new Actor(name, this.scenario.plan, link, new Random(seed + 3), note)
+    const member = { actor, link, hasEnded: false }
+    this.#members.push(member)
+    const onEnd = () => {
+      member.hasEnded = true
+    }
+    world.after(this.#partOfStorm(start), process, () => void main(member, actor.open()).then(onEnd))
+  }
+
+  /** A program that has ended must let its process exit after `waitMs`, even if it never reaches the store again. */
+  async #exit(link: Link, waitMs: number): Promise<void> {
+    const { name, timers, random } = link.process
+    if (random.chance(0.5)) await link.close()
+    await sleep(waitMs)
+    const timer = [...timers].find(({ keepsProcessAlive }) => keepsProcessAlive)
+    if (timer) this.#break('a program that has ended leaves no timer', `${name} ${timer.origin ?? ''}`)
+    if (link.listeners.size > 0) this.#break('a program that has ended leaves no subscription', name)
+  }
+
+  async #whenCalm(): Promise<void> {
+    await sleep(this.scenario.stormMs + AFTERMATH_MS)
+    while (this.#busy().length > 1) await sleep(10_000)
+  }
+
+  #busy(): Member[] {
+    return this.#members.filter(({ hasEnded, link }) => !hasEnded && !link.process.isDead)
+  }
+
+  #note(process: string, note: Note): void {
+    this.history.push(Object.assign({ at: world.now, process }, note))
+    if (note.type !== 'answered' || !(note.reply as ClaimReply | undefined)?.claims?.length) return
+    const sent = this.history.findLast(
+      (entry) => entry.type === 'sent' && entry.process === process && entry.call === note.call,
+    ) as Entry<'sent'>
+    if (world.elapsedMs < 2 * this.scenario.stormMs) this.#aimAt(sent, note.reply as ClaimReply)
+  }
+
+  /** The store has just granted these claims, and its reply is on its way. */
+  #aimAt({ process, queue, args: [request] }: Entry<'sent'>, { claims }: ClaimReply): void {
+    const member = this.#members.find(({ actor }) => actor.name === process) as Member
+    const random = this.#random
+    for (const { kind, share } of this.scenario.aims) {
+      if (!random.chance(share)) continue
+      const inMs = random.span(this.#network.latencyMs)
+      const stop = () => member.actor.stoppers.get((request as ClaimRequest).leaseMs)?.()
+      if (kind === 'stop') world.after(inMs, member.link.process, stop)
+      else if (kind !== 'cancel') this.#later(inMs, () => this.#strike(member, kind, random.span(10_000)))
+      else if (queue === 'jobs') this.#later(inMs, () => this.#cancel(random.pick(claims).id))
+    }
+  }
+
+  #cancel(id: string): void {
+    const name = `operator${this.history.length}`
+    const backend = witnessed(this.#store, (note) => this.#note(name, note))
+    void new Queue('jobs', { backend }).cancel(id)
+  }
+
+  #strike({ actor, link }: Member, kind: FaultKind, ms: number): void {
+    if (kind === 'kill' && actor.name.startsWith('finisher')) return
+    this.#note('outside', { type: 'fault', kind, target: actor.name, ms })
+    if (kind === 'kill') link.process.isDead = true
+    else if (kind === 'freeze') link.process.frozenUntil = Math.max(link.process.frozenUntil, world.now + ms)
+    else link.cut(ms, kind === 'silence')
+  }
+
+  #break(rule: string, detail: string): void {
+    this.#note('outside', { type: 'broken', rule, detail })
+  }
+
+  #later(ms: number, work: () => void): void {
+    world.after(ms, world.outside, work)
+  }
+
+  #partOfStorm(percent: number): number {
+    return Math.round((percent * this.scenario.stormMs) / 100)
+  }
+}

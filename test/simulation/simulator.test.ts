@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { scaled } from '../support/scale.js'
+import { replay, search } from './simulator.js'
+
+it('the first 300 seeds of the simulator break no rule', async () => {
+  const { broken, claims, faults } = await search({ from: 1, seeds: scaled(300) })
+  // `npm run simulate -- --seed N` shows the history of a seed.
+  expect(broken).toEqual({})
+  expect(Math.min(claims, faults)).toBeGreaterThan(300)
+})
+
+it('a seed replays exactly', async () => {
+  const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false })))
+  expect(first?.lines.length).toBeGreaterThan(100)
+  expect(second).toEqual(first)
+})

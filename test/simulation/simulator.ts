@@ -1,0 +1,78 @@
+/**
+ * The simulator plays several processes on one store in virtual time. A seed decides all that happens, so it replays exactly.
+ *
+ *   main.ts            `npm run simulate`
+ *   simulator.ts       bundles `search.ts`, and runs it in a process of its own
+ *   search.ts          plays many seeds, or replays and shrinks one
+ *   scenario.ts        draws the processes and the faults of a seed
+ *   play.ts            plays one scenario with the workload of `../workload`, and checks its history
+ *   network.ts         the link between a process and the store
+ *   world.ts           virtual time
+ *   planted-faults.ts  changes to the library that the simulator must find
+ */
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { build, type Plugin } from 'esbuild'
+import type { PlantedFault } from './planted-faults.js'
+import type { Order, Replayed, Searched } from './search.js'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+type Options<Task> = Omit<Extract<Order, { task: Task }>, 'task'>
+
+export function search(options: Options<'search'>, planted?: PlantedFault): Promise<Searched> {
+  return run({ task: 'search', ...options }, planted)
+}
+
+export function replay(options: Options<'replay'>, planted?: PlantedFault): Promise<Replayed> {
+  return run({ task: 'replay', ...options }, planted)
+}
+
+async function run<Result>(order: Order, planted: PlantedFault | undefined): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-simulator-'))
+  const outfile = join(folder, 'search.mjs')
+  try {
+    const entryPoints = [join(ROOT, 'test/simulation/search.ts')]
+    const plugins = planted ? [planting(planted)] : []
+    // By the annotation in package.json, esbuild would drop the import that puts `world.ts` first.
+    await build({
+      entryPoints,
+      outfile,
+      plugins,
+      ignoreAnnotations: true,
+      bundle: true,
+      format: 'esm',
+      platform: 'node',
+      target: 'node20',
+    })
+    const args = [
+      '--single-threaded-gc',
+      '--min-semi-space-size=32',
+      '--max-semi-space-size=32',
+      outfile,
+      JSON.stringify(order),
+    ]
+    const { stdout } = await promisify(execFile)(process.execPath, args, { maxBuffer: 2 ** 30 })
+    return JSON.parse(stdout)
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** Changes the file on its way into the bundle. */
+function planting({ file, changes }: PlantedFault): Plugin {
+  let contents = readFileSync(join(ROOT, file), 'utf8')
+  for (const [from, to] of Object.entries(changes)) {
+    if (!contents.includes(from)) throw new Error(`the planted fault does not fit any more: ${file} lacks "${from}"`)
+    contents = contents.replace(from, to)
+  }
+  const planted = { contents, loader: 'ts' } as const
+  return {
+    name: 'planted-fault',
+    setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => (path === join(ROOT, file) ? planted : undefined)),
+  }
+}

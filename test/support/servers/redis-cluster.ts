@@ -8,6 +8,8 @@ export interface RedisClusterOptions {
   /** Whether one dead master stops all keys, as is Redis' default, or only its own keys. */
   readonly fullCoverage?: boolean
   readonly appendOnly?: boolean
+  /** More arguments for each server. */
+  readonly args?: readonly string[]
 }
 
 /** Three masters without replicas. Each has a third of the slots. */
@@ -28,6 +30,7 @@ export async function startCluster(options: RedisClusterOptions = {}): Promise<R
   const args = [
     ...['--cluster-require-full-coverage', fullCoverage ? 'yes' : 'no'],
     ...['--cluster-node-timeout', '1000'],
+    ...(options.args ?? []),
   ]
   const servers = await Promise.all([0, 1, 2].map(() => startRedis({ cluster: true, appendOnly, args })))
   const ready = () => until('every node knows all slots', () => allWell(servers))

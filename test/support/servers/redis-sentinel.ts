@@ -19,6 +19,8 @@ export interface RedisSentinelOptions {
    * master only after a second. With less it would take that one for dead too, and begin a second failover.
    */
   readonly downAfterMs?: number
+  /** Both servers keep their data and their role through a restart. */
+  readonly appendOnly?: boolean
 }
 
 /** A master with a replica, watched by sentinels. */
@@ -45,7 +47,7 @@ export interface RedisSentinel {
 
 /** Starts a master, a replica and sentinels. Fulfils when they know of each other, so that a failover can come. */
 export async function startSentinel(options: RedisSentinelOptions = {}): Promise<RedisSentinel> {
-  const { sentinels: count = 1 } = options
+  const { sentinels: count = 1, appendOnly = false } = options
   const started: RedisServer[] = []
   const stop = async () => {
     await Promise.all(started.map((server) => server.stop()))
@@ -57,9 +59,15 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
   }
   try {
     // By default the master waits 5 s for more replicas before it sends its data.
-    const first = await start({ args: ['--repl-diskless-sync-delay', '0'] })
-    const replicaOf = ['--replicaof', HOST, String(first.port)]
-    const second = await start({ args: ['--repl-diskless-sync-delay', '0', ...replicaOf] })
+    const shared = { args: ['--repl-diskless-sync-delay', '0'], appendOnly }
+    // A sentinel makes each server write its new role into its configuration file, if it has one.
+    const first = await start({ ...shared, ...(appendOnly && { config: '' }) })
+    const master = [HOST, String(first.port)]
+    const second = await start(
+      appendOnly
+        ? { ...shared, config: `replicaof ${master.join(' ')}\n` }
+        : { args: [...shared.args, '--replicaof', ...master] },
+    )
     // The sentinels start after the replica, so that they find it with their first request.
     await until('the replica is in touch', () => isReplica(second))
     // The master may hold its writes back for another second, until the replica has reported.

@@ -1,0 +1,53 @@
+/** One process of a campaign. It says `ready`, works until it hears `end`, and must then exit by itself. */
+import { openSync, writeSync } from 'node:fs'
+import { Actor, type Queues } from '../../workload/actor.js'
+import { lineOf, type Note, witnessed } from '../../workload/history.js'
+import type { Plan } from '../../workload/plan.js'
+import { runProducer } from '../../workload/producer.js'
+import { Random } from '../../workload/random.js'
+import { runFinisher, runWorker } from '../../workload/workers.js'
+import { backendOf, type Target } from '../target.js'
+
+export type Role = 'producer' | 'worker' | 'finisher'
+
+export interface Orders {
+  readonly role: Role
+  readonly name: string
+  readonly plan: Plan
+  readonly seed: number
+  readonly target: Target
+  /** The file for its notes. */
+  readonly notes: string
+}
+
+const { role, name, plan, seed, target, notes }: Orders = JSON.parse(process.argv[2] as string)
+const file = openSync(notes, 'w')
+// The write blocks. So `kill -9` cannot come between a call and the note that was written before it.
+const note = (each: Note) => void writeSync(file, `${lineOf({ at: Date.now(), process: name, ...each })}\n`)
+const backend = witnessed(backendOf(target), note)
+const actor = new Actor(name, plan, backend, new Random(seed), note)
+
+let hasEnded = false
+process.on('message', () => {
+  hasEnded = true
+  for (const stop of actor.stoppers.values()) stop()
+})
+const exitAsOrphan = () => process.exit(1)
+process.on('disconnect', exitAsOrphan)
+
+// These queues stay open, so that the backend keeps its connections as that of a service would.
+const queues = actor.open()
+while (!(await queues.jobs.stats().catch(actor.onCallError)));
+process.send?.('ready')
+
+if (role === 'finisher') await runFinisher(actor, queues, Promise.resolve(), 200)
+else while (!hasEnded) await (role === 'producer' ? runProducer(actor, queues, 50, 100) : workOneShift(actor.open()))
+
+await backend.close()
+process.off('disconnect', exitAsOrphan)
+process.disconnect()
+
+async function workOneShift(own: Queues): Promise<void> {
+  await runWorker(actor, own, actor.random.pick([1, 1, 2]), 200 + actor.random.below(4_000))
+  await Promise.all(Object.values(own).map((each) => each?.close()))
+}

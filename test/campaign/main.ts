@@ -1,0 +1,47 @@
+/** `npm run campaign` plays rounds on one backend until its time is over. Each round has the next seed. */
+import { rmSync } from 'node:fs'
+import { Argument, Command } from 'commander'
+import { bundle } from '../support/bundle.js'
+import { wholeNumber } from '../workload/flags.js'
+import { DEPLOYMENTS } from './deployments.js'
+import { PROGRAM, playRound, type Round } from './round.js'
+
+/** With each fault three times, a round spends most of its time under faults, and little on its start and its end. */
+const TIMES = 3
+
+const command = new Command('npm run campaign --')
+  .description('Runs producers and workers on a real store under faults, and checks their history.')
+  .addArgument(new Argument('<backend>').choices(Object.keys(DEPLOYMENTS)))
+  .option('--minutes <count>', 'begin no round after this time', wholeNumber, 1)
+  .option('--seed <seed>', 'the seed of the first round', wholeNumber, 1)
+  .parse()
+const [backend] = command.processedArgs
+const { minutes, seed: firstSeed } = command.opts()
+
+const { folder, paths } = await bundle([PROGRAM])
+process.once('exit', () => rmSync(folder, { recursive: true }))
+process.once('SIGINT', () => process.exit(130))
+
+const rounds: Round[] = []
+const beganAt = performance.now()
+for (let seed = firstSeed; performance.now() - beganAt < minutes * 60_000; seed++) {
+  const round = await playRound(backend, seed, paths[0] as string, TIMES)
+  rounds.push(round)
+  console.log(`seed ${seed}: ${countsOf([round])}`)
+  for (const { rule, detail } of round.violations) console.log(`BROKEN ${rule}: ${detail}`)
+  if (round.history) console.log(`the history is in ${round.history}`)
+}
+
+const faults = rounds.flatMap((round) => round.faults)
+const failed = rounds.filter(({ violations }) => violations.length > 0).length
+console.log(`\n${backend}: ${rounds.length} rounds, ${countsOf(rounds)}`)
+for (const kind of new Set(faults.toSorted()))
+  console.log(`  ${faults.filter((each) => each === kind).length} × ${kind}`)
+console.log(failed === 0 ? 'no rule was broken' : `${failed} of the rounds broke a rule`)
+if (failed > 0) process.exitCode = 1
+
+function countsOf(all: readonly Round[]): string {
+  const sum = (countOf: (round: Round) => number) => all.reduce((total, round) => total + countOf(round), 0)
+  const counts = (['messages', 'claims', 'runs'] as const).map((name) => `${sum((round) => round[name])} ${name}`)
+  return `${counts.join(', ')}, ${sum(({ faults }) => faults.length)} faults`
+}

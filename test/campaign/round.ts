@@ -14,7 +14,6 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import type { DriverFeatures } from 'millrace'
 import { pause } from '../support/real-time.js'
 import { check, type Violation } from '../workload/checker/check.js'
 import { type Entry, lineOf, type Note } from '../workload/history.js'
@@ -22,12 +21,14 @@ import { PLAN_FIELDS, type Plan } from '../workload/plan.js'
 import { Random } from '../workload/random.js'
 import { type BackendName, DEPLOYMENTS, type ServerFault } from './deployments.js'
 import { Host, type Stage } from './host.js'
-import { backendOf } from './target.js'
 
 export const PROGRAM = new URL('children/program.ts', import.meta.url)
 
 /** All processes read the clock of one machine. A busy one may hold any of them up for seconds. */
 const TOLERANCES = { isExact: false, isNetworkSound: false, clockErrorMs: 50, slackMs: 15_000 }
+
+/** etcd limits no claims, and so has no workflows. It has no topics either. */
+const WITHOUT_LIMITS = { maxClaimed: null, perKey: null, rate: null, hasRuns: false }
 
 export interface Round {
   readonly messages: number
@@ -46,7 +47,7 @@ export async function playRound(backend: BackendName, seed: number, program: str
   const notes: Entry[] = []
   const note = (each: Note, at = Date.now()) => void notes.push({ at, process: 'outside', ...each })
   const deployment = await DEPLOYMENTS[backend](folder)
-  const plan = planOf(seed, backendOf(deployment.targetOf((port) => port)).features)
+  const plan = planOf(seed, backend)
   const stage = { program, folder, plan, deployment, note }
   await play(stage, new Random(seed), times).finally(() => deployment.stop())
 
@@ -66,15 +67,14 @@ export async function playRound(backend: BackendName, seed: number, program: str
 }
 
 /** Draws a plan that the backend supports. Its times are short and its rate is high, so that a round drains in seconds. */
-function planOf(seed: number, { claimLimits, topics }: DriverFeatures): Plan {
+function planOf(seed: number, backend: BackendName): Plan {
   const plan = fc.sample(fc.record(PLAN_FIELDS), { seed, numRuns: 1, unbiased: true })[0] as Plan
   return {
     ...plan,
     leases: [1_000, 2_000],
     waitMs: 4_000,
-    verbs: plan.verbs.filter((verb) => topics || verb !== 'publish'),
     rate: plan.rate && { ...plan.rate, limit: 5 * plan.rate.limit },
-    ...(!claimLimits && { maxClaimed: null, perKey: null, rate: null, hasRuns: false }),
+    ...(backend === 'etcd' && { ...WITHOUT_LIMITS, verbs: plan.verbs.filter((verb) => verb !== 'publish') }),
   }
 }
 

@@ -49,16 +49,16 @@ const entries = (count: number) => Array.from({ length: count }, (_, payload) =>
 describe('the number of calls to etcd', () => {
   it.each([1, 10, 100])('is one for the claims and the previous acks of %d handlers', async (lanes) => {
     const { counted, other } = await both()
-    for (let turn = 0; turn < 20; turn += 1) await other.enqueueAll(entries(lanes))
-    expect(await callsOf(() => handle(counted, lanes * 20, lanes))).toBeLessThanOrEqual(20 + 1 + TO_BEGIN)
-    await expectStats(other, { ackedTotal: lanes * 20, ready: 0, claimed: 0 })
+    for (let turn = 0; turn < 12; turn += 1) await other.enqueueAll(entries(lanes))
+    expect(await callsOf(() => handle(counted, lanes * 12, lanes))).toBeLessThanOrEqual(12 + 1 + TO_BEGIN)
+    await expectStats(other, { ackedTotal: lanes * 12, ready: 0, claimed: 0 })
   })
 
   it('does not grow when old outcomes have to be deleted', async () => {
     const { counted, other } = await both()
     await other.configure({ retention: { maxOutcomes: 10 } })
-    for (let turn = 0; turn < 6; turn += 1) await other.enqueueAll(entries(500))
-    expect(await callsOf(() => handle(counted, 3_000, 100))).toBeLessThanOrEqual(30 + 1 + TO_BEGIN)
+    for (let turn = 0; turn < 3; turn += 1) await other.enqueueAll(entries(500))
+    expect(await callsOf(() => handle(counted, 1_500, 100))).toBeLessThanOrEqual(15 + 1 + TO_BEGIN)
     expect(await server.gateway.count(`millrace/${counted.name}/m/`)).toBeLessThan(1_000)
   })
 

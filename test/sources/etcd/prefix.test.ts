@@ -80,10 +80,9 @@ describe('names of queues', () => {
   it.each(['a/b', 'a', 'a/', '/', 'ü 你好', '..', 'a%2Fb', 'A', '\u0001', 'q'.repeat(200)])(
     'are never mixed up with similar ones: %j',
     async (name) => {
-      const queue = rig.queue(rig.backend(server.url), {}, name)
-      const neighbours = [`${name}/`, `${name}0`, `${name}a`].map((each) =>
-        rig.queue(rig.backend(server.url), {}, each),
-      )
+      const backend = rig.backend(server.url)
+      const queue = rig.queue(backend, {}, name)
+      const neighbours = [`${name}/`, `${name}0`, `${name}a`].map((each) => rig.queue(backend, {}, each))
       for (const each of neighbours) await each.enqueue('not mine')
       await queue.enqueue('mine')
       expect(await queue.purge()).toBe(1)

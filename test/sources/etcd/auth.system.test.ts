@@ -78,9 +78,9 @@ describe('a token that is still valid', () => {
 })
 
 /** The arguments of a server that issues JSON Web Tokens. */
-async function jwtArgs(rig: Rig, ttl: string): Promise<string[]> {
+async function jwtArgs(finished: Finished, ttl: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'millrace-jwt-'))
-  rig.defer(() => rm(folder, { recursive: true }))
+  finished(() => rm(folder, { recursive: true }))
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   await writeFile(join(folder, 'key'), privateKey.export({ type: 'sec1', format: 'pem' }))
   return ['--auth-token', `jwt,priv-key=${join(folder, 'key')},sign-method=ES256,ttl=${ttl}`]
@@ -102,13 +102,13 @@ describe.concurrent('a running worker goes on', () => {
 
   it('when a new user outdates its JSON Web Token', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd({ auth: {}, args: await jwtArgs(rig, '1h') }))
+    const server = await rig.use(startEtcd({ auth: {}, args: await jwtArgs(onTestFinished, '1h') }))
     await expectToGoOn(rig, server, () => server.gateway.call('auth/user/add', { name: 'new', password: 'x' }))
   })
 
   it('when its JSON Web Token expires', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const server = await rig.use(startEtcd({ auth: {}, args: await jwtArgs(rig, '2s') }))
+    const server = await rig.use(startEtcd({ auth: {}, args: await jwtArgs(onTestFinished, '2s') }))
     await expectToGoOn(rig, server, async () => {
       await server.gateway.authenticate(ROOT.name, ROOT.password)
       await until('a later token has expired', () => server.gateway.count().then(() => false, Boolean))
@@ -129,7 +129,7 @@ describe.concurrent('a running worker goes on', () => {
   it('when the server is restored from a backup that is older than its token', async ({ onTestFinished }) => {
     const { rig, server } = await ground(onTestFinished, 60)
     const backup = `${server.dir}-backup`
-    rig.defer(() => rm(backup, { recursive: true }))
+    onTestFinished(() => rm(backup, { recursive: true }))
     await server.kill()
     await cp(server.dir, backup, { recursive: true })
     await server.restart()

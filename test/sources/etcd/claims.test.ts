@@ -1,6 +1,6 @@
 /** The token, the end and the size of claims, which a process keeps in one record and on one lease. */
 import { describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver.js'
+import type { Claim, RenewResult } from '../../../src/contract/driver.js'
 import type { DriverClient } from '../../support/driver-client.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { until } from '../../support/wait.js'
@@ -57,7 +57,7 @@ describe('leaseExpiresAt', () => {
         client.driver.renew([{ ...first, leaseMs }]),
       ])
       if (proxy.count(isRenewal) > terms) [terms, begunBy] = [proxy.count(isRenewal), now()]
-      for (const { leaseExpiresAt, leaseMs: grantedMs } of [claim, renewal as Claim]) {
+      for (const { leaseExpiresAt, leaseMs: grantedMs } of [claim, renewal as RenewResult]) {
         expect(leaseExpiresAt).toBeLessThanOrEqual(begunBy + leaseMs)
         // The engine counts from its request.
         expect(sentAt + grantedMs).toBeLessThanOrEqual(leaseExpiresAt)

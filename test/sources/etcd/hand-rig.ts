@@ -134,5 +134,5 @@ function schedulerOf(clock: HandClock): SchedulerLike {
     if (!timer) void turn().then(() => action.closed || work())
     return action
   }
-  return { now: () => clock.now(), schedule }
+  return { now: () => clock.now(), schedule } as SchedulerLike
 }

@@ -100,7 +100,7 @@ async function slowLine(rig: Rig, bytesPerMs: number): Promise<string> {
     pass(upstream, client)
   })
   await new Promise<void>((resolve) => listener.listen(0, '127.0.0.1', resolve))
-  rig.defer(async () => void listener.close())
+  await rig.use(Promise.resolve({ stop: async () => void listener.close() }))
   return urlOf(listener.address() as { port: number })
 }
 

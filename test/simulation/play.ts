@@ -54,7 +54,8 @@ export class Play {
       this.#later(this.#partOfStorm(at), () =>
         this.#strike(this.#members[target % this.#members.length] as Member, kind, ms),
       )
-    this.#later(stormMs, () => Object.assign(this.#network, { loss: 0, lateness: 0, hintLoss: 0 }))
+    // Hints may get lost for ever. The poll must make up for them.
+    this.#later(stormMs, () => Object.assign(this.#network, { loss: 0, lateness: 0 }))
     process.on('unhandledRejection', onRejection)
     await world.play(() => this.#isOver || world.elapsedMs > MAX_MS || world.steps > MAX_STEPS)
     process.off('unhandledRejection', onRejection)

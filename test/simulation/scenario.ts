@@ -41,6 +41,7 @@ export interface Host {
 
 const percent = fc.nat(100)
 const host = { seed: fc.noShrink(fc.integer()), clockOffsetMs: fc.constantFrom(0, 0, 90_000, -90_000) }
+const worker = fc.record({ ...host, start: percent, life: percent, consumers: fc.constantFrom(1, 1, 2) })
 const NOISES = [
   { kind: 'loss', share: 0.01 },
   { kind: 'loss', share: 0.1 },
@@ -68,9 +69,7 @@ const CALM: { readonly [Field in keyof Scenario]: fc.Arbitrary<Scenario[Field]> 
   hasExactHints: fc.boolean(),
   noise: fc.constant([]),
   producers: fc.array(fc.record({ ...host, calls: fc.nat(25) }), { minLength: 1, maxLength: 2 }),
-  workers: fc.array(fc.record({ ...host, start: percent, life: percent, consumers: fc.constantFrom(1, 1, 2) }), {
-    maxLength: 6,
-  }),
+  workers: fc.array(worker, { maxLength: 6 }),
   finisher: fc.record({ ...host, start: fc.constantFrom(200, 100, 50, 0) }),
   faults: fc.constant([]),
   aims: aims('stop', 'cancel'),
@@ -99,7 +98,9 @@ const CANCELS = {
   plan: fc.record({ ...PLAN_FIELDS, leases: fc.constant([30_000]), deeds: fc.constant(['wait'] as const) }),
   stormMs: fc.constant(20_000),
   latencyMs: fc.constant(40),
-  aims: aims('cut', 'silence').map((others) => [{ kind: 'cancel', share: 0.5 } as const, ...others]),
+  // The first claim of a worker races with its subscription to hints.
+  workers: fc.array(worker, { minLength: 5, maxLength: 8 }),
+  aims: aims('cut', 'silence').map((others) => [{ kind: 'cancel', share: 0.8 } as const, ...others]),
 }
 
 export const SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(

@@ -1,5 +1,5 @@
 /** The work on one message or one batch. The plan offers the deeds, and chance picks one. */
-import type { Delivery, Queue } from 'millrace'
+import { CancelledError, type Delivery, type Queue } from 'millrace'
 import { type Actor, sleep } from './actor.js'
 import type { Deed } from './plan.js'
 
@@ -39,7 +39,8 @@ export function handlerOf(actor: Actor, leaseMs: number, deeds: readonly Deed[],
       note({ type: 'succeeded', work })
       await settle(job, deed)
     } catch (error) {
-      note({ type: 'threw', work, wasStopped: job.signal.reason?.name === 'AbortError' })
+      const wasStopped = [job, ...others].every(({ signal }) => signal.reason instanceof CancelledError)
+      note({ type: 'threw', work, wasStopped })
       throw error
     }
   }

@@ -32,7 +32,13 @@ export function sweepMessage({ ids, run, record, host }: Draft): CarriedMessage 
 }
 
 /** Deletes one portion. Fulfils with the message for the rest, if any is left. */
-export async function sweepSome(records: Records, run: string, id: string, sweep: Sweep): Promise<CarriedMessage[]> {
+export async function sweepSome(
+  records: Records,
+  run: string,
+  id: string,
+  sweep: Sweep,
+  signal: AbortSignal,
+): Promise<CarriedMessage[]> {
   const portion = [...sweep.ids]
   // Callers of `outcome` wake at the end of the open mark. Many deletes would keep their reads waiting.
   const isFirst = portion.length > 0
@@ -42,7 +48,10 @@ export async function sweepSome(records: Records, run: string, id: string, sweep
     portion.push(...series(prefix, left, count))
     return left > 0 ? { prefix, count: left } : []
   })
-  await Promise.all(portion.map((each) => records.delete(each)))
+  // If the claim ends first, the next worker repeats the whole portion.
+  await Promise.all(
+    portion.map((each) => records.queue.request((driver, token) => driver.cancel(each, token), { signal })),
+  )
   if (rest.length === 0) return []
   const message = turnMessage(run, id, { ids: [], series: rest } satisfies Sweep)
   return [{ queue: records.name, message: { ...message, delayMs: isFirst ? PAUSE_MS : 0 } }]

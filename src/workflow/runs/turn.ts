@@ -38,7 +38,8 @@ export type SentValue = End & { readonly name: string }
 
 export async function takeTurn(host: Host, work: WorkflowFunction, delivery: Delivery<unknown>): Promise<void> {
   const { id, key: run = '', payload } = delivery
-  if (id.startsWith(SWEEPS)) await commit(delivery, () => sweepSome(host.records, run, id, payload as Sweep))
+  if (id.startsWith(SWEEPS))
+    await commit(delivery, (_, signal) => sweepSome(host.records, run, id, payload as Sweep, signal))
   else await tryTurn(host, work, delivery as DeliveryHandle<unknown>, [])
 }
 

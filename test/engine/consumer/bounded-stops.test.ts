@@ -76,7 +76,9 @@ it('does not let the time limit of a hung handler keep the process alive, nor th
   onFakeClock(async () => {
     const { queue } = memoryQueue()
     await queue.enqueue('a')
-    const timers = vi.spyOn(globalThis, 'setTimeout')
+    // Not `vi.spyOn`: before the next test, Vitest would restore the fake timer that the spy has replaced.
+    const timers = vi.fn(globalThis.setTimeout)
+    Object.assign(globalThis, { setTimeout: timers })
     const source = queue.source({ graceMs: 7_777 })
     const consuming = consume(source, () => new Promise(() => {}), { timeoutMs: 66_666 })
     await pass(70_000)
@@ -85,6 +87,5 @@ it('does not let the time limit of a hung handler keep the process alive, nor th
 
     const { calls, results } = timers.mock
     const keepsAlive = [66_666, 7_777].map((ms) => results[calls.findIndex((call) => call[1] === ms)]?.value.hasRef())
-    timers.mockRestore()
     expect(keepsAlive).toEqual([false, false])
   }))

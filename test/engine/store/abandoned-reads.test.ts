@@ -82,6 +82,12 @@ const CALLERS: Record<string, (setting: Setting) => Promise<unknown>> = {
     const mailing = task.work(() => breakDown('read'), options)
     return Promise.all([mailing, workflow.work((run, input) => run.step('mail', task, input), options)])
   },
+  async 'the sweep behind a run'({ backend, signal, breakDown }) {
+    const workflow = new Workflow<string>('order', { backend })
+    await workflow.start('a')
+    breakDown('cancel')
+    return workflow.work((run) => run.sleep('pause', 10), { signal, graceMs: 0 })
+  },
   async 'the timer of a schedule'({ backend, queue, signal, breakDown }) {
     const schedules = new Schedules('shop', { backend })
     await schedules.set('report', queue, 'a', { everyMs: 60_000 })

@@ -23,7 +23,7 @@ export const CONSUMER_RULES: Rules = {
     for (const claim of claims)
       for (const { command } of claim.settlements) {
         const isCounted = command.kind === 'dead-letter' || (command.kind === 'requeue' && command.countAttempt)
-        if (isCounted && !claim.works.some(hasFailed)) yield nameOf(claim)
+        if (isCounted && !claim.works.some((work) => hasFailed(work, claim))) yield nameOf(claim)
       }
   },
 
@@ -119,8 +119,10 @@ function hasSucceeded({ began, succeeded }: Work, { fence }: Granted): boolean {
   return succeeded !== undefined && !isGivenBack
 }
 
-function hasFailed({ began, aborted, threw }: Work): boolean {
-  return began.deed === 'fail' || aborted?.reason === 'HandlerTimeoutError' || threw?.wasStopped === false
+function hasFailed({ began, consumer, aborted, threw }: Work, { fence }: Granted): boolean {
+  // The history shows the signal of a batch's first delivery. Another cause may have aborted that one before the time limit.
+  const mayBeLate = consumer.timeoutMs !== null && began.fences[0] !== fence && aborted !== undefined
+  return began.deed === 'fail' || aborted?.reason === 'HandlerTimeoutError' || mayBeLate || threw?.wasStopped === false
 }
 
 /** The first note that ends a handler, or tells it to end. A process that was killed has written none. */

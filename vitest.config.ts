@@ -11,6 +11,7 @@
  *
  * `npx vitest run FILE` runs one file of any project.
  */
+import { skippingMissingServers } from './test/support/missing-servers.js'
 import { availableParallelism } from 'node:os'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { HANG_MS } from './test/support/real-time.js'
@@ -35,7 +36,7 @@ function project(name: string, test: TestProjectInlineConfiguration['test']): Te
 }
 
 export default defineConfig({
-  plugins: [requiredSources],
+  plugins: [requiredSources, skippingMissingServers],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
   // By default, Vite leaves .cts files out.

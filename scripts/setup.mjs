@@ -4,8 +4,9 @@
  * Adds better-sqlite3, which has a lock of its own, where this Node has no `node:sqlite`. Where npm finds no binary it compiles
  * one, with few optimisations, because all of them take three times as long.
  *
- *   --all    for the tests: better-sqlite3 on any Node, and the programs of setup-servers.mjs
- *   --bench  for the benches: better-sqlite3 on any Node, with all optimisations
+ *   --tests   for `npm test`: better-sqlite3 on any Node, and the servers, by setup-servers.mjs
+ *   --system  for the system tests: the same, and the clients
+ *   --bench   for the benches: better-sqlite3 on any Node, with all optimisations
  *
  * The installations run side by side, because each uses only one core.
  * Silent when there is nothing to do. Uses only Node, because it runs before the installation.
@@ -22,7 +23,8 @@ const SQLITE_FOLDER = 'scripts/better-sqlite3'
 const SQLITE = 'node_modules/better-sqlite3'
 /** This file marks a better-sqlite3 that is too slow for a bench. */
 const QUICK_BUILD = `${SQLITE}/quick-build`
-const isForTests = process.argv.includes('--all')
+const testFlag = ['--system', '--tests'].find((flag) => process.argv.includes(flag))
+const isForTests = testFlag !== undefined
 const isForBench = process.argv.includes('--bench')
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
@@ -120,7 +122,7 @@ async function installSqlite(packages) {
 }
 
 function installPrograms() {
-  return !isForTests || run([process.execPath, join(root, 'scripts/setup-servers.mjs'), '--all'])
+  return !isForTests || run([process.execPath, join(root, 'scripts/setup-servers.mjs'), testFlag])
 }
 
 const packages = installPackages()

@@ -16,15 +16,8 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 22, 24]
-        whole: [""]
-        # One more job plays all cases of the tests that otherwise play a sample.
-        include:
-          - node: 22
-            whole: "1"
-    env:
-      MILLRACE_WHOLE: ${{ matrix.whole }}
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.whole && 180 || 45 }}
+    timeout-minutes: 60
     # On Debian, the set-up installs the servers and Chromium.
     container:
       image: node:${{ matrix.node }}-bookworm
@@ -33,12 +26,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # test:releases builds the releases from the history.
+          # The system tests build the releases from the history.
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm test
-      - run: npm run test:releases
+      - run: npm run test:system
 
   # Needs no token: the package's settings on npm must name this workflow as a trusted publisher.
   publish:

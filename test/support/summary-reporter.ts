@@ -1,18 +1,19 @@
-/** Ends the output of a run with the time of each lane and check, the failed tests, and the line `12 passed, 0 failed`. */
+/** Ends the output of a run with the time of each project and check, the missing servers, the failed tests, and the line `12 passed, 0 failed`. */
+import { MISSING_SERVERS } from './missing-servers.js'
 import type { Reporter, SerializedError, TestModule } from 'vitest/node'
 
 export class SummaryReporter implements Reporter {
-  /** When each lane began and ended. Lanes overlap. */
-  readonly #lanes = new Map<string, { readonly beganAt: number; endedAt: number }>()
+  /** When each project began and ended. Projects overlap. */
+  readonly #projects = new Map<string, { readonly beganAt: number; endedAt: number }>()
 
   onTestModuleQueued({ project }: TestModule): void {
     const now = performance.now()
-    if (!this.#lanes.has(project.name)) this.#lanes.set(project.name, { beganAt: now, endedAt: now })
+    if (!this.#projects.has(project.name)) this.#projects.set(project.name, { beganAt: now, endedAt: now })
   }
 
   onTestModuleEnd({ project }: TestModule): void {
-    const lane = this.#lanes.get(project.name)
-    if (lane !== undefined) lane.endedAt = performance.now()
+    const times = this.#projects.get(project.name)
+    if (times !== undefined) times.endedAt = performance.now()
   }
 
   onTestRunEnd(modules: readonly TestModule[], strayErrors: readonly SerializedError[]): void {
@@ -23,19 +24,22 @@ export class SummaryReporter implements Reporter {
       ...tests
         .filter(({ project }) => project.name === 'checks')
         .map((it) => timeOf(it.name, it.diagnostic()?.duration)),
-      ...[...this.#lanes].map(([name, { beganAt, endedAt }]) => timeOf(`lane ${name}`, endedAt - beganAt)),
+      ...[...this.#projects].map(([name, { beganAt, endedAt }]) => timeOf(`project ${name}`, endedAt - beganAt)),
     ]
     const failures = [
       ...modules.flatMap(failuresIn),
       ...strayErrors.map((error) => failureOf('outside a test', [error])),
     ]
+    const missing = MISSING_SERVERS.map(
+      ({ reason }) => `SKIPPED ${tests.filter(({ name }) => name === reason).length} files, because ${reason}`,
+    )
     const skipped = count('skipped') + count('pending')
 
     // Vitest reports and judges the coverage after this hook.
     process.once('exit', (code) => {
       if (code !== 0 && failures.length === 0) failures.push('FAILED the run, by its coverage or an error: see above')
       const tally = `${count('passed')} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
-      console.log(['', ...times, timeOf('in all', performance.now()), '', ...failures, tally].join('\n'))
+      console.log(['', ...times, timeOf('in all', performance.now()), '', ...missing, ...failures, tally].join('\n'))
     })
   }
 }

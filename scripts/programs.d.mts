@@ -1,0 +1,10 @@
+/** The part of `programs.mjs` that the tests use. */
+export interface Program {
+  readonly binary: string
+}
+
+export const REDIS: Program
+export const ETCD: Program
+export const IS_CI: boolean
+export function isMissing(program: Program): boolean
+export function adviceFor(programs: readonly Program[]): string

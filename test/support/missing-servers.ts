@@ -1,0 +1,36 @@
+/** Where Redis or etcd is not installed, each test file that needs that server counts as one skipped test. In CI the run fails. */
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Plugin } from 'vitest/config'
+import { adviceFor, ETCD, IS_CI, isMissing, REDIS } from '../../scripts/programs.mjs'
+
+const TESTS = fileURLToPath(new URL('..', import.meta.url))
+
+/** A test needs a server if it imports the file that starts it, directly or through other files. */
+export const MISSING_SERVERS = [
+  { program: REDIS, starter: join(TESTS, 'support/servers/redis-server.ts') },
+  { program: ETCD, starter: join(TESTS, 'support/servers/etcd-server.ts') },
+]
+  .filter(({ program }) => isMissing(program))
+  .map(({ program, starter }) => ({ starter, reason: `${program.binary} is missing. ${adviceFor([program])}` }))
+
+export const skippingMissingServers: Plugin = {
+  name: 'skipping-missing-servers',
+  config() {
+    if (IS_CI && MISSING_SERVERS.length > 0) throw new Error(MISSING_SERVERS.map(({ reason }) => reason).join('\n'))
+  },
+  load(id) {
+    const missing = id.endsWith('.test.ts') && MISSING_SERVERS.find(({ starter }) => importsOf(id).has(starter))
+    return missing ? `import { it } from 'vitest'\nit.skip(${JSON.stringify(missing.reason)}, () => {})` : undefined
+  },
+}
+
+/** Returns the file with all files of the tests that it loads. */
+function importsOf(file: string, found = new Set<string>()): Set<string> {
+  if (found.has(file) || !file.startsWith(TESTS) || !existsSync(file)) return found
+  found.add(file)
+  for (const [, path] of readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type )[^']*from '(\.[^']*)\.js'/gm))
+    importsOf(join(dirname(file), `${path}.ts`), found)
+  return found
+}

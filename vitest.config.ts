@@ -11,9 +11,10 @@
  *
  * `npx vitest run FILE` runs one file of any project.
  */
-import { skippingMissingServers } from './test/support/missing-servers.js'
+
 import { availableParallelism } from 'node:os'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { skippingMissingServers } from './test/support/missing-servers.js'
 import { HANG_MS } from './test/support/real-time.js'
 import { requiredSources } from './test/support/required-sources.js'
 import { SummaryReporter } from './test/support/summary-reporter.js'

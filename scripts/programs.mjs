@@ -3,9 +3,19 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /** `variable` is an environment variable that may name another binary for the tests. */
-export const REDIS = { binary: 'redis-server', packages: ['redis-server'], brew: 'redis', variable: 'MILLRACE_REDIS_SERVER' }
+export const REDIS = {
+  binary: 'redis-server',
+  packages: ['redis-server'],
+  brew: 'redis',
+  variable: 'MILLRACE_REDIS_SERVER',
+}
 // The client is for people who inspect a server.
-export const ETCD = { binary: 'etcd', packages: ['etcd-server', 'etcd-client'], brew: 'etcd', variable: 'MILLRACE_ETCD_SERVER' }
+export const ETCD = {
+  binary: 'etcd',
+  packages: ['etcd-server', 'etcd-client'],
+  brew: 'etcd',
+  variable: 'MILLRACE_ETCD_SERVER',
+}
 
 /** Only the system tests need these. */
 export const CLIENTS = [

@@ -9,7 +9,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, REDIS } from './programs.mjs'
+import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, REDIS } from './programs.mjs.js'
 
 const NEEDED = [REDIS, ETCD, ...(process.argv.includes('--system') ? CLIENTS : [])]
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI
@@ -43,7 +43,9 @@ function rights() {
 
 /** Prints how to install the programs by hand, and returns the exit code. */
 function ask(due, reason) {
-  console.error(`setup: cannot install ${binariesOf(due)}, because ${reason}. ${adviceFor(due)} No server needs to be running.`)
+  console.error(
+    `setup: cannot install ${binariesOf(due)}, because ${reason}. ${adviceFor(due)} No server needs to be running.`,
+  )
   return MAY_BE_MISSING ? 0 : 1
 }
 

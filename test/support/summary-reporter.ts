@@ -1,6 +1,7 @@
 /** Ends the output of a run with the time of each project and check, the missing servers, the failed tests, and the line `12 passed, 0 failed`. */
-import { MISSING_SERVERS } from './missing-servers.js'
+
 import type { Reporter, SerializedError, TestModule } from 'vitest/node'
+import { MISSING_SERVERS } from './missing-servers.js'
 
 export class SummaryReporter implements Reporter {
   /** When each project began and ended. Projects overlap. */

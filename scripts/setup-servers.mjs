@@ -9,7 +9,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, REDIS } from './programs.mjs.js'
+import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, REDIS } from './programs.js'
 
 const NEEDED = [REDIS, ETCD, ...(process.argv.includes('--system') ? CLIENTS : [])]
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vitest/config'
-import { adviceFor, ETCD, IS_CI, isMissing, REDIS } from '../../scripts/programs.mjs.js'
+import { adviceFor, ETCD, IS_CI, isMissing, REDIS } from '../../scripts/programs.js'
 
 const TESTS = fileURLToPath(new URL('..', import.meta.url))
 

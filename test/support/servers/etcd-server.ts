@@ -7,7 +7,7 @@ import { type PortReservation, reservePort } from './free-ports.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 
 const HOST = '127.0.0.1'
-/** Names another binary. `scripts/programs.mjs` reads the same variable. */
+/** Names another binary. `scripts/programs.js` reads the same variable. */
 const BINARY = process.env['MILLRACE_ETCD_SERVER'] || 'etcd'
 /** A folder in memory. There the server need not wait for a disk, and the data still outlast the server. */
 const MEMORY = '/dev/shm'

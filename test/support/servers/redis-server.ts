@@ -7,7 +7,7 @@ import { type PortReservation, reservePort } from './free-ports.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
 
 const HOST = '127.0.0.1'
-/** Names another binary, such as Valkey. `scripts/programs.mjs` reads the same variable. */
+/** Names another binary, such as Valkey. `scripts/programs.js` reads the same variable. */
 const BINARY = process.env['MILLRACE_REDIS_SERVER'] || 'redis-server'
 const FROZEN_TIMEOUT_MS = 5_000
 const BUS_OFFSET = 10_000

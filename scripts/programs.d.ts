@@ -1,4 +1,4 @@
-/** The part of `programs.mjs` that the tests use. */
+/** The part of `programs.js` that the tests use. */
 export interface Program {
   readonly binary: string
 }

@@ -1,5 +1,7 @@
+import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { message } from '../memory/harness.js'
 import { backendOn, Client, queueOn } from './harness.js'
 
 const server = await startRedis()
@@ -137,5 +139,36 @@ describe('settings', () => {
     await first.enqueue('x')
     await queueOn(backendOn(server.url), options, first.name).enqueue('y')
     expect((await first.stats()).ready).toBe(2)
+  })
+})
+
+// A cluster redirects each call by itself, so after a failover the calls of one connection can arrive in any order.
+describe('a request that names an earlier one', () => {
+  function enqueue({ driver, session }: Client, seq: number, after?: number) {
+    const token = { session, seq, floor: 1, ...(after !== undefined && { after }) }
+    return driver.enqueue([message({ id: `m${seq}` })], token)
+  }
+
+  it('is refused until the earlier one has taken effect', async () => {
+    const queue = client()
+    await enqueue(queue, 1)
+    await expect(enqueue(queue, 3, 2)).rejects.toThrow(BackendUnavailableError)
+    await enqueue(queue, 2, 1)
+    await enqueue(queue, 3, 2)
+    expect(await listed(queue, 'ready', 10)).toEqual(['m1', 'm2', 'm3'])
+  })
+
+  it('is refused although a later request of its session has run', async () => {
+    const queue = client()
+    await enqueue(queue, 1)
+    await enqueue(queue, 4)
+    await expect(enqueue(queue, 3, 2)).rejects.toThrow(BackendUnavailableError)
+    expect(await enqueue(queue, 2, 1)).toEqual(['enqueued'])
+  })
+
+  it('may share a call with the earlier one', async () => {
+    const queue = client()
+    await Promise.all([enqueue(queue, 1), enqueue(queue, 2, 1), enqueue(queue, 3, 2)])
+    expect(await listed(queue, 'ready', 10)).toEqual(['m1', 'm2', 'm3'])
   })
 })

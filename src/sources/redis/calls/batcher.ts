@@ -155,9 +155,9 @@ function readReply<T>(steps: readonly PendingStep[], read: () => T): T {
 }
 
 /** `lua/run.lua` describes the arguments. */
-function argumentsOf({ session, steps }: Bundle, verify: readonly string[] | undefined): Argument[] {
+function argumentsOf({ session, after, steps }: Bundle, verify: readonly string[] | undefined): Argument[] {
   let floor = Number.MAX_SAFE_INTEGER
-  const args: Argument[] = [session === undefined ? '' : `a:${session}`, 0]
+  const args: Argument[] = [session === undefined ? '' : `a:${session}`, 0, after]
   if (verify) args.push(...verify)
   for (const { step } of steps) {
     const { verb, token, args: own } = step
@@ -174,6 +174,9 @@ class Bundle {
   readonly steps: PendingStep[] = []
   bytes = 0
   session: string | undefined
+  /** The request of an earlier call that must take effect first, or 0. A cluster can redirect calls out of their order. */
+  after = 0
+  #firstSeq: number | undefined
   #messages = 0
   #seq = 0
 
@@ -197,8 +200,11 @@ class Bundle {
     this.steps.push(pending)
     this.#messages += messages
     this.bytes += bytes
-    this.session ??= token?.session
-    this.#seq = token?.seq ?? this.#seq
+    if (!token) return
+    this.session ??= token.session
+    this.#firstSeq ??= token.seq
+    this.#seq = token.seq
+    if (token.after !== undefined && token.after < this.#firstSeq) this.after = token.after
   }
 }
 

@@ -4,6 +4,7 @@
 import { ageingWithLines, keyWithoutLine } from '../../../contract/checks.js'
 import {
   BackendError,
+  BackendUnavailableError,
   describeValue,
   LimitError,
   type MillraceError,
@@ -59,6 +60,8 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
       return keyWithoutLine(text('key'))
     case 'expired':
       return new TokenExpiredError('a request was repeated after its reply was deleted')
+    case 'overtaking':
+      return new BackendUnavailableError('an earlier request has not reached the store')
     case 'forbidden':
       return new BackendError(`NOPERM: the user of the Redis server lacks ${text('what')}. Nothing was changed`)
     case 'unusable':

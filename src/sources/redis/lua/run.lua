@@ -3,6 +3,7 @@
 -- `calls/batcher.ts` writes the arguments:
 --
 --   the session, and the lowest request number that it may still repeat
+--   the number of a request that must have taken effect before this call, or 0
 --   'verify' and the key prefix of the topic     only if the client wants `store/access.lua` to run
 --   for each step: its verb, its request number, the number of its arguments, and those
 --   the settings as JSON                         only if the server may have lost the queue
@@ -12,12 +13,19 @@
 -- Redis undoes no write of a script that fails. So a step refuses by its reply, and never by an error.
 
 local queue, session = ownQueue, ARGV[1]
-local firstStep = ARGV[3] == 'verify' and 5 or 3
+local firstStep = ARGV[4] == 'verify' and 6 or 4
 local firstVerb = ARGV[firstStep]
 local isEnqueue = firstVerb == 'fast_enqueue' or firstVerb == 'enqueue'
 
-local refusal = queue[VERSION] ~= FORMAT and Format.check(queue) or firstStep > 3 and Access.verify(queue, ARGV[4])
+local refusal = queue[VERSION] ~= FORMAT and Format.check(queue) or firstStep > 4 and Access.verify(queue, ARGV[5])
 if refusal then return Wire.refuse(refusal) end
+
+local storedFloor, storedSeq = 0, -1
+if storedAnswers then storedFloor, storedSeq = unpack_struct(ANSWERS_LAYOUT, storedAnswers) end
+local floor, after = math.max(storedFloor, tonumber(ARGV[2])), tonumber(ARGV[3])
+if after > 0 and after >= floor and after ~= storedSeq and not Answers.find(after) then
+  return Wire.refuse({ kind = 'overtaking' })
+end
 
 -- A server without memory refuses a script if its first write needs memory. Only an enqueue may fail like this, so all
 -- other calls begin with a delete.
@@ -31,8 +39,6 @@ if queue[VERSION] == 0 and not isShowing then
   if refusal then return Wire.refuse(refusal) end
 end
 
-local storedFloor, storedSeq = 0, -1
-if storedAnswers then storedFloor, storedSeq = unpack_struct(ANSWERS_LAYOUT, storedAnswers) end
 if queue[NEXT_DUE_AT] <= now and firstVerb ~= 'sweep' then
   Upkeep.catch_up(queue, isEnqueue and tonumber(ARGV[firstStep + 1]) > storedSeq)
 end
@@ -48,7 +54,7 @@ local function run_step(verb, at, count)
 end
 
 -- `answers` has the old answers as one text, and then the new ones. `store/answers.lua` describes them.
-local floor, lastSeq, replies, answers, at = math.max(storedFloor, tonumber(ARGV[2])), storedSeq, {}, { '' }, firstStep
+local lastSeq, replies, answers, at = storedSeq, {}, { '' }, firstStep
 while at < #ARGV do
   local verb, seq, count = ARGV[at], tonumber(ARGV[at + 1]), tonumber(ARGV[at + 2])
   local isDone, reply, answer = true, nil, nil

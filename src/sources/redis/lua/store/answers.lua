@@ -36,10 +36,17 @@ local function unpack_claim(queue, answer)
   return reply
 end
 
+-- The position behind which the answer to a request stands, or nil if the request has not run.
+function Answers.find(seq)
+  if not storedAnswers then return nil end
+  local _, at = storedAnswers:find(format('\n%.0f ', seq), ANSWERS_SIZE + 1, true)
+  return at
+end
+
 -- The reply to a repeated request, or nil if the request has not run.
 function Answers.recall(queue, verb, seq, floor)
   if seq < floor then return Wire.refuse({ kind = 'expired' }) end
-  local _, at = storedAnswers:find(format('\n%.0f ', seq), ANSWERS_SIZE + 1, true)
+  local at = Answers.find(seq)
   if not at then return nil end
   local following = storedAnswers:find('\n%d', at) or #storedAnswers + 1
   local answer = sub(storedAnswers, at + 1, following - 1):gsub('\n ', '\n')

@@ -44,7 +44,7 @@ end
 
 -- The verbs of this call, and the settings behind its last step, if there are any. `run.lua` describes the arguments.
 function Verbs.of_call()
-  local verbs, at = {}, ARGV[3] == 'verify' and 5 or 3
+  local verbs, at = {}, ARGV[4] == 'verify' and 6 or 4
   while at < #ARGV do verbs[#verbs + 1], at = ARGV[at], at + 3 + ARGV[at + 2] end
   return verbs, ARGV[at]
 end

@@ -39,7 +39,7 @@ function bareStore(client: Redis, hash: string, queue: string): Pick<Store, 'enq
 
   /** `lua/run.lua` describes the arguments. */
   function call(...steps: Step[]): Promise<unknown[]> {
-    const all: (string | number)[] = [hash, keys.length, ...keys, `a:${SESSION}`, seq + 1]
+    const all: (string | number)[] = [hash, keys.length, ...keys, `a:${SESSION}`, seq + 1, 0]
     for (const [verb, ...args] of steps) {
       seq += 1
       all.push(verb, seq, args.length, ...args)

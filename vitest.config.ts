@@ -100,7 +100,7 @@ export default defineConfig({
       provider: 'v8',
       include: ['src/**/*.ts'],
       reporter: ['text-summary', 'html', 'json-summary'],
-      thresholds: { lines: 90 },
+      thresholds: { lines: 95 },
     },
   },
 })

@@ -30,7 +30,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm test
+      - run: npm test -- --coverage
       - run: npm run test:system
 
   # Needs no token: the package's settings on npm must name this workflow as a trusted publisher.

@@ -19,10 +19,14 @@ function thread(path: string): Helper {
   const worker = new Worker(program, { workerData: { path } })
   const said: Helper['said'] = []
   worker.on('message', (message) => said.push(message))
-  onTestFinished(async () => {
-    await worker.terminate()
-  })
-  return { said, stop: () => worker.terminate() }
+  const exited = once(worker, 'exit')
+  // Not `terminate()`: better-sqlite3 aborts the whole process if that comes while it throws, as it does at each busy lock.
+  const stop = () => {
+    worker.postMessage('exit')
+    return exited
+  }
+  onTestFinished(async () => void (await stop()))
+  return { said, stop }
 }
 
 function forked(path: string): Helper {

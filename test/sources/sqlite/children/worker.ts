@@ -11,6 +11,8 @@ const path: string = workerData?.path ?? process.argv[2]
 const queue = new Queue<string>('shared', { backend: sqliteBackend(path, { durability: 'normal' }) })
 const say = (said: Worked | 'started') => (parentPort ? parentPort.postMessage(said) : process.send?.(said))
 
+parentPort?.once('message', () => process.exit())
+
 await queue.stats()
 say('started')
 const ids: string[] = []

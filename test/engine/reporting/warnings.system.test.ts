@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { reservePort } from '../../support/servers/free-ports.js'
-import type { Warned } from '../children/warned.js'
+import type { Warned } from './children/warned.js'
 
 const warned = await bundled(new URL('children/warned.ts', import.meta.url))
 /** No server listens on this port. */

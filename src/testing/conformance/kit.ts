@@ -132,7 +132,10 @@ export function waitingScenario(title: string, body: Scenario['body'], needs?: N
   return { title, body, waits: true, isConcurrent: true, ...(needs && { needs }) }
 }
 
-/** A waiting scenario that a stall of the machine can spoil, as when renewals must keep a short lease. See `steadily`. */
+/**
+ * A waiting scenario that a stall of the machine can spoil: renewals must keep a short lease, or the store must answer before a
+ * short timeout. See `steadily`.
+ */
 export function steadyScenario(title: string, body: Scenario['body']): Scenario {
   return { ...waitingScenario(title, body), isSteady: true }
 }

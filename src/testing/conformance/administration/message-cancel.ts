@@ -5,7 +5,7 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
 import { crashOnce } from '../doomed.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
 import { aborted, assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
 import { range, roundTrips, soon, until } from '../wait.js'
 
@@ -22,7 +22,7 @@ export const messageCancel: Concern = {
       await assertDepth(queue, { ready: 0, dead: 0, cancelledTotal: 1, ackedTotal: 2 })
     }),
 
-    waitingScenario('a delayed message that is cancelled never becomes ready', async (bench) => {
+    steadyScenario('a delayed message that is cancelled never becomes ready', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { id: 'a', delayMs: 60 })
       assert.equal(await queue.cancel('a'), 'cancelled')

@@ -20,7 +20,15 @@ export const pausing: Concern = {
       assert.equal((await queue.stats()).paused, false)
     }),
 
-    scenario('no process can claim from a paused queue, in any way', async (bench) => {
+    steadyScenario('a wait on a paused queue ends with undefined, in every process', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueue('a')
+      await queue.pause()
+      for (const each of [queue, await bench.peer(queue)])
+        assert.equal(await each.receive({ timeoutMs: 30 }), undefined)
+    }),
+
+    scenario('no process can claim from a paused queue', async (bench) => {
       const queue = bench.queue()
       const peer = await bench.peer(queue)
       await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
@@ -28,7 +36,6 @@ export const pausing: Concern = {
       for (const each of [queue, peer]) {
         assert.equal(await each.tryReceive(), undefined)
         assert.equal(await each.tryTake(), undefined)
-        assert.equal(await each.receive({ timeoutMs: 30 }), undefined)
       }
       await assertDepth(peer, { ready: 2, claimed: 0, paused: true })
       await peer.resume()

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { whileLeased } from '../doomed.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
+import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
 import { range, roundTrips, soon, until } from '../wait.js'
 
@@ -17,7 +17,7 @@ export const atMostOnce: Concern = {
       await assertDepth(queue, { ready: 0, claimed: 0, ackedTotal: 1 })
     }),
 
-    waitingScenario('a take on an empty queue returns undefined in time', async (bench) => {
+    steadyScenario('a take on an empty queue returns undefined in time', async (bench) => {
       const queue = bench.queue()
       assert.equal(await queue.tryTake(), undefined)
       assert.equal(await bench.within(60, 'the wait ends', queue.take({ timeoutMs: 60 })), undefined)

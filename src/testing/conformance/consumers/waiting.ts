@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
 import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, scenario, steadyScenario, type WaitingBench } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
 import { callsOf, range, roundTrips, soon, startWaiting, turn } from '../wait.js'
 
@@ -95,8 +95,8 @@ async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
 export const waiting: Concern = {
   name: 'waiting',
   scenarios: [
-    waitingScenario('a wait on an empty queue ends in time with undefined', boundedWait),
-    waitingScenario('a wait that has ended claims no later message', deregisters),
+    steadyScenario('a wait on an empty queue ends in time with undefined', boundedWait),
+    steadyScenario('a wait that has ended claims no later message', deregisters),
     scenario('a waiting consumer gets a new message promptly', (bench) => lateArrival(bench, 'the same queue')),
     scenario('a waiting consumer gets a message of another client promptly', (bench) => lateArrival(bench, 'a peer')),
     scenario('a message that arrives between an empty answer and the wait is delivered at once', (bench) =>

@@ -3,7 +3,16 @@ import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
 import { withoutPolls } from '../hinted.js'
-import { alone, type Concern, having, lacking, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import {
+  alone,
+  type Concern,
+  having,
+  lacking,
+  scenario,
+  steadyScenario,
+  type WaitingBench,
+  waitingScenario,
+} from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.js'
 import { withWrongClock } from '../time.js'
 import { callsOf, range, roundTrips, soon, startWaiting } from '../wait.js'
@@ -94,7 +103,7 @@ export const delays: Concern = {
       assert.equal(await queue.tryReceive(), undefined)
     }),
 
-    waitingScenario('a wait that is shorter than the delay ends in time with undefined', async (bench) => {
+    steadyScenario('a wait that is shorter than the delay ends in time with undefined', async (bench) => {
       const queue = bench.queue()
       await queue.enqueue('a', { delayMs: DAY_MS })
       const clock = bench.stopwatch()
@@ -181,7 +190,7 @@ export const delays: Concern = {
       ),
     ),
 
-    waitingScenario(
+    steadyScenario(
       'a delay may be longer than the longest native timer, and costs nothing meanwhile',
       async (bench) => {
         const queue = bench.queue({ backend: withoutPolls(bench.backend) })
@@ -211,7 +220,7 @@ export const delays: Concern = {
       bench.assertTook(clock(), bench.briefMs)
     }),
 
-    waitingScenario('many delays close together do not make a waiting consumer spin', async (bench) => {
+    steadyScenario('many delays close together do not make a waiting consumer spin', async (bench) => {
       const queue = bench.queue({ backend: withoutPolls(bench.backend) })
       await enqueueMany(
         queue,

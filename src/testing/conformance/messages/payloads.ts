@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { bytes, type Codec, json } from '../../../contract/codec.js'
 import type { Queue } from '../../../queue.js'
 import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, scenario, steadyScenario } from '../kit.js'
 import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, recorded } from '../steps.js'
 import { all, callsOf, range, until } from '../wait.js'
 
@@ -31,7 +31,7 @@ export const payloads: Concern = {
       },
     ),
 
-    waitingScenario(
+    steadyScenario(
       'receive() finds a queue of undecodable messages empty, and neither spins nor hangs',
       async (bench) => {
         const { queue } = await poisoned(bench, 5)

@@ -116,9 +116,12 @@ async function timedOutInFlight(bench: WaitingBench): Promise<void> {
   // Its first call may have to connect, which takes longer than the bound.
   await queue.stats()
   const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: Number.POSITIVE_INFINITY })
-  const receiving = queue.receive({ timeoutMs: 200 })
-  await soon('the claim', fault.reached)
-  await bench.stays(250, 'ended before the claim was answered', receiving)
+  // A timeout before the grant would withdraw the claim, and `receive` would rightly try once more.
+  const granted = bench.briefly(() => fault.reached)
+  const receiving = queue.receive({ timeoutMs: bench.briefMs })
+  receiving.catch(() => {})
+  await granted
+  await bench.stays(bench.briefMs + 50, 'ended before the claim was answered', receiving)
   fault.release()
   assert.equal(await bench.atOnce('the wait', receiving), undefined)
   await untouched(peer)

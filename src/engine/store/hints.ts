@@ -174,8 +174,9 @@ export class Hints {
 
   #onHint(hint: Hint): void {
     if (hint.kind === 'due') this.expectDue(hint.inMs)
-    // While calls fail, the backend is not up, whatever the hints say. A claim will find out.
-    else if (hint.kind === 'ready' || (hint.kind === 'up' && this.#failing > 0)) this.wake()
+    // While calls fail, only an answer ends an outage. If an answer has ended it already, no other `up` follows, and the members
+    // need this one to look for the cancels that they have missed.
+    else if (hint.kind === 'ready' || (hint.kind === 'up' && this.outage && this.#failing > 0)) this.wake()
     else if (hint.kind === 'up') this.#onUp()
     else this.#notify(hint)
   }

@@ -26,6 +26,31 @@ function listening({ scheduler }: MarbleHelpers, features?: { readonly exactHint
 }
 
 describe('hints that do not come', () => {
+  it('a handler learns of a missed cancel when hints come again, although another call still fails', () =>
+    marbles(async ({ scheduler }) => {
+      const faulty = faultyBackend(memoryBackend({ scheduler }))
+      const hints = hinted(faulty)
+      const queue = new Queue<string>('hints', { backend: hints.backend })
+      await queue.enqueue('a', { id: 'a' })
+      const delivery = await queue.receive()
+      hints.mute(true)
+      faulty.inject({ verb: 'stats', kind: 'fail-request', times: 5 })
+      faulty.inject({ verb: 'explain', kind: 'fail-request' })
+      const failing = queue.stats()
+      // This answer ends the outage before the hints are back.
+      await queue.explain('a')
+      await frames(1)
+      await queue.cancel('a')
+      await frames(1)
+      expect(delivery?.signal.aborted).toBe(false)
+
+      hints.mute(false)
+      hints.tell({ kind: 'up' })
+      await frames(1)
+      expect(delivery?.signal.aborted).toBe(true)
+      await Promise.all([failing, delivery?.release()])
+    }))
+
   it('when hints stop silently, a poll finds the message, and later hints work again', () =>
     marbles(async (helpers) => {
       const { hints, queue, seen } = listening(helpers, { exactHints: false })

@@ -35,7 +35,7 @@ if (servers.length === 0) refuse('name the binaries of the servers: npm run conf
 
 const results = servers.map(({ binary, variable, tests, version }) => {
   const env = { ...process.env, [variable]: binary }
-  const { status } = spawnSync('vitest', ['run', '--project=quick', '--project=system', tests], {
+  const { status } = spawnSync('vitest', ['run', '--project=quick', '--project=conformance', tests], {
     env,
     stdio: 'inherit',
   })

@@ -2,6 +2,7 @@
  * The name of a test file decides its project, and so the command that runs it:
  *
  *   npm test             quick        `*.test.ts`: no bound on real time, no browser, no registry
+ *                        isolated     `*.isolated.test.ts`: they count timers, so each file gets a new process
  *                        types        `*.test-d.ts`: the compiler checks them, and nothing runs
  *                        checks       lint, types and unused code
  *   npm run test:system  conformance  the rest of the conformance suite, on real servers
@@ -21,6 +22,7 @@ import { requiredSources } from './test/support/required-sources.js'
 import { SummaryReporter } from './test/support/summary-reporter.js'
 
 const checks = 'test/house/checks.test.ts'
+const isolated = 'test/**/*.isolated.test.ts'
 const system = 'test/**/*.system.test.ts'
 const conformance = 'test/sources/conformance/*.system.test.ts'
 const timed = 'test/**/*.timed.test.ts'
@@ -56,7 +58,9 @@ export default defineConfig({
         },
         ...computing,
       }),
-      project('quick', { include: ['test/**/*.test.ts'], exclude: [checks, system, timed], ...computing }),
+      project('quick', { include: ['test/**/*.test.ts'], exclude: [checks, isolated, system, timed], ...computing }),
+      // In a shared process, work that an earlier file has left behind can set its timers on the fake clock.
+      project('isolated', { include: [isolated], isolate: true, ...computing }),
       // Projects begin in the order of their names. These files are the longest, so they must not come last.
       project('conformance', { include: [conformance], ...waiting }),
       project('system', { include: [system], exclude: [conformance, packaged, releases], ...waiting }),

@@ -11,7 +11,7 @@ const TIMES = 3
 
 const command = new Command('npm run campaign --')
   .description('Runs producers and workers on a real store under faults, and checks their history.')
-  .addArgument(new Argument('<backend>').choices(Object.keys(DEPLOYMENTS)))
+  .addArgument(new Argument('<backend>', 'the store').choices(Object.keys(DEPLOYMENTS)))
   .option('--minutes <count>', 'begin no round after this time', wholeNumber, 1)
   .option('--seed <seed>', 'the seed of the first round', wholeNumber, 1)
   .parse()

@@ -19,7 +19,7 @@ const planted = PLANTED_FAULTS[plant]
 
 if (seed === undefined) {
   const total = await search({ from, seeds }, planted)
-  const hours = Math.round(total.simulatedMs / 3_600_000)
+  const hours = (total.simulatedMs / 3_600_000).toFixed(1)
   console.log(`${total.seeds} seeds, ${hours} simulated hours, ${total.claims} claims, ${total.faults} faults`)
   const broken = Object.entries(total.broken)
   for (const [rule, all] of broken)

@@ -20,13 +20,14 @@ export class Warnings {
     readonly onWarning: (warning: MillraceWarning) => unknown = (warning) => process.emitWarning(warning),
   ) {}
 
-  warn(event: SourceEvent): void {
+  /** Warns once a minute at most for each code and `subject`. */
+  warn(event: SourceEvent, subject = ''): void {
     const warning = describeEvent(event)
     if (warning === undefined) return
     const [code, text] = warning
     const now = this.clock.now()
-    if (now - (this.#warnedAt.get(code) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
-    this.#warnedAt.set(code, now)
+    if (now - (this.#warnedAt.get(code + subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
+    this.#warnedAt.set(code + subject, now)
     const { queue, onWarning } = this
     const error = new Error(`queue ${describeName(queue)}: ${printable(text)}`)
     callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, queue, event })))
@@ -37,7 +38,7 @@ export class Warnings {
 function describeEvent(event: SourceEvent): readonly [code: string, text: string] | undefined {
   switch (event.type) {
     case 'failed': {
-      const { id, attempt, error, next, delayMs } = event
+      const { id, step, attempt, error, next, delayMs } = event
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
@@ -45,7 +46,8 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
           ? 'This worker had lost it before, so the failure does not count.'
           : 'It gets no other attempt.',
       }
-      const text = `message ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
+      const subject = step === undefined ? 'message' : `step ${describeName(step)} of run`
+      const text = `${subject} ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
       const code = next === 'dead-letter' ? 'MILLRACE_DEAD_LETTER' : 'MILLRACE_FAILED'
       return [code, `${text} To handle failures yourself, pass onFailure.`]

@@ -28,7 +28,7 @@
  * not count. Garbage is collected before each run.
  *
  * A run returns a throughput with its processor time, which `timed` measures, or latencies, and perhaps `amounts` of
- * other quantities. A contender may leave out a quantity of the baseline. A ratio is the median of the ratios within each
+ * other quantities. All contenders of a scenario return the same kinds. A ratio is the median of the ratios within each
  * round, against the scenario's `baseline`.
  */
 import { headerOf } from './header.js'
@@ -48,8 +48,7 @@ export async function runBench(bench: Bench): Promise<void> {
 }
 
 /** Runs one scenario: a warm-up round, then the measured ones, the contenders taking turns in each. */
-async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
-  const { contenders, isCold } = scenario
+async function measure({ contenders, isCold, staysWarm = false }: Scenario, rounds: number): Promise<Samples> {
   const samples = new Map<string, Sample[]>(contenders.map(({ name }) => [name, []]))
   const ready: Contender[] = []
   try {
@@ -57,9 +56,9 @@ async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
       ready.push(contender)
       await contender.setUp?.()
     }
-    if (!isCold) await runRound(scenario)
+    if (!isCold) await runRound(contenders, staysWarm)
     for (let round = 0; round < rounds; round += 1) {
-      for (const [name, sample] of await runRound(scenario)) samples.get(name)?.push(sample)
+      for (const [name, sample] of await runRound(contenders, staysWarm)) samples.get(name)?.push(sample)
     }
     return samples
   } finally {
@@ -67,8 +66,10 @@ async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
   }
 }
 
-async function runRound({ contenders, staysWarm, isSideBySide }: Scenario): Promise<[name: string, sample: Sample][]> {
-  if (isSideBySide) return Promise.all(contenders.map(async ({ name, run }) => [name, await run()]))
+async function runRound(
+  contenders: readonly Contender[],
+  staysWarm: boolean,
+): Promise<[name: string, sample: Sample][]> {
   const round: [string, Sample][] = []
   for (const { name, run } of contenders) {
     // Otherwise a contender pays for the garbage of the one before. `npm run bench` sets --expose-gc.

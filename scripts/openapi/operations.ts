@@ -7,7 +7,6 @@ import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contr
 import type { Finding } from '../../src/contract/finding.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
 import type { Enqueued, EnqueueInOptions, Outcome } from '../../src/contract/queue.js'
-import type { FailedGroups } from '../../src/diagnosis/failed-runs.js'
 import type { StepRetry } from '../../src/diagnosis/retry-step.js'
 import type * as answers from '../../src/http/dashboard/answers.js'
 import type { RunState } from '../../src/workflow/index.js'
@@ -45,7 +44,7 @@ export interface Push extends Omit<EnqueueInOptions, 'priority' | 'ttlMs'> {
   ttlMs?: number
 }
 
-export interface Delivery extends Omit<Claim, 'head' | 'bytes' | 'headers'>, Contents {}
+export interface Delivery extends Omit<Claim, 'bytes' | 'headers'>, Contents {}
 
 export interface PeekedMessage extends Omit<StoredMessage, 'bytes' | 'headers' | 'progress'>, Contents {
   progress?: unknown
@@ -151,28 +150,7 @@ export interface Operations {
   cancel: { args: ById; answer: { state: CancelReply } }
   retry: { args: ById; answer: { state: RetryReply } }
 
-  runs: {
-    args: {
-      state?: RunState
-      /** The start of the ids. */
-      idPrefix?: string
-      /** The text of a group of failed runs. */
-      error?: string
-      /** @default 50 */
-      limit?: Count
-    }
-    answer: answers.RunList
-  }
-  'failed-groups': { args: None; answer: FailedGroups }
-  'retry-runs': {
-    args: {
-      /** The text of a group of failed runs. */
-      error: string
-      /** From the answer of the last step. */
-      after?: string
-    }
-    answer: answers.RetryRunsStep
-  }
+  runs: { args: { state?: RunState /** @default 50 */; limit?: Count }; answer: answers.RunList }
   run: { args: ById; answer: answers.RunDetail }
   'cancel-run': { args: ById; answer: { state: 'cancelling' | 'finished' | 'unknown' } }
   'retry-step': { args: { id: Name /** Default: all open steps. */; step?: Name }; answer: StepRetry }
@@ -181,6 +159,4 @@ export interface Operations {
     answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
   }
   'run-now': { args: { /** The name of the schedule. */ name: Name }; answer: Enqueued }
-  'pause-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: true } }
-  'resume-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: false } }
 }

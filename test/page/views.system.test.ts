@@ -2,7 +2,6 @@
 import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { outage } from '../diagnosis/shop.js'
 import { expectStats } from '../support/queues.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
 import { serve, useBrowser } from './tab.system.js'
@@ -289,36 +288,6 @@ describe('schedules and workflows', () => {
     await tab.sees('"all sales"', tab.get('region', 'Payload'))
     expect(await reports.tryTake()).toBe('all sales')
     expect(await schedules.list()).toContainEqual({ ...sales, manual: expect.anything() })
-  })
-
-  it('pauses and resumes a schedule, and shows one that has ended', async () => {
-    const { backend, watched } = onSqlite()
-    const schedules = new Schedules('shop', { backend, onWarning: () => {} })
-    await schedules.set('sales', new Queue('reports', { backend }), 1, { cron: '0 0 29 2 *' })
-    await schedules.set('trial', new Queue('mails', { backend }), 1, { everyMs: 1_000, startAt: 1e12, endAt: 1.1e12 })
-    const tab = await open(await serve(watched), 'schedules')
-    const row = tab.row('reports')
-
-    await tab.sees(/From .* Until .* Never Ended Run now$/, tab.row('mails'))
-    await tab.press('Pause', row)
-    await tab.sees('Never Paused', row)
-    expect((await schedules.list())[0]).toHaveProperty('pausedAt')
-    await tab.press('Resume', row)
-    await tab.sees(/Never in \d/, row)
-  })
-
-  it('groups the failed runs, retries a group, and finds runs by the start of their id', async () => {
-    const { backend, watched } = onSqlite()
-    const { mail } = await outage(backend, { a1: 'HTTP 503 for 1', a2: 'HTTP 503 for 2', b: '<b>no address</b>' })
-    const tab = await open(await serve(watched), 'workflows/mail')
-    await tab.sees(/2 runs .*HTTP 503 for #.*1 run .*<b>no address<\/b>/, tab.get('region', 'Failures'))
-    await tab.press('Retry', tab.get('region', 'Failures').getByRole('listitem').first())
-    await tab.confirm('Retry 2 runs')
-    await tab.sees('Retrying 2 runs.')
-    expect([await mail.outcome('a1'), await mail.outcome('b')]).toMatchObject([{ state: 'done' }, { state: 'failed' }])
-    await tab.page.getByLabel("Start of a run's id").fill('b')
-    await tab.press('Find')
-    await tab.lists(tab.get('table', 'Runs').getByRole('link'), ['b'])
   })
 
   it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {

@@ -20,14 +20,13 @@ export class Warnings {
     readonly onWarning: (warning: MillraceWarning) => unknown = (warning) => process.emitWarning(warning),
   ) {}
 
-  /** Warns once a minute at most for each code and `subject`. */
-  warn(event: SourceEvent, subject = ''): void {
+  warn(event: SourceEvent): void {
     const warning = describeEvent(event)
     if (warning === undefined) return
     const [code, text] = warning
     const now = this.clock.now()
-    if (now - (this.#warnedAt.get(code + subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
-    this.#warnedAt.set(code + subject, now)
+    if (now - (this.#warnedAt.get(code) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
+    this.#warnedAt.set(code, now)
     const { queue, onWarning } = this
     const error = new Error(`queue ${describeName(queue)}: ${printable(text)}`)
     callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, queue, event })))
@@ -38,7 +37,7 @@ export class Warnings {
 function describeEvent(event: SourceEvent): readonly [code: string, text: string] | undefined {
   switch (event.type) {
     case 'failed': {
-      const { id, step, attempt, error, next, delayMs } = event
+      const { id, attempt, error, next, delayMs } = event
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
@@ -46,8 +45,7 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
           ? 'This worker had lost it before, so the failure does not count.'
           : 'It gets no other attempt.',
       }
-      const subject = step === undefined ? 'message' : `step ${describeName(step)} of run`
-      const text = `${subject} ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
+      const text = `message ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
       const code = next === 'dead-letter' ? 'MILLRACE_DEAD_LETTER' : 'MILLRACE_FAILED'
       return [code, `${text} To handle failures yourself, pass onFailure.`]

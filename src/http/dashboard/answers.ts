@@ -6,7 +6,6 @@
  */
 import type { Explanation, QueueStats, SharedSettings } from '../../contract/driver.js'
 import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
-import type { RetryCounts } from '../../diagnosis/failed-runs.js'
 import type { ListedSchedule, RunStatus, RunSummary } from '../../workflow/index.js'
 
 /** `GET /queues` */
@@ -168,16 +167,9 @@ export interface DeadStep {
   readonly isDone: boolean
 }
 
-/** `POST /workflows/NAME/retry-runs`. One request does one bounded step. The client goes on with `after` until `isDone`. */
-export interface RetryRunsStep {
-  readonly counts: RetryCounts
-  readonly after?: string
-  readonly isDone: boolean
-}
-
-/** `GET /workflows/NAME/runs?state=&idPrefix=&error=&limit=` */
+/** `GET /workflows/NAME/runs?state=&limit=` */
 export interface RunList {
-  /** Newest first: an ended run counts by its end, and an open run by its start. A listing has no results. */
+  /** The open runs, oldest first. Then the ended ones, latest first. A listing has no results. */
   readonly runs: readonly RunSummary[]
   /** More runs fit, or may fit: the listing has read only `searched` runs. */
   readonly hasMore: boolean
@@ -207,11 +199,7 @@ export interface StepEnd {
 /** `GET /schedules` */
 export interface ScheduleList {
   /** `owner` is the name of the `Schedules`. */
-  readonly schedules: readonly (Omit<ListedSchedule, 'nextAt'> & {
-    readonly owner: string
-    /** The next slot. It lies in the past while it is overdue. It is `null` if no slot is left before `endAt`. */
-    readonly nextAt: number | null
-  })[]
+  readonly schedules: readonly (ListedSchedule & { readonly owner: string })[]
   /** The store has more than 1,000 schedules, or more than 100 owners. */
   readonly hasMore?: true
 }

@@ -27,16 +27,12 @@ export type OperatingAction =
   | 'purge-dead'
   | 'workflows'
   | 'runs'
-  | 'failed-groups'
-  | 'retry-runs'
   | 'run'
   | 'cancel-run'
   | 'retry-step'
   | 'send'
   | 'schedules'
   | 'run-now'
-  | 'pause-schedule'
-  | 'resume-schedule'
 
 /** `'page'` stands for the page's files, which hold no data. Later releases may add actions. */
 export type DashboardAction = HttpAction | OperatingAction
@@ -53,7 +49,7 @@ export interface DashboardAccess {
   /** The group of a topic, from the path or from the query. */
   readonly group: string | undefined
   readonly workflow: string | undefined
-  /** The name of the `Schedules`, for an action on one of its schedules. */
+  /** The name of the `Schedules` of `run-now`. */
   readonly schedules: string | undefined
 }
 

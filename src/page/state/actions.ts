@@ -1,6 +1,5 @@
 /** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
-import { describeRetries } from '../../diagnosis/words.js'
-import type { DeadStep, RetryRunsStep } from '../../http/dashboard/answers.js'
+import type { DeadStep } from '../../http/dashboard/answers.js'
 import { urlOf } from '../text/address.js'
 import { sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
@@ -47,23 +46,6 @@ export function retryStep(workflow: string, id: string, step: string): Promise<v
   return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
 }
 
-/** Takes one step after the other. The server keeps no job, so the work ends with the page's last request. */
-export async function retryRuns(workflow: string, error: string): Promise<void> {
-  const totals: Record<string, number> = {}
-  let step: RetryRunsStep | undefined
-  try {
-    while (!step?.isDone) {
-      step = await post<RetryRunsStep>(urlOf(['workflows', workflow, 'retry-runs']), { error, after: step?.after })
-      for (const [answer, count] of Object.entries(step.counts)) totals[answer] = (totals[answer] ?? 0) + count
-    }
-    notify([describeRetries(totals), totals['retrying'] ? 'good' : 'warning'])
-  } catch (failure) {
-    const [text] = describeFailure(failure as RequestError)
-    notify([step ? `${describeRetries(totals)} The next step has failed: ${text}` : text, 'alarm'])
-  }
-  readAgain()
-}
-
 /** `json` goes into the body as the user has typed it, so that no number is rounded. */
 export function send(workflow: string, id: string, name: string, json: string): Promise<void> {
   const body = `${JSON.stringify({ id, name }).slice(0, -1)},"value":${json}}`
@@ -73,16 +55,6 @@ export function send(workflow: string, id: string, name: string, json: string): 
 export function runNow(owner: string, name: string): Promise<void> {
   const done = `Schedule ${quoted(name)} has sent its message. Its next run stays as it is.`
   return change(['schedules', owner, 'run-now'], { name }, () => [done, 'good'])
-}
-
-export function pauseSchedule(owner: string, name: string): Promise<void> {
-  const done = `Schedule ${quoted(name)} is paused. It leaves out each run until you resume it.`
-  return change(['schedules', owner, 'pause-schedule'], { name }, () => [done, 'good'])
-}
-
-export function resumeSchedule(owner: string, name: string): Promise<void> {
-  const done = `Schedule ${quoted(name)} is resumed. It goes on with its next run.`
-  return change(['schedules', owner, 'resume-schedule'], { name }, () => [done, 'good'])
 }
 
 async function change<T>(path: string[], body: object | string, describe: (reply: T) => Label): Promise<void> {

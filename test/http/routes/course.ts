@@ -93,7 +93,6 @@ async function readAll(use: Use): Promise<void> {
   expect((await use('dead-groups')).groups).toHaveLength(3)
   expect(await use('count-dead', { all: true })).toMatchObject({ count: 3 })
   expect((await use('schedules')).schedules).toMatchObject([{ name: 'daily' }])
-  expect(await use('failed-groups')).toMatchObject({ groups: [{ id: 'failed' }], count: 1 })
   expect((await use('runs')).runs).toHaveLength(3)
   for (const id of ['done', 'failed', 'open']) expect((await use('run', { id })).status).toMatchObject({ id })
 }
@@ -106,10 +105,6 @@ async function steer(use: Use): Promise<void> {
   expect(await use('requeue-dead', { ids: ['d0', 'dead'] })).toMatchObject({ count: 1, isDone: true })
   expect(await use('retry', { id: 'claimed' })).toEqual({ state: 'reclaimed' })
   expect(await use('cancel', { id: 'delayed' })).toEqual({ state: 'cancelled' })
-  expect(await use('pause-schedule', { name: 'daily' })).toEqual({ paused: true })
-  expect(await use('schedules')).toMatchObject({ schedules: [{ pausedAt: expect.any(Number) }] })
-  expect(await use('resume-schedule', { name: 'daily' })).toEqual({ paused: false })
-  await use('resume-schedule', { name: 'none' }, 404)
   await use('run-now', { name: 'daily' })
   await use('push', { payload: 'a', id: 'pushed', priority: 1 })
   expect(await use('stats')).toMatchObject({ ready: 5, delayed: 0, claimed: 0, dead: 0 })
@@ -123,7 +118,6 @@ async function steer(use: Use): Promise<void> {
   await Promise.all([use('receive', { timeoutMs: 0 }, 204), use('stream'), use('page'), use('openapi')])
   expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))
   await use('resume')
-  expect(await use('retry-runs', { error: 'another' })).toMatchObject({ counts: { retrying: 0 }, isDone: true })
   const answers = [
     await use('retry-step', { id: 'open', step: 'ship' }),
     await use('send', { id: 'open', name: 'approval', value: true }),

@@ -14,14 +14,9 @@ const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
   [release, TODAY],
   [TODAY, release],
 ])
-/** The tests that take seconds use only the release that knows the least of today's format. */
-const FARTHEST = DIRECTIONS.slice(0, 2)
-/** The releases without follow-ups, retries and stacks. */
-const UNAWARE = ['57a0385']
 
 describe.each(KINDS)('on %s', (kind) => {
-  const handOvers = kind === 'etcd' ? FARTHEST : DIRECTIONS
-  it.each(handOvers)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
+  it.each(DIRECTIONS)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
     const store = empty(kind)
     const [leaving, coming] = [new Process(from, store), new Process(to, store)]
     await leaving.ask('addMany', 'q', 'first-', COUNT)
@@ -60,7 +55,7 @@ describe.each(KINDS)('on %s', (kind) => {
     }
   })
 
-  it.each(UNAWARE)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
+  it.each(SAME_FORMAT)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
     const store = empty(kind)
     const [old, today] = [new Process(release, store), new Process(TODAY, store)]
     await old.ask('add', 'q', [['page', 'first']])
@@ -73,7 +68,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(await old.ask('call', 'q', 'stats')).toMatchObject({ ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 })
   })
 
-  it.each([...UNAWARE, TODAY])('a retry takes a message from a worker of %s', async (release) => {
+  it.each([...SAME_FORMAT, TODAY])('a retry takes a message from a worker of %s', async (release) => {
     const store = empty(kind)
     const [worker, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['hung']])
@@ -86,7 +81,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(await worker.ask('call', 'q', 'explain', 'hung')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
   })
 
-  it.each(UNAWARE)('a message that dies again under %s does not show its earlier stack', async (release) => {
+  it.each(SAME_FORMAT)('a message that dies again under %s does not show its earlier stack', async (release) => {
     const store = empty(kind)
     const [old, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['bad']])
@@ -98,7 +93,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect([state, stack]).toEqual(['dead', undefined])
   })
 
-  it.each(FARTHEST)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
+  it.each(DIRECTIONS)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
     const [foreign, own] = await Promise.all(
       [writer, reader].map(async (release) => {
         const store = empty(kind)

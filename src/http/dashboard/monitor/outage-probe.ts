@@ -5,7 +5,6 @@
  * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
  */
 
-import { inBackground } from '../../../contract/background.js'
 import { type Clock, clockOf, type Timer } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
@@ -32,7 +31,7 @@ export class OutageProbe {
 
   /** All calls within one pause share one probe. */
   probeSoon(delayMs = PAUSE_MS): void {
-    if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void inBackground(() => this.#probe()))
+    if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void this.#probe())
   }
 
   stop(): void {

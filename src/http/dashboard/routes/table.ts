@@ -20,7 +20,6 @@ import { integer, name, oneOf } from '../../../contract/options.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
 import { retryStep } from '../../../diagnosis/retry-step.js'
 import { WATCH_MS } from '../../../diagnosis/sampling.js'
-import { RUN_STATES } from '../../../workflow/reading/run-index.js'
 import { Refusal } from '../../errors.js'
 import { anyJson, text } from '../../input/arguments.js'
 import { parseExactly } from '../../input/json.js'
@@ -28,11 +27,10 @@ import type { About, QueueHistory } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'
 import { VERSION } from '../version.js'
 import { SELECTION, takeStep } from './dead-steps.js'
-import { filledText } from './matching.js'
 import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
 import { describeRun } from './run.js'
-import { retryRuns, showFailedGroups, showRuns } from './runs.js'
-import { listSchedules, runNow, setSchedulePaused } from './schedules.js'
+import { listRuns, RUN_STATES } from './runs.js'
+import { listSchedules, runNow } from './schedules.js'
 import { readsOf } from './shared-reads.js'
 
 type Definition = Omit<Route, 'path' | 'action' | 'method' | 'changes' | 'rules'> & Partial<Route>
@@ -87,17 +85,9 @@ const OF_QUEUE: Definitions = {
 
 const OF_WORKFLOW: Definitions = {
   runs: {
-    summary: 'Lists the runs, newest first',
-    rules: { state: oneOf(...RUN_STATES), idPrefix: text, error: filledText, limit },
-    run: showRuns,
-  },
-  'failed-groups': { summary: 'Groups the failed runs by their error', run: showFailedGroups },
-  'retry-runs': {
-    summary: 'Retries the failed runs with one error, in steps',
-    ...CHANGE,
-    rules: { error: filledText, after: filledText },
-    needs: ['error'],
-    run: retryRuns,
+    summary: 'Lists the open runs, then the latest',
+    rules: { state: oneOf(...RUN_STATES), limit },
+    run: listRuns,
   },
   run: { summary: 'Shows the steps of a run, and says what it waits for', ...BY_ID, run: describeRun },
   'cancel-run': {
@@ -122,11 +112,14 @@ const OF_WORKFLOW: Definitions = {
   },
 }
 
-const SCHEDULE_CHANGE = { ...CHANGE, rules: { name }, needs: ['name'] }
 const OF_SCHEDULES: Definitions = {
-  'run-now': { summary: 'Sends the message of a schedule now', ...SCHEDULE_CHANGE, run: runNow },
-  'pause-schedule': { summary: 'Pauses a schedule', ...SCHEDULE_CHANGE, run: setSchedulePaused('pause') },
-  'resume-schedule': { summary: 'Resumes a schedule', ...SCHEDULE_CHANGE, run: setSchedulePaused('resume') },
+  'run-now': {
+    summary: 'Sends the message of a schedule now',
+    ...CHANGE,
+    rules: { name },
+    needs: ['name'],
+    run: runNow,
+  },
 }
 
 export const ROUTES: readonly Route[] = [

@@ -16,7 +16,6 @@
  */
 import { promisify } from 'node:util'
 import { abortable } from 'abort-controller-x'
-import { inBackground } from '../../../contract/background.js'
 import { sleep } from '../../../contract/clock.js'
 import { ClosedError, UnsupportedError } from '../../../contract/errors.js'
 import type { Argument, RedisClient } from '../client.js'
@@ -124,7 +123,7 @@ export class Connection {
     const { connectMs } = this.#timeouts
     const giveUp = () => controller.abort(new Error(`no connection within ${connectMs} ms`))
     const timer = this.target.clock.after(connectMs, giveUp)
-    const ready = inBackground(() => this.#connect(controller.signal))
+    const ready = this.#connect(controller.signal)
     const end = () => {
       timer.stop()
       if (this.#attempt?.ready === ready) this.#attempt = undefined

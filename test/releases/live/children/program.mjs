@@ -5,8 +5,6 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import { fillShop } from './fill-shop.js'
-import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
 
 const [dist, url] = process.argv.slice(2)
 const load = (path) => import(pathToFileURL(`${dist}/${path}`).href)
@@ -18,7 +16,10 @@ const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
 const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
 const backend = factory({ sqlite: rest, redis: url, etcd: { hosts, prefix } }[kind])
 
+const CENTURY_MS = 100 * 365 * 86_400_000
 const retention = { outcomesMs: CENTURY_MS, maxOutcomes: 1_000 }
+/** Long enough for this program to end first. */
+const SOON_MS = 5_000
 
 const queues = new Map()
 function queue(name, options = {}) {
@@ -92,8 +93,6 @@ const held = []
 const handled = []
 let stopping
 let driver
-let orders
-const refused = new Set()
 let seq = 0
 
 const tasks = {
@@ -115,20 +114,6 @@ const tasks = {
     for (const name of ['mail', 'push']) await news.group(name)
     await news.publish('headline')
   },
-
-  fillShop: async () => fillShop(await load('workflow/index.js'), backend),
-
-  /** Works on the runs of `shop.js` and on these tasks, until `stop`. */
-  async workInShop(names) {
-    const shop = openShop(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 })
-    orders = shop.orders
-    stopping = shop.work(names, orders, ({ id }) => refused.add(id))
-  },
-
-  callOrders: (method, ...args) => orders[method](...args),
-
-  /** The ids of the messages whose turns have failed. */
-  refused: async () => [...refused],
 
   async add(name, entries, options) {
     for (const [id, payload = id] of entries) await queue(name, options).enqueue(payload, { id })

@@ -65,7 +65,9 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(early.filter(Boolean)).toEqual([])
     await old.ask('settle', 'ack')
     expect(await today.ask('call', 'q', 'take')).toBe('second')
-    expect(await old.ask('call', 'q', 'stats')).toMatchObject({ ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 })
+    // `take` fulfils before the store has its ack.
+    const ended = { ready: 0, delayed: 0, enqueuedTotal: 2, ackedTotal: 2 }
+    await expect.poll(() => old.ask('call', 'q', 'stats')).toMatchObject(ended)
   })
 
   it.each([...SAME_FORMAT, TODAY])('a retry takes a message from a worker of %s', async (release) => {

@@ -17,11 +17,19 @@ declare module 'vitest' {
 
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385']
+export const SAME_FORMAT = ['57a0385', '3bc13bf']
 export const TODAY = 'today'
 
-/** The modules that the tests load. The oldest release lacks some. */
-const ENTRIES = ['index', 'cli/main', 'http/index', 'sources/sqlite/index', 'sources/redis/index', 'sources/etcd/index']
+/** The modules that the tests load. The older releases lack some. */
+const ENTRIES = [
+  'index',
+  'cli/main',
+  'http/index',
+  'sources/sqlite/index',
+  'sources/redis/index',
+  'sources/etcd/index',
+  'workflow/index',
+]
 
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-releases-'))
@@ -40,7 +48,8 @@ export async function setup(project: TestProject): Promise<() => void> {
 async function compile(cwd: string): Promise<void> {
   const noTypes = ['--noCheck', '--declaration', 'false', '--declarationMap', 'false', '--sourceMap', 'false']
   await run(cwd, ['node', 'node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json', ...noTypes])
-  await run(cwd, ['node', '--import', 'tsx', 'scripts/embed-lua.ts'])
+  const embed = existsSync(join(cwd, 'scripts/embed.ts')) ? 'scripts/embed.ts' : 'scripts/embed-lua.ts'
+  await run(cwd, ['node', '--import', 'tsx', embed])
   await bundle(cwd)
 }
 

@@ -14,6 +14,10 @@ const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
   [release, TODAY],
   [TODAY, release],
 ])
+/** The tests that wait for seconds take the release that knows the least of today's format. */
+const FARTHEST = DIRECTIONS.slice(0, 2)
+/** The releases without follow-ups, retries and stacks. */
+const UNAWARE = ['57a0385']
 
 describe.each(KINDS)('on %s', (kind) => {
   it.each(DIRECTIONS)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
@@ -55,7 +59,7 @@ describe.each(KINDS)('on %s', (kind) => {
     }
   })
 
-  it.each(SAME_FORMAT)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
+  it.each(UNAWARE)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
     const store = empty(kind)
     const [old, today] = [new Process(release, store), new Process(TODAY, store)]
     await old.ask('add', 'q', [['page', 'first']])
@@ -70,7 +74,7 @@ describe.each(KINDS)('on %s', (kind) => {
     await expect.poll(() => old.ask('call', 'q', 'stats')).toMatchObject(ended)
   })
 
-  it.each([...SAME_FORMAT, TODAY])('a retry takes a message from a worker of %s', async (release) => {
+  it.each([...UNAWARE, TODAY])('a retry takes a message from a worker of %s', async (release) => {
     const store = empty(kind)
     const [worker, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['hung']])
@@ -83,7 +87,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(await worker.ask('call', 'q', 'explain', 'hung')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
   })
 
-  it.each(SAME_FORMAT)('a message that dies again under %s does not show its earlier stack', async (release) => {
+  it.each(UNAWARE)('a message that dies again under %s does not show its earlier stack', async (release) => {
     const store = empty(kind)
     const [old, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['bad']])
@@ -95,7 +99,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect([state, stack]).toEqual(['dead', undefined])
   })
 
-  it.each(DIRECTIONS)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
+  it.each(FARTHEST)('a process of %s leaves every kind of message as %s expects it', async (writer, reader) => {
     const [foreign, own] = await Promise.all(
       [writer, reader].map(async (release) => {
         const store = empty(kind)

@@ -33,6 +33,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
       (store, kind) => write(release, store, ...(kind === 'etcd' ? [] : [['fillLimitsAndTopics']]), ['fill']),
     ]),
   ),
+  '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
     const old = new Process(OLDEST, store)
@@ -47,9 +48,11 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   },
 }
 
+/** 57a0385 refused an old SQLite file, and etcd has no workflows. */
+const IMPOSSIBLE = { sqlite: 'both-formats', etcd: '3bc13bf-runs' }
+
 describe.each(KINDS)('on %s', (kind) => {
-  // 57a0385 refused an old SQLite file.
-  const names = Object.keys(WRITERS).filter((name) => kind !== 'sqlite' || name !== 'both-formats')
+  const names = Object.keys(WRITERS).filter((name) => name !== IMPOSSIBLE[kind])
   it.each(names)('the releases can write the store %s', async (name) => {
     const store = empty(kind)
     await WRITERS[name](store, kind)

@@ -30,6 +30,19 @@ export async function settingsOf(backend: Backend, name: string) {
   return driver.settings({})
 }
 
+/** The ids of the first messages of each state in these queues, also in those of a workflow. */
+export async function idsIn(backend: Backend, queues: readonly string[]): Promise<string[]> {
+  const reading = queues.map(async (name) => {
+    const driver = backend.open(name, { close: () => driver.close() })
+    const page = { limit: 100 }
+    const listings = (['ready', 'claimed', 'delayed'] as const).map((state) => driver.list(state, page))
+    const pages = await Promise.all([...listings, driver.deadLetters(page)])
+    await driver.close()
+    return pages.flatMap(({ items }) => items.map(({ id }) => id))
+  })
+  return (await Promise.all(reading)).flat()
+}
+
 /** `keepsClaims`: the claims stayed until their leases ended, which counts as an attempt. */
 export async function expectEveryKind(backend: Backend, { keepsClaims }: { keepsClaims: boolean }): Promise<void> {
   const kinds = new Queue<string>('kinds', { backend })

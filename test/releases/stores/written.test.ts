@@ -7,6 +7,9 @@ import { KINDS, startStores } from './stores.js'
 
 const { written } = await startStores()
 
+const RELEASES = ['57a0385', '3bc13bf']
+const WITH_LIMITS = RELEASES.flatMap((release) => ['sqlite', 'redis'].map((kind) => [kind, release]))
+
 describe.each(KINDS)('on %s', (kind) => {
   it('a store of 6f59bc4 has every kind of message after its upgrade', async () => {
     const backend = (await written('6f59bc4', kind)).backend()
@@ -14,23 +17,23 @@ describe.each(KINDS)('on %s', (kind) => {
     await expectEveryKind(backend, { keepsClaims: kind === 'sqlite' })
   })
 
-  it('a store of 57a0385 has every kind of message, and needs no upgrade', async () => {
-    const backend = (await written('57a0385', kind)).backend()
+  it.each(RELEASES)('a store of %s has every kind of message, and needs no upgrade', async (release) => {
+    const backend = (await written(release, kind)).backend()
     expect(await planUpgrade(backend)).toBeUndefined()
     await expectEveryKind(backend, { keepsClaims: true })
   })
 })
 
-describe.each(['sqlite', 'redis'] as const)('on %s a store of 57a0385', (kind) => {
+describe.each(WITH_LIMITS)('on %s a store of %s', (kind, release) => {
   it('keeps the turns and the pauses of keys', async () => {
-    const backend = (await written('57a0385', kind)).backend()
+    const backend = (await written(release, kind)).backend()
     expect(await payloadsOf(backend, 'limited')).toEqual(['a1', 'b1', 'a2'])
     await new Queue('limited', { backend }).resume({ key: 'c' })
     expect(await payloadsOf(backend, 'limited')).toEqual(['c1'])
   })
 
   it('keeps the groups of a topic', async () => {
-    const news = new Topic('news', { backend: (await written('57a0385', kind)).backend() })
+    const news = new Topic('news', { backend: (await written(release, kind)).backend() })
     await news.publish('later')
     for (const name of ['mail', 'push']) {
       expect(await workOff(await news.group(name))).toMatchObject([{ payload: 'headline' }, { payload: 'later' }])

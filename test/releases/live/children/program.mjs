@@ -5,6 +5,8 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { fillShop } from './fill-shop.js'
+import { CENTURY_MS, SOON_MS } from './shop.js'
 
 const [dist, url] = process.argv.slice(2)
 const load = (path) => import(pathToFileURL(`${dist}/${path}`).href)
@@ -16,10 +18,7 @@ const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
 const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
 const backend = factory({ sqlite: rest, redis: url, etcd: { hosts, prefix } }[kind])
 
-const CENTURY_MS = 100 * 365 * 86_400_000
 const retention = { outcomesMs: CENTURY_MS, maxOutcomes: 1_000 }
-/** Long enough for this program to end first. */
-const SOON_MS = 5_000
 
 const queues = new Map()
 function queue(name, options = {}) {
@@ -114,6 +113,8 @@ const tasks = {
     for (const name of ['mail', 'push']) await news.group(name)
     await news.publish('headline')
   },
+
+  fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 
   async add(name, entries, options) {
     for (const [id, payload = id] of entries) await queue(name, options).enqueue(payload, { id })

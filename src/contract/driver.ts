@@ -184,8 +184,8 @@ export interface Claim {
   readonly headers?: Readonly<Record<string, string>>
   readonly enqueuedAt: number
   /**
-   * In the queue of a workflow, a driver may add what `read([key])` answers while the claim is live: the record of the run.
-   * That saves the worker a call. Absent when the message is the record itself.
+   * In the queue of a workflow, a driver may add what `read([key])` answers at the instant of the claim: the record of the run.
+   * That saves the worker a call. Absent when the message is the record itself. The answer to a repeat may leave it out.
    */
   readonly head?: Uint8Array
   /** The granted lease. A store may round it up, or grant the rest of a lease that claims share. It never ends sooner than this. */

@@ -1,5 +1,5 @@
 /**
- * The optional fields of the driver contract, which all our backends have: lost leases, and a requested cancel.
+ * The optional fields of the driver contract, which all our backends have: lost leases, a requested cancel, and heads.
  *
  * They are no part of the conformance suite, because a driver without them is still right.
  */
@@ -114,5 +114,19 @@ describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
     const requested = { state: 'claimed', cancelRequested: true }
     expect(await shown()).toMatchObject([requested, requested])
     await driver.close()
+  })
+
+  it.each([
+    ['@workflow/heads', 'run'],
+    ['no @workflow/heads', undefined],
+  ])('in the queue %s, the head of a claim is %s', async (name, expected) => {
+    const driver = backend.open(name, { close: () => driver.close() })
+    const message = (id: string, delayMs: number) => ({ id, key: 'run', bytes: Buffer.from(id), priority: 0, delayMs })
+    await driver.settings({ codec: 'json' })
+    await driver.enqueue([message('run', 3_600_000), message('report', 0)], token())
+    const request = claimRequest(LONG_LEASE_MS)
+    const { head } = await claimOne(driver, request)
+    expect(head && Buffer.from(head).toString()).toBe(expected)
+    expect(await claimOne(driver, request)).toMatchObject({ id: 'report' })
   })
 })

@@ -1,6 +1,8 @@
 import { isTransient } from '../../contract/checks.js'
 import type { Claim, ClaimReply, ClaimRequest, Losses, Renewal, RenewResult } from '../../contract/driver.js'
+import { WORKFLOW } from '../../contract/names.js'
 import { newSecret } from '../../contract/secret.js'
+import { readPayload } from './administration.js'
 import { isHeldBack, roomOf } from './gate.js'
 import type { LineStore } from './lines.js'
 import { type ClaimRecord, countLostLeases, type Message } from './message.js'
@@ -21,7 +23,14 @@ export function claim(queue: QueueStore, request: ClaimRequest): ClaimReply {
     if (!queue.isAtClaimLimit?.()) grantClaims(queue, request, claims)
     if (claims.length >= request.max || doWhatIsDue(queue) === 0) break
   }
+  if (queue.name.startsWith(WORKFLOW)) for (const granted of claims) addHead(queue, granted)
   return replyWith(queue, claims)
+}
+
+function addHead(queue: QueueStore, granted: Draft<Claim>): void {
+  const { id, key = id } = granted
+  const head = key !== id && readPayload(queue, key)
+  if (head) granted.head = head
 }
 
 /** Adds to `claims`. Ends the expired messages that it meets, while the step has room for that. */

@@ -88,7 +88,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   claim(request: ClaimRequest) {
     const { token, max, signal: consumer, leavesProcess = false } = request
     const grant = { leaseMs: whole(request.leaseMs), label: labelOf(request, token.session), leavesProcess }
-    const { verb, args } = requests.claim(request, grant.leaseMs, grant.label)
+    const { verb, args } = requests.claim(request, grant.leaseMs, grant.label, this.queue)
     const decode = (reply: Reply) => replies.claimReply(reply, grant)
     return this.#request({ verb, args, decode, token, consumer, messages: max })
   }

@@ -59,13 +59,26 @@ function fastClaimReply(reply: Reply, grant: Grant): ClaimReply {
 const CLAIM_AGAIN = { paused: false, nextDueMs: 0 }
 
 function namedClaimReply(reply: Reply, grant: Grant): ClaimReply {
-  const { claims: granted, records, leaseExpiresAt, paused, limited, nextDueMs, losses, isShort } = fieldsIn(reply)
+  const {
+    claims: granted,
+    records,
+    heads,
+    leaseExpiresAt,
+    paused,
+    limited,
+    nextDueMs,
+    losses,
+    isShort,
+  } = fieldsIn(reply)
   const names = arrayIn(granted).map(textIn)
   const leaseEnd = numberIn(leaseExpiresAt)
   const claims = names.flatMap((name, index) => {
     const idAt = name.indexOf('\n') + 1
     const fence = Number.parseInt(name.slice(0, FENCE_DIGITS), 16)
-    return claimIn(arrayIn(records)[index], name.slice(idAt), fence, name.slice(0, idAt), leaseEnd, grant) ?? []
+    const claim = claimIn(arrayIn(records)[index], name.slice(idAt), fence, name.slice(0, idAt), leaseEnd, grant)
+    if (!claim) return []
+    const head = heads && arrayIn(heads)[index]
+    return head ? Object.assign(claim, { head: bytesIn(head) }) : claim
   })
   const lost = losses && { losses: lossesIn(losses) }
   if (isShort || claims.length < names.length) return { claims, ...CLAIM_AGAIN, ...lost }

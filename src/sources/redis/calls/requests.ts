@@ -14,7 +14,7 @@ import type {
   SharedSettings,
 } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
-import { isRequest } from '../../../contract/names.js'
+import { isRequest, WORKFLOW } from '../../../contract/names.js'
 import type { AllFields } from '../../../contract/options.js'
 import { byQueue, cutReason, sizeOf } from '../../lifecycle/message.js'
 import type { Argument } from '../client.js'
@@ -108,9 +108,10 @@ function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object 
 }
 
 /** `label` is that of the claims, if they stay in this process. */
-export function claim(request: ClaimRequest, leaseMs: number, label: string): Encoded {
+export function claim(request: ClaimRequest, leaseMs: number, label: string, queue: string): Encoded {
   const max = whole(request.max)
   if (request.leavesProcess) return named('claim', { max, leaseMs, labels: randomLabelsOf(request) })
+  if (queue.startsWith(WORKFLOW)) return named('claim', { max, leaseMs, label, wantsHeads: true })
   return { verb: 'fast_claim', args: [max, leaseMs, label] }
 }
 

@@ -66,8 +66,11 @@ export class Stage<B extends Bench = Bench> {
   readonly driver: QueueDriver
   #seq = 0
 
-  constructor(readonly bench: B) {
-    this.name = bench.queue().name
+  constructor(
+    readonly bench: B,
+    prefix = '',
+  ) {
+    this.name = prefix + bench.queue().name
     this.driver = bench.backend.open(this.name, { close: () => this.driver.close() })
   }
 
@@ -164,13 +167,14 @@ export async function refusesAt(bound: 'maxLength' | 'maxBytes', request: Promis
   })
 }
 
-/** Plays one case on a new queue. */
+/** Plays one case on a new queue, whose name begins with `prefix`. */
 export async function onStage<B extends Bench>(
   bench: B,
   settings: Partial<SharedSettings>,
   play: (stage: Stage<B>) => Promise<void>,
+  prefix = '',
 ): Promise<void> {
-  const stage = new Stage(bench)
+  const stage = new Stage(bench, prefix)
   try {
     await stage.driver.settings({ ...DEFAULT_SETTINGS, ...settings })
     await play(stage)

@@ -5,7 +5,8 @@
 import assert from 'node:assert/strict'
 import type { QueueDriver, RequestToken } from '../../../contract/driver.js'
 import { QueueFullError, TokenExpiredError } from '../../../contract/errors.js'
-import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
+import { WORKFLOW } from '../../../contract/names.js'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { range } from '../wait.js'
 import { MESSAGE, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
 
@@ -111,6 +112,21 @@ async function sweepsInSteps(stage: Stage<WaitingBench>): Promise<void> {
   assert.ok((rest.nextDueMs ?? 0) > 300_000, `due in ${rest.nextDueMs} ms`)
 }
 
+/** A driver may leave each head out. But a wrong or an old one would take a run back. */
+async function bringsHeads(stage: Stage): Promise<void> {
+  const record = { id: 'run', key: 'run', delayMs: 600_000, ifExists: 'replace' } as const
+  await stage.put({ id: 'dead' })
+  await stage.settle(await stage.one(), { kind: 'dead-letter', reason: 'no' })
+  for (const version of ['first', 'second']) {
+    await stage.put({ ...record, bytes: Buffer.from(version) }, { id: `report ${version}`, key: 'run' })
+    const { head } = await stage.one()
+    if (head) assert.equal(Buffer.from(head).toString(), version)
+  }
+  await stage.put({ id: 'own', key: 'own' }, { id: 'bare' }, { id: 'b', key: 'unknown' }, { id: 'c', key: 'dead' })
+  const heads = (await stage.claim(4)).map(({ head }) => head)
+  assert.deepEqual(heads, new Array(4).fill(undefined))
+}
+
 export const requests: Concern = {
   name: 'requests of a driver',
   scenarios: [
@@ -121,6 +137,11 @@ export const requests: Concern = {
       onStage(bench, {}, belowTheFloor),
     ),
     scenario('a refused command does not affect the other commands of its call', independentCommands),
+    scenario(
+      'the head of a claim is the present record of its run, or absent',
+      (bench) => onStage(bench, {}, bringsHeads, WORKFLOW),
+      having('claimLimits'),
+    ),
     waitingScenario('a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
       onStage(bench, {}, sweepsInSteps),
     ),

@@ -49,6 +49,18 @@ local function grant_claims(queue, members, request, fence, leaseEnd)
   return claims, call('HMGET', queue[MESSAGES_KEY], unpack(ids))
 end
 
+-- For each claim its `Claim.head`, or false. The stored answer has no heads, so a repeated request gets none.
+local function heads_of(queue, claims, records)
+  local heads = {}
+  for i, record in ipairs(records) do
+    local id = ClaimName.id_of(claims[i])
+    local key = record and string.byte(record) == LIVE and Message.key_of(Message.decode(id, record))
+    local head = key and key ~= id and call('HGET', queue[MESSAGES_KEY], key)
+    heads[i] = head and Message.live_payload_in(head)
+  end
+  return heads
+end
+
 function Claiming.take_losses(queue)
   local missed, generation = unpack(call('HMGET', queue[QUEUE_KEY], 'missed', 'generation'))
   if missed then call('HDEL', queue[QUEUE_KEY], 'missed') end
@@ -66,6 +78,7 @@ function Claiming.claim(queue, request)
   return {
     claims = claims,
     records = records,
+    heads = request.wantsHeads and heads_of(queue, claims, records),
     fence = fence,
     leaseExpiresAt = leaseEnd,
     paused = QueueStore.has(queue, IS_PAUSED),

@@ -1,27 +1,111 @@
-/** An error may be its own cause. */
-const MOST_CAUSES = 5
+/**
+ * Turns anything that user code may throw into text, for the store and for people.
+ *
+ * It reads only known fields of an error. The others may hold a whole request, with its credentials.
+ */
+import { inspect } from 'node:util'
+import { MillraceError } from '../../contract/errors.js'
+
+/** The most errors in one text, and the most members of one list. */
+const MAX_ERRORS = 12
+const MAX_MEMBERS = 3
 const MAX_FRAMES = 5
 const MAX_FRAME_LENGTH = 300
 
+type Text = 'name' | 'message' | 'issues'
+type Inner = 'cause' | 'errors' | 'error' | 'suppressed'
+type Code = 'code' | 'status' | 'statusCode' | 'signal'
+
+interface Fields extends Partial<Record<Text | Inner | Code, unknown>> {
+  readonly response?: { readonly status?: unknown }
+  /** The SDK of AWS keeps the status here. */
+  readonly $metadata?: { readonly httpStatusCode?: unknown }
+}
+
 /**
- * Describes anything that user code may throw in one text, for the store and for people. The text names the causes too,
- * because the message of an error such as `fetch failed` alone says nothing.
+ * Gives `Error: message` for a plain error. Adds the members, the codes and the cause that the message does not name, because a
+ * message such as `fetch failed` alone says nothing: `Name: message [member; member] (code X, status 503), because of …`.
  */
-export function describeReason(reason: unknown, causes = MOST_CAUSES): string {
+export function describeReason(reason: unknown): string {
+  return describe(reason, new Set())
+}
+
+function describe(reason: unknown, seen: Set<unknown>): string {
   try {
-    if (typeof reason === 'string') return reason
-    // Not `instanceof Error`: an error of another realm would fail that test.
-    if (typeof reason === 'object' && reason !== null && 'message' in reason) {
-      const { name = 'Error', message, cause } = reason as { name?: unknown; message: unknown; cause?: unknown }
-      const text = `${name}: ${message}`
-      if (!cause || causes === 0) return text
-      const why = describeReason(cause, causes - 1)
-      return text.includes(String((cause as Error).message ?? cause)) ? text : `${text}, because of ${why}`
-    }
-    return JSON.stringify(reason) ?? String(reason)
+    if (typeof reason !== 'object' || reason === null) return String(reason)
+    seen.add(reason)
+    // Not `instanceof`: an object of another realm would fail that test.
+    const isError =
+      'message' in reason || (reason as { [Symbol.toStringTag]?: string })[Symbol.toStringTag] === 'Response'
+    return isError ? describeError(reason as Fields, seen) : describeData(reason, seen)
   } catch {
     return 'an error that cannot be read'
   }
+}
+
+function describeError(error: Fields, seen: Set<unknown>): string {
+  const { name = 'Error', errors, cause } = error
+  const message = messageOf(error, seen)
+  let text = message ? `${name}: ${message}` : String(name === 'Error' ? (error.constructor?.name ?? name) : name)
+  const isNew = (inner: unknown): boolean => Boolean(inner) && mayEnter(inner, seen) && !isQuoted(inner, text, error)
+  // `error` and `suppressed` are the members of a `SuppressedError`. The `ErrorEvent` of a WebSocket has the first.
+  const members = (Array.isArray(errors) ? errors : [error.error, error.suppressed]).filter(isNew)
+  if (members.length > 0) text += ` [${listOf(members, (member) => describe(member, seen))}]`
+  const codes = codesOf(error, text)
+  if (codes) text += ` (${codes})`
+  return isNew(cause) ? `${text}, because of ${describe(cause, seen)}` : text
+}
+
+function messageOf({ message, issues }: Fields, seen: Set<unknown>): string {
+  if (typeof message !== 'string') return message && mayEnter(message, seen) ? describe(message, seen) : ''
+  // The message of a `ZodError` is JSON in many lines, and a listing shows only the first.
+  if (!Array.isArray(issues) || !message.startsWith('[\n')) return message
+  return listOf(issues, (issue) => (issue.path?.length ? `${issue.path.join('.')}: ${issue.message}` : issue.message))
+}
+
+/** The codes of an error that are no words of `text` yet. */
+function codesOf(error: Fields, text: string): string {
+  // Their codes only repeat their names.
+  if (error instanceof MillraceError || error instanceof DOMException) return ''
+  const status = error.statusCode ?? error.status ?? error.response?.status ?? error.$metadata?.httpStatusCode
+  const isMissing = (value: unknown): boolean =>
+    typeof value === 'number'
+      ? !text.split(/[^\d-]+/).includes(String(value))
+      : typeof value === 'string' && !text.includes(value)
+  return Object.entries({ code: error.code, status, signal: error.signal })
+    .flatMap(([label, value]) => (isMissing(value) ? `${label} ${value}` : []))
+    .join(', ')
+}
+
+/** Whether the text of an outer error says all of an inner one. Millrace's own errors quote what matters. */
+function isQuoted(inner: unknown, text: string, outer: unknown): boolean {
+  const { message = inner, cause, errors } = inner as Fields
+  if (typeof message !== 'string' || !text.includes(message)) return false
+  return outer instanceof MillraceError || (message !== '' && !cause && !errors && !codesOf(inner as Fields, text))
+}
+
+function describeData(data: object, seen: Set<unknown>): string {
+  const readable = (_: string, value: unknown): unknown => {
+    if (value instanceof Error) return mayEnter(value, seen) ? describe(value, seen) : value.name
+    return typeof value === 'bigint' ? String(value) : value
+  }
+  try {
+    const json = JSON.stringify(data, readable)
+    if (json && json !== '{}') return json
+  } catch {
+    // The data has a cycle.
+  }
+  return inspect(data, { depth: 0, breakLength: Number.POSITIVE_INFINITY })
+}
+
+/** An error may be its own cause. */
+function mayEnter(inner: unknown, seen: Set<unknown>): boolean {
+  return seen.size < MAX_ERRORS && !seen.has(inner)
+}
+
+function listOf<T>(members: readonly T[], textOf: (member: T) => string): string {
+  const more = members.length - MAX_MEMBERS
+  return members.slice(0, MAX_MEMBERS).map(textOf).join('; ') + (more > 0 ? `; and ${more} more` : '')
 }
 
 /** The first frames of an error's stack, one in each line. Empty for anything without frames. */

@@ -165,8 +165,7 @@ class Processing {
 
 /** The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it. */
 function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
-  const active = context.active()
-  const ambient = trace.getSpanContext(active)
+  const ambient = trace.getSpanContext(context.active())
   const links: Link[] = ambient ? [{ context: ambient }] : []
   const contexts = deliveries.map(creationContextOf)
   const [only] = contexts.length === 1 ? contexts : []
@@ -175,13 +174,18 @@ function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Contex
     const sent = trace.getSpanContext(each)
     if (sent) links.push({ context: sent, attributes: { [MESSAGE_ID]: deliveries[index]?.id } })
   }
-  return { parent: trace.deleteSpan(only ?? active), links }
+  return { parent: only ? trace.deleteSpan(only) : contextWithoutTrace(), links }
 }
 
-/** Keeps the other values of the active context, such as the scopes of an error tracker. */
 function creationContextOf({ headers }: Delivery<unknown>): Context {
+  return propagation.extract(contextWithoutTrace(), headers)
+}
+
+/** Drops the span and the baggage of the active context. Keeps its other values, such as the scopes of an error tracker. */
+function contextWithoutTrace(): Context {
   const active = context.active()
-  return propagation.extract(trace.getSpan(active) ? trace.deleteSpan(active) : active, headers)
+  const hasTrace = trace.getSpan(active) ?? propagation.getBaggage(active)
+  return hasTrace ? propagation.deleteBaggage(trace.deleteSpan(active)) : active
 }
 
 /** After a cancel or a `RetryAfter` the messages go back, and no attempt has failed. */

@@ -4,6 +4,7 @@
  * A hint names one message, and only its waiters read. Hints can be lost, so one poll reads for all waiters in turn.
  */
 
+import { inBackground } from '../contract/background.js'
 import { Alarm } from '../contract/clock.js'
 import type { Hint } from '../contract/driver.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
@@ -70,7 +71,7 @@ export class OutcomeWatch<T> implements Member {
     this.#reading.set(waiter, reading)
     do {
       reading.mustReadAgain = false
-      await waiter.read(reading.controller.signal)
+      await inBackground(() => waiter.read(reading.controller.signal))
     } while (reading.mustReadAgain && this.#waiters.has(waiter))
     this.#reading.delete(waiter)
   }

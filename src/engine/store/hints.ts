@@ -5,6 +5,7 @@
  * next consumer. So one message costs one claim, however many consumers wait.
  */
 import type { Subscription } from 'rxjs'
+import { inBackground } from '../../contract/background.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 import type { Backend, Hint, QueueDriver, SweepReply } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
@@ -75,7 +76,7 @@ export class Hints {
   }
 
   #stop(): void {
-    this.#subscription?.unsubscribe()
+    inBackground(() => this.#subscription?.unsubscribe())
     this.#subscription = undefined
     this.#due.stop()
     // In an outage its repeats would keep the process alive.
@@ -155,11 +156,13 @@ export class Hints {
     if (this.#subscription || this.members.size === 0 || this.#isClosed) return
     const hadEnded = this.#hasEnded
     this.#hasEnded = false
-    const subscription = this.driver.arrivals().subscribe({
-      next: (hint) => this.#onHint(hint),
-      error: (error) => this.#onEnd(error),
-      complete: () => this.#onEnd(new BackendUnavailableError('the stream of hints ended')),
-    })
+    const subscription = inBackground(() =>
+      this.driver.arrivals().subscribe({
+        next: (hint) => this.#onHint(hint),
+        error: (error) => this.#onEnd(error),
+        complete: () => this.#onEnd(new BackendUnavailableError('the stream of hints ended')),
+      }),
+    )
     if (this.#hasEnded) return
     this.#subscription = subscription
     if (hadEnded) this.#onUp()

@@ -7,6 +7,7 @@
  * at work, it skips that state.
  */
 
+import { inBackground } from '../../contract/background.js'
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { AsyncCodec } from '../../contract/codec.js'
@@ -93,7 +94,7 @@ export class OpenQueue<T> implements Closable {
     this.calls = new CallOrder(this.#context, {
       whenReady: (signal) => (this.isReady ? undefined : this.ready(signal)),
       closedError: () => (this.isClosed ? this.#closedError() : undefined),
-      request: (verb, options) => this.request(verb, options),
+      request: (verb, options) => this.#request(verb, options),
     })
     register(backend, this)
     openQueueOfQueue.set(owner, this as unknown as OpenQueue<never>)
@@ -143,18 +144,23 @@ export class OpenQueue<T> implements Closable {
     if (this.#life !== 'finishing') this.assertOpen()
   }
 
-  /** Starts a store call outside the order of the program's calls. Its time can still be limited. */
+  /** Starts a store call outside the order of the program's calls, and outside their async context. Its time can still be limited. */
   send<R>(verb: Verb<R>, boundMs?: number): StoreCall<R> {
     const call = new StoreCall(this.#context, verb, boundMs)
-    call.send()
+    inBackground(() => call.send())
     return call
   }
 
   /** As `send`, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */
-  request<R>(verb: Verb<R>, { boundMs = CALL_BOUND_MS, signal }: CallOptions = {}): Promise<R> {
+  request<R>(verb: Verb<R>, options?: CallOptions): Promise<R> {
+    return inBackground(() => this.#request(verb, options))
+  }
+
+  #request<R>(verb: Verb<R>, { boundMs = CALL_BOUND_MS, signal }: CallOptions = {}): Promise<R> {
     if (this.isClosed) return Promise.reject(this.#closedError())
     if (signal?.aborted) return Promise.reject(cancelled(signal))
-    const call = this.send(verb, boundMs)
+    const call = new StoreCall(this.#context, verb, boundMs)
+    call.send()
     if (signal) call.endOn(signal)
     return call.answer
   }

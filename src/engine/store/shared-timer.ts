@@ -4,6 +4,8 @@
  * Nearly every call is answered long before it is due, and a native timer costs more than a call to the memory backend. So
  * the timer is set only for calls that outlast their turn of the program. When it fires, they get timers of their own.
  */
+
+import { inBackground } from '../../contract/background.js'
 import { Alarm, type Clock } from '../../contract/clock.js'
 
 interface Timed {
@@ -24,7 +26,7 @@ export class SharedTimer {
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#alarm = new Alarm(clock, () => this.#onTime())
+    this.#alarm = new Alarm(clock, () => inBackground(() => this.#onTime()))
   }
 
   add(call: Timed): void {

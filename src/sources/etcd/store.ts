@@ -22,6 +22,7 @@
  * Read next: `etcd-queue.ts`, the queue that the steps see, and `plan.ts`.
  */
 import { randomBytes } from 'node:crypto'
+import { inBackground } from '../../contract/background.js'
 import { type Clock, sleep, type Timer } from '../../contract/clock.js'
 import type { LeaseState } from '../../contract/driver.js'
 import { BackendError, BackendUnavailableError, ClosedError, describeValue, LimitError } from '../../contract/errors.js'
@@ -96,7 +97,7 @@ export class Store {
   run<T>(step: Step<T>, signal?: AbortSignal): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       this.#pending.push({ step, signal, resolve, reject })
-      this.#loop ??= this.#runAll()
+      this.#loop ??= inBackground(() => this.#runAll())
     })
   }
 

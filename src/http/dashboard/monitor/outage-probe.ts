@@ -5,6 +5,7 @@
  * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
  */
 
+import { inBackground } from '../../../contract/background.js'
 import { type Clock, clockOf, type Timer } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
@@ -31,7 +32,7 @@ export class OutageProbe {
 
   /** All calls within one pause share one probe. */
   probeSoon(delayMs = PAUSE_MS): void {
-    if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void this.#probe())
+    if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void inBackground(() => this.#probe()))
   }
 
   stop(): void {

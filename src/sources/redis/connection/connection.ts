@@ -16,6 +16,7 @@
  */
 import { promisify } from 'node:util'
 import { abortable } from 'abort-controller-x'
+import { inBackground } from '../../../contract/background.js'
 import { sleep } from '../../../contract/clock.js'
 import { ClosedError, UnsupportedError } from '../../../contract/errors.js'
 import type { Argument, RedisClient } from '../client.js'
@@ -123,7 +124,7 @@ export class Connection {
     const { connectMs } = this.#timeouts
     const giveUp = () => controller.abort(new Error(`no connection within ${connectMs} ms`))
     const timer = this.target.clock.after(connectMs, giveUp)
-    const ready = this.#connect(controller.signal)
+    const ready = inBackground(() => this.#connect(controller.signal))
     const end = () => {
       timer.stop()
       if (this.#attempt?.ready === ready) this.#attempt = undefined

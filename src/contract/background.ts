@@ -1,0 +1,19 @@
+/**
+ * The empty async context, for work that outlives its caller or serves many callers.
+ *
+ * A timer, a socket and a loop keep the context in which they began. So the span of a program's start would get each later poll.
+ */
+import { AsyncResource } from 'node:async_hooks'
+
+/** The symbols under which a resource holds its context: before Node 24, and since. */
+const CONTEXT_KEYS = ['kResourceStore', 'context_frame']
+
+const root = new AsyncResource('millrace.background')
+// A framework may load this module inside a request, and Node has no call that leaves every `AsyncLocalStorage`.
+for (const key of Object.getOwnPropertySymbols(root))
+  if (CONTEXT_KEYS.includes(String(key.description))) Reflect.set(root, key, undefined)
+
+/** Calls `work` now, outside the caller's async context. A caller that awaits the result goes on in its own context. */
+export function inBackground<R>(work: () => R): R {
+  return root.runInAsyncScope(work)
+}

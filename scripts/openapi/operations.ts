@@ -159,4 +159,6 @@ export interface Operations {
     answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
   }
   'run-now': { args: { /** The name of the schedule. */ name: Name }; answer: Enqueued }
+  'pause-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: true } }
+  'resume-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: false } }
 }

@@ -70,6 +70,16 @@ describe('one message', () => {
     },
   )
 
+  it('gets no baggage from the start of its worker', async () => {
+    startSdk()
+    const orders = new Queue('orders', traced())
+    await orders.enqueue(1)
+    const start = propagation.setBaggage(context.active(), propagation.createBaggage({ tenant: { value: 'ada' } }))
+    const seen: unknown[] = []
+    await context.with(start, () => drain(orders, () => seen.push(propagation.getActiveBaggage())))
+    expect(seen).toEqual([undefined])
+  })
+
   it('is stored without its context if its headers have no room', async () => {
     startSdk()
     const orders = new Queue('orders', traced())
@@ -216,7 +226,7 @@ describe('a trace crosses', () => {
     const options = traced()
     const [schedules, reports] = [new Schedules('shop', options), new Queue('reports', options)]
     await schedules.set('report', reports, 1, { everyMs: 5 })
-    inBackground(schedules.work())
+    inBackground(inSpan('start', () => schedules.work()))
     inBackground(consume(reports.source(), () => {}))
     const runs = (await spans('process reports', 2)).slice(0, 2)
     expect(runs.map(parentOf)).toEqual((await spans('send reports', 2)).slice(0, 2).map(idOf))

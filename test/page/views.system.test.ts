@@ -290,6 +290,22 @@ describe('schedules and workflows', () => {
     expect(await schedules.list()).toContainEqual({ ...sales, manual: expect.anything() })
   })
 
+  it('pauses and resumes a schedule, and shows one that has ended', async () => {
+    const { backend, watched } = onSqlite()
+    const schedules = new Schedules('shop', { backend, onWarning: () => {} })
+    await schedules.set('sales', new Queue('reports', { backend }), 1, { cron: '0 0 29 2 *' })
+    await schedules.set('trial', new Queue('mails', { backend }), 1, { everyMs: 1_000, startAt: 1e12, endAt: 1.1e12 })
+    const tab = await open(await serve(watched), 'schedules')
+    const row = tab.row('reports')
+
+    await tab.sees(/From .* Until .* Never Ended Run now$/, tab.row('mails'))
+    await tab.press('Pause', row)
+    await tab.sees('Never Paused', row)
+    expect((await schedules.list())[0]).toHaveProperty('pausedAt')
+    await tab.press('Resume', row)
+    await tab.sees(/Never in \d/, row)
+  })
+
   it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {
     const { backend, watched } = onSqlite()
     const { orders, payments } = workOnOrders(backend)

@@ -1,5 +1,5 @@
 /**
- * The schedules of a store: lists them, and runs one now.
+ * The schedules of a store: lists them, pauses and resumes one, and runs one now.
  */
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/safe-text.js'
@@ -14,37 +14,79 @@ const HEAD = ['SCHEDULES', 'NAME', 'WHEN', 'TO', 'LAST', 'NEXT', '']
 
 type Listed = ListedSchedule & { readonly schedules: string }
 
+type Change = (schedules: Schedules, name: string, options: OutputOptions) => Promise<void>
+
+const CHANGES: readonly (readonly [verb: string, summary: string, change: Change])[] = [
+  ['run-now', 'send the message of a schedule now', runNow],
+  ['pause-schedule', 'stop the slots of a schedule, also across deploys', pause],
+  ['resume-schedule', 'let a paused schedule go on with its next slot', resume],
+]
+
 export function addSchedules(program: Command): void {
   verb(program, 'schedules', 'show each schedule with its last and its next slot').action((url, options) =>
     onBackend(url, (backend) => schedules(backend, options)),
   )
-  verb(program, 'run-now', 'send the message of a schedule now')
-    .argument('<schedules>', 'the name of its Schedules')
-    .argument('<name>')
-    .action((url, owner, name, options) => onBackend(url, (backend) => runNow(backend, owner, name, options)))
+  for (const [word, summary, change] of CHANGES)
+    verb(program, word, summary)
+      .argument('<schedules>', 'the name of its Schedules')
+      .argument('<name>')
+      .action((url, owner, name, options) =>
+        onBackend(url, async (backend) => change(await schedulesOf(backend, owner), name, options)),
+      )
 }
 
 async function schedules(backend: Backend, options: OutputOptions): Promise<void> {
   const found: Listed[] = []
   for (const name of await Schedules.names(backend))
     for (const schedule of await new Schedules(name, { backend }).list()) found.push({ schedules: name, ...schedule })
-  print(found, options, () => (found.length === 0 ? 'No schedules.' : table(HEAD, found.map(rowOf))))
+  const asJson = found.map((each) => (Number.isFinite(each.nextAt) ? each : { ...each, nextAt: null }))
+  print(asJson, options, () => (found.length === 0 ? 'No schedules.' : table(HEAD, found.map(rowOf))))
 }
 
-function rowOf({ schedules, name, queue, options, lastAt = 0, manual, nextAt, lastError }: Listed): string[] {
-  const when =
-    options.cron === undefined ? `every ${options.everyMs} ms` : `${options.cron} ${options.timeZone ?? 'UTC'}`
-  const note = lastError === undefined ? (nextAt < Date.now() ? 'overdue' : '') : `last error: ${cut(lastError)}`
+function rowOf(schedule: Listed): string[] {
+  const { schedules, name, queue, options, lastAt = 0, manual, nextAt, pausedAt } = schedule
   const last = lastAt || manual ? ago(Math.max(lastAt, manual?.at ?? 0)) : '-'
-  return [shellWord(schedules), shellWord(name), when, shellWord(queue), last, ago(nextAt), note]
+  const next = pausedAt === undefined && Number.isFinite(nextAt) ? ago(nextAt) : '-'
+  return [shellWord(schedules), shellWord(name), timingOf(options), shellWord(queue), last, next, noteOf(schedule)]
 }
 
-async function runNow(backend: Backend, owner: string, name: string, options: OutputOptions): Promise<void> {
+function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Listed['options']): string {
+  const bound = (word: string, at?: number): string =>
+    at === undefined ? '' : ` ${word} ${new Date(at).toJSON() ?? at}`
+  return (
+    (cron === undefined ? `every ${everyMs} ms` : `${cron} ${timeZone}`) +
+    bound('from', startAt) +
+    bound('until', endAt)
+  )
+}
+
+function noteOf({ nextAt, lastError, pausedAt }: Listed): string {
+  if (!Number.isFinite(nextAt)) return 'ended'
+  if (pausedAt !== undefined) return `paused ${ago(pausedAt)}`
+  if (lastError !== undefined) return `last error: ${cut(lastError)}`
+  return nextAt < Date.now() ? 'overdue' : ''
+}
+
+async function schedulesOf(backend: Backend, owner: string): Promise<Schedules> {
   const owners = await Schedules.names(backend)
   if (!owners.includes(owner)) {
     const others = owners.map(shellWord).join(', ') || 'none'
     throw new Error(`there are no schedules of ${shellWord(owner)}. The store has: ${others}`)
   }
-  const sent = await new Schedules(owner, { backend }).runNow(name)
+  return new Schedules(owner, { backend })
+}
+
+async function pause(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
+  await schedules.pause(name)
+  print({ paused: true }, options, () => `Paused ${shellWord(name)}. It sends no slot until resume-schedule.`)
+}
+
+async function resume(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
+  await schedules.resume(name)
+  print({ paused: false }, options, () => `Resumed ${shellWord(name)}. It goes on with its next slot.`)
+}
+
+async function runNow(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
+  const sent = await schedules.runNow(name)
   print(sent, options, () => `Sent ${shellWord(sent.id)}. The slots of the schedule stay as they are.`)
 }

@@ -20,13 +20,14 @@ export class Warnings {
     readonly onWarning: (warning: MillraceWarning) => unknown = (warning) => process.emitWarning(warning),
   ) {}
 
-  warn(event: SourceEvent): void {
+  /** Warns once a minute at most for each code and `subject`. */
+  warn(event: SourceEvent, subject = ''): void {
     const warning = describeEvent(event)
     if (warning === undefined) return
     const [code, text] = warning
     const now = this.clock.now()
-    if (now - (this.#warnedAt.get(code) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
-    this.#warnedAt.set(code, now)
+    if (now - (this.#warnedAt.get(code + subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
+    this.#warnedAt.set(code + subject, now)
     const { queue, onWarning } = this
     const error = new Error(`queue ${describeName(queue)}: ${printable(text)}`)
     callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, queue, event })))

@@ -199,7 +199,11 @@ export interface StepEnd {
 /** `GET /schedules` */
 export interface ScheduleList {
   /** `owner` is the name of the `Schedules`. */
-  readonly schedules: readonly (ListedSchedule & { readonly owner: string })[]
+  readonly schedules: readonly (Omit<ListedSchedule, 'nextAt'> & {
+    readonly owner: string
+    /** The next slot. It lies in the past while it is overdue. It is `null` if no slot is left before `endAt`. */
+    readonly nextAt: number | null
+  })[]
   /** The store has more than 1,000 schedules, or more than 100 owners. */
   readonly hasMore?: true
 }

@@ -33,6 +33,8 @@ export type OperatingAction =
   | 'send'
   | 'schedules'
   | 'run-now'
+  | 'pause-schedule'
+  | 'resume-schedule'
 
 /** `'page'` stands for the page's files, which hold no data. Later releases may add actions. */
 export type DashboardAction = HttpAction | OperatingAction
@@ -49,7 +51,7 @@ export interface DashboardAccess {
   /** The group of a topic, from the path or from the query. */
   readonly group: string | undefined
   readonly workflow: string | undefined
-  /** The name of the `Schedules` of `run-now`. */
+  /** The name of the `Schedules`, for an action on one of its schedules. */
   readonly schedules: string | undefined
 }
 

@@ -57,6 +57,16 @@ export function runNow(owner: string, name: string): Promise<void> {
   return change(['schedules', owner, 'run-now'], { name }, () => [done, 'good'])
 }
 
+export function pauseSchedule(owner: string, name: string): Promise<void> {
+  const done = `Schedule ${quoted(name)} is paused. It leaves out each run until you resume it.`
+  return change(['schedules', owner, 'pause-schedule'], { name }, () => [done, 'good'])
+}
+
+export function resumeSchedule(owner: string, name: string): Promise<void> {
+  const done = `Schedule ${quoted(name)} is resumed. It goes on with its next run.`
+  return change(['schedules', owner, 'resume-schedule'], { name }, () => [done, 'good'])
+}
+
 async function change<T>(path: string[], body: object | string, describe: (reply: T) => Label): Promise<void> {
   notify(await post<T>(urlOf(path), body).then(describe, describeFailure))
   readAgain()

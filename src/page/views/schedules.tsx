@@ -7,11 +7,11 @@ import { Empty, Loaded } from '../parts/states.js'
 import { Table } from '../parts/table.js'
 import { Badge, Instant, NameLink, Text, When } from '../parts/text.js'
 import { useAbout } from '../state/about.js'
-import { runNow } from '../state/actions.js'
+import { pauseSchedule, resumeSchedule, runNow } from '../state/actions.js'
 import { setFilters } from '../state/navigation.js'
 import { useAnswer } from '../state/use-answer.js'
 import { links, type Query } from '../text/address.js'
-import { counted, exactDuration } from '../text/format.js'
+import { counted, dateAndTime, exactDuration } from '../text/format.js'
 import { queueTitle } from '../text/names.js'
 
 /** A slot that is later than this has met no worker. */
@@ -58,24 +58,47 @@ function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
         { title: 'When', width: 'wide', cell: ({ options }) => <Timing {...options} /> },
         { title: 'Sends to', width: 'wide', cell: ({ queue }) => <Target queue={queue} /> },
         { title: 'Last run', width: 'wide', cell: (schedule) => <LastRun schedule={schedule} now={now} /> },
-        { title: 'Next run', width: 'wide', cell: ({ nextAt }) => <Instant at={nextAt} from={now} /> },
+        { title: 'Next run', width: 'wide', cell: (schedule) => <NextRun schedule={schedule} now={now} /> },
         !useAbout().isReadOnly && {
           title: 'Actions',
-          width: 'medium',
+          width: 'wide',
           look: 'actions',
-          cell: ({ owner, name }) => (
-            <Action icon="play" onClick={() => runNow(owner, name)}>
-              Run now
-            </Action>
-          ),
+          cell: (schedule) => <Actions {...schedule} />,
         },
       ]}
     />
   )
 }
 
-function Name({ schedule: { name, owner, nextAt, lastError }, now }: { schedule: Schedule; now: number }) {
-  const isOverdue = nextAt < now - OVERDUE_MS
+function Actions({ owner, name, nextAt, pausedAt }: Schedule) {
+  const isPaused = pausedAt !== undefined
+  return (
+    <>
+      {(isPaused || nextAt !== null) && (
+        <Action onClick={() => (isPaused ? resumeSchedule : pauseSchedule)(owner, name)}>
+          {isPaused ? 'Resume' : 'Pause'}
+        </Action>
+      )}{' '}
+      <Action onClick={() => runNow(owner, name)}>Run now</Action>
+    </>
+  )
+}
+
+function NextRun({ schedule: { nextAt, pausedAt }, now }: { schedule: Schedule; now: number }) {
+  if (nextAt === null) return <span class="zero">Ended</span>
+  if (pausedAt === undefined) return <Instant at={nextAt} from={now} />
+  return (
+    <>
+      <Badge label={['Paused', 'note']} />
+      <span class="hint block">
+        <When at={pausedAt} from={now} />
+      </span>
+    </>
+  )
+}
+
+function Name({ schedule: { name, owner, nextAt, lastError, pausedAt }, now }: { schedule: Schedule; now: number }) {
+  const isOverdue = pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS
   const trouble = lastError ?? (isOverdue ? 'No worker has sent it. Start a worker of these schedules.' : undefined)
   return (
     <span class="wraps">
@@ -101,12 +124,13 @@ function LastRun({ schedule: { lastAt = 0, manual }, now }: { schedule: Schedule
   )
 }
 
-function Timing({ cron, timeZone = 'UTC', everyMs }: Schedule['options']) {
-  if (everyMs !== undefined) return <>Every {exactDuration(everyMs)}</>
+function Timing({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Schedule['options']) {
   return (
     <>
-      <span class="mono">{cron}</span>
-      <span class="hint block">{timeZone}</span>
+      {everyMs === undefined ? <span class="mono">{cron}</span> : `Every ${exactDuration(everyMs)}`}
+      {cron && <span class="hint block">{timeZone}</span>}
+      {startAt !== undefined && <span class="hint block wraps">From {dateAndTime(startAt)}</span>}
+      {endAt !== undefined && <span class="hint block wraps">Until {dateAndTime(endAt)}</span>}
     </>
   )
 }

@@ -7,7 +7,7 @@ import { duration, integer, name, oneOf, options, type Rule, type Rules } from '
 import type { EnqueueOptions } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
 import { FOR_EVER_MS } from '../records.js'
-import { NEVER, slotsOf, type Timing } from './timing.js'
+import { endlessSlotsOf, NEVER, type Timing } from './timing.js'
 
 export interface SlotPolicy {
   /**
@@ -65,6 +65,14 @@ function isZone(zone: string): boolean {
   }
 }
 
+/** Croner finds no slot from the year 3000 on. */
+const MAX_START_AT = Date.UTC(2900, 0)
+
+const instant: Rule = (value, field) => {
+  if (!Number.isSafeInteger(value) || (value as number) < 0)
+    throw new InvalidOptionError(field, value, "whole epoch milliseconds, such as Date.parse('2027-01-01T09:00Z')")
+}
+
 const { priority, key, headers, ttlMs } = enqueueOptions
 const MESSAGE_RULES = { priority, key, headers, ttlMs }
 
@@ -72,14 +80,17 @@ const RULES = {
   cron: name,
   timeZone,
   everyMs: integer(1, FOR_EVER_MS),
+  startAt: instant,
+  endAt: instant,
   missed: oneOf('once', 'skip', 'all'),
   lateMs: duration(0),
   overlap: oneOf('allow', 'skip'),
   ...MESSAGE_RULES,
 } satisfies Rules<ScheduleOptions>
 
-export function timingOf({ cron, timeZone = 'UTC', everyMs }: ScheduleOptions): Timing {
-  return cron === undefined ? { everyMs } : { cron, timeZone }
+export function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: ScheduleOptions): Timing {
+  const bounds = { ...(startAt !== undefined && { startAt }), ...(endAt !== undefined && { endAt }) }
+  return cron === undefined ? { everyMs, ...bounds } : { cron, timeZone, ...bounds }
 }
 
 /** Checks the options of a schedule that sends to `queue`. */
@@ -89,12 +100,22 @@ export function checkScheduleOptions(given: ScheduleOptions, queue: string, now:
     const value = given[option as keyof ScheduleOptions]
     if (value !== undefined) throw new InvalidOptionError(`set.${option}`, value, expected)
   }
-  if (given.everyMs !== undefined) for (const option of ['cron', 'timeZone']) refuse(option, 'left out beside everyMs')
-  else if (given.cron === undefined) throw new InvalidOptionError('set.cron', undefined, 'given, or else everyMs')
-  if (slotsOf(given)(now) === NEVER) refuse('cron', 'a pattern that matches a day of the calendar')
+  checkTiming(given, now, refuse)
   if (given.missed !== 'skip') refuse('lateMs', "left out without missed: 'skip'")
 
   if (isGroup(queue)) throw new InvalidOptionError('set.to', queue, 'the topic, and not one of its groups')
   if (isTopic(queue) && given.overlap === 'skip') refuse('overlap', "'allow' for a topic, whose copies end one by one")
   if (queue.startsWith(WORKFLOW)) for (const option in MESSAGE_RULES) refuse(option, 'left out for a workflow')
+}
+
+function checkTiming(given: Timing, now: number, refuse: (option: string, expected: string) => void): void {
+  if (given.everyMs !== undefined) for (const option of ['cron', 'timeZone']) refuse(option, 'left out beside everyMs')
+  else if (given.cron === undefined) throw new InvalidOptionError('set.cron', undefined, 'given, or else everyMs')
+  const { startAt, endAt = NEVER } = given
+  if (startAt !== undefined && startAt >= MAX_START_AT) refuse('startAt', 'epoch milliseconds before the year 2900')
+  const firstAt = endlessSlotsOf(given)((startAt ?? now) - 1)
+  if (firstAt === NEVER) refuse('cron', 'a pattern that matches a day of the calendar')
+  // An end that has passed is no mistake, because a program sets its schedules at each start.
+  if (startAt !== undefined && endAt < firstAt)
+    refuse('endAt', `at or after the first slot, ${new Date(firstAt).toISOString()}`)
 }

@@ -7,13 +7,15 @@
  *   due.ts         which due slots are sent
  *   timetable.ts   the slots of a schedule, through changes of its timing
  *   timing.ts      the slots of a cron pattern or an interval
+ *   dialects.ts    advice for the patterns of other schedulers
  *   target.ts      the messages, and the calls to their queue
  *   options.ts     the options, and their rules
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Observable } from 'rxjs'
+import { inBackground } from '../../contract/background.js'
 import type { Backend } from '../../contract/driver.js'
-import { DecodeError, InvalidOptionError, LimitError, UnsupportedError } from '../../contract/errors.js'
+import { describeValue, InvalidOptionError, LimitError, UnsupportedError } from '../../contract/errors.js'
 import type { Released, Summary } from '../../contract/events.js'
 import type { SinkOptions } from '../../contract/flow.js'
 import { SCHEDULES, WORKFLOW } from '../../contract/names.js'
@@ -33,11 +35,13 @@ import { EventStream } from '../../engine/reporting/events.js'
 import { passEnqueue, withHeaders } from '../../engine/store/enqueue-hooks.js'
 import { consume } from '../../sinks/consume.js'
 import { pack, recipientOf } from '../records.js'
+import { otherMeaningOf } from './dialects.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import { type Definition, type Schedule, ScheduleStore } from './store.js'
 import { callOf, callTarget, messageOf, slotId } from './target.js'
 import { type ScheduleEvent, tick } from './tick.js'
 import { Timetable } from './timetable.js'
+import { NEVER } from './timing.js'
 
 export type SchedulesOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
 
@@ -57,10 +61,12 @@ export interface ListedSchedule {
   readonly lastAt: number | undefined
   /** The last message of `runNow`. It is no slot. */
   readonly manual: { readonly queue: string; readonly id: string; readonly at: number } | undefined
-  /** The next slot. It lies in the past while it is overdue. */
+  /** The next slot. It lies in the past while it is overdue. It is `Infinity` if no slot is left before `endAt`. */
   readonly nextAt: number
   /** Why a worker could not send that slot: the queue is full, say. */
   readonly lastError: string | undefined
+  /** Since when the schedule is paused. Absent if it is not. */
+  readonly pausedAt?: number
 }
 
 const backendRule = has('a backend', 'open', 'queues')
@@ -117,16 +123,43 @@ export class Schedules implements AsyncDisposable {
    * Fulfils when the store has the schedule. If a worker has died in the middle of a slot, that takes until its lease ends.
    * Rejects as `enqueue` does if the payload does not fit the target.
    *
-   * A new timing counts from now on. Slots that are overdue still come, with the new payload.
+   * A new timing counts from now on. Slots that are overdue still come, with the new payload. A pause stays.
    */
   async set<I>(name: string, to: ScheduleTarget<I>, payload: NoInfer<I>, options: ScheduleOptions): Promise<void> {
     scheduleName(name, 'schedule name')
     const definition = await this.#define(name, to, payload, options)
+    const doubt = options.cron && otherMeaningOf(options.cron)
+    if (doubt) this.#warn('MILLRACE_CRON_DIALECT', name, `has the pattern ${describeValue(options.cron)}: ${doubt}`)
     if (isDeepStrictEqual((await this.#readIfWhole(name))?.definition, definition)) return
     // The time comes first. Otherwise two processes that make the schedule at once could lose a slot between their times.
     const now = await this.#store.now()
-    const timetable = (await this.#readIfWhole(name))?.timetable ?? new Timetable([])
-    await this.#store.write(name, definition, timetable.changedTo(timingOf(definition.options), now))
+    const before = (await this.#readIfWhole(name))?.timetable ?? new Timetable([])
+    const timetable = before.changedTo(timingOf(definition.options), now)
+    await this.#store.write(name, definition, timetable)
+    if (options.endAt !== undefined && timetable.next() === NEVER)
+      this.#warn(
+        'MILLRACE_SCHEDULE_ENDED',
+        name,
+        `has no slot left before its endAt, ${new Date(options.endAt).toJSON()}`,
+      )
+  }
+
+  /**
+   * Stops the slots of a schedule for all processes, until `resume`. The pause outlasts `set`, and ends with `remove`.
+   *
+   * Fulfils when the store has the pause. A slot that a worker is sending at that moment still comes. Rejects with
+   * `InvalidOptionError` if there is no such schedule.
+   */
+  async pause(name: string): Promise<void> {
+    if ((await this.#readExisting(name)).pausedAt === undefined) await this.#store.writePause(name, 'pausedAt')
+  }
+
+  /**
+   * Ends a pause. The schedule goes on with its next slot from now, whatever `missed` says. Changes nothing if the schedule is
+   * not paused. Rejects as `pause` does.
+   */
+  async resume(name: string): Promise<void> {
+    if ((await this.#readExisting(name)).pausedAt !== undefined) await this.#store.writePause(name, 'resumedAt')
   }
 
   /** Removes a schedule with its overdue slots, and fulfils with whether it existed. Messages that it has sent stay. */
@@ -153,24 +186,17 @@ export class Schedules implements AsyncDisposable {
     checkOptions(options, 'list', { limit: integer(1) })
     const names = await this.#store.names(options.limit)
     const listed: ListedSchedule[] = []
-    for (const name of [...names.keys()].sort()) {
-      const schedule = await this.#readIfWhole(name)
-      if (!schedule) continue
-      const { queue, options } = schedule.definition
-      const lastAt = schedule.cursor.sent?.slotAt
-      const manual = schedule.manual && {
-        queue: schedule.manual.queue,
-        id: schedule.manual.id,
-        at: schedule.manual.slotAt,
-      }
+    for await (const schedule of this.#store.readWhole([...names.keys()].sort())) {
+      const { name, definition, cursor, manual, timetable, pausedAt } = schedule
       listed.push({
         name,
-        queue,
-        options,
-        lastAt,
-        manual,
-        nextAt: schedule.timetable.next(),
+        queue: definition.queue,
+        options: definition.options,
+        lastAt: cursor.sent?.slotAt,
+        manual: manual && { queue: manual.queue, id: manual.id, at: manual.slotAt },
+        nextAt: timetable.next(),
         lastError: names.get(name),
+        ...(pausedAt !== undefined && { pausedAt }),
       })
     }
     return listed
@@ -183,9 +209,7 @@ export class Schedules implements AsyncDisposable {
    * Fulfils and rejects as `enqueue` does. Rejects with `InvalidOptionError` if there is no such schedule.
    */
   async runNow(name: string): Promise<Enqueued> {
-    scheduleName(name, 'schedule name')
-    const { definition } = (await this.#store.read(name)) ?? {}
-    if (!definition) throw new InvalidOptionError('schedule name', name, 'that of a schedule in the store')
+    const { definition } = await this.#readExisting(name)
     const { backend, session } = this.#store.records.queue
     const slotAt = await this.#store.now()
     const sent = { queue: definition.queue, id: `${slotId(this.name, name, slotAt)}/${session.nextId()}`, slotAt }
@@ -208,7 +232,9 @@ export class Schedules implements AsyncDisposable {
   async work(options: SinkOptions = {}): Promise<Summary> {
     checkOptions(options, 'work', sinkOptions)
     const handle = async (timer: unknown) => {
-      for (const event of await tick(this.name, this.#store, timer as DeliveryHandle<unknown>)) this.#events.emit(event)
+      // Otherwise middleware would write the trace of this call into each slot.
+      const events = await inBackground(() => tick(this.name, this.#store, timer as DeliveryHandle<unknown>))
+      for (const event of events) this.#events.emit(event)
     }
     return consume(this.#store.records.source(), handle, { ...WORKING, ...options })
   }
@@ -244,13 +270,19 @@ export class Schedules implements AsyncDisposable {
 
   /** A broken schedule counts as none, with a warning. */
   async #readIfWhole(name: string): Promise<Schedule | undefined> {
-    try {
-      return await this.#store.read(name)
-    } catch (error) {
-      if (!(error instanceof DecodeError)) throw error
-      this.#store.records.queue.warnings.warn({ type: 'error', error })
-      return undefined
-    }
+    return (await this.#store.readWhole([name]).next()).value
+  }
+
+  async #readExisting(name: string): Promise<Schedule> {
+    scheduleName(name, 'schedule name')
+    const schedule = await this.#store.read(name)
+    if (!schedule) throw new InvalidOptionError('schedule name', name, 'that of a schedule in the store')
+    return schedule
+  }
+
+  #warn(code: `MILLRACE_${string}`, name: string, problem: string): void {
+    const message = `schedule ${describeValue(name)} ${problem}`
+    this.#store.records.queue.warnings.warn({ type: 'backend-warning', code, message }, problem)
   }
 }
 

@@ -4,6 +4,7 @@
  *   timer/report    the definition. It is delayed until the next slot, and `set` replaces it at will
  *   cursor/report   the last slot that was dealt with. Only the ack of the timer moves it, together with the slot's message
  *   manual/report   the last message of `runNow`
+ *   pause/report    the last `pause` or `resume`. `set` never writes it, so a pause outlasts a deploy
  *   clock           its delay shows the time of the store
  *
  * A `set` may write back a timer that it has read before a slot. The cursor keeps that slot from coming twice.
@@ -14,10 +15,11 @@ import { BackendError, DecodeError, describeValue } from '../../contract/errors.
 import { SCHEDULES } from '../../contract/names.js'
 import { name as nameRule, number, record } from '../../contract/options.js'
 import { describeReason } from '../../engine/reporting/describe.js'
-import { pages } from '../../queue/paging.js'
+import { PAGE_SIZE, pages } from '../../queue/paging.js'
 import { FOR_EVER_MS, type Packed, Records, type RecordsOptions } from '../records.js'
 import type { ScheduleOptions } from './options.js'
 import { type Period, Timetable } from './timetable.js'
+import { NEVER } from './timing.js'
 
 /** The arguments of `set`, as a process without the application's code can use them. */
 export interface Definition {
@@ -27,7 +29,15 @@ export interface Definition {
 }
 
 interface Timer extends Definition {
-  readonly periods: readonly Period[]
+  readonly periods?: readonly Period[]
+  /** Replaces `periods` if one has `startAt` or `endAt`. So a worker that does not know them fails, and sends no wrong slot. */
+  readonly boundedPeriods?: readonly Period[]
+}
+
+interface Pause {
+  readonly pausedAt?: number
+  /** No slot up to this instant is sent. */
+  readonly resumedAt?: number
 }
 
 export interface Sent {
@@ -49,9 +59,10 @@ export interface Schedule {
   readonly timetable: Timetable
   readonly cursor: Cursor
   readonly manual: Sent | undefined
+  readonly pausedAt: number | undefined
 }
 
-const KINDS = ['timer', 'cursor', 'manual'] as const
+const KINDS = ['timer', 'cursor', 'manual', 'pause'] as const
 const CLOCK = 'clock'
 /** How long a change waits before it tries a held timer again. */
 const RETRY_MS = 20
@@ -81,16 +92,22 @@ export class ScheduleStore {
 
   /** Fulfils with `undefined` if there is no such schedule. Rejects with a `DecodeError` if its timer is broken. */
   async read(name: string, signal?: AbortSignal): Promise<Schedule | undefined> {
-    const [timer, cursor, manual] = await this.records.read(
-      KINDS.map((kind) => `${kind}/${name}`),
-      signal,
-    )
-    if (timer === undefined) return undefined
-    try {
-      return scheduleOf(name, timer as Timer, (cursor ?? {}) as Cursor, (manual ?? undefined) as Sent | undefined)
-    } catch (cause) {
-      const problem = `schedule ${describeValue(name)} cannot be read, so set it again or remove it`
-      throw new DecodeError(`${problem}: ${describeReason(cause)}`, { cause })
+    return scheduleOf(name, await this.records.read(idsOf(name), signal))
+  }
+
+  /** Reads a page of schedules with each call. Leaves out missing ones, and broken ones with a warning. */
+  async *readWhole(names: readonly string[]): AsyncGenerator<Schedule, undefined> {
+    for (let at = 0; at < names.length; at += PAGE_SIZE) {
+      const page = names.slice(at, at + PAGE_SIZE)
+      const records = await this.records.read(page.flatMap(idsOf))
+      yield* page.flatMap((name) => {
+        try {
+          return scheduleOf(name, records.splice(0, KINDS.length)) ?? []
+        } catch (error) {
+          this.records.queue.warnings.warn({ type: 'error', error })
+          return []
+        }
+      })
     }
   }
 
@@ -122,8 +139,10 @@ export class ScheduleStore {
   }
 
   /** The records that the ack of a timer carries. */
-  recordsOf({ name, definition, timetable, cursor }: Omit<Schedule, 'manual'>, delayMs: number) {
-    const timer: Timer = { ...definition, periods: timetable.periods }
+  recordsOf({ name, definition, timetable, cursor }: Omit<Schedule, 'manual' | 'pausedAt'>, delayMs: number) {
+    const { periods } = timetable
+    const isBounded = periods.some(({ timing }) => (timing.startAt ?? timing.endAt) !== undefined)
+    const timer: Timer = { ...definition, ...(isBounded ? { boundedPeriods: periods } : { periods }) }
     return [
       this.records.put(`timer/${name}`, timer, { delayMs: Math.min(delayMs, FOR_EVER_MS) }),
       this.records.put(`cursor/${name}`, cursor),
@@ -141,13 +160,17 @@ export class ScheduleStore {
     await this.records.store([this.records.put(`manual/${name}`, sent).message])
   }
 
+  async writePause(name: string, change: keyof Pause): Promise<void> {
+    await this.records.store([this.records.put(`pause/${name}`, { [change]: await this.now() }).message])
+  }
+
   /** Fulfils with whether the schedule existed. A timer that is held may come back with its ack, so it is cancelled again. */
   async delete(name: string): Promise<boolean> {
     const { calls } = this.records.queue
     const cancel = (kind: string) => calls.change((driver, token) => driver.cancel(`${kind}/${name}`, token))
     const first = await cancel('timer')
     for (let reply = first; reply === 'cancelling'; reply = await cancel('timer')) await this.#waitForTimer(name)
-    await Promise.all([cancel('cursor'), cancel('manual')])
+    await Promise.all(KINDS.slice(1).map(cancel))
     return first === 'cancelled' || first === 'cancelling'
   }
 
@@ -161,14 +184,28 @@ export class ScheduleStore {
   }
 }
 
-function scheduleOf(name: string, timer: Timer, cursor: Cursor, manual: Sent | undefined): Schedule {
-  record(timer, 'timer')
-  const { periods, ...definition } = timer
-  nameRule(definition.queue, 'timer.queue')
-  record(definition.message, 'timer.message')
-  record(definition.options, 'timer.options')
-  const timetable = new Timetable(periods).after(Number(cursor.doneAt) || Number.NEGATIVE_INFINITY)
-  // Fails here for a zone that this process does not know, and not in the middle of a listing.
-  number(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)(timetable.next(), 'the next slot')
-  return { name, definition, timetable, cursor, manual }
+function idsOf(name: string): string[] {
+  return KINDS.map((kind) => `${kind}/${name}`)
+}
+
+/** Takes the records in the order of `KINDS`. */
+function scheduleOf(name: string, records: readonly unknown[]): Schedule | undefined {
+  const [timer, cursor, manual, pause] = records as [Timer?, (Cursor | null)?, (Sent | null)?, (Pause | null)?]
+  if (timer === undefined) return undefined
+  try {
+    record(timer, 'timer')
+    const { boundedPeriods, periods = boundedPeriods ?? [], ...definition } = timer
+    nameRule(definition.queue, 'timer.queue')
+    record(definition.message, 'timer.message')
+    record(definition.options, 'timer.options')
+    const doneAt = Math.max(...[cursor?.doneAt, pause?.resumedAt].map((at) => Number(at) || Number.NEGATIVE_INFINITY))
+    const timetable = new Timetable(periods).after(doneAt)
+    // Fails here for a zone that this process does not know, and not in the middle of a listing.
+    const nextAt = Math.min(timetable.next(), definition.options.endAt ?? NEVER)
+    number(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)(nextAt, 'the next slot')
+    return { name, definition, timetable, cursor: cursor ?? {}, manual: manual ?? undefined, pausedAt: pause?.pausedAt }
+  } catch (cause) {
+    const problem = `schedule ${describeValue(name)} cannot be read, so set it again or remove it`
+    throw new DecodeError(`${problem}: ${describeReason(cause)}`, { cause })
+  }
 }

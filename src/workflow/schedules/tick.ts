@@ -74,7 +74,9 @@ async function planOf(schedules: string, store: ScheduleStore, schedule: Schedul
   const { name, definition, cursor, manual } = schedule
   const { queue, message, options } = definition
   const { backend } = store.records.queue
-  const { slots, skipped } = await dueOf(schedule.timetable, options, {
+  // The timer of a paused schedule goes on from slot to slot. So `resume` need not write it, and cannot undo a `set`.
+  const open = schedule.pausedAt === undefined ? schedule.timetable : schedule.timetable.after(now)
+  const { slots, skipped } = await dueOf(open, options, {
     now,
     maxSlots: Math.min(maxSlots, Math.ceil(MAX_BYTES / JSON.stringify(message).length)),
     async isBusy() {
@@ -84,7 +86,7 @@ async function planOf(schedules: string, store: ScheduleStore, schedule: Schedul
   })
   const sent = slots.map((slotAt) => ({ queue, id: slotId(schedules, name, slotAt), slotAt }))
   const doneAt = slots.at(-1) ?? skipped.at(-1)?.lastAt ?? cursor.doneAt
-  const timetable = doneAt === undefined ? schedule.timetable : schedule.timetable.after(doneAt)
+  const timetable = doneAt === undefined ? open : open.after(doneAt)
   const moved = { name, definition, timetable, cursor: { ...cursor, doneAt, sent: sent.at(-1) ?? cursor.sent } }
   const waitMs = timetable.next() - now
   return {

@@ -3,8 +3,16 @@
  */
 import { Cron } from 'croner'
 import { describeValue, InvalidOptionError } from '../../contract/errors.js'
+import { mistakeIn } from './dialects.js'
 
-export type Timing =
+export type Timing = Rhythm & {
+  /** No slot comes before this instant, in epoch milliseconds. With `everyMs` it is the first slot. */
+  readonly startAt?: number
+  /** No slot comes after this instant, in epoch milliseconds. */
+  readonly endAt?: number
+}
+
+type Rhythm =
   | {
       /** Five fields, or six with the seconds first, or a nickname such as `@daily`. */
       readonly cron: string
@@ -13,7 +21,7 @@ export type Timing =
       readonly everyMs?: never
     }
   | {
-      /** The milliseconds between two slots, counted from 1970. So 3 600 000 means each full hour. */
+      /** The milliseconds between two slots, counted from `startAt`. Without that from 1970, so 3 600 000 means each full hour. */
       readonly everyMs: number
       readonly cron?: never
       readonly timeZone?: never
@@ -29,8 +37,18 @@ const FULL_NAMES =
   /\b((mon|tues|wednes|thurs|fri|satur|sun)day|january|february|march|april|june|july|august|(septem|octo|novem|decem)ber)\b/gi
 
 /** Throws an `InvalidOptionError` for a text that is no pattern. */
-export function slotsOf({ cron, timeZone = 'UTC', everyMs }: Timing): NextSlot {
-  if (everyMs !== undefined) return (instant) => (Math.floor(instant / everyMs) + 1) * everyMs
+export function slotsOf(timing: Timing): NextSlot {
+  const { startAt = Number.NEGATIVE_INFINITY, endAt = NEVER } = timing
+  const next = endlessSlotsOf(timing)
+  return (instant) => {
+    const slot = next(Math.max(instant, startAt - 1))
+    return slot > endAt ? NEVER : slot
+  }
+}
+
+/** As `slotsOf`, but also before the start and after the end. */
+export function endlessSlotsOf({ cron, timeZone = 'UTC', everyMs, startAt = 0 }: Timing): NextSlot {
+  if (everyMs !== undefined) return (instant) => startAt + (Math.floor((instant - startAt) / everyMs) + 1) * everyMs
   const pattern = parse(cron, timeZone)
   return (instant) => pattern.nextRun(new Date(instant))?.getTime() ?? NEVER
 }
@@ -41,12 +59,12 @@ function parse(cron: string, timezone: string): Cron {
   if (pattern.includes(':')) throw notAPattern(cron, 'for one message at a date, enqueue it with delayMs')
   const { length } = pattern.split(/\s+/)
   if (!/^@\w+$/.test(pattern) && length !== 5 && length !== 6)
-    throw notAPattern(cron, `it needs five fields, or six with seconds, and has ${length}`)
+    throw notAPattern(cron, mistakeIn(pattern) ?? `it needs five fields, or six with seconds, and has ${length}`)
   try {
     // `sloppyRanges` allows `0/5`. With `no-wildcard`, `30 2,14 * * *` meets a change of the clock as `30 2 * * *` does.
     return new Cron(pattern, { timezone, sloppyRanges: true, fixedTimeRule: 'no-wildcard' })
   } catch (error) {
-    throw notAPattern(cron, (error as Error).message.replace(/^CronPattern: /, ''))
+    throw notAPattern(cron, mistakeIn(pattern) ?? (error as Error).message.replace(/^CronPattern: /, ''))
   }
 }
 

@@ -19,6 +19,7 @@ const ALL = [
 const CHANGES = [
   ...['push', 'receive', 'stream', 'ack', 'fail', 'release', 'extend', 'pause', 'resume', 'cancel', 'retry'],
   ...['requeue-dead', 'purge-dead', 'cancel-run', 'retry-step', 'send', 'run-now'],
+  ...['pause-schedule', 'resume-schedule'],
 ]
 
 function recording() {

@@ -68,7 +68,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
   it('lists the schedules, and runs one now', async () => {
     const { backend, ask, call } = setUp()
     const reports = queueOn(backend, {}, 'reports')
-    await using schedules = new Schedules('shop', { backend })
+    await using schedules = new Schedules('shop', { backend, onWarning: () => {} })
     await schedules.set('daily', reports, 'a', { cron: '@daily', headers: { from: 'shop' } })
     const listed = {
       owner: 'shop',
@@ -84,7 +84,9 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     const manual = { queue: 'reports', id, at: expect.closeTo(Date.now(), -5) }
     expect(await ask('/schedules')).toEqual({ schedules: [{ ...listed, manual }] })
     expect(await call('/schedules/shop/run-now', { name: 'none' })).toMatchObject(refusal(404, 'NOT_FOUND'))
-    await schedules.set('other', reports, 'a', { cron: '@daily' })
+    await schedules.set('other', reports, 'a', { cron: '@daily', endAt: 5 })
+    await ask('/schedules/shop/pause-schedule', { name: 'daily' })
+    expect((await ask('/schedules')).schedules).toMatchObject([{ pausedAt: expect.any(Number) }, { nextAt: null }])
     expect(await schedules.list({ limit: 1 })).toHaveLength(1)
   })
 

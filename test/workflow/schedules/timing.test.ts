@@ -17,14 +17,32 @@ describe('a pattern', () => {
     ['0 0 15 * ?', '2027-01-15T00:00'],
     ['0/20 * * * *', '2027-01-01T00:20'],
     ['*/10 * * * * *', '2027-01-01T00:00:10'],
+    ['0 0 15 * 1', '2027-01-04T00:00'],
+    ['0 0 15 * +MON', '2027-02-15T00:00'],
     ['0 0 L * *', '2027-01-31T00:00'],
     ['0 0 29 2 *', '2028-02-29T00:00'],
   ])('%j has its first slot of 2027 at %s', (cron, first) =>
-    inVirtualTime(async ({ schedules, queue }) => {
+    inVirtualTime(async ({ schedules, queue, warnings }) => {
       await schedules.set('report', queue, null, { cron })
       expect((await schedules.list()).map(({ nextAt }) => iso(nextAt))).toEqual([first])
+      expect(warnings).toEqual([])
     }),
   )
+
+  it('of another dialect gets a warning with a pattern that needs none', () =>
+    inVirtualTime(async ({ schedules, queue, warnings }) => {
+      for (const [cron, advised] of [
+        ['0 12 * * ? *', '0 12 * * *'],
+        ['0 12 ? * 2-6 *', '0 12 * * MON-FRI'],
+        ['0 0 12 ? * 6#3', '0 0 12 * * FRI#3'],
+        ['0 0 */2 * MON', '0 0 */2 * +MON'],
+        ['0 0 9 1-7 * MON', '0 0 9 1-7 * +MON'],
+      ] as const) {
+        await schedules.set('report', queue, null, { cron })
+        await schedules.set('report', queue, null, { cron: advised })
+        expect(warnings.splice(0)).toEqual([expect.stringContaining(`write "${advised}"`)])
+      }
+    }))
 })
 
 describe('at a change of the clock', () => {

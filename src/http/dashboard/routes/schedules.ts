@@ -1,5 +1,5 @@
 /**
- * Lists the schedules of a store, and runs one now.
+ * Lists the schedules of a store, pauses and resumes one, and runs one now.
  */
 import { describeValue, InvalidOptionError } from '../../../contract/errors.js'
 import type { Enqueued } from '../../../contract/queue.js'
@@ -7,8 +7,10 @@ import { firstLine } from '../../../diagnosis/errors.js'
 import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
 import { Refusal } from '../../errors.js'
 import type { ScheduleList } from '../answers.js'
-import type { RouteContext } from '../route.js'
+import type { Route, RouteContext } from '../route.js'
 import { readsOf } from './shared-reads.js'
+
+type Row = ScheduleList['schedules'][number]
 
 const MAX_SCHEDULES = 1_000
 const MAX_OWNERS = 100
@@ -16,7 +18,7 @@ const MAX_OWNERS = 100
 export function listSchedules(context: RouteContext): Promise<ScheduleList> {
   return readsOf(context).share(context, 'schedules', async (signal) => {
     const owners = await Schedules.names(context.backend)
-    const schedules: ScheduleList['schedules'][number][] = []
+    const schedules: Row[] = []
     for (const owner of owners.slice(0, MAX_OWNERS)) {
       const limit = MAX_SCHEDULES + 1 - schedules.length
       if (limit === 0) break
@@ -29,13 +31,29 @@ export function listSchedules(context: RouteContext): Promise<ScheduleList> {
 }
 
 /** As every listing, it shows no headers. */
-function shortened({ options: { headers: _, ...options }, lastError, ...schedule }: ListedSchedule): ListedSchedule {
-  return { ...schedule, options, lastError: lastError && firstLine(lastError) }
+function shortened({
+  options: { headers: _, ...options },
+  lastError,
+  ...schedule
+}: ListedSchedule): Omit<Row, 'owner'> {
+  const nextAt = Number.isFinite(schedule.nextAt) ? schedule.nextAt : null
+  return { ...schedule, options, nextAt, lastError: lastError && firstLine(lastError) }
 }
 
-export async function runNow(context: RouteContext, { name }: { name: string }): Promise<Enqueued> {
+export function runNow(context: RouteContext, { name }: { name: string }): Promise<Enqueued> {
+  return change(context, name, (schedules) => schedules.runNow(name))
+}
+
+export function setSchedulePaused(verb: 'pause' | 'resume'): Route['run'] {
+  return async (context, { name }) => {
+    await change(context, name, (schedules) => schedules[verb](name))
+    return { paused: verb === 'pause' }
+  }
+}
+
+async function change<R>(context: RouteContext, name: string, work: (schedules: Schedules) => Promise<R>): Promise<R> {
   try {
-    return await onSchedules({ backend: context.backend }, context.name, (schedules) => schedules.runNow(name))
+    return await onSchedules({ backend: context.backend }, context.name, work)
   } catch (error) {
     if (!(error instanceof InvalidOptionError && /^schedules? name$/.test(error.field))) throw error
     throw new Refusal('NOT_FOUND', `the store has no schedule ${describeValue(name)} of ${describeValue(context.name)}`)

@@ -30,7 +30,7 @@ import { SELECTION, takeStep } from './dead-steps.js'
 import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
 import { describeRun } from './run.js'
 import { listRuns, RUN_STATES } from './runs.js'
-import { listSchedules, runNow } from './schedules.js'
+import { listSchedules, runNow, setSchedulePaused } from './schedules.js'
 import { readsOf } from './shared-reads.js'
 
 type Definition = Omit<Route, 'path' | 'action' | 'method' | 'changes' | 'rules'> & Partial<Route>
@@ -112,14 +112,11 @@ const OF_WORKFLOW: Definitions = {
   },
 }
 
+const SCHEDULE_CHANGE = { ...CHANGE, rules: { name }, needs: ['name'] }
 const OF_SCHEDULES: Definitions = {
-  'run-now': {
-    summary: 'Sends the message of a schedule now',
-    ...CHANGE,
-    rules: { name },
-    needs: ['name'],
-    run: runNow,
-  },
+  'run-now': { summary: 'Sends the message of a schedule now', ...SCHEDULE_CHANGE, run: runNow },
+  'pause-schedule': { summary: 'Pauses a schedule', ...SCHEDULE_CHANGE, run: setSchedulePaused('pause') },
+  'resume-schedule': { summary: 'Resumes a schedule', ...SCHEDULE_CHANGE, run: setSchedulePaused('resume') },
 }
 
 export const ROUTES: readonly Route[] = [

@@ -1,0 +1,87 @@
+/**
+ * Advice for a cron pattern that was written for another scheduler.
+ *
+ * A pattern that is also valid here gets only a warning, because programs and stored schedules rely on its meaning.
+ */
+import { describeValue } from '../../contract/errors.js'
+
+const WEEKDAYS = 'SUN MON TUE WED THU FRI SAT'.split(' ')
+const MONTHS = 'JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC'.split(' ')
+/** The values of each field, from the second to the weekday. */
+const FIELDS: readonly (readonly [first: number, last: number, names?: readonly string[]])[] = [
+  [0, 59],
+  [0, 59],
+  [0, 23],
+  [1, 31],
+  [1, 12, MONTHS],
+  [0, 6, WEEKDAYS],
+]
+
+/** Says what a valid pattern means in another dialect, if that differs. */
+export function otherMeaningOf(cron: string): string | undefined {
+  const fields = cron.trim().split(/\s+/)
+  if (isOfAws(fields)) return adviceForAws(fields)
+  const [day = '*', , weekday = '*'] = fields.slice(-3)
+  if (fields.length === 6 && day === '?' && namedFromOne(weekday) !== weekday)
+    return `weekday 1 is Monday here, but Sunday in Quartz. Use names: for the meaning of Quartz, write ${translated(fields)}`
+  if (/^[*?]$/.test(day) || /^[*?]$|^\+/.test(weekday)) return undefined
+  const hasStar = day.startsWith('*') || weekday.startsWith('*')
+  if (fields.length === 5 && !hasStar) return undefined
+  const both = describeValue([...fields.slice(0, -1), `+${weekday}`].join(' '))
+  return `either the day or the weekday must match here, but both in ${hasStar ? 'a crontab' : 'Spring'}. For both, write ${both}`
+}
+
+/** Names the mistake in a text that is no pattern, if it is a common one. */
+export function mistakeIn(text: string): string | undefined {
+  const [, zone] = /\b(?:CRON_)?TZ=(\S+)/.exec(text) ?? /\s(UTC|[a-z]+\/[a-z]\S*)$/i.exec(text) ?? []
+  if (zone) return `a pattern has no time zone. Give the option timeZone: ${describeValue(zone)}`
+  if (/^(@?every\b|rate\()/i.test(text)) return 'for an interval, give everyMs'
+  const joined = text.replace(/\s*([,-])\s*/g, '$1')
+  if (joined !== text) return `a space ends a field, also in a list or a range. Write ${describeValue(joined)}`
+  if (/\bH\b|~/.test(text)) return 'the H of Jenkins and the ~ of a crontab choose a value for you. Write a number'
+  const fields = text.replace(/^cron\((.*)\)$/, '$1').split(/\s+/)
+  if (isOfAws(fields)) return adviceForAws(fields)
+  if (fields.length === 7 && /^(\*$|\d{4})/.test(fields[6] as string))
+    return `it has 7 fields, and a pattern has no year here. Write ${withoutYear(fields)}`
+  if (fields.length !== 5 && fields.length !== 6) return undefined
+  return fields
+    .flatMap((field, index) => field.split(',').map((item) => mistakeInItem(item, index + 6 - fields.length)))
+    .find(Boolean)
+}
+
+function mistakeInItem(item: string, field: number): string | undefined {
+  const [first, last, names = []] = FIELDS[field] as (typeof FIELDS)[number]
+  const [range = '', step] = item.toUpperCase().split('/')
+  if (Number(step) > last - first + 1)
+    return `the step of ${item} is longer than its field. For an interval, give everyMs`
+  const [from = '', to] = range.split('-')
+  const numberOf = (value: string): number => (names.includes(value) ? first + names.indexOf(value) : Number(value))
+  // At the end of a range, SUN is 7.
+  if (!to || to === 'SUN' || !(numberOf(from) > numberOf(to))) return undefined
+  const [start, end] = names.includes(from) ? [names[0], names.at(-1)] : [first, last]
+  const parts = step || numberOf(from) > last ? 'its values as a list' : `${from}-${end},${start}-${to}`
+  return `the range ${item} runs backwards. Write ${parts}`
+}
+
+/** AWS needs a `?` as its day or its weekday. Here those places are the hour and the month. */
+function isOfAws(fields: readonly string[]): boolean {
+  return fields.length === 6 && (fields[2] === '?' || fields[4] === '?' || /^\d{4}/.test(fields[5] as string))
+}
+
+function adviceForAws(fields: readonly string[]): string {
+  return `six fields begin with the second here, but end with the year in AWS. For the meaning of AWS, write ${withoutYear(fields)}`
+}
+
+function withoutYear(fields: readonly string[]): string {
+  return translated(fields.slice(0, -1)) + (fields.at(-1) === '*' ? '' : ', with startAt and endAt for the years')
+}
+
+/** A `?` shows that the fields are those of Quartz or AWS, which count the weekdays from Sunday as 1. */
+function translated(fields: readonly string[]): string {
+  const text = fields.join(' ')
+  return describeValue(fields.includes('?') ? text.replace(/\S+$/, namedFromOne).replaceAll('?', '*') : text)
+}
+
+function namedFromOne(weekday: string): string {
+  return weekday.replace(/(?<![#/\d])[1-7](?!\d)/g, (digit) => WEEKDAYS[Number(digit) - 1] as string)
+}

@@ -44,7 +44,7 @@ export interface Push extends Omit<EnqueueInOptions, 'priority' | 'ttlMs'> {
   ttlMs?: number
 }
 
-export interface Delivery extends Omit<Claim, 'bytes' | 'headers'>, Contents {}
+export interface Delivery extends Omit<Claim, 'head' | 'bytes' | 'headers'>, Contents {}
 
 export interface PeekedMessage extends Omit<StoredMessage, 'bytes' | 'headers' | 'progress'>, Contents {
   progress?: unknown

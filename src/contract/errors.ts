@@ -98,10 +98,18 @@ export class LimitError extends MillraceError {
     readonly maximum: number,
     readonly value: number,
   ) {
-    const advice =
-      limit === 'maxGroups' ? 'remove unused groups' : 'send less at once, or store large payloads elsewhere'
+    const advice = LIMIT_ADVICE[limit] ?? 'send less at once, or store large payloads elsewhere'
     super(`${limit} is ${maximum}, but this request has ${value}: ${advice}`)
   }
+}
+
+const LIMIT_ADVICE: Readonly<Record<string, string>> = {
+  maxGroups: 'remove unused groups',
+  maxSteps: 'go on with `return run.restart(input)`, or put many inputs into one run.map',
+  maxUndos: 'let one undo cover several steps, or move steps into child runs',
+  maxValues: 'the run has not taken its earlier values. Check their names, or send this value later',
+  maxHistoryBytes: 'go on with `return run.restart(input)`, or store large results elsewhere',
+  maxStreamBytes: 'emit less, or go on with `return run.restart(input)`',
 }
 
 /** The queue has no room for the message. Nothing was stored. */

@@ -26,6 +26,8 @@ export type SettledAs = 'acked' | 'requeued' | 'dead-lettered' | 'released' | 'c
 
 /** An attempt that failed, and what happens to the message. */
 export interface Failure {
+  /** The name of the step, if a closure of a workflow has failed. `id` is then that of the run. */
+  readonly step?: string
   readonly queue: string
   readonly id: string
   /** The attempt that failed, from 1. */

@@ -21,6 +21,8 @@ export interface HandlerRun {
   readonly queue: string
   /** One delivery, or the members of a batch that come from this queue. */
   readonly deliveries: readonly Delivery<unknown>[]
+  /** The name of the step, if the handler is the closure of a `run.do`. */
+  readonly step?: string
 }
 
 /**

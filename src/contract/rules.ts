@@ -46,7 +46,7 @@ const DAY_MS = 86_400_000
 
 export const backend: Rule = has('a backend', 'open', 'close')
 
-const codec: Rule = (value, field) => {
+export const codec: Rule = (value, field) => {
   has('a codec', 'encode', 'decode')(value, field)
   name((value as { name?: unknown }).name, `${field}.name`)
 }

@@ -3,7 +3,7 @@
  * same settlement can store the next version. The claim is the lock, and its token refuses a writer that has lost it.
  */
 
-import { asBuffer, json } from '../contract/codec.js'
+import { type AsyncCodec, asBuffer, json } from '../contract/codec.js'
 import type { Delivery } from '../contract/delivery.js'
 import type { Backend, CarriedMessage, EnqueueStatus, NewMessage, QueueDriver } from '../contract/driver.js'
 import { InvalidOptionError, LeaseLostError, UnsupportedError } from '../contract/errors.js'
@@ -18,6 +18,7 @@ import { Source } from '../engine/flow/source.js'
 import { type HookedQueue, Hooks } from '../engine/store/hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import { OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
+import { CALL_BOUND_MS, type CallOptions } from '../engine/store/store-call.js'
 
 /** The delay of a record that no worker needs to see. */
 export const FOR_EVER_MS = 100 * 365 * 86_400_000
@@ -71,13 +72,16 @@ export class Records implements HookedQueue {
   }
 
   /** Reads records without claiming them. It stores no settings, so it does not create the queue. */
-  async read<T>(ids: readonly string[], signal?: AbortSignal): Promise<(T | undefined)[]> {
+  async read<T>(ids: readonly string[], signal?: AbortSignal, boundMs = CALL_BOUND_MS): Promise<(T | undefined)[]> {
     this.assertSupported()
     const { codec = json() } = this.queue.options
     const values: (T | undefined)[] = []
     for (let at = 0; at < ids.length; at += PORTION) {
       const portion = ids.slice(at, at + PORTION)
-      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(portion), { signal })
+      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(portion), {
+        signal,
+        boundMs,
+      })
       values.push(...payloads.map((bytes) => bytes && (codec.decode(bytes) as T)))
     }
     return values
@@ -85,6 +89,17 @@ export class Records implements HookedQueue {
 
   async delete(id: string): Promise<void> {
     await this.queue.calls.change((driver, token) => driver.cancel(id, token))
+  }
+
+  /** As `store`, for a worker: outside the order of the program's calls, and only until the signal aborts. */
+  async insert(message: NewMessage, options: CallOptions): Promise<EnqueueStatus | undefined> {
+    return (await this.queue.request((driver, token) => driver.enqueue([message], token), options))[0]
+  }
+
+  /** As `delete`, for a worker. */
+  async deleteAll(ids: readonly string[], signal: AbortSignal): Promise<void> {
+    const cancel = (id: string) => this.queue.request((driver, token) => driver.cancel(id, token), { signal })
+    for (let at = 0; at < ids.length; at += PORTION) await Promise.all(ids.slice(at, at + PORTION).map(cancel))
   }
 
   /** The records that are due. Settle each with `commit`. */
@@ -146,6 +161,8 @@ export interface Recipient {
   readonly queue: OpenQueue<unknown>
   /** The owner of the middleware. */
   readonly hooked: HookedQueue
+  /** Decodes the results that are no JSON. A workflow also encodes its inputs with it. */
+  readonly codec: AsyncCodec<unknown> | undefined
   /** Checks and encodes a payload. Stores nothing. */
   messageFor(entry: Entry<unknown>): Promise<NewMessage>
 }
@@ -169,6 +186,7 @@ function queueRecipient(to: unknown, field: string): Recipient {
   return {
     queue,
     hooked: queue,
+    codec: queue.options.codec,
     async messageFor(entry) {
       // Encodes before it stores the settings. Otherwise a bad payload would create the queue.
       const message = await prepare(queue, entry)

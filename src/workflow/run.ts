@@ -1,7 +1,7 @@
 /**
  * The object with which the function of a workflow names its steps.
  */
-import { describeValue, MillraceError } from '../contract/errors.js'
+import type { Backoff, RetryDelay } from '../contract/handler.js'
 import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
 import type { End } from '../engine/claims/report.js'
 
@@ -21,19 +21,56 @@ export interface WaitOptions {
   readonly timeoutMs?: number
 }
 
+/** The argument of a closure. */
+export interface DoContext {
+  /** The same in each attempt, also after `workflow.retry`, and in no other step. Make effects idempotent by it. */
+  readonly id: string
+  /** From 1. An attempt whose worker was lost counts. */
+  readonly attempt: number
+  /** Aborts when the run stops the step, when the worker stops or loses its lease, and at `timeoutMs`. */
+  readonly signal: AbortSignal
+  /** Adds a value to the stream of `workflow.watch`. Throws a `RunError` if it cannot be stored, or if the stream is full. */
+  readonly emit: (value: unknown) => void
+}
+
+/** The work of `run.do`. It may do any I/O, but must not call `run`. */
+export type Closure<O = unknown> = (context: DoContext) => O | PromiseLike<O>
+
+export interface DoOptions {
+  /** The most attempts. Default 5. */
+  readonly maxDeliveries?: number
+  /** When a failed closure runs again, as for `consume`. Default: after 1 s, 2 s, … up to 5 min. */
+  readonly retry?: Backoff | RetryDelay
+  /** How long one attempt may take, in milliseconds. Its signal then aborts, and it has `graceMs` to end. Default: no limit. */
+  readonly timeoutMs?: number
+}
+
 /**
- * One run of a workflow. Each step needs a name of its own. A bad name, target or option is refused with an
- * `InvalidOptionError`, and step 1,001 with a `LimitError`. After 1,000 refusals the run fails, and a refused step never
+ * One run of a workflow. A name that repeats gets a number: `model`, `model#2`. A bad name, target or option is refused with an
+ * `InvalidOptionError`, and step 10,001 with a `LimitError`. After 1,000 refusals the run fails, and a refused step never
  * settles.
  */
 export interface Run {
   readonly id: string
+  /**
+   * Runs a closure in the worker of the workflow, at least once, and stores its result once.
+   *
+   * Fulfils with a copy of the result. Rejects with a `StepError` when the last attempt has failed, when the closure has thrown a
+   * `NonRetryableError`, and when the run stops the step.
+   *
+   * @example
+   * ```ts
+   * const user = await run.do('load', ({ signal }) => api.user(name, { signal }), { maxDeliveries: 3 })
+   * ```
+   */
+  do<O>(name: string, closure: Closure<O>, options?: DoOptions): Promise<O>
   /** Sends one message, or starts a child run. Fulfils with its result. Rejects with a `StepError` if it fails. */
   step<I, O>(name: string, to: StepTarget<I, O>, input: NoInfer<I>, options?: StepOptions): Promise<O>
   /**
    * Sends one message for each input, all at once. Fulfils with the results in the order of the inputs.
    *
-   * The first failure cancels the others. When they have ended, it rejects with the `StepError` of that failure.
+   * The first failure cancels the others. When they have ended, it rejects with the `StepError` of that failure, whose
+   * `ends` say how each input has ended.
    */
   map<I, O>(name: string, to: StepTarget<I, O>, inputs: readonly NoInfer<I>[], options?: StepOptions): Promise<O[]>
   /** As `map`, but a failure lets the others go on. Fulfils with how each has ended. */
@@ -45,26 +82,53 @@ export interface Run {
   ): Promise<End<O>[]>
   /** Fulfils after so many milliseconds. No process needs to live meanwhile. */
   sleep(name: string, ms: number): Promise<void>
+  /** Fulfils at a date, or at an instant in epoch milliseconds. */
+  sleepUntil(name: string, date: Date | number): Promise<void>
   /**
    * Fulfils with the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError`
    * of the state `'failed'` when no value has come within `timeoutMs`.
    */
   waitFor<V = unknown>(name: string, options?: WaitOptions): Promise<V>
+  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
+  receive<V = unknown>(name: string): Promise<V>
+  receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
   /** Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first. */
+  undo(name: string, closure: Closure, options?: DoOptions): void
   undo<I>(name: string, to: StepTarget<I, unknown>, input: NoInfer<I>, options?: StepOptions): void
+  /** The end of the last step, or else the start of the run, in epoch milliseconds. Each replay gets the same instant. */
+  now(): number
+  /** A new UUID at each call. Each replay gets the same ones. */
+  uuid(): string
+  /** False in a run that has passed this point with code that lacked the call. Otherwise true. */
+  changed(name: string): boolean
+  /** Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history. */
+  restart(input?: unknown): Promise<never>
 }
 
-/** A step of a workflow has failed, or was cancelled. `index` is the place of the input in a `map`, and otherwise 0. */
-export class StepError extends MillraceError {
-  readonly code = 'ERR_MILLRACE_STEP'
+/**
+ * A `Run` for which the compiler objects where you use a closure's result that JSON cannot hold. In a workflow with a codec,
+ * declare the parameter as a plain `Run`.
+ */
+export type JsonRun = {
+  do<O>(name: string, closure: Closure<O> & IfNoJson<O>, options?: DoOptions): Promise<ResultIsNoJson>
+} & Run
 
-  constructor(
-    readonly step: string,
-    readonly index: number,
-    readonly state: 'failed' | 'cancelled',
-    readonly reason: string,
-  ) {
-    const which = `step ${describeValue(step)}${index > 0 ? `[${index}]` : ''}`
-    super(`${which} ${state === 'failed' ? 'failed' : 'was cancelled'}: ${reason}`)
-  }
+/** Return a string or a number instead, or give the workflow a `codec`. */
+interface ResultIsNoJson {
+  readonly resultIsNoJson: never
 }
+
+type IfNoJson<T> = true extends HasNoJson<T> ? unknown : never
+
+/** Looks five levels deep, so that it ends for a recursive type. */
+type HasNoJson<T, Depth extends 0[] = []> = unknown extends T
+  ? false
+  : T extends Date | bigint | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Uint8Array
+    ? true
+    : Depth['length'] extends 5
+      ? false
+      : T extends readonly (infer Item)[]
+        ? HasNoJson<Item, [...Depth, 0]>
+        : T extends object
+          ? { [K in keyof T]: undefined extends T[K] ? false : HasNoJson<T[K], [...Depth, 0]> }[keyof T]
+          : false

@@ -1,35 +1,32 @@
 /**
- * A workflow: an async function whose steps are messages in ordinary queues. Read `runs/turn.ts` next.
+ * A workflow: an async function whose steps outlive the process. Read `runs/turn.ts` next.
  */
-import type { Delivery } from '../contract/delivery.js'
+import type { Codec } from '../contract/codec.js'
 import type { Backend, EnqueueStatus } from '../contract/driver.js'
-import { LimitError, UnsupportedError } from '../contract/errors.js'
+import { UnsupportedError } from '../contract/errors.js'
 import type { Released, Summary } from '../contract/events.js'
-import type { SinkOptions } from '../contract/flow.js'
+import type { Flow } from '../contract/flow.js'
 import { WORKFLOW } from '../contract/names.js'
 import { callable, checkOptions, duration, has, integer, oneOf, type Rules, record } from '../contract/options.js'
 import type { ReceiveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
-import { reportLanes } from '../engine/store/hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
-import { consume } from '../sinks/consume.js'
+import { postValue, requestRetry, sendValue } from './messaging.js'
+import { Outcomes, type RunOutcome } from './reading/outcome.js'
+import { readRecord } from './reading/present.js'
+import { listRuns } from './reading/run-index.js'
+import { type RunStatus, type RunSummary, statusOf } from './reading/status.js'
+import { type RunEvent, streamOf, type WatchOptions } from './reading/stream.js'
 import { Records, type RecordsOptions, recipients } from './records.js'
-import type { Run } from './run.js'
-import type { Host } from './runs/draft.js'
-import { copyValue, DEFAULT_KEEP_MS, isRunId, MAX_STEPS, runId, stepName, workflowName } from './runs/limits.js'
-import {
-  cancelMessage,
-  firstRecord,
-  isOver,
-  type RunRecord,
-  type RunState,
-  sentId,
-  turnMessage,
-} from './runs/record.js'
-import { listRuns, type RunStatus, type RunSummary, statusOf } from './runs/status.js'
-import { type SentValue, takeTurn } from './runs/turn.js'
-import { type RunOutcome, RunWatch } from './runs/watch.js'
+import type { WorkflowFunction } from './replay/replay.js'
+import type { JsonRun } from './run.js'
+import type { Host } from './runs/host.js'
+import { DEFAULT_KEEP_MS, runId, stepName, valueId, workflowName } from './runs/limits.js'
+import { cancelMessage, firstRecord, type RunRecord, type RunState, turnMessage } from './runs/record.js'
+import type { SentValue } from './steps/waits.js'
+import { storeValue } from './values.js'
+import { runWorker, type WorkflowWorkOptions } from './worker.js'
 
 /** `keepMs` and `checkMs` count only in the processes that call `work`. */
 export interface WorkflowOptions extends RecordsOptions {
@@ -40,11 +37,8 @@ export interface WorkflowOptions extends RecordsOptions {
    * long each time, an hour at most. Default 60 000.
    */
   readonly checkMs?: number
-}
-
-export interface WorkflowWorkOptions extends SinkOptions {
-  /** On how many runs to work at once. Default 16. */
-  readonly concurrency?: number
+  /** Encodes the input, the result, the results of closures, and sent and emitted values. Default: JSON. */
+  readonly codec?: Codec<unknown>
 }
 
 /** `'duplicate'`: a run with this id and this input runs or is kept. `'conflict'`: that run has another input. */
@@ -61,13 +55,15 @@ const RULES = {
   middleware: checkedByRecords,
   keepMs: duration(0),
   checkMs: duration(1),
+  codec: rules.codec,
 } satisfies Rules<WorkflowOptions>
-const WORK_RULES = { ...rules.sinkOptions, concurrency: integer(1) } satisfies Rules<WorkflowWorkOptions>
+const WORK_RULES = {
+  ...rules.sinkOptions,
+  concurrency: integer(1),
+  blockWhen: callable,
+} satisfies Rules<WorkflowWorkOptions>
 const LIST_RULES = { state: oneOf('running', 'stopping', 'undoing', 'done', 'failed', 'cancelled'), limit: integer(1) }
 const backendRule = has('a backend', 'open', 'queues')
-
-/** The pauses after a turn that has failed because of the store. */
-const RETRY = { baseMs: 100, maxMs: 60_000 }
 
 /**
  * A workflow with an input `I` and a result `O`, in memory, in SQLite or on Redis.
@@ -79,7 +75,8 @@ const RETRY = { baseMs: 100, maxMs: 60_000 }
  * ```ts
  * const order = new Workflow<Order, number>('order', { backend })
  * void order.work(async (run, input) => {
- *   run.undo('refund', refund, await run.step('charge', charge, input))
+ *   const payment = await run.do('charge', ({ id }) => payments.charge(input, id))
+ *   run.undo('refund', () => payments.refund(payment))
  *   return (await run.map('ship', ship, input.parcels)).length
  * })
  * await order.start(input, { id: 'order-7' })
@@ -94,7 +91,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   readonly name: string
   readonly #records: Records
   readonly #host: Host
-  readonly #watch: RunWatch
+  readonly #outcomes: Outcomes
   readonly #queuesOfSteps = new Map<string, OpenQueue<unknown>>()
 
   /** Fulfils with the names of the workflows in a store, sorted. Changes nothing there. */
@@ -109,19 +106,20 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     workflowName(name, 'workflow name')
     record(options, 'WorkflowOptions')
     checkOptions(options, 'WorkflowOptions', RULES)
-    const { keepMs = DEFAULT_KEEP_MS, checkMs = 60_000, ...shared } = options
+    const { keepMs = DEFAULT_KEEP_MS, checkMs = 60_000, codec, ...shared } = options
     checkBackend(options.backend, WORKFLOW + name)
     const records = new Records(WORKFLOW + name, { ...shared, perKey: { concurrency: 1 } }, 'WorkflowOptions')
     records.assertSupported()
     this.name = name
     this.#records = records
-    this.#host = { records, keepMs, checkMs, queueNamed: (queue) => this.#queueNamed(queue) }
-    this.#watch = new RunWatch(records, (id, signal) => this.#read(id, signal))
+    this.#host = { records, codec, keepMs, checkMs, queueNamed: (queue) => this.#queueNamed(queue) }
+    this.#outcomes = new Outcomes(records, codec, (id, signal) => this.#read(id, signal))
     recipients.set(this, {
       queue: records.queue,
       hooked: records,
+      codec,
       async messageFor({ id = '', payload }) {
-        const message = turnMessage(id, id, firstRecord(payload))
+        const message = turnMessage(id, id, firstRecord(storeValue(payload, 'input', codec)))
         await records.queue.ready()
         return message
       },
@@ -129,15 +127,16 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   }
 
   /**
-   * Starts a run. Without an `id` it gets a new one. An id starts once, until `keepMs` after the end of its run.
+   * Starts a run. Without an `id` it gets a new one. An id starts once, until `keepMs` after the end of its run. A run that
+   * has not ended after `timeoutMs` is cancelled.
    *
    * Fulfils when the run is stored. Rejects with `PayloadError` if the input is no JSON, and with `LimitError` if it has
    * more than 1 MiB. After a `BackendUnavailableError` the run may be stored or not: start it again with the same `id`.
    */
-  async start(input: I, options: { readonly id?: string } = {}): Promise<Started> {
-    checkOptions(options, 'start', { id: runId })
+  async start(input: I, options: { readonly id?: string; readonly timeoutMs?: number } = {}): Promise<Started> {
+    checkOptions(options, 'start', { id: runId, timeoutMs: duration(1) })
     const { id = this.#records.queue.session.nextId() } = options
-    const first = firstRecord(input)
+    const first = firstRecord(storeValue(input, 'input', this.#host.codec), options.timeoutMs)
     for (;;) {
       const status = await this.#storeRun(id, first)
       if (status === 'enqueued') return { id, status }
@@ -150,18 +149,13 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   /**
    * Works on the runs of this workflow. Fulfils, rejects and stops as `consume` does.
    *
-   * The function runs again from its start whenever a step is over. So it must do no I/O, and read no clock and no random
-   * number. `onFailure` gets the error of a run that cannot go on, but not that of a run which fails.
+   * The function may run again from its start at any step. So it must do no I/O outside its steps, and read no clock and no
+   * random number. `onFailure` gets each failed attempt of a closure, each error of the function, and the cause of a blocked run.
    */
-  async work(work: (run: Run, input: I) => O | PromiseLike<O>, options?: WorkflowWorkOptions): Promise<Summary> {
+  async work(work: (run: JsonRun, input: I) => O | PromiseLike<O>, options?: WorkflowWorkOptions): Promise<Summary> {
     callable(work, 'work.function')
     checkOptions(options, 'work', WORK_RULES)
-    const handler = (delivery: Delivery<unknown>) => takeTurn(this.#host, work, delivery)
-    const concurrency = options?.concurrency ?? 16
-    const working = consume(this.#records.source(), handler, { ...options, concurrency, retry: RETRY })
-    // `consume` cannot report them, because the queue of the records has no middleware.
-    reportLanes(this.#records, concurrency, working)
-    return working
+    return runWorker(this.#host, work as WorkflowFunction, options)
   }
 
   /**
@@ -172,13 +166,13 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
    */
   async outcome(id: string, options: ReceiveOptions = {}): Promise<RunOutcome<O>> {
     checkOptions(options, 'outcome', rules.receiveOptions)
-    return this.#watch.outcome(id, options) as Promise<RunOutcome<O>>
+    return this.#outcomes.outcome(id, options) as Promise<RunOutcome<O>>
   }
 
   /** Fulfils with the state of a run and of its steps, or with `undefined` if there is no such run. Changes nothing. */
   async status(id: string): Promise<RunStatus<O> | undefined> {
     const found = await this.#read(id)
-    return found && ((await statusOf(this.#records, id, found)) as RunStatus<O>)
+    return found && ((await statusOf(this.#host, id, found)) as RunStatus<O>)
   }
 
   /**
@@ -207,16 +201,61 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
    */
   async send(id: string, name: string, value?: unknown): Promise<'sent' | 'duplicate' | 'finished' | 'unknown'> {
     stepName(name, 'send.name')
-    const sent: SentValue = { name, state: 'done', result: copyValue(value, 'value') }
+    const sent = this.#sentValue(name, value)
     const found = await this.#read(id)
     if (!found || found.end) return found ? 'finished' : 'unknown'
-    const { received = [], steps } = found
-    if (received.includes(name)) return 'duplicate'
-    const wait = steps.find((step) => step.kind === 'wait' && step.name === name)
-    if (wait && isOver(wait)) return 'finished'
-    if (!wait && received.length >= MAX_STEPS) throw new LimitError('maxValues', MAX_STEPS, received.length + 1)
-    const [status] = await this.#records.store([turnMessage(id, sentId(id, name), sent)])
-    return status === 'enqueued' ? 'sent' : 'duplicate'
+    return sendValue(this.#records, id, found, sent)
+  }
+
+  /**
+   * Adds a value for the `run.receive(name)` of a run. The run gets its values one by one, in their order.
+   *
+   * Fulfils as `send` does. `'duplicate'` means that the run has had a value with this name and this `options.id`. Rejects with a
+   * `LimitError` if the run has 1,000 values that no step has taken.
+   */
+  async post(
+    id: string,
+    name: string,
+    value?: unknown,
+    options: { readonly id?: string } = {},
+  ): Promise<'sent' | 'duplicate' | 'finished' | 'unknown'> {
+    stepName(name, 'post.name')
+    checkOptions(options, 'post', { id: valueId })
+    const sent = this.#sentValue(name, value)
+    const found = await this.#read(id)
+    if (!found || found.end) return found ? 'finished' : 'unknown'
+    return postValue(this.#records, id, found, sent, options.id ?? this.#records.queue.session.nextId())
+  }
+
+  /**
+   * Lets a failed run go on at its failed step, with fresh attempts. If undos have failed, they run again. A blocked run tries
+   * again now. Fulfils with:
+   *
+   * - `'retrying'`: the retry is stored, or the run has not ended.
+   * - `'undone'`: an undo has begun, so the run cannot go on.
+   * - `'finished'`: the run is done, or was cancelled.
+   * - `'unknown'`: there is no such run.
+   *
+   * Rejects with an `InvalidOptionError` for a failed child run. A retry of its parent lets the child go on.
+   */
+  async retry(id: string): Promise<'retrying' | 'undone' | 'finished' | 'unknown'> {
+    const found = await this.#read(id)
+    return found ? requestRetry(this.#records, id, found) : 'unknown'
+  }
+
+  /**
+   * The stream of a run: the values that its closures emit, and the begin and the end of its steps. A late reader gets all from
+   * the start. The stream ends with the run, and at once if there is no such run. It fails with an `AbortError` when `signal` aborts.
+   *
+   * @example
+   * ```ts
+   * for await (const event of agent.watch(id)) if (event.type === 'value') console.log(event.value)
+   * ```
+   */
+  watch(id: string, options: WatchOptions = {}): Flow<RunEvent> {
+    rules.name(id, 'id')
+    checkOptions(options, 'watch', { ...rules.signalOption, after: integer(0) } satisfies Rules<WatchOptions>)
+    return streamOf(this.#host, id, options)
   }
 
   /**
@@ -240,6 +279,10 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close()
+  }
+
+  #sentValue(name: string, value: unknown): SentValue {
+    return { name, state: 'done', ...storeValue(value, 'value', this.#host.codec) }
   }
 
   async #storeRun(id: string, first: RunRecord): Promise<EnqueueStatus | undefined> {
@@ -270,7 +313,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   async #read(id: string, signal?: AbortSignal): Promise<RunRecord | undefined> {
     rules.name(id, 'id')
     await this.#records.queue.calls.whenStarted()
-    return isRunId(id) ? (await this.#records.read<RunRecord>([id], signal))[0] : undefined
+    return readRecord(this.#records, id, signal)
   }
 
   /** The queue is never made ready, so it needs no codec and stores no settings. */

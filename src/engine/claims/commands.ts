@@ -5,10 +5,10 @@ import type { Claim, SettleCommand, SettleState } from '../../contract/driver.js
 import type { SettledAs } from '../../contract/events.js'
 import { wantsReport } from '../../contract/names.js'
 import type { AnyQueue } from './context.js'
-import { withReport } from './report.js'
+import { type WithReport, withReport } from './report.js'
 
 /** A settlement without the id and token of the claim. */
-export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> : never
+export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> & WithReport : never
 
 export const ACK: Command = { kind: 'ack' }
 /** Releases a message that user code has seen. */

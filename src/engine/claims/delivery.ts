@@ -9,6 +9,7 @@ import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResult } from '../store/stored-result.js'
+import { ackWith } from './ack-with.js'
 import { ACK, RELEASE } from './commands.js'
 import { fail, type Policies, withStack } from './failure.js'
 import { forwardCommand } from './forward.js'
@@ -81,7 +82,7 @@ export class DeliveryHandle<T> implements Delivery<T> {
   }
 
   ack = async (result?: unknown): Promise<Settlement> => {
-    return this.held.settle(result === undefined ? ACK : { kind: 'ack', result: encodeResult(result) })
+    return result === undefined ? this.held.settle(ACK) : ackWith(this.held, result)
   }
 
   ackIn = (connection: object, result?: unknown): Settlement => {

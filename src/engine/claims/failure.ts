@@ -17,6 +17,7 @@ import { describeReason, topOfStack } from '../reporting/describe.js'
 import { type Command, RELEASE } from './commands.js'
 import { moveCommand } from './forward.js'
 import type { HeldClaim } from './held-claim.js'
+import { failureBy } from './report.js'
 
 export interface DeadLetterRule {
   readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>
@@ -70,9 +71,13 @@ export function fail(delivery: FailedDelivery, error: unknown, decision?: Decisi
   })
 }
 
-/** Adds the top of the error's stack to a command that makes a dead letter. V8 formats a stack only when it is read. */
+/**
+ * Adds the top of the error's stack to a command that makes a dead letter. V8 formats a stack only when it is read. The step of a
+ * workflow leaves no dead letter, and gets a report with the error's name and code instead.
+ */
 export function withStack(delivery: FailedDelivery, command: Command, error: unknown): Command {
   if (command.kind === 'ack' || command.kind === 'release') return command
+  if (error !== undefined && wantsReport(delivery.held.claim)) return { ...command, report: failureBy(error) }
   const stack = command.kind === 'dead-letter' || isLastAttempt(delivery) ? topOfStack(error) : ''
   return stack ? { ...command, stack } : command
 }

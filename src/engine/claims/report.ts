@@ -5,35 +5,62 @@
  */
 import type { CarriedMessage, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { reportAddress } from '../../contract/names.js'
-import { decodeResult } from '../store/stored-result.js'
+import { describeReason } from '../reporting/describe.js'
+import { decodeResult, type StoredValue } from '../store/stored-result.js'
 
 /** How a step or a run has ended. */
 export type End<R = unknown> =
   | { readonly state: 'done'; readonly result: R }
-  | { readonly state: 'failed' | 'cancelled'; readonly reason: string }
+  | {
+      readonly state: 'failed' | 'cancelled'
+      readonly reason: string
+      /** The work was done, and only its result could not be stored. */
+      readonly hasTakenEffect?: true
+    }
+
+/** The parts of a thrown error that cross from one process to another. */
+export interface ErrorFacts {
+  readonly name: string
+  readonly message: string
+  readonly code?: string | number
+}
+
+/** An end as the store keeps it. */
+export type Report = End & Pick<StoredValue, 'isEncoded'> & { readonly cause?: ErrorFacts; readonly attempt?: number }
+
+/** A command may bring its own report, if that says more than the command's result or reason. */
+export interface WithReport {
+  readonly report?: Report
+}
 
 /** Leaves room for a message that must overtake the reports. */
 export const REPORT_PRIORITY = 1
 /** The queue of the reports takes more than these two. Otherwise it could refuse the settlement. */
 export const MAX_REPORTED_BYTES = 1024 * 1024
 const MAX_REASON_LENGTH = 4_096
-const TOO_LARGE = failure('its result has more than 1 MiB')
+const MAX_NAME_LENGTH = 200
+const TOO_LARGE = unstored('its result has more than 1 MiB')
 
 /** Adds the report to a command that ends its message. The report of a failure takes the place of the dead letter. */
-export function withReport(command: SettleCommand, attempt: number, settings?: SharedSettings): SettleCommand {
+export function withReport(
+  { report, ...command }: SettleCommand & WithReport,
+  attempt: number,
+  settings?: SharedSettings,
+): SettleCommand {
   const { id, token } = command
   if (command.kind === 'ack' || command.kind === 'dead-letter') {
-    const end = command.kind === 'ack' ? endOfAck(command.result) : failure(command.reason)
-    return { ...command, carry: [...(command.carry ?? []), reportOf(id, end)] }
+    const end = report ?? (command.kind === 'ack' ? endOfAck(command.result) : failure(command.reason))
+    return { ...command, carry: [...(command.carry ?? []), reportOf(id, attempt > 1 ? { ...end, attempt } : end)] }
   }
   if (command.kind === 'release' || !command.countAttempt || !settings || attempt < settings.maxDeliveries)
     return command
   // The store would make a dead letter of this requeue, which cannot carry a message.
-  return withReport({ id, token, kind: 'dead-letter', reason: command.reason ?? `attempt ${attempt} failed` }, attempt)
+  const reason = command.reason ?? `attempt ${attempt} failed`
+  return withReport({ id, token, kind: 'dead-letter', reason, ...(report && { report }) }, attempt)
 }
 
 /** A report has the id of its message. So the store takes only the first. */
-export function reportOf(id: string, end: End): CarriedMessage {
+export function reportOf(id: string, end: Report): CarriedMessage {
   const { queue, key } = reportAddress(id)
   const bytes = Buffer.from(JSON.stringify(end))
   // A result from another language can grow here: `1e20` becomes 21 digits.
@@ -45,10 +72,30 @@ export function failure(reason: string): End<never> {
   return { state: 'failed', reason: reason.slice(0, MAX_REASON_LENGTH) }
 }
 
+/** The end of work whose result cannot be stored. */
+export function unstored(reason: string): End<never> {
+  return { state: 'failed', reason: reason.slice(0, MAX_REASON_LENGTH), hasTakenEffect: true }
+}
+
+/** The end of work that has thrown. It keeps the name, the message and the code of `cause`. */
+export function failureBy(error: unknown, cause: unknown = error): Report {
+  const end = failure(describeReason(error))
+  try {
+    const { name = 'Error', message, code } = cause as Record<string, unknown>
+    if (typeof message !== 'string') return end
+    const facts = { name: String(name).slice(0, MAX_NAME_LENGTH), message: message.slice(0, MAX_REASON_LENGTH) }
+    if (typeof code === 'string') return { ...end, cause: { ...facts, code: code.slice(0, MAX_NAME_LENGTH) } }
+    return { ...end, cause: Number.isFinite(code) ? { ...facts, code: code as number } : facts }
+  } catch {
+    // User code may throw anything, also `null`.
+    return end
+  }
+}
+
 /** The end of a message that was acked with this stored result. */
-export function endOfAck(stored: Uint8Array | undefined): End {
+function endOfAck(stored: Uint8Array | undefined): End {
   if (!stored) return { state: 'done', result: undefined }
   if (stored.byteLength > MAX_REPORTED_BYTES) return TOO_LARGE
   const { result, resultError } = decodeResult(stored)
-  return resultError === undefined ? { state: 'done', result } : failure(resultError)
+  return resultError === undefined ? { state: 'done', result } : unstored(resultError)
 }

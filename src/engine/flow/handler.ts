@@ -10,12 +10,13 @@ import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
 import { deferred } from '../async/deferred.js'
+import { ackWith } from '../claims/ack-with.js'
 import { ACK, RELEASE } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../claims/delivery.js'
 import { backoffMs, decide, fail, report } from '../claims/failure.js'
 import type { GiveUp } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
-import { encodeResult, encodeResultError } from '../store/stored-result.js'
+import { encodeResultError } from '../store/stored-result.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { TimeLimit } from './time-limit.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
@@ -272,7 +273,7 @@ async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: n
 /** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */
 async function ackWithResult({ held, id, attempt }: DeliveryHandle<unknown>, value: unknown): Promise<unknown> {
   try {
-    return await held.settle({ kind: 'ack', result: encodeResult(value) })
+    return await ackWith(held, value)
   } catch (error) {
     if (!held.isHeld) throw error
     held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })

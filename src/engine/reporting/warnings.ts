@@ -38,7 +38,7 @@ export class Warnings {
 function describeEvent(event: SourceEvent): readonly [code: string, text: string] | undefined {
   switch (event.type) {
     case 'failed': {
-      const { id, attempt, error, next, delayMs } = event
+      const { id, step, attempt, error, next, delayMs } = event
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
@@ -46,7 +46,8 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
           ? 'This worker had lost it before, so the failure does not count.'
           : 'It gets no other attempt.',
       }
-      const text = `message ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
+      const subject = step === undefined ? 'message' : `step ${describeName(step)} of run`
+      const text = `${subject} ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
       const code = next === 'dead-letter' ? 'MILLRACE_DEAD_LETTER' : 'MILLRACE_FAILED'
       return [code, `${text} To handle failures yourself, pass onFailure.`]

@@ -1,8 +1,9 @@
 /**
  * Stores the result of a handler with the outcome of its message: as JSON, or as the reason why it could not be stored.
  */
+import { isUtf8 } from 'node:buffer'
 import { checkCeiling } from '../../contract/ceilings.js'
-import { json } from '../../contract/codec.js'
+import { asBuffer, json } from '../../contract/codec.js'
 import { PayloadError } from '../../contract/errors.js'
 import { printable } from '../../contract/safe-text.js'
 import { describeReason } from '../reporting/describe.js'
@@ -30,4 +31,19 @@ export function encodeResultError(error: unknown): Uint8Array {
 export function decodeResult(stored: Uint8Array): { readonly result: unknown; readonly resultError?: string } {
   if (stored[0] !== ERROR_MARK) return { result: json().decode(stored) }
   return { result: undefined, resultError: Buffer.from(stored.subarray(1)).toString('utf8') }
+}
+
+/** A value inside JSON. With `isEncoded`, `result` is an `EncodedValue`. */
+export interface StoredValue {
+  readonly result: unknown
+  readonly isEncoded?: true | undefined
+}
+
+/** The bytes of a codec. They stay text if they can, so that people can read them without the codec. */
+export type EncodedValue = { readonly codec: string } & ({ readonly text: string } | { readonly base64: string })
+
+export function wrapEncoded(codec: string, bytes: Uint8Array): StoredValue {
+  const buffer = asBuffer(bytes)
+  const content = isUtf8(buffer) ? { text: buffer.toString() } : { base64: buffer.toString('base64') }
+  return { result: { codec, ...content } satisfies EncodedValue, isEncoded: true }
 }

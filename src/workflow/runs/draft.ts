@@ -1,64 +1,69 @@
 /**
- * The changes of one turn: the record in its next version, and the messages that the ack will store with it.
+ * The changes of one turn: the record in its next version, the new events, and the messages that the ack will store with them.
  */
-
-import type { Delivery } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
-import type { End } from '../../engine/claims/report.js'
-import type { OpenQueue } from '../../engine/store/open-queue.js'
+import type { Report } from '../../engine/claims/report.js'
 import type { Verb } from '../../engine/store/store-call.js'
-import type { Records } from '../records.js'
-import { hasMessages, Ids, isOver, MAX_RECORD_DELAY_MS, type RunRecord, type Step, type Timer } from './record.js'
+import type { ClosureLanes } from '../closures/lanes.js'
+import type { Replay, WorkflowFunction } from '../replay/replay.js'
+import type { SuspendedRuns } from '../replay/suspended.js'
+import { hasMessages, mustCancel, mustFeed, type Step } from '../steps/step.js'
+import { applyEvent, type HistoryEvent, type NewEvent, readParts, takePart } from './events.js'
+import { History } from './history.js'
+import type { Host, Turn } from './host.js'
+import { Ids, MAX_RECORD_DELAY_MS, type RunRecord, type Timer } from './record.js'
 
-/** The parts of a workflow that all its turns share. */
-export interface Host {
-  readonly records: Records
-  readonly checkMs: number
-  readonly keepMs: number
-  /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
-  queueNamed(name: string): OpenQueue<unknown>
-}
-
-/** The claim behind a turn. */
-export interface Turn {
-  /** The delivery that middleware sees. It has the id and the headers of the run. */
-  readonly delivery: Delivery<unknown>
-  /** Fulfils when the store has the changes of the turn. */
-  readonly stored: Promise<void>
-  /** Ends the calls of the turn to the store when the claim is over. */
-  readonly signal: AbortSignal
+/** One call of `workflow.work`. */
+export interface Worker extends Host {
+  readonly work: WorkflowFunction
+  readonly blockWhen: ((error: unknown) => boolean) | undefined
+  readonly suspended: SuspendedRuns
+  readonly lanes: ClosureLanes
 }
 
 export class Draft {
   readonly ids: Ids
-  /** The errors that the worker reports once the turn is stored. */
-  readonly errors: unknown[] = []
+  readonly run: string
+  /** The start of the turn, or the end of its last closure, by the store's clock. */
+  now: number
   /** The messages of steps that this turn sends to each queue. */
   readonly sentTo = new Map<string, { length: number; bytes: number }>()
   /** The bytes of all messages that this turn has made, sent or not. */
   bytes = 0
+  /** The function must go on: a step has ended since its last replay, say. */
+  mustReplay = false
+  /** The function as this turn leaves it. */
+  replay: Replay | undefined
+  /** Where the closures that are due begin: in this turn, in the next, or beside the turns. `closures/closures.ts` says why. */
+  closuresBegin: 'now' | 'next' | 'beside' = 'next'
+  #history: History | undefined
+  readonly #newEvents: string[] = []
   readonly #toOthers: CarriedMessage[] = []
   /** By id, because the store ignores the second message of an id in one batch. */
   readonly #toOwnQueue = new Map<string, CarriedMessage>()
   readonly #kept = new Map<string, unknown>()
 
   constructor(
-    readonly host: Host,
-    readonly run: string,
+    readonly host: Worker,
     readonly record: RunRecord,
-    /** The start of the turn, by the store's clock. */
-    readonly now: number,
+    readonly turn: Turn,
     /** The queues that have refused an earlier try of this turn. */
     readonly fullQueues: readonly string[],
-    /** Reports an error at once, also after the turn. */
-    readonly report: (error: unknown) => void,
-    readonly turn: Turn,
   ) {
-    this.ids = new Ids(host.records.name, run, record)
+    const { id, held } = turn.delivery
+    this.run = id
+    this.now = held.claim.leaseExpiresAt - held.claim.leaseMs
+    this.ids = new Ids(host.records.name, id, record)
   }
 
-  get openSteps(): Step[] {
-    return this.record.steps.filter((step) => !isOver(step))
+  /** Ending a step leaves this array as it is. */
+  get openSteps(): readonly Step[] {
+    return this.record.steps
+  }
+
+  /** The turn has changes that only its ack can store. */
+  get isCarrying(): boolean {
+    return this.#toOthers.length + this.#toOwnQueue.size > 0
   }
 
   carry(carried: CarriedMessage): void {
@@ -66,10 +71,17 @@ export class Draft {
     else this.#toOthers.push(carried)
   }
 
-  /** Stores a value until the run has ended. */
-  keep(id: string, value: unknown): void {
+  /** Stores a value for as long as the run is kept. Returns its size. */
+  keep(id: string, value: unknown): number {
+    const carried = this.host.records.put(id, value)
     this.#kept.set(id, value)
-    this.carry(this.host.records.put(id, value))
+    this.carry(carried)
+    return carried.message.bytes.byteLength
+  }
+
+  /** As `keep`, for a value that each replay reads. So it counts towards the size of the history. */
+  keepResult(id: string, value: unknown): void {
+    this.record.bytes = (this.record.bytes ?? 0) + this.keep(id, value)
   }
 
   /** Reads stored values, and those that this turn keeps. The caller may change them. */
@@ -84,12 +96,75 @@ export class Draft {
     return this.host.queueNamed(queue).request(verb, { signal: this.turn.signal })
   }
 
-  /** Ends a step whose end no stored report holds. */
-  endStep(step: Step, end: End): void {
-    step.end = end
-    step.ended = step.total
-    this.record.journal.push(step.name)
+  /** Runs `work` once the store has the turn, and not at all if the turn fails. */
+  whenStored(work: () => void): void {
+    this.turn.stored.then(work, () => {})
   }
+
+  /** Passes an error of the run to `onFailure`, once the turn is stored. With `delayMs` the run tries again. */
+  reportFailure(error: unknown, delayMs?: number): void {
+    const { held, attempt, id } = this.turn.delivery
+    const next = delayMs === undefined ? 'none' : 'retry'
+    this.whenStored(() => held.reporter.onFailed({ id, attempt, error, next, delayMs: delayMs ?? 0 }))
+  }
+
+  // --- the history
+
+  append(added: NewEvent | HistoryEvent): void {
+    const event = { at: this.now, ...added }
+    const text = JSON.stringify(event)
+    this.#newEvents.push(text)
+    applyEvent(this.record, event, Buffer.byteLength(text))
+    this.#history?.add(event)
+    if (event.type === 'ended' || event.type === 'cancelled') this.mustReplay = true
+  }
+
+  /** Without `end`, stored reports or a stored value say how the step has ended. */
+  endStep(step: Step, end?: Report): void {
+    if (end) Object.assign(step, { end, ended: step.total, running: undefined, dueAt: undefined })
+    this.append({ type: 'ended', step })
+  }
+
+  /** Fulfils with the history up to now. If this worker has the run suspended, it reads only the new parts. */
+  async history(): Promise<History> {
+    if (this.#history) return this.#history
+    const { firstPart = 0, nextPart = 0 } = this.record
+    this.replay = this.host.suspended.take(this.record)
+    const history = this.replay?.history ?? new History(firstPart)
+    const parts = await readParts(this, history.nextPart, nextPart)
+    history.isDamaged = history.nextPart + parts.length < nextPart
+    for (const event of parts.flat()) history.add(event)
+    for (const text of this.#newEvents) history.add(JSON.parse(text))
+    this.#history = history
+    return history
+  }
+
+  get hasNewEvents(): boolean {
+    return this.#newEvents.length > 0
+  }
+
+  /** Makes the next part of the history of the oldest new events. The caller must store it. */
+  takePart(): CarriedMessage {
+    const { nextPart = 0 } = this.record
+    this.record.nextPart = nextPart + 1
+    return this.host.records.put(this.ids.partPrefix + nextPart, null, {
+      bytes: Buffer.from(takePart(this.#newEvents)),
+    })
+  }
+
+  carryEvents(): void {
+    while (this.hasNewEvents) this.carry(this.takePart())
+  }
+
+  /** Begins an empty history behind the stored parts. */
+  clearHistory(): void {
+    const { nextPart: firstPart = 0 } = this.record
+    Object.assign(this.record, { firstPart, bytes: 0, emittedBytes: 0 })
+    this.#history = new History(firstPart)
+    this.replay = undefined
+  }
+
+  // --- timers, and the ack
 
   isDue(timer: Timer | undefined): boolean {
     return timer !== undefined && timer.at <= this.now
@@ -104,11 +179,19 @@ export class Draft {
     return this.timerIn(Math.min(last?.pauseMs ? 2 * last.pauseMs : firstMs, maxMs))
   }
 
+  /** The earliest end of a sleep, of a wait, or of the time of the run. */
+  get nextTimeout(): number {
+    const { timesOutAt = Number.POSITIVE_INFINITY, steps } = this.record
+    return steps.reduce((earliest, { until = earliest }) => Math.min(earliest, until), timesOutAt)
+  }
+
   /** All messages for the ack. The record comes last, with the delay until the run must act by itself. */
   toCarry(): CarriedMessage[] {
     const { record, run, host, now } = this
     const delayMs = Math.min(Math.max(0, this.#nextWakeAt() - now), MAX_RECORD_DELAY_MS)
     record.wakeAt = now + delayMs
+    if (this.#history) record.unread = this.#history.unread.size
+    this.carryEvents()
     return [...this.#toOthers, ...this.#toOwnQueue.values(), host.records.put(run, record, { key: run, delayMs })]
   }
 
@@ -119,15 +202,7 @@ export class Draft {
     if (openSteps.some(mustCancel)) return now
     if (!openSteps.some(hasMessages)) delete timers.check
     if (!openSteps.some(mustFeed)) delete timers.feed
-    const instants = [...Object.values(timers).map(({ at }) => at), ...openSteps.flatMap(({ until }) => until ?? [])]
-    return Math.min(...instants)
+    const attempts = record.error === undefined && !timers.lane ? openSteps.flatMap(({ dueAt }) => dueAt ?? []) : []
+    return Math.min(this.nextTimeout, ...attempts, ...Object.values(timers).map(({ at }) => at))
   }
-}
-
-export function mustCancel({ stopped, sent }: Step): boolean {
-  return stopped !== undefined && stopped < sent
-}
-
-export function mustFeed({ stopped, fed = 0, feeds = 0 }: Step): boolean {
-  return stopped === undefined && fed < feeds
 }

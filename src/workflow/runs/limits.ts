@@ -1,18 +1,24 @@
 /**
  * The bounds of a run, and the rules for its names. They keep a record, an id and a turn within what a store takes.
  */
-import { json } from '../../contract/codec.js'
-import { InvalidOptionError, LimitError } from '../../contract/errors.js'
+import { InvalidOptionError } from '../../contract/errors.js'
 import { escapePart, RUN, STEP } from '../../contract/names.js'
 import { name, type Rule } from '../../contract/options.js'
 import { enqueueOptions } from '../../contract/rules.js'
-import { MAX_REPORTED_BYTES } from '../../engine/claims/report.js'
-import { encodeResult } from '../../engine/store/stored-result.js'
 
 /** How long a run is kept after its end. */
 export const DEFAULT_KEEP_MS = 7 * 86_400_000
-/** The most steps of a run, the most undos, and the most values that it receives. A `map` is one step. */
-export const MAX_STEPS = 1_000
+/** The most steps of a run. A `map` is one step. */
+export const MAX_STEPS = 10_000
+/** Further steps begin when others have ended, because each turn moves all open steps. */
+export const MAX_OPEN_STEPS = 1_000
+export const MAX_UNDOS = 1_000
+/** A sender is refused when a run has so many values that no step has taken. */
+export const MAX_VALUES = 1_000
+/** No step begins when the history and the results of a run have more bytes. A replay holds them in memory. */
+export const MAX_HISTORY_BYTES = 256 * 1024 * 1024
+/** The most bytes that the closures of a run emit. */
+export const MAX_STREAM_BYTES = 32 * 1024 * 1024
 /** The most calls that one replay refuses. After a cancel it may have to refuse each step of a sound function. */
 export const MAX_REFUSALS = 1_000
 /** The most characters that a record keeps of the reason why an undo has failed. */
@@ -21,12 +27,13 @@ export const MAX_UNDO_REASON = 200
 export const MAX_MAP_BYTES = 32 * 1024 * 1024
 /** Each input of a `map` counts as so many bytes more. So the same limit bounds their number. */
 export const BYTES_OF_CHILD = 64
-/** A smaller input or result stands in the record, which saves the replay a read. */
+/** A smaller input stands in the record, which saves the replay a read. */
 export const MAX_INLINE_BYTES = 512
 
 /** The id of a step holds all three names, and has 512 bytes at most. */
 export const workflowName = partOfId(100)
 export const stepName = partOfId(150)
+export const valueId = partOfId(100)
 
 export const runId: Rule = (value, field) => {
   partOfId(200)(value, field)
@@ -46,13 +53,4 @@ function partOfId(maxBytes: number): Rule {
     if (Buffer.byteLength(escapePart(value as string)) > maxBytes)
       throw new InvalidOptionError(field, value, `a string of at most ${maxBytes} bytes, where / and % count as three`)
   }
-}
-
-/** Copies an input or a sent value. Throws a `PayloadError` if it is no JSON, and a `LimitError` if it is too large. */
-export function copyValue(value: unknown, field: 'input' | 'value'): unknown {
-  if (value === undefined) return undefined
-  const bytes = encodeResult(value, field)
-  if (bytes.byteLength > MAX_REPORTED_BYTES)
-    throw new LimitError('maxPayloadBytes', MAX_REPORTED_BYTES, bytes.byteLength)
-  return json().decode(bytes)
 }

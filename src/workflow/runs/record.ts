@@ -1,57 +1,92 @@
 /**
  * The stored form of a run. All its messages stand in the queue of its workflow:
  *
- *   <run>                    the record. Its delay is the run's only timer
- *   @step/…                  the report of a step. Once counted, it stays as the result, unless the record holds that
- *   @run/open/<run>          stays until the run ends. `list` finds the run by it, and `outcome` waits for its end
- *   @run/cancel/<run>        a cancel
- *   @run/replay/<run>        lets a blocked run try again before its timer
- *   @run/sent/<run>/<name>   a value for `waitFor`. Once received, it stays
- *   @run/input/<tag>         a large input. It stands apart, because each turn writes the record
- *   @run/feed/<tag>/<n>/<i>  a portion of the messages of step n that are not in their queue yet
- *   @run/sweep/<tag>         the list of messages to delete after the end
+ *   <run>                         the record. Its delay is the run's only timer
+ *   @run/history/<historyId>/<n>  a part of the history
+ *   @step/…                       the report of a step. Once counted, it stays as the result, unless the history holds that
+ *   @run/attempts/<group>/<n>     results and emitted values of closures that have outlived their turn
+ *   @run/open/<run>               stays until the run ends. `outcome` waits for its end
+ *   @run/cancel/<run>             a cancel
+ *   @run/retry/<run>              lets a failed run go on
+ *   @run/replay/<run>             lets a run try again before its timer, if it is blocked or waits for a lane
+ *   @run/trial/<run>              stands while a function runs that may have killed a worker
+ *   @run/sent/<run>/<name>        a value for `waitFor`. Once received, it stays
+ *   @run/posted/<run>/<name>/<id> a value for `receive`. It stays too
+ *   @run/input/<tag>              a large input. It stands apart, because each turn writes the record
+ *   @run/feed/<tag>/<n>/<i>       a portion of the messages of step n that are not in their queue yet
+ *   @run/sweep/<tag>/<n>          a list of messages to delete
  */
 import { createHash } from 'node:crypto'
 import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
 import { escapePart, RUN, stepPrefix, WORKFLOW } from '../../contract/names.js'
-import type { End } from '../../engine/claims/report.js'
+import type { End, Report } from '../../engine/claims/report.js'
+import type { StoredValue } from '../../engine/store/stored-result.js'
 import { FOR_EVER_MS, type Records, USUAL } from '../records.js'
-import { copyValue } from './limits.js'
+import type { Step } from '../steps/step.js'
 
 /** `'stopping'`: its open steps are being cancelled. `'undoing'`: its undos run. */
 export type RunState = 'running' | 'stopping' | 'undoing' | End['state']
 
+/** Each turn reads and writes the record, so none of its fields grows with the number of finished steps. */
 export interface RunRecord {
   state: RunState
   /** The input until the first turn, and after that if it is small. */
   input?: unknown
-  isInputApart?: true
+  isInputApart?: true | undefined
+  isInputEncoded?: true | undefined
   /** A hash of the input. It tells a repeated start from one with another input. */
   readonly digest: string
-  /** Tells this run from an earlier one with the same id. Absent until the first turn. */
+  /** Tells this run from an earlier one with the same id. Absent until the first turn. A restart changes it. */
   tag?: string
+  /** The first tag. Absent in a record that `upgrade-record.ts` must convert. */
+  historyId?: string
+  /** The history has the parts from `firstPart` to below `nextPart`. */
+  firstPart?: number
+  nextPart?: number
+  /** The size of the history with all results, and the share of the emitted values. */
+  bytes?: number
+  emittedBytes?: number
   /** The headers of the message that has started the run. Middleware sees them at each replay. */
   headers?: Readonly<Record<string, string>>
   /** The id of the step that waits for this run. */
   readonly parent?: string
-  readonly steps: Step[]
-  /** The names of the steps that are over, in that order, and `CANCEL`. */
-  readonly journal: string[]
-  /** The names of the undos so far. */
-  undos: string[]
+  /** The open steps. */
+  steps: Step[]
+  /** How many values the run has received and no step has taken. */
+  unread?: number
   undoFailed?: string[]
   undoReasons?: Record<string, string>
-  /** The names of the values that `send` has brought. */
-  received?: string[]
-  /** The next check for silent ends, the next try to send a feed, and the next replay that no step's end causes. */
-  readonly timers: { check?: Timer; feed?: Timer; replay?: Timer }
+  /** The next check for silent ends, try to send a feed, try to get a lane, and replay that no step's end causes. */
+  timers: { check?: Timer; feed?: Timer; lane?: Timer; replay?: Timer }
   /** When the record becomes ready. */
   wakeAt?: number
+  /** The next turn may store checkpoints. So the history may be longer than this record says. */
+  allowsCheckpoints?: true
   /** Why the last replay could not go on. */
   error?: string
+  /** The function has killed its worker. */
+  isLethal?: true
+  readonly timeoutMs?: number | undefined
+  timesOutAt?: number
+  cancelReason?: string
+  /** How the run will end when its steps have stopped and its undos have run. */
+  ending?: Report | Restart
+  /** The step whose error the function has thrown, or else the top of its own error's stack. */
+  failedStep?: string | undefined
+  stack?: string | undefined
+  hasUndone?: true
+  retries?: number
+  /** A retry is stored, and the steps that it repeats have not begun yet. */
+  isRetryPending?: true
   startedAt?: number
+  restartedAt?: number
   endedAt?: number
-  end?: End
+  end?: Report
+}
+
+export interface Restart {
+  readonly state: 'restart'
+  readonly input: StoredValue
 }
 
 /** The next instant of a task that is repeated after growing pauses. Instants are by the store's clock. */
@@ -60,42 +95,7 @@ export interface Timer {
   readonly pauseMs: number
 }
 
-export interface Step {
-  readonly name: string
-  readonly kind: 'queue' | 'workflow' | 'sleep' | 'wait'
-  /** Empty for a sleep and a wait. */
-  readonly queue: string
-  /** The number of its inputs. */
-  readonly total: number
-  readonly isUndo?: true
-  readonly stopsAtFailure?: true
-  /** It began together with the step before it. Only the dashboard reads this. */
-  readonly isAlongside?: true
-  /** When a sleep ends, or a wait times out. */
-  until?: number
-  /** `sent` counts its stored messages, and `ended` their reports. */
-  sent: number
-  ended: number
-  /** It has so many feeds, and so many of them were sent. */
-  feeds?: number
-  fed?: number
-  /** All messages below this index have reported. */
-  checked?: number
-  /** How many reports the next turn reads beside its own. */
-  ahead?: number
-  /** The size of the results so far. */
-  bytes?: number
-  /** Present once the step is being stopped: so many of its messages were cancelled. */
-  stopped?: number
-  failedAt?: number
-  /** The end of each input, if no stored report holds it. */
-  end?: End
-  /** Takes the place of `end` when the run ends, for the dashboard. No replay reads it. */
-  endedAs?: { readonly state: 'done' } | Exclude<End, { state: 'done' }>
-}
-
-/** Stands in the journal where the cancel came. No step has this name. */
-export const CANCEL = ''
+export const CANCEL_REASON = 'the run was cancelled'
 
 /** The order of these delays lets a listing stop early: first the records, then the marks of open runs, then the rest. */
 export const MAX_RECORD_DELAY_MS = FOR_EVER_MS / 4
@@ -105,15 +105,11 @@ export const OPEN = `${RUN}open/`
 export const CANCELS = `${RUN}cancel/`
 export const REPLAYS = `${RUN}replay/`
 export const SENT = `${RUN}sent/`
+export const POSTED = `${RUN}posted/`
+export const RETRIES = `${RUN}retry/`
+export const ATTEMPTS = `${RUN}attempts/`
+export const TRIALS = `${RUN}trial/`
 export const SWEEPS = `${RUN}sweep/`
-
-export function isOver({ end, ended, sent, total, stopped }: Step): boolean {
-  return end !== undefined || ended === (stopped === undefined ? total : sent)
-}
-
-export function hasMessages({ kind }: Step): boolean {
-  return kind === 'queue' || kind === 'workflow'
-}
 
 /** The ids of the messages of one run. */
 export class Ids {
@@ -127,8 +123,13 @@ export class Ids {
     return `${RUN}input/${this.record.tag}`
   }
 
-  reportPrefix({ name }: Step): string {
-    return stepPrefix(this.queue.slice(WORKFLOW.length), this.run, this.record.tag ?? '', name)
+  get partPrefix(): string {
+    return `${RUN}history/${this.record.historyId}/`
+  }
+
+  reportPrefix({ name, retries }: Step): string {
+    const { tag = '' } = this.record
+    return stepPrefix(this.queue.slice(WORKFLOW.length), this.run, retries ? `${tag}.${retries}` : tag, name)
   }
 
   reports(step: Step, from: number, to: number): string[] {
@@ -138,11 +139,11 @@ export class Ids {
   /** With an index, the id of a step's message in its own queue. That of a child run does not grow with its depth. */
   messagePrefix(step: Step): string {
     if (step.kind !== 'workflow') return this.reportPrefix(step)
-    return `run-${this.record.tag}-${this.record.steps.indexOf(step)}-`
+    return `run-${this.record.tag}-${step.index}-`
   }
 
   feedPrefix(step: Step): string {
-    return `${RUN}feed/${this.record.tag}/${this.record.steps.indexOf(step)}/`
+    return `${RUN}feed/${this.record.tag}/${step.index}/`
   }
 }
 
@@ -154,13 +155,17 @@ export function sentId(run: string, name: string): string {
   return `${SENT}${escapePart(run)}/${name}`
 }
 
-/** Throws if the input is no JSON, or too large. */
-export function firstRecord(given: unknown): RunRecord {
-  const input = copyValue(given, 'input')
+export function postedId(run: string, name: string, id: string): string {
+  return POSTED + [run, name, id].map(escapePart).join('/')
+}
+
+/** It has the form of the earlier release, so that the workers of both can begin the run. */
+export function firstRecord({ result: input, isEncoded }: StoredValue, timeoutMs?: number): RunRecord {
   const digest = createHash('sha256')
     .update(JSON.stringify([input], withSortedKeys))
     .digest('base64url')
-  return { state: 'running', input, digest, steps: [], journal: [], undos: [], timers: {} }
+  const empty = { steps: [], journal: [], undos: [], timers: {} }
+  return { state: 'running', input, isInputEncoded: isEncoded, digest, timeoutMs, ...empty }
 }
 
 function withSortedKeys(_: string, value: unknown): unknown {
@@ -178,6 +183,14 @@ export function cancelMessage(run: string): NewMessage {
   return { ...turnMessage(run, CANCELS + run, null), priority: 0 }
 }
 
+/** Names the failure to retry by the number of earlier retries. A parent retries its child however that has ended. */
+export type RetryRequest = { readonly retries: number } | { readonly isFromParent: true; readonly input: StoredValue }
+
+/** A retry has the priority of a cancel. Otherwise a later cancel could overtake it, and find the run ended. */
+export function retryMessage(run: string, request: RetryRequest): NewMessage {
+  return { ...turnMessage(run, RETRIES + run, request), priority: 0 }
+}
+
 /** An early turn of the record itself would not do: it ends the sleeps up to `wakeAt`. */
 export function replayMessage(run: string): NewMessage {
   return turnMessage(run, REPLAYS + run, null)
@@ -187,8 +200,16 @@ export function openMark(records: Records, run: string): CarriedMessage {
   return records.put(OPEN + run, null, { delayMs: MARK_DELAY_MS, ifExists: 'keep' })
 }
 
-/** Leaves out the other fields of a stored report. JSON has dropped a result that is `undefined`. */
-export function endIn(stored: End): End {
-  if (stored.state === 'done') return { state: 'done', result: stored.result }
-  return { state: stored.state, reason: stored.reason }
+/** Reads messages of the workflow's queue by their ids. The caller may change the values. */
+export type Read = <T>(ids: readonly string[]) => Promise<(T | undefined)[]>
+
+/** The access to the stored messages of one run, inside a turn or outside. */
+export interface RunReader {
+  readonly ids: Ids
+  readonly read: Read
+}
+
+export async function readInput({ ids, read }: RunReader): Promise<StoredValue> {
+  const { input, isInputApart, isInputEncoded } = ids.record
+  return { result: isInputApart ? (await read([ids.input]))[0] : input, isEncoded: isInputEncoded }
 }

@@ -1,34 +1,80 @@
 /**
- * Deletes the results and the other messages of a run that has ended. Only its record stays.
+ * Deletes the messages of a run: its open mark at its end, and all others at a restart or when `keepMs` is over.
  */
-import type { CarriedMessage } from '../../contract/driver.js'
+import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
 import { PORTION, type Records } from '../records.js'
+import { hasMessages } from '../steps/step.js'
 import type { Draft } from './draft.js'
-import { hasMessages, OPEN, SWEEPS, sentId, series, turnMessage } from './record.js'
+import type { History } from './history.js'
+import { OPEN, SWEEPS, sentId, series, TRIALS, turnMessage } from './record.js'
 
-/** The first turn deletes few messages, and a pause follows it. */
-const FIRST_PORTION = 32
-const PAUSE_MS = 100
+/** The history before a restart stays for so long, so that the readers of the stream can finish it. */
+const READERS_MS = 60_000
 
-export interface Sweep {
-  /** The first turn deletes these, because a later run with the same id uses them again. */
-  readonly ids: readonly string[]
-  /** Ids that consist of a prefix and an index below `count`. */
-  readonly series: readonly { readonly prefix: string; readonly count: number }[]
+/** Ids that consist of a prefix and an index from `from` to below `count`. */
+interface Series {
+  readonly prefix: string
+  readonly from?: number
+  readonly count: number
 }
 
-export function sweepMessage({ ids, run, record, host }: Draft): CarriedMessage {
-  const { steps, received = [], isInputApart, tag = run } = record
-  const sweep: Sweep = {
-    ids: [OPEN + run, ...received.map((name) => sentId(run, name)), ...(isInputApart ? [ids.input] : [])],
-    series: steps
-      .filter(hasMessages)
-      .flatMap((step) => [
-        ...(step.end ? [] : [{ prefix: ids.reportPrefix(step), count: step.sent }]),
-        ...(step.feeds ? [{ prefix: ids.feedPrefix(step), count: step.feeds }] : []),
-      ]),
+export interface Sweep {
+  readonly ids: readonly string[]
+  readonly series: readonly Series[]
+}
+
+export function sweepOpenMark(draft: Draft): void {
+  draft.carry(sweepMessage(draft, 'mark', { ids: [OPEN + draft.run], series: [] }))
+}
+
+/** Fulfils with the messages for the ack of a record whose `keepMs` is over. */
+export async function forget(draft: Draft): Promise<CarriedMessage[]> {
+  const { host, run, turn } = draft
+  const history = await draft.history()
+  // A later run with the same id uses these ids again, so they go before the record does.
+  await host.records.deleteAll([TRIALS + run, ...valueIds(draft, history)], turn.signal)
+  return sweepsOfHistory(draft, history, 0)
+}
+
+export function sweepBeforeRestart(draft: Draft, history: History): void {
+  const taken = valueIds(draft, history).filter((id) => !history.unread.has(id))
+  for (const [at, ids] of portionsOf(taken).entries())
+    draft.carry(sweepMessage(draft, `values/${at}`, { ids, series: [] }, { priority: 0 }))
+  for (const sweep of sweepsOfHistory(draft, history, Math.min(READERS_MS, draft.host.keepMs))) draft.carry(sweep)
+}
+
+function valueIds({ run }: Draft, { values, allEnded }: History): string[] {
+  const waits = allEnded.filter(({ kind }) => kind === 'wait')
+  return [...new Set([...values.map(({ id }) => id), ...waits.map(({ name }) => sentId(run, name))])]
+}
+
+function sweepsOfHistory(draft: Draft, { allEnded }: History, delayMs: number): CarriedMessage[] {
+  const { ids, record } = draft
+  const { firstPart: from = 0, nextPart: count = 0, isInputApart } = record
+  const ofSteps = allEnded.filter(hasMessages).flatMap((step) => [
+    { prefix: ids.reportPrefix(step), count: step.end ? 0 : step.sent },
+    { prefix: ids.feedPrefix(step), count: step.feeds ?? 0 },
+  ])
+  const all = [{ prefix: ids.partPrefix, from, count }, ...ofSteps].filter((each) => each.count > 0)
+  return portionsOf(all).map((series, at) =>
+    sweepMessage(draft, String(at), { ids: isInputApart ? [ids.input] : [], series }, { delayMs }),
+  )
+}
+
+function sweepMessage(
+  { host, run, record }: Draft,
+  name: string,
+  sweep: Sweep,
+  more?: Partial<NewMessage>,
+): CarriedMessage {
+  return {
+    queue: host.records.name,
+    message: { ...turnMessage(run, `${SWEEPS}${record.tag}/${name}`, sweep), ...more },
   }
-  return { queue: host.records.name, message: turnMessage(run, SWEEPS + tag, sweep) }
+}
+
+function portionsOf<T>(all: readonly T[]): T[][] {
+  return Array.from({ length: Math.ceil(all.length / PORTION) }, (_, at) => all.slice(at * PORTION, (at + 1) * PORTION))
 }
 
 /** Deletes one portion. Fulfils with the message for the rest, if any is left. */
@@ -40,19 +86,13 @@ export async function sweepSome(
   signal: AbortSignal,
 ): Promise<CarriedMessage[]> {
   const portion = [...sweep.ids]
-  // Callers of `outcome` wake at the end of the open mark. Many deletes would keep their reads waiting.
-  const isFirst = portion.length > 0
-  const room = isFirst ? FIRST_PORTION : PORTION
-  const rest = sweep.series.flatMap(({ prefix, count }) => {
-    const left = Math.max(0, count - Math.max(0, room - portion.length))
+  const rest = sweep.series.flatMap(({ prefix, from = 0, count }) => {
+    const left = Math.max(from, count - Math.max(0, PORTION - portion.length))
     portion.push(...series(prefix, left, count))
-    return left > 0 ? { prefix, count: left } : []
+    return left > from ? { prefix, from, count: left } : []
   })
   // If the claim ends first, the next worker repeats the whole portion.
-  await Promise.all(
-    portion.map((each) => records.queue.request((driver, token) => driver.cancel(each, token), { signal })),
-  )
+  await records.deleteAll(portion, signal)
   if (rest.length === 0) return []
-  const message = turnMessage(run, id, { ids: [], series: rest } satisfies Sweep)
-  return [{ queue: records.name, message: { ...message, delayMs: isFirst ? PAUSE_MS : 0 } }]
+  return [{ queue: records.name, message: turnMessage(run, id, { ids: [], series: rest } satisfies Sweep) }]
 }

@@ -3,81 +3,97 @@
  *
  * The messages of a run have its id as their key, and the queue has `perKey: { concurrency: 1 }`. So turns never overlap.
  *
- *   record.ts   the stored form of a run
- *   draft.ts    the changes of one turn
- *   results.ts  counts reports, and keeps results
- *   replay.ts   runs the function again
- *   advance.ts  begins, stops and undoes steps, as the replay says
- *   hooks.ts    lets middleware wrap that
- *   inputs.ts   makes the messages of steps
- *   sending.ts  sends them
- *   checks.ts   cancels them, and finds those that have ended without a report
- *   sweep.ts    cleans up after the end
- *   status.ts   shows runs, and watch.ts waits for their ends
+ *   record.ts    the present state of a run
+ *   events.ts    its past, as the store keeps it, and history.ts as a worker does
+ *   draft.ts     the changes of one turn
+ *   advance.ts   lets the function go on, by ../replay, and begins its steps, by ../steps and ../closures
+ *   ending.ts    stops and undoes steps, and then finishes or restarts the run
+ *   retry.ts     lets a failed run go on
+ *   crashes.ts   finds a function that kills its worker
+ *   sweep.ts     deletes the messages of a run
  */
+import { json } from '../../contract/codec.js'
 import type { Delivery } from '../../contract/delivery.js'
-import { LimitError, QueueFullError } from '../../contract/errors.js'
+import type { Claim } from '../../contract/driver.js'
+import { LimitError, MiddlewareError, QueueFullError } from '../../contract/errors.js'
 import { STEP } from '../../contract/names.js'
-import { newSecret } from '../../contract/secret.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
-import { type End, failure } from '../../engine/claims/report.js'
+import type { Report } from '../../engine/claims/report.js'
+import { runHooks } from '../../engine/flow/work-hooks.js'
+import { recoverCheckpoints } from '../closures/checkpoints.js'
+import { dueClosures } from '../closures/closures.js'
+import type { GroupReport } from '../closures/group.js'
+import { onGroupReport } from '../closures/updates.js'
 import { commit } from '../records.js'
-import { finish } from './advance.js'
-import { cancelMessages, checkSteps } from './checks.js'
-import { Draft, type Host } from './draft.js'
-import { advanceInHooks, RunDelivery } from './hooks.js'
-import { MAX_INLINE_BYTES, MAX_STEPS } from './limits.js'
-import { CANCEL, CANCELS, isOver, openMark, REPLAYS, type RunRecord, SENT, SWEEPS } from './record.js'
-import { CANCELLED, type WorkflowFunction } from './replay.js'
-import { endWait, onReport } from './results.js'
-import { sendFeeds } from './sending.js'
-import { type Sweep, sweepSome } from './sweep.js'
+import { cancelMessages, checkSteps } from '../steps/checks.js'
+import { onReport } from '../steps/results.js'
+import { sendFeeds } from '../steps/sending.js'
+import { endSleeps, onValue, refuseLateValue, type SentValue } from '../steps/waits.js'
+import { advance } from './advance.js'
+import { guardAgainstCrashes } from './crashes.js'
+import { Draft, type Worker } from './draft.js'
+import { finish, setInput, startTimeout } from './ending.js'
+import { RunDelivery } from './host.js'
+import {
+  ATTEMPTS,
+  CANCEL_REASON,
+  CANCELS,
+  openMark,
+  POSTED,
+  REPLAYS,
+  RETRIES,
+  type RetryRequest,
+  type RunRecord,
+  SENT,
+  SWEEPS,
+} from './record.js'
+import { mayRetry, retry } from './retry.js'
+import { forget, type Sweep, sweepSome } from './sweep.js'
+import { upgradeRecord } from './upgrade-record.js'
 
-/** The payload of the message that `send` stores. It stays as the result of the wait. */
-export type SentValue = End & { readonly name: string }
-
-export async function takeTurn(host: Host, work: WorkflowFunction, delivery: Delivery<unknown>): Promise<void> {
+export async function takeTurn(worker: Worker, delivery: Delivery<unknown>): Promise<void> {
   const { id, key: run = '', payload } = delivery
   if (id.startsWith(SWEEPS))
-    await commit(delivery, (_, signal) => sweepSome(host.records, run, id, payload as Sweep, signal))
-  else await tryTurn(host, work, delivery as DeliveryHandle<unknown>, [])
+    await commit(delivery, (_, signal) => sweepSome(worker.records, run, id, payload as Sweep, signal))
+  else await tryTurn(worker, delivery as DeliveryHandle<unknown>, [])
 }
 
 /** If the queue of a step refuses the ack, the turn is played again without that queue. A failure would hold up a cancel. */
 async function tryTurn(
-  host: Host,
-  work: WorkflowFunction,
+  worker: Worker,
   delivery: DeliveryHandle<unknown>,
   fullQueues: readonly string[],
 ): Promise<void> {
-  const { id, key: run = '', payload, attempt, held } = delivery
-  const now = held.claim.leaseExpiresAt - held.claim.leaseMs
-  const report = (error: unknown) => held.reporter.onFailed({ id: run, attempt, error, next: 'none', delayMs: 0 })
+  const { id, key: run = '', payload, held } = delivery
   let draft: Draft | undefined
   try {
-    await commit(delivery, async (stored, signal) => {
-      // The first try has changed the payload.
-      const isAtHand = id === run && fullQueues.length === 0
-      const [record] = isAtHand ? [payload as RunRecord] : await host.records.read<RunRecord>([run], signal)
-      // The ack of a record that has ended forgets the run.
-      if (!record || record.end) return []
-      if (id === run && record.tag === undefined && held.claim.headers) record.headers = held.claim.headers
-      draft = new Draft(host, run, record, now, fullQueues, report, {
-        delivery: new RunDelivery(delivery, record),
-        stored,
-        signal,
-      })
-      await play(draft, work, delivery)
+    const settlement = await commit(delivery, async (stored, signal) => {
+      const record = await recordFor(worker, held.claim, signal)
+      if (!record) return []
+      const turn = { delivery: new RunDelivery(delivery, record.headers), stored, signal }
+      draft = new Draft(worker, record, turn, fullQueues)
+      if (!record.end) await play(draft, delivery)
+      else if (id.startsWith(RETRIES) && mayRetry(record, payload as RetryRequest))
+        await retry(draft, payload as RetryRequest)
+      else return id === run ? forget(draft) : []
       return draft.toCarry()
     })
+    if (settlement !== 'settled' || !draft) return
+    if (draft.replay) worker.suspended.keep(draft.record, draft.replay)
+    worker.lanes.onRecord(run, draft.record)
   } catch (error) {
     const refusing = queuesThatRefused(error, draft)
     if (refusing.length === 0) throw error
     if (error instanceof LimitError) held.reporter.onError(error)
-    return tryTurn(host, work, delivery, [...fullQueues, ...refusing])
+    return tryTurn(worker, delivery, [...fullQueues, ...refusing])
   }
-  const delayMs = draft?.record.timers.replay?.pauseMs ?? 0
-  for (const error of draft?.errors ?? []) held.reporter.onFailed({ id: run, attempt, error, next: 'retry', delayMs })
+}
+
+async function recordFor({ records }: Worker, claim: Claim, signal: AbortSignal): Promise<RunRecord | undefined> {
+  const { id, key: run = '', bytes, head, headers } = claim
+  const brought = id === run ? bytes : head
+  const [record] = brought ? [json<RunRecord>().decode(brought)] : await records.read<RunRecord>([run], signal)
+  return record && id === run && record.tag === undefined && headers ? { ...record, headers } : record
 }
 
 /** A `LimitError` names no queue. It comes when a limit was lowered after the messages of a step were made. */
@@ -87,34 +103,40 @@ function queuesThatRefused(error: unknown, draft: Draft | undefined): string[] {
   return error instanceof LimitError ? queues : []
 }
 
-async function play(draft: Draft, work: WorkflowFunction, { id, payload, enqueuedAt }: Delivery<unknown>) {
+async function play(draft: Draft, delivery: Delivery<unknown>): Promise<void> {
   const { record, run, now } = draft
+  const { id, enqueuedAt } = delivery
   const isNew = record.tag === undefined
-  if (isNew && id.startsWith(CANCELS)) return finish(draft, CANCELLED)
   if (isNew) open(draft, id === run ? enqueuedAt : now)
-  const known = record.journal.length
+  if (record.historyId === undefined) beginHistory(draft)
+  if (record.allowsCheckpoints) await recoverCheckpoints(draft)
   await doWhatIsDue(draft)
   // After a time without workers, sleeps and reports must still end in the order in which they came.
   endSleeps(draft, id === run ? (record.wakeAt ?? now) : enqueuedAt)
-  if (id.startsWith(STEP)) await onReport(draft, id, payload as End)
-  else if (id.startsWith(SENT)) onValue(draft, id, payload as SentValue)
-  else if (id.startsWith(CANCELS) && !record.journal.includes(CANCEL)) record.journal.push(CANCEL)
-  if (isNew || record.journal.length > known || isReplayDue(draft, id)) await advanceInHooks(draft, work)
-}
-
-function isReplayDue(draft: Draft, id: string): boolean {
-  return draft.isDue(draft.record.timers.replay) || id.startsWith(REPLAYS)
+  await takeMessage(draft, delivery)
+  if (now >= (record.timesOutAt ?? Number.POSITIVE_INFINITY))
+    cancel(draft, `the run has timed out after ${record.timeoutMs} ms`)
+  if (isNew && record.cancelReason) return finish(draft, { state: 'cancelled', reason: record.cancelReason })
+  const isTryDue = draft.isDue(record.timers.replay) || id.startsWith(REPLAYS)
+  if (isNew || isTryDue || draft.mustReplay || dueClosures(draft).length > 0)
+    await guardAgainstCrashes(draft, isTryDue, () => advanceInHooks(draft))
 }
 
 function open(draft: Draft, startedAt: number): void {
-  const { record, host, run, ids } = draft
-  record.tag = newSecret()
+  const { record, host, run } = draft
   record.startedAt = startedAt
+  startTimeout(record, startedAt)
+  setInput(draft, { result: record.input, isEncoded: record.isInputEncoded })
   draft.carry(openMark(host.records, run))
-  if (JSON.stringify(record.input ?? null).length <= MAX_INLINE_BYTES) return
-  draft.keep(ids.input, record.input)
-  record.isInputApart = true
-  delete record.input
+}
+
+function beginHistory(draft: Draft): void {
+  const { record, run } = draft
+  record.historyId = record.tag as string
+  for (const event of upgradeRecord(run, record)) {
+    draft.append(event)
+    if (event.type === 'ended') refuseLateValue(draft, event.step)
+  }
 }
 
 /** Any turn does this, because the record may wait behind many reports. It comes first, while the record is as stored. */
@@ -125,21 +147,28 @@ async function doWhatIsDue(draft: Draft): Promise<void> {
   if (draft.isDue(timers.feed)) await sendFeeds(draft)
 }
 
-/** Ends the sleeps and the waits whose time was up at an instant. */
-function endSleeps(draft: Draft, at: number): void {
-  const due = draft.openSteps.filter(({ until }) => until !== undefined && until <= at)
-  for (const step of due.sort((a, b) => Number(a.until) - Number(b.until)))
-    draft.endStep(step, step.kind === 'sleep' ? SLEPT : failure('no value was sent before its timeout'))
+async function takeMessage(draft: Draft, { id, payload }: Delivery<unknown>): Promise<void> {
+  if (id.startsWith(STEP)) await onReport(draft, id, payload as Report)
+  else if (id.startsWith(ATTEMPTS)) onGroupReport(draft, payload as GroupReport)
+  else if (id.startsWith(SENT)) await onValue(draft, id, 'wait', payload as SentValue)
+  else if (id.startsWith(POSTED)) await onValue(draft, id, 'receive', payload as SentValue)
+  else if (id.startsWith(CANCELS)) cancel(draft, CANCEL_REASON)
 }
 
-const SLEPT: End = { state: 'done', result: undefined }
+function cancel(draft: Draft, reason: string): void {
+  delete draft.record.timesOutAt
+  if (draft.record.cancelReason === undefined) draft.append({ type: 'cancelled', reason })
+}
 
-function onValue(draft: Draft, id: string, value: SentValue): void {
-  const { record } = draft
-  const { received = [] } = record
-  const wait = record.steps.find(({ kind, name }) => kind === 'wait' && name === value.name)
-  if (wait ? isOver(wait) : received.length >= MAX_STEPS) return
-  record.received = [...received, value.name]
-  draft.keep(id, value)
-  if (wait) endWait(draft, wait)
+/** Rejects, so that the turn is tried again, if a middleware throws or does not call `next()`. */
+async function advanceInHooks(draft: Draft): Promise<void> {
+  const { hooks, name } = draft.host.records
+  if (!hooks.work) return advance(draft)
+  let isPassed = false
+  const handler = () => {
+    isPassed = true
+    return advance(draft)
+  }
+  await runHooks(hooks, { queue: name, deliveries: [draft.turn.delivery] }, handler, () => false)
+  if (!isPassed) throw new MiddlewareError('the middleware of a workflow must call next(), or throw')
 }

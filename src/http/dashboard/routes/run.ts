@@ -6,7 +6,8 @@ import { WORKFLOW } from '../../../contract/names.js'
 import { firstLine } from '../../../diagnosis/errors.js'
 import { adviseOnRun } from '../../../diagnosis/run-advice.js'
 import { Records } from '../../../workflow/records.js'
-import { Ids, isOver, type RunRecord, type Step } from '../../../workflow/runs/record.js'
+import { Ids, type RunRecord } from '../../../workflow/runs/record.js'
+import { isOver, type Step } from '../../../workflow/steps/step.js'
 import { Refusal } from '../../errors.js'
 import type { RunDetail, StepEnd } from '../answers.js'
 import type { RouteContext } from '../route.js'
@@ -51,7 +52,7 @@ async function readRecord(context: RouteContext, id: string): Promise<Pick<RunDe
 
 /** `undefined` if only the step's reports know its end. They may have megabytes, and go when the run ends. */
 function endOf(step: Step): Omit<StepEnd, 'step'> | undefined {
-  const { kind, end = step.endedAs, failedAt, stopped, stopsAtFailure, sent, total } = step
+  const { kind, end, failedAt, stopped, stopsAtFailure, sent, total } = step
   if (end) return 'reason' in end ? { state: end.state, reason: firstLine(end.reason) } : { state: end.state }
   if (failedAt !== undefined) return { state: 'failed', reason: `input ${failedAt} has failed` }
   if (stopped !== undefined) return { state: 'cancelled' }

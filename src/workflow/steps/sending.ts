@@ -12,16 +12,20 @@ import { failure } from '../../engine/claims/report.js'
 import { describeReason } from '../../engine/reporting/describe.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import { PORTION } from '../records.js'
+import type { Draft } from '../runs/draft.js'
+import { MAX_MAP_BYTES } from '../runs/limits.js'
+import { type RunRecord, retryMessage, turnMessage } from '../runs/record.js'
 import { postponeCheck } from './checks.js'
-import { type Draft, mustFeed } from './draft.js'
 import type { Refusal } from './inputs.js'
-import { MAX_MAP_BYTES } from './limits.js'
-import { type RunRecord, type Step, turnMessage } from './record.js'
+import { isOver, mustFeed, type Step } from './step.js'
 
 const PORTION_BYTES = 512 * 1024
 /** The pauses before a full queue gets the next try. */
 const FIRST_PAUSE_MS = 20
 const MAX_PAUSE_MS = 5_000
+
+/** A retried step keeps the ids of its messages, so that effects stay idempotent by them. */
+const AGAIN = { ifExists: 'again' } as const
 
 /** The fields that all messages of a step share. */
 type Envelope = Omit<NewMessage, 'id' | 'bytes'>
@@ -31,28 +35,34 @@ type OwnHeaders = Record<number, Readonly<Record<string, string>>>
 
 interface Feed {
   readonly envelope: Envelope
-  /** As base64. */
-  readonly payloads: readonly string[]
+  /** As base64. `null` stands for an input that was done before the retry of its run. */
+  readonly payloads: readonly (string | null)[]
   readonly headers?: OwnHeaders | undefined
 }
 
 interface Portion {
-  readonly payloads: Uint8Array[]
+  readonly payloads: (Uint8Array | null)[]
   headers?: OwnHeaders | undefined
   bytes: number
 }
 
-/** Sends a new step, or fails it if one of its messages cannot be stored. */
-export function sendStep(draft: Draft, step: Step, to: OpenQueue<unknown>, messages: NewMessage[] | Refusal): void {
+/** Sends a new step, or fails it if one of its messages cannot be stored. After a retry, `done` has the inputs to leave out. */
+export function sendStep(
+  draft: Draft,
+  step: Step,
+  to: OpenQueue<unknown>,
+  messages: NewMessage[] | Refusal,
+  done?: ReadonlySet<number>,
+): void {
   if (!Array.isArray(messages)) return refuse(draft, step, messages)
   const { id: _, bytes: __, ...given } = messages[0] as NewMessage
-  const envelope = { ...given, headers: { ...given.headers, [RUN_HEADER]: draft.run } }
+  const envelope: Envelope = { ...given, headers: { ...given.headers, [RUN_HEADER]: draft.run }, ...(done && AGAIN) }
   const room = roomIn(to)
   let portions: Portion[]
   try {
     // The id of a run that a schedule has started may be longer than `start` allows.
     idRule(draft.ids.reportPrefix(step) + step.total, 'the id of the step')
-    portions = portionsOf(messages, Buffer.byteLength(JSON.stringify(envelope.headers)), room)
+    portions = portionsOf(messages, Buffer.byteLength(JSON.stringify(envelope.headers)), room, done)
   } catch (error) {
     return refuse(draft, step, { index: 0, error })
   }
@@ -70,7 +80,7 @@ export async function sendFeeds(draft: Draft): Promise<void> {
     const { envelope, payloads, headers } = feed as Feed
     step.fed = (step.fed ?? 0) + 1
     send(draft, step, envelope, {
-      payloads: payloads.map((each) => Buffer.from(each, 'base64')),
+      payloads: payloads.map((each) => (each === null ? null : Buffer.from(each, 'base64'))),
       headers,
       bytes: PORTION_BYTES,
     })
@@ -95,11 +105,16 @@ function roomIn({ settings }: OpenQueue<unknown>) {
 
 type Room = ReturnType<typeof roomIn>
 
-function portionsOf(messages: readonly NewMessage[], headerBytes: number, room: Room): Portion[] {
+function portionsOf(
+  messages: readonly NewMessage[],
+  headerBytes: number,
+  room: Room,
+  done?: ReadonlySet<number>,
+): Portion[] {
   const portions: Portion[] = []
   const shared = JSON.stringify(messages[0]?.headers)
   let ownBytes = 0
-  for (const { bytes: payload, headers } of messages) {
+  for (const [index, { bytes: payload, headers }] of messages.entries()) {
     const isOwn = JSON.stringify(headers) !== shared
     const moreBytes = isOwn ? Buffer.byteLength(JSON.stringify(headers ?? {})) : 0
     const bytes = payload.byteLength + headerBytes + moreBytes
@@ -112,7 +127,7 @@ function portionsOf(messages: readonly NewMessage[], headerBytes: number, room: 
       portions.push(last)
     }
     if (isOwn) keepHeaders(last, headers)
-    last.payloads.push(payload)
+    last.payloads.push(done?.has(index) ? null : payload)
     last.bytes += bytes
   }
   return portions
@@ -135,14 +150,20 @@ function send(draft: Draft, step: Step, shared: Envelope, { payloads, headers, b
   for (const [at, payload] of payloads.entries()) {
     const envelope = headers?.[at] ? { ...shared, headers: { ...headers[at], [RUN_HEADER]: draft.run } } : shared
     const index = step.sent++
+    if (!payload) {
+      step.ended += 1
+      continue
+    }
     const id = messagePrefix + index
     const message =
       kind === 'queue' ? { ...envelope, id, bytes: payload } : withParent(id, reportPrefix + index, payload, envelope)
     draft.carry({ queue, message })
+    if (kind === 'workflow' && shared.ifExists) draft.carry({ queue, message: retryOfChild(id, payload) })
   }
   const sent = draft.sentTo.get(queue) ?? { length: 0, bytes: 0 }
   draft.sentTo.set(queue, { length: sent.length + payloads.length, bytes: sent.bytes + bytes })
   postponeCheck(draft)
+  if (isOver(step)) draft.endStep(step)
 }
 
 function withParent(id: string, parent: string, firstRecord: Uint8Array, envelope: Envelope): NewMessage {
@@ -151,10 +172,20 @@ function withParent(id: string, parent: string, firstRecord: Uint8Array, envelop
   return { ...message, delayMs: envelope.delayMs, ...(Object.keys(headers).length > 0 && { headers }) }
 }
 
+/** The first record starts a child that is forgotten by now. This message lets one go on that is still kept. */
+function retryOfChild(id: string, firstRecord: Uint8Array): NewMessage {
+  const { input: result, isInputEncoded: isEncoded } = json<RunRecord>().decode(firstRecord)
+  return retryMessage(id, { isFromParent: true, input: { result, isEncoded } })
+}
+
 function keepFeeds(draft: Draft, step: Step, envelope: Envelope, portions: readonly Portion[]): void {
   const prefix = draft.ids.feedPrefix(step)
   for (const [index, { payloads, headers }] of portions.entries()) {
-    const feed: Feed = { envelope, payloads: payloads.map((payload) => asBuffer(payload).toString('base64')), headers }
+    const feed: Feed = {
+      envelope,
+      payloads: payloads.map((payload) => payload && asBuffer(payload).toString('base64')),
+      headers,
+    }
     draft.keep(prefix + index, feed)
   }
   step.feeds = portions.length

@@ -4,6 +4,8 @@
  * A store sends hints only for messages that end, and the record of a run stays. So a caller watches the run's open mark,
  * which the sweep deletes.
  */
+
+import type { Codec } from '../../contract/codec.js'
 import type { Hint } from '../../contract/driver.js'
 import { NOTHING_RELEASED, type Released } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
@@ -12,7 +14,8 @@ import { cancelled, onAbort } from '../../engine/async/signals.js'
 import type { End } from '../../engine/claims/report.js'
 import type { Member } from '../../engine/store/hints.js'
 import type { Records } from '../records.js'
-import { endIn, OPEN, openMark, type RunRecord } from './record.js'
+import { OPEN, openMark, type RunRecord } from '../runs/record.js'
+import { loadEnd } from '../values.js'
 
 /** How a run has ended. `'pending'`: it has not ended yet. `'unknown'`: there is no such run, or `keepMs` is over. */
 export type RunOutcome<O = unknown> = End<O> | { readonly state: 'pending' } | { readonly state: 'unknown' }
@@ -31,12 +34,13 @@ interface Waiter {
   readonly left: AbortSignal
 }
 
-export class RunWatch implements Member {
+export class Outcomes implements Member {
   readonly servesCalls = true
   readonly #waiters = new Map<string, Set<Waiter>>()
 
   constructor(
     readonly records: Records,
+    readonly codec: Codec<unknown> | undefined,
     readonly readRecord: (id: string, signal?: AbortSignal) => Promise<RunRecord | undefined>,
   ) {}
 
@@ -79,7 +83,7 @@ export class RunWatch implements Member {
       timer.stop()
       if (!waiter.left.aborted) record = await this.readRecord(waiter.id, waiter.left)
     }
-    return record?.end ? endIn(record.end) : { state: record ? 'pending' : 'unknown' }
+    return record?.end ? loadEnd(record.end, this.codec) : { state: record ? 'pending' : 'unknown' }
   }
 
   /** Makes the store send a hint when the mark ends. Fulfils with the record, read again if the mark was missing. */
@@ -87,12 +91,16 @@ export class RunWatch implements Member {
     const { records } = this
     const watch = (signal?: AbortSignal) =>
       records.queue.request((driver) => driver.outcome(OPEN + id, true), { signal })
-    if (known?.tag && (await watch(left)).state === 'pending') return known
-    // No worker has begun the run, so it has no mark yet.
-    const [status] = known?.tag ? [] : await records.store([openMark(records, id).message])
+    if (known?.tag) {
+      if ((await watch(left)).state === 'pending') return known
+      const present = await this.readRecord(id, left)
+      if (!present || present.end) return present
+    }
+    // The run has no mark, because no worker has begun it, or because it is retried.
+    const [status] = await records.store([openMark(records, id).message])
     // A mark that this waiter has stored may have to go again, so these reads go on after it has left.
-    if (status) await watch()
-    const record = await this.readRecord(id, status ? undefined : left)
+    await watch()
+    const record = await this.readRecord(id)
     // The run has ended in between, and its sweep may be over.
     if (status === 'enqueued' && (!record || record.end)) await records.delete(OPEN + id)
     return record

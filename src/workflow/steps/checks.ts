@@ -4,18 +4,17 @@
  * These calls cannot travel in the ack. So they follow from the stored record, and a repeat does no harm.
  */
 import type { StoredOutcome } from '../../contract/driver.js'
-import { type End, failure, reportOf } from '../../engine/claims/report.js'
+import { type End, failure, reportOf, unstored } from '../../engine/claims/report.js'
 import { PORTION } from '../records.js'
-import { type Draft, mustCancel } from './draft.js'
-import { cancelMessage, hasMessages, type Step } from './record.js'
+import type { Draft } from '../runs/draft.js'
+import { cancelMessage, type RunReader } from '../runs/record.js'
+import { hasMessages, mustCancel, STOPPED, type Step } from './step.js'
 
 /** The first pause while more silent ends are likely: after a cancel, or after a check that has found one. */
 const SOON_MS = 50
 const MAX_PAUSE_MS = 3_600_000
 /** A check ends when it has found so many messages of a step that are still under way. */
 const MAX_PENDING = 10
-
-export const STOPPED: End = { state: 'cancelled', reason: 'its run has stopped it' }
 
 /** A later turn cancels the messages. */
 export function stopStep(draft: Draft, step: Step): void {
@@ -90,7 +89,7 @@ function endOf(outcome: StoredOutcome, { stopped }: Step): End | undefined {
     case 'pending':
       return undefined
     case 'done':
-      return failure('a worker of an older release has acked it without a report')
+      return unstored('a worker of an older release has acked it without a report')
     case 'dead':
       return failure(outcome.reason)
     case 'expired':
@@ -111,7 +110,7 @@ interface Unreported {
 
 /** The messages in a range whose reports are not in the store. */
 export async function unreported(
-  { ids, read }: Pick<Draft, 'ids' | 'read'>,
+  { ids, read }: RunReader,
   step: Step,
   from: number,
   to: number,

@@ -2,6 +2,7 @@
  * Makes the messages of a step of its inputs.
  */
 
+import type { Codec } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { InvalidOptionError, LimitError } from '../../contract/errors.js'
 import { STEP } from '../../contract/names.js'
@@ -11,9 +12,11 @@ import { confirmCodec, prepare } from '../../engine/store/messages.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Recipient } from '../records.js'
 import type { StepOptions } from '../run.js'
-import type { Turn } from './draft.js'
-import { BYTES_OF_CHILD, MAX_MAP_BYTES } from './limits.js'
-import { firstRecord, type Step, turnMessage } from './record.js'
+import type { Turn } from '../runs/host.js'
+import { BYTES_OF_CHILD, MAX_MAP_BYTES } from '../runs/limits.js'
+import { firstRecord, turnMessage } from '../runs/record.js'
+import { storeValue } from '../values.js'
+import type { Step } from './step.js'
 
 /** The first input that cannot be stored, and why. */
 export interface Refusal {
@@ -38,7 +41,7 @@ export class Inputs {
     let total = 0
     try {
       for (const payload of payloads) {
-        const message = kind === 'queue' ? queueMessage(queue, payload, options) : childRun(payload, options)
+        const message = kind === 'queue' ? queueMessage(queue, payload, options) : childRun(recipient, payload, options)
         if (message instanceof Promise) message.catch(() => {})
         else total = addTo(total, message)
         this.#messages.push(message)
@@ -92,8 +95,9 @@ function queueMessage(queue: OpenQueue<unknown>, input: unknown, options: StepOp
   return prepare(queue, { ...options, id: STEP, payload: isJson ? (input ?? null) : input })
 }
 
-function childRun(input: unknown, options: StepOptions | undefined): NewMessage {
-  return { ...turnMessage(STEP, STEP, firstRecord(input)), delayMs: Math.max(0, options?.delayMs ?? 0) }
+function childRun({ codec }: Recipient, input: unknown, options: StepOptions | undefined): NewMessage {
+  const first = firstRecord(storeValue(input, 'input', codec as Codec<unknown> | undefined))
+  return { ...turnMessage(STEP, STEP, first), delayMs: Math.max(0, options?.delayMs ?? 0) }
 }
 
 function addTo(total: number, { bytes }: NewMessage): number {

@@ -1,0 +1,205 @@
+/**
+ * One attempt of a closure: its signal, its time limit, its middleware, and the decision after a failure.
+ */
+import { restMsOf } from '../../contract/checks.js'
+import type { Timer } from '../../contract/clock.js'
+import { HandlerTimeoutError } from '../../contract/errors.js'
+import { backoffMs } from '../../engine/claims/failure.js'
+import { failureBy, type Report, unstored } from '../../engine/claims/report.js'
+import { runHooks } from '../../engine/flow/work-hooks.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import type { StoredValue } from '../../engine/store/stored-result.js'
+import { NonRetryableError, RunError } from '../errors.js'
+import type { Call } from '../replay/calls.js'
+import type { Replay } from '../replay/replay.js'
+import type { DoContext } from '../run.js'
+import { type Host, RunDelivery } from '../runs/host.js'
+import { storeValue } from '../values.js'
+
+const DEFAULT_MAX_DELIVERIES = 5
+
+/** How an attempt has ended. With `delayMs` another attempt follows. */
+export interface AttemptEnd {
+  readonly end: Report
+  readonly delayMs?: number | undefined
+  /** The attempt does not count: it was aborted, or it has thrown a `RetryAfter`. */
+  readonly isReleased?: true
+}
+
+export interface AttemptPlan {
+  readonly host: Host
+  readonly replay: Replay
+  readonly delivery: RunDelivery
+  readonly call: Call
+  readonly id: string
+  readonly attempt: number
+  readonly graceMs: number
+}
+
+export interface AttemptObserver {
+  /** Throws if the stream is full. */
+  onValue(value: StoredValue): void
+  onEnd(end: AttemptEnd): void
+}
+
+/** The pause after an attempt, or `undefined` after the last one. A function for `retry` needs an error, so it has no say here. */
+export function usualDelayMs({ call: { options = {} }, attempt, host }: AttemptPlan): number | undefined {
+  const { maxDeliveries = DEFAULT_MAX_DELIVERIES, retry } = options
+  if (attempt >= maxDeliveries) return undefined
+  return Math.ceil(backoffMs(typeof retry === 'object' ? retry : {}, attempt, host.records.queue.clock.random()) || 0)
+}
+
+export class Attempt {
+  readonly #controller = new AbortController()
+  readonly #timers: Timer[] = []
+  #abortReason: Error | undefined
+  #isOver = false
+
+  constructor(
+    readonly plan: AttemptPlan,
+    readonly observer: AttemptObserver,
+  ) {}
+
+  get signal(): AbortSignal {
+    return this.#controller.signal
+  }
+
+  start(): void {
+    const { host, call, graceMs } = this.plan
+    const { hooks, name: queue } = host.records
+    const { timeoutMs } = call.options ?? {}
+    if (timeoutMs !== undefined) this.#after(timeoutMs, () => this.abort(new HandlerTimeoutError(timeoutMs), graceMs))
+    const running = hooks.work
+      ? runHooks(
+          hooks,
+          { queue, step: call.name, deliveries: [new AttemptDelivery(this)] },
+          () => this.#run(),
+          () => !this.#abortReason,
+        )
+      : this.#run()
+    running.then(
+      (result) => this.#end(() => this.#endOfResult(result)),
+      (error) => this.#end(() => this.#endOfError(error)),
+    )
+  }
+
+  /** Aborts the signal. A result still counts if it comes within `graceMs`. */
+  abort(reason: Error, graceMs: number): void {
+    if (this.#isOver) return
+    this.#abortReason ??= reason
+    const giveUp = () => void this.#end(() => this.#endOfError(reason))
+    if (graceMs > 0) this.#after(graceMs, giveUp)
+    else giveUp()
+    this.#controller.abort(reason)
+  }
+
+  async #run(): Promise<unknown> {
+    // A middleware has waited, and the attempt may be over by now.
+    if (this.#abortReason) throw this.#abortReason
+    const { id, attempt, call, replay } = this.plan
+    const controller = this.#controller
+    const context: DoContext = {
+      id,
+      attempt,
+      // Node makes the signal at its first use, which costs more than a quick closure.
+      get signal() {
+        return controller.signal
+      },
+      emit: (value) => this.#emit(value),
+    }
+    replay.atWork.add(call.name)
+    try {
+      return await call.closure?.(context)
+    } finally {
+      replay.atWork.delete(call.name)
+    }
+  }
+
+  #emit(value: unknown): void {
+    try {
+      if (!this.#isOver) this.observer.onValue(storeValue(value, 'value', this.plan.host.codec))
+    } catch (error) {
+      throw this.#runError('cannot emit a value', error)
+    }
+  }
+
+  async #end(endOf: () => AttemptEnd | Promise<AttemptEnd>): Promise<void> {
+    if (this.#isOver) return
+    this.#isOver = true
+    for (const timer of this.#timers) timer.stop()
+    this.observer.onEnd(await endOf())
+  }
+
+  #endOfResult(result: unknown): AttemptEnd {
+    const { call, host } = this.plan
+    try {
+      // No code can read the result of an undo.
+      return { end: { state: 'done', ...storeValue(call.isUndo ? undefined : result, 'result', host.codec) } }
+    } catch (cause) {
+      const error = this.#runError('has a result that cannot be stored', cause)
+      this.#report(error, undefined)
+      return { end: { ...failureBy(error), ...unstored(describeReason(error)) } }
+    }
+  }
+
+  async #endOfError(thrown: unknown): Promise<AttemptEnd> {
+    // After an abort the closure's own error says nothing, because a client that it has aborted may throw anything.
+    const error = this.#abortReason ?? thrown
+    const isTimeout = this.#abortReason instanceof HandlerTimeoutError
+    const restMs = this.#abortReason && !isTimeout ? 0 : restMsOf(error)
+    if (restMs !== undefined) return { end: failureBy(error), delayMs: restMs, isReleased: true }
+    const isFinal = error instanceof NonRetryableError || error instanceof RunError
+    const delayMs = isFinal ? undefined : await this.#delayAfter(error)
+    this.#report(error, delayMs)
+    return { end: failureBy(error, error instanceof NonRetryableError ? (error.cause ?? error) : error), delayMs }
+  }
+
+  async #delayAfter(error: unknown): Promise<number | undefined> {
+    const { call, attempt, delivery } = this.plan
+    const usualMs = usualDelayMs(this.plan)
+    if (usualMs === undefined || typeof call.options?.retry !== 'function') return usualMs
+    try {
+      const delayMs = (await call.options.retry(attempt, error)) ?? usualMs
+      return delayMs > 0 && Number.isFinite(delayMs) ? delayMs : 0
+    } catch (thrown) {
+      delivery.held.reporter.onError(thrown)
+      return usualMs
+    }
+  }
+
+  #report(error: unknown, delayMs: number | undefined): void {
+    const { delivery, attempt, call } = this.plan
+    const next = delayMs === undefined ? 'none' : 'retry'
+    delivery.held.reporter.onFailed({ id: delivery.id, step: call.name, attempt, error, next, delayMs: delayMs ?? 0 })
+  }
+
+  #runError(problem: string, cause: unknown): RunError {
+    return new RunError(this.plan.delivery.id, this.plan.call.name, `${problem}: ${describeReason(cause)}`, { cause })
+  }
+
+  #after(ms: number, work: () => void): void {
+    this.#timers.push(this.plan.host.records.queue.clock.after(ms, work))
+  }
+}
+
+/** An attempt as middleware sees it: with the headers of the run, and the id, the number and the signal that the closure gets. */
+class AttemptDelivery extends RunDelivery {
+  readonly #attempt: Attempt
+
+  constructor(attempt: Attempt) {
+    super(attempt.plan.delivery, attempt.plan.delivery.headers)
+    this.#attempt = attempt
+  }
+
+  override get id(): string {
+    return this.#attempt.plan.id
+  }
+
+  override get attempt(): number {
+    return this.#attempt.plan.attempt
+  }
+
+  override get signal(): AbortSignal {
+    return this.#attempt.signal
+  }
+}

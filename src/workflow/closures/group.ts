@@ -1,0 +1,180 @@
+/**
+ * The attempts that one turn has begun. Their ends and their emitted values wait here as updates.
+ *
+ * While the turn lasts, the turn takes the updates. Afterwards the group sends them to its run as messages. Its lease is a delayed
+ * message which says that all its attempts are lost. The group puts that message off while it lives, and replaces it at its end.
+ */
+import { type Clock, waitAtMost } from '../../contract/clock.js'
+import type { NewMessage } from '../../contract/driver.js'
+import { LeaseLostError, LimitError, MessageCancelledError } from '../../contract/errors.js'
+import { deferred } from '../../engine/async/deferred.js'
+import type { StoredValue } from '../../engine/store/stored-result.js'
+import type { Records } from '../records.js'
+import { sizeOf, takePart } from '../runs/events.js'
+import type { RunDelivery } from '../runs/host.js'
+import { MAX_STREAM_BYTES } from '../runs/limits.js'
+import { ATTEMPTS, type RunRecord, turnMessage } from '../runs/record.js'
+import { Attempt, type AttemptEnd, type AttemptPlan } from './attempt.js'
+
+/** Values that closures emit within this time travel together. */
+const GATHER_MS = 25
+/** How often a group renews its lease, and looks for a cancel that another worker has taken. */
+const MAX_HEARTBEAT_MS = 1_000
+/** The group gives up before the store does, as a claim does. */
+const USABLE_LEASE = 0.9
+
+export type Update = { readonly name: string } & (
+  | { readonly value: StoredValue }
+  | (AttemptEnd & { readonly tookMs: number })
+)
+
+/** The payload of a group's message. After the last one, each attempt of the group that has not ended is lost. */
+export interface GroupReport {
+  readonly group: number
+  readonly updates: readonly Update[]
+  readonly isLast: boolean
+}
+
+export class AttemptGroup {
+  /** The fence of the turn, which no other claim of the workflow has. */
+  readonly id: number
+  readonly run: string
+  readonly #clock: Clock
+  readonly #leaseMs: number
+  readonly #attempts = new Map<string, Attempt>()
+  readonly #updates: string[] = []
+  #emittedBytes: number
+  #ended = deferred()
+  #updated = deferred()
+  #leaseEndsAt = 0
+  #isFollowed = false
+
+  constructor(
+    readonly records: Records,
+    readonly delivery: RunDelivery,
+    record: RunRecord,
+  ) {
+    this.id = delivery.fence
+    this.run = delivery.id
+    this.#clock = records.queue.clock
+    this.#leaseMs = delivery.held.claim.leaseMs
+    this.#emittedBytes = record.emittedBytes ?? 0
+  }
+
+  /** No attempt is at work, and no update waits. */
+  get isIdle(): boolean {
+    return this.#attempts.size + this.#updates.length === 0
+  }
+
+  /** Call it when the store has the begin of the attempt. With a `refusal` the closure does not run, and no attempt counts. */
+  start(plan: AttemptPlan, refusal: Error | undefined): void {
+    const { name } = plan.call
+    const startedAt = this.#clock.now()
+    const attempt = new Attempt(plan, {
+      onValue: (value) => {
+        const bytes = this.#emittedBytes + sizeOf(value)
+        if (bytes > MAX_STREAM_BYTES) throw new LimitError('maxStreamBytes', MAX_STREAM_BYTES, bytes)
+        this.#emittedBytes = bytes
+        this.#add({ name, value })
+      },
+      onEnd: (end) => {
+        this.#attempts.delete(name)
+        this.#add({ name, ...end, tookMs: Math.round(this.#clock.now() - startedAt) })
+        this.#ended.resolve()
+      },
+    })
+    this.#attempts.set(name, attempt)
+    if (refusal) attempt.abort(refusal, 0)
+    else attempt.start()
+  }
+
+  abort(reason: Error, graceMs: number): void {
+    for (const attempt of this.#attempts.values()) attempt.abort(reason, graceMs)
+  }
+
+  /** Aborts the attempts that a stored record has stopped, or does not count on any more. */
+  onRecord(record: RunRecord | undefined): void {
+    if (!this.#isFollowed) return
+    const wanted = record?.steps.filter(({ running, stopped }) => running?.group === this.id && stopped === undefined)
+    const names = new Set(wanted?.map(({ name }) => name))
+    for (const [name, attempt] of this.#attempts)
+      if (!names.has(name)) attempt.abort(new MessageCancelledError(attempt.plan.id), attempt.plan.graceMs)
+    this.#emittedBytes = Math.max(this.#emittedBytes, record?.emittedBytes ?? 0)
+  }
+
+  /** For the turn: waits until an attempt has ended, `ms` at most. */
+  whenAnyEnded(ms: number): Promise<void> {
+    return waitAtMost(this.#clock, ms, this.#ended.promise)
+  }
+
+  takeUpdates(): Update[] {
+    this.#ended = deferred()
+    return this.#updates.splice(0).map((text) => JSON.parse(text))
+  }
+
+  /** The message that the ack of the turn must store, so that the group can outlive the turn. */
+  firstLease(): NewMessage {
+    this.#leaseEndsAt = this.#clock.now() + USABLE_LEASE * this.#leaseMs
+    return this.#lease()
+  }
+
+  get isLeaseOver(): boolean {
+    return this.#leaseLeftMs <= 0
+  }
+
+  /** Sends the updates and renews the lease, until the last attempt has ended. Rejects when it has lost the lease. */
+  async follow(signal: AbortSignal): Promise<void> {
+    const clock = this.#clock
+    const heartbeatMs = Math.min(MAX_HEARTBEAT_MS, this.#leaseMs / 3)
+    const untilHeartbeatMs = () => this.#leaseLeftMs - USABLE_LEASE * this.#leaseMs + heartbeatMs
+    this.#isFollowed = true
+    for (let sent = 0; !this.isIdle; ) {
+      if (this.#updates.length === 0) {
+        this.#updated = deferred()
+        this.#ended = deferred()
+        await waitAtMost(clock, Math.max(0, untilHeartbeatMs()), this.#updated.promise)
+      }
+      if (this.#updates.length > 0) {
+        if (this.#attempts.size > 0) await this.whenAnyEnded(GATHER_MS)
+        const updates = takePart(this.#updates)
+        await this.#store(this.#message(updates, this.isIdle ? undefined : sent++), signal)
+      }
+      if (!this.isIdle && untilHeartbeatMs() < 1) await this.#renew(signal)
+    }
+  }
+
+  get #leaseLeftMs(): number {
+    return this.#leaseEndsAt - this.#clock.now()
+  }
+
+  async #renew(signal: AbortSignal): Promise<void> {
+    const sentAt = this.#clock.now()
+    await this.#store(this.#lease(), signal)
+    this.#leaseEndsAt = sentAt + USABLE_LEASE * this.#leaseMs
+    const [record] = await this.records.read<RunRecord>([this.run], signal, Math.max(1, this.#leaseLeftMs))
+    this.onRecord(record)
+  }
+
+  async #store(message: NewMessage, signal: AbortSignal): Promise<void> {
+    // The last results are worth a try after the lease too: no worker may have taken the run yet.
+    const boundMs = this.isIdle ? this.#leaseMs : this.#leaseLeftMs
+    if (boundMs <= 0) throw new LeaseLostError(this.run, 'expired')
+    const status = await this.records.insert(message, { signal, boundMs })
+    if (status === 'duplicate') throw new LeaseLostError(this.run, 'taken')
+  }
+
+  #lease(): NewMessage {
+    return { ...this.#message('[]'), delayMs: this.#leaseMs }
+  }
+
+  /** The message without a number is the last. */
+  #message(updates: string, number?: number): NewMessage {
+    const bytes = Buffer.from(`{"group":${this.id},"isLast":${number === undefined},"updates":${updates}}`)
+    return { ...turnMessage(this.run, `${ATTEMPTS}${this.id}/${number ?? 'last'}`, null), bytes, ifExists: 'replace' }
+  }
+
+  #add(update: Update): void {
+    this.#updates.push(JSON.stringify(update))
+    this.#updated.resolve()
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * The lanes of one worker for closures, and their stop. All closures of a run share one lane.
+ *
+ * Turns have lanes of their own. Otherwise slow closures would hold up the cancels and the values of all runs.
+ */
+import type { Clock, Timer } from '../../contract/clock.js'
+import { CancelledError } from '../../contract/errors.js'
+import { NOTHING_RELEASED, type Released } from '../../contract/events.js'
+import { deferred } from '../../engine/async/deferred.js'
+import type { StopOptions } from '../../engine/consumer/stopping.js'
+import type { Member } from '../../engine/store/hints.js'
+import { SETTLE_BOUND_MS } from '../../engine/store/settlements.js'
+import type { Records } from '../records.js'
+import { type RunRecord, replayMessage } from '../runs/record.js'
+import type { AttemptGroup } from './group.js'
+
+/** A run that has just left its lane most likely needs it again. So the lane goes to a waiting run only after this time. */
+const HANDOVER_MS = 10
+
+interface LaneOptions {
+  readonly concurrency: number
+  readonly drainMs: number
+  readonly graceMs: number
+}
+
+export class ClosureLanes implements Member {
+  /** Present once the worker stops. From then on no closure begins. */
+  stopReason: Error | undefined
+  readonly #clock: Clock
+  readonly #groups = new Map<string, Set<AttemptGroup>>()
+  /** The runs that have found no lane, the oldest first. Each also has a timer in the store, for the other workers. */
+  readonly #waiting = new Set<string>()
+  readonly #calls = new AbortController()
+  readonly #stopped = deferred()
+  #suspect: AttemptGroup | undefined
+  #handover: Timer | undefined
+
+  constructor(
+    readonly records: Records,
+    readonly options: LaneOptions,
+  ) {
+    this.#clock = records.queue.clock
+  }
+
+  /** Ends the calls to the store that outlive a turn, when the stop is over. */
+  get signal(): AbortSignal {
+    return this.#calls.signal
+  }
+
+  /** Closures that may kill their process run one at a time. Otherwise they would use up the attempts of their neighbours. */
+  hasRoom(run: string, isSuspect: boolean): boolean {
+    if (this.stopReason || (isSuspect && this.#suspect)) return false
+    return this.#groups.has(run) || this.#groups.size < this.options.concurrency
+  }
+
+  enter(group: AttemptGroup, isSuspect: boolean): void {
+    this.#groups.set(group.run, (this.#groups.get(group.run) ?? new Set<AttemptGroup>()).add(group))
+    this.#waiting.delete(group.run)
+    if (isSuspect) this.#suspect = group
+  }
+
+  /** A second call is harmless. */
+  leave(group: AttemptGroup): void {
+    const groups = this.#groups.get(group.run)
+    if (groups?.delete(group) && groups.size === 0) this.#groups.delete(group.run)
+    if (this.#suspect === group) this.#suspect = undefined
+    if (this.stopReason && this.#groups.size === 0) this.#stopped.resolve()
+    this.#planHandover()
+  }
+
+  /** Gives the run a turn when a lane is free. */
+  wakeLater(run: string): void {
+    this.#waiting.add(run)
+    this.#planHandover()
+  }
+
+  /** A turn of this worker has stored the record. */
+  onRecord(run: string, record: RunRecord): void {
+    for (const group of this.#groups.get(run) ?? []) group.onRecord(record)
+  }
+
+  /** Stops as a consumer does. Fulfils when the store has the end of each attempt. A second stop can only shorten the first. */
+  async stop({
+    drainMs = this.options.drainMs,
+    graceMs = this.options.graceMs,
+    reason,
+  }: StopOptions): Promise<Released> {
+    this.stopReason ??= new CancelledError('handling', { cause: reason })
+    const { stopReason } = this
+    const abort = () => {
+      for (const groups of this.#groups.values()) for (const group of groups) group.abort(stopReason, graceMs)
+    }
+    this.#handover?.stop()
+    if (this.#groups.size === 0) this.#stopped.resolve()
+    if (drainMs === 0) abort()
+    const timers = [
+      this.#clock.after(drainMs, abort),
+      this.#clock.after(drainMs + graceMs + SETTLE_BOUND_MS, this.#stopped.resolve),
+    ]
+    await this.#stopped.promise
+    for (const timer of timers) timer.stop()
+    this.#calls.abort()
+    return NOTHING_RELEASED
+  }
+
+  #planHandover(): void {
+    if (this.stopReason || this.#waiting.size === 0 || this.#groups.size >= this.options.concurrency) return
+    this.#handover ??= this.#clock.after(HANDOVER_MS, () => void this.#handOver())
+  }
+
+  async #handOver(): Promise<void> {
+    const waking: Promise<unknown>[] = []
+    for (const run of this.#waiting) {
+      if (this.#groups.size + waking.length >= this.options.concurrency) break
+      this.#waiting.delete(run)
+      waking.push(this.records.insert(replayMessage(run), { signal: this.signal }))
+    }
+    // If a call fails, the timer of the run makes up for it.
+    await Promise.allSettled(waking)
+    this.#handover = undefined
+    this.#planHandover()
+  }
+}

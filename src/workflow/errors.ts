@@ -1,0 +1,63 @@
+/**
+ * The errors of workflows.
+ */
+import { describeValue, MillraceError } from '../contract/errors.js'
+import type { End, ErrorFacts } from '../engine/claims/report.js'
+
+/** A step of a workflow has failed, or was cancelled. `index` is the place of the input in a `map`, and otherwise 0. */
+export class StepError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_STEP'
+  /** The `name`, `message` and `code` of the error that the step has thrown, also from inside a child run. */
+  declare readonly cause?: Error & ErrorFacts
+  /** How each input of the step has ended. After a `map` they name the results to undo. */
+  readonly ends: readonly End[]
+  /** The work was done, and only its result could not be stored. If this error fails the run, no undo runs. */
+  readonly hasTakenEffect: boolean
+
+  constructor(
+    readonly step: string,
+    readonly index: number,
+    readonly state: 'failed' | 'cancelled',
+    readonly reason: string,
+    { ends = [], cause }: { readonly ends?: readonly End[]; readonly cause?: ErrorFacts | undefined } = {},
+  ) {
+    const hasTakenEffect = 'hasTakenEffect' in (ends[index] ?? {})
+    const which = `step ${describeValue(step)}${index > 0 ? `[${index}]` : ''}`
+    const failed = hasTakenEffect ? 'took effect, but its result was not stored' : 'failed'
+    super(`${which} ${state === 'failed' ? failed : 'was cancelled'}: ${reason}`, cause && { cause: errorOf(cause) })
+    this.ends = ends
+    this.hasTakenEffect = hasTakenEffect
+  }
+}
+
+/** The error has no frames, because those of this process would mislead. */
+function errorOf(facts: ErrorFacts): Error {
+  return Object.assign(new Error(), facts, { stack: `${facts.name}: ${facts.message}` })
+}
+
+/**
+ * Throw this in the closure of a `run.do` when another attempt cannot help. The step fails at once. If you give a `cause`, the
+ * `StepError` has its name, message and code.
+ *
+ * @example
+ * ```ts
+ * if (response.status === 402) throw new NonRetryableError('the card was declined')
+ * ```
+ */
+export class NonRetryableError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_NON_RETRYABLE'
+}
+
+/** A step has broken a rule of its run: its closure has called `run`, say, or has returned a value that cannot be stored. */
+export class RunError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_RUN'
+
+  constructor(
+    readonly run: string,
+    readonly step: string,
+    problem: string,
+    options?: ErrorOptions,
+  ) {
+    super(`step ${describeValue(step)} of run ${describeValue(run)} ${problem}`, options)
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Shows runs. Needs no code of the workflow, and creates nothing in the store.
+ */
+import type { Codec } from '../../contract/codec.js'
+import { partsOfStep, WORKFLOW } from '../../contract/names.js'
+import { type End, failure, type Report } from '../../engine/claims/report.js'
+import { PORTION } from '../records.js'
+import type { Host } from '../runs/host.js'
+import { CANCELS, Ids, type RunReader, type RunRecord, type RunState, readInput, sentId } from '../runs/record.js'
+import { unreported } from '../steps/checks.js'
+import { readEnds } from '../steps/results.js'
+import { hasMessages, STOPPED, type Step, stateOf } from '../steps/step.js'
+import { showEnd, showValue } from '../values.js'
+import { readTimeline, type StepFailure, type TimedStep } from './timeline.js'
+
+/** A run as `list` shows it. Instants are epoch milliseconds by the store's clock. */
+export interface RunSummary<O = unknown> {
+  readonly id: string
+  readonly state: RunState
+  readonly end: End<O> | undefined
+  /** Absent until a worker has begun the run. */
+  readonly startedAt: number | undefined
+  readonly endedAt: number | undefined
+  /** The step of another run that has started this one. */
+  readonly parent: { readonly workflow: string; readonly id: string; readonly step: string } | undefined
+  /** Why the run cannot go on: it waits for its old code, say. A worker tries again at `retryAt`. */
+  readonly blocked: { readonly error: string; readonly retryAt: number } | undefined
+  /** The undos that have failed, or that the code did not name any more when the run was cancelled. */
+  readonly undoFailed: readonly string[]
+  /** Why each of them has failed, by its name, in 200 characters at most. */
+  readonly undoReasons: Readonly<Record<string, string>>
+}
+
+export interface RunStatus<O = unknown> extends RunSummary<O> {
+  readonly input: unknown
+  /** The top of the stack, if an error of the function itself has failed or blocked the run. */
+  readonly stack: string | undefined
+  /** The steps that have begun, in that order, and then those that were skipped. */
+  readonly steps: readonly StepStatus[]
+  /** A cancel is stored, and no worker has seen it yet. */
+  readonly isCancelPending: boolean
+  /** The names of the values that a worker has received, and that no step has taken: they are early, or misspelt. */
+  readonly unusedValues: readonly string[]
+}
+
+export interface StepStatus {
+  /** A name that repeats has a number: `model#2`. */
+  readonly name: string
+  /** A `'wait'` waits for a `send` with this name, and a `'receive'` for a `post`. */
+  readonly valueName: string | undefined
+  readonly kind: 'queue' | 'workflow' | 'sleep' | 'wait' | 'do' | 'receive'
+  /** The queue of its messages, or the workflow of its child runs. Absent for the other kinds. */
+  readonly queue: string | undefined
+  /** It has `total` inputs. So many of them were sent, and so many have ended. The others wait for room in the queue. */
+  readonly total: number
+  readonly sent: number
+  readonly ended: number
+  readonly isOver: boolean
+  readonly isUndo: boolean
+  /** Its oldest open message, for `queue.explain()`, or its oldest open child run. Absent if none is open. */
+  readonly openId: string | undefined
+  /** When a sleep ends, or a wait times out. */
+  readonly until: number | undefined
+  /** The value of this wait is stored, and no worker has seen it yet. */
+  readonly isValuePending: boolean
+  /** The function has called the step, but the run has ended before the step could begin. */
+  readonly isSkipped: boolean
+  /** The step began together with the step before it. */
+  readonly isAlongside: boolean
+  readonly startedAt: number | undefined
+  readonly endedAt: number | undefined
+  /** The attempts of a closure so far, or those of a single message that has ended. */
+  readonly attempts: number | undefined
+  /** When the next attempt of a closure may begin. Absent while the closure is at work. */
+  readonly dueAt: number | undefined
+  /** The last ten failed attempts of a closure, or the last failure of a message. */
+  readonly errors: readonly StepFailure[]
+  /** How many of its inputs have failed or were cancelled. */
+  readonly failures: number
+  /** Absent while the step is open. The result of a map is left out if it has more than 100 inputs or 1 MiB. */
+  readonly end: End | undefined
+}
+
+const MAX_SHOWN_INPUTS = 100
+const MAX_SHOWN_BYTES = 1024 * 1024
+const SKIPPED: End = { state: 'cancelled', reason: 'its run has ended before it could begin' }
+
+/** Reads the whole history of the run. */
+export async function statusOf({ records, codec }: Host, id: string, record: RunRecord): Promise<RunStatus> {
+  const reader: RunReader = { ids: new Ids(records.name, id, record), read: (ids) => records.read(ids) }
+  const [{ steps, unusedValues }, input] = await Promise.all([readTimeline(reader), readInput(reader)])
+  const waits = record.steps.filter(({ kind }) => kind === 'wait')
+  const [cancel, ...values] = record.end
+    ? []
+    : await records.read<Report>([CANCELS + id, ...waits.map(({ name }) => sentId(id, name))])
+  // The earlier release has deleted the results at the end of the run.
+  const hasResults = record.historyId !== undefined || !record.end
+  const ends = await readEnds(
+    reader,
+    steps.filter((each) => hasResults && isShown(each)).map(({ step }) => step),
+  )
+  const show = async (timed: TimedStep): Promise<StepStatus> => {
+    const { step, state } = timed
+    const end = state === 'ended' ? endOf(step, ends.get(step), codec) : undefined
+    return {
+      ...factsOf(timed),
+      end: state === 'skipped' ? SKIPPED : end,
+      openId: state === 'open' && hasMessages(step) ? await oldestOpen(reader, step) : undefined,
+      isValuePending: values[waits.indexOf(step)]?.state === 'done',
+    }
+  }
+  return {
+    ...summaryOf(id, record, codec),
+    input: showValue(input, codec),
+    stack: record.stack,
+    steps: await Promise.all(steps.map(show)),
+    isCancelPending: cancel !== undefined,
+    unusedValues,
+  }
+}
+
+function factsOf({
+  step,
+  state,
+  startedAt,
+  endedAt,
+  errors,
+}: TimedStep): Omit<StepStatus, 'end' | 'openId' | 'isValuePending'> {
+  const { name, valueName, kind, total, sent, ended, isUndo = false, isAlongside = false, until, dueAt, end } = step
+  return {
+    ...{ name, valueName, kind, total, sent, ended, isUndo, isAlongside, until, dueAt, startedAt, endedAt, errors },
+    queue: (kind === 'workflow' ? step.queue.slice(WORKFLOW.length) : step.queue) || undefined,
+    isOver: state !== 'open',
+    isSkipped: state === 'skipped',
+    attempts: kind === 'queue' && end && sent > 0 ? (end.attempt ?? 1) : step.attempt,
+    failures: step.failures ?? (end && end.state !== 'done' ? total : 0),
+  }
+}
+
+function isShown({ state, step: { total, bytes = 0 } }: TimedStep): boolean {
+  return state === 'ended' && total <= MAX_SHOWN_INPUTS && bytes <= MAX_SHOWN_BYTES
+}
+
+function endOf(step: Step, reports: readonly Report[] | undefined, codec: Codec<unknown> | undefined): End {
+  const { end, total, failedAt, stopsAtFailure } = step
+  if (end) return showEnd(end, codec)
+  const ends = reports?.map((report) => showEnd(report, codec))
+  if (failedAt !== undefined) return ends?.[failedAt] ?? failure(`input ${failedAt} has failed`)
+  if (total === 1 && ends?.[0]) return ends[0]
+  if (stateOf(step) === 'cancelled') return STOPPED
+  return {
+    state: 'done',
+    result: stopsAtFailure ? ends?.map((each) => ('result' in each ? each.result : undefined)) : ends,
+  }
+}
+
+async function oldestOpen(reader: RunReader, step: Step): Promise<string | undefined> {
+  for (let from = step.checked ?? 0; from < step.sent; from += PORTION) {
+    const [first] = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+    if (first) return first.id
+  }
+  return undefined
+}
+
+export function summaryOf(id: string, record: RunRecord, codec?: Codec<unknown>): RunSummary {
+  const { state, end, startedAt, endedAt, error, timers, undoFailed = [], undoReasons = {} } = record
+  const step = record.parent === undefined ? undefined : partsOfStep(record.parent)
+  const parent = step && { workflow: step.workflow, id: step.run, step: step.step }
+  const blocked = error === undefined ? undefined : { error, retryAt: timers.replay?.at ?? 0 }
+  return { id, state, end: end && showEnd(end, codec), startedAt, endedAt, parent, blocked, undoFailed, undoReasons }
+}

@@ -1,0 +1,73 @@
+/**
+ * Reads the steps of a run from its history, with their times and their failed attempts.
+ */
+import { ERRORS_KEPT } from '../../contract/listings.js'
+import { applyEvent, type HistoryEvent, readParts } from '../runs/events.js'
+import { History } from '../runs/history.js'
+import type { RunReader } from '../runs/record.js'
+import { upgradeRecord } from '../runs/upgrade-record.js'
+import type { Step } from '../steps/step.js'
+
+/** A failed attempt of a step. */
+export interface StepFailure {
+  readonly attempt: number
+  readonly reason: string
+  readonly at: number
+}
+
+export interface TimedStep {
+  step: Step
+  state: 'open' | 'ended' | 'skipped'
+  readonly startedAt?: number
+  endedAt?: number
+  readonly errors: StepFailure[]
+}
+
+/** Fulfils with the steps in the order of their begins, and the names of the values that no step has taken. */
+export async function readTimeline(reader: RunReader): Promise<{ steps: TimedStep[]; unusedValues: string[] }> {
+  const history = new History(0)
+  const steps = new Map<string, TimedStep>()
+  for (const event of await readEvents(reader)) {
+    history.add(event)
+    addEvent(steps, event)
+  }
+  for (const step of reader.ids.record.steps)
+    steps.set(step.name, { errors: [], ...steps.get(step.name), step, state: 'open' })
+  return {
+    steps: [...steps.values()].sort((one, other) => one.step.index - other.step.index),
+    unusedValues: [...history.unread.values()].map(({ name }) => name),
+  }
+}
+
+/** Also brings the record up to its checkpoints, so that the timeline does not lag behind a turn. */
+async function readEvents(reader: RunReader): Promise<HistoryEvent[]> {
+  const { record, run } = reader.ids
+  const { firstPart = 0, nextPart = 0, historyId, allowsCheckpoints } = record
+  const parts =
+    historyId === undefined
+      ? [upgradeRecord(run, record)]
+      : await readParts(reader, firstPart, allowsCheckpoints ? undefined : nextPart)
+  for (const event of parts.slice(nextPart - firstPart).flat()) applyEvent(record, event, 0)
+  return parts.flat()
+}
+
+function addEvent(steps: Map<string, TimedStep>, event: HistoryEvent): void {
+  const { at } = event
+  const addError = (name: string, attempt: number, reason: string) => {
+    const { errors = [] } = steps.get(name) ?? {}
+    if (errors.push({ attempt, reason, at }) > ERRORS_KEPT) errors.shift()
+  }
+  if (event.type === 'began') {
+    const { step } = event
+    steps.set(step.name, { step, state: 'open', startedAt: at, errors: steps.get(step.name)?.errors ?? [] })
+  } else if (event.type === 'ended') {
+    const { step } = event
+    Object.assign(steps.get(step.name) as TimedStep, { step, state: 'ended', endedAt: at })
+    if (step.end?.state === 'failed') addError(step.name, step.attempt ?? step.end.attempt ?? 1, step.end.reason)
+  } else if (event.type === 'requeued' && event.how !== 'released') addError(event.name, event.attempt, event.reason)
+  else if (event.type === 'skipped' && !steps.has(event.name)) {
+    const { name, kind, total } = event
+    const step = { name, kind, total, index: Number.MAX_SAFE_INTEGER, queue: '', sent: 0, ended: 0 }
+    steps.set(name, { step, state: 'skipped', errors: [] })
+  }
+}

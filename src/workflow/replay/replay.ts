@@ -1,0 +1,249 @@
+/**
+ * One call of a workflow's function. It gets the ends of its steps in the order of the history.
+ *
+ * So each replay takes the same way, also through `Promise.race`. The function does no I/O, so it moves only inside `#move`.
+ *
+ *   resume.ts      starts a replay, and gives it the new ends
+ *   run-object.ts  the `Run` that the function calls, and calls.ts its checks
+ *   suspended.ts   keeps replays between turns
+ *   rejections.ts  keeps the failure of a branch from ending the process
+ */
+import { describeValue, LimitError } from '../../contract/errors.js'
+import type { End, ErrorFacts } from '../../engine/claims/report.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import { RunError, StepError } from '../errors.js'
+import type { Run } from '../run.js'
+import type { NewEvent } from '../runs/events.js'
+import type { Entry, History } from '../runs/history.js'
+import { MAX_REFUSALS, MAX_STEPS, MAX_UNDOS, stepName } from '../runs/limits.js'
+import type { Restart } from '../runs/record.js'
+import type { Step } from '../steps/step.js'
+import type { Call, MakeCall } from './calls.js'
+import { asOwn, ownErrorIn } from './rejections.js'
+
+export type WorkflowFunction = (run: Run, input: never) => unknown
+
+/** The end of each input of a step. `index` and `cause` belong to the first failure, if there is one. */
+export interface Answer {
+  readonly name: string
+  readonly ends: readonly End[]
+  readonly index: number
+  readonly cause?: ErrorFacts | undefined
+}
+
+export type FunctionEnd =
+  | { readonly state: 'returned'; readonly result: unknown }
+  /** `stepError` is the failure of a step that has led to the error. */
+  | { readonly state: 'thrown'; readonly error: unknown; readonly stepError?: StepError | undefined }
+  | { readonly state: 'cancelled' }
+  | Restart
+
+export class Replay {
+  readonly undos = new Map<string, Call>()
+  /** The steps that the function has called while its run was ending. */
+  readonly refused: Call[] = []
+  /** The steps that had ended before the function reached them. */
+  readonly unreached: string[] = []
+  /** The steps whose closures are at work. */
+  readonly atWork = new Set<string>()
+  /** Present once the function has ended, or the cancel has come. From then on no step begins. */
+  end: FunctionEnd | undefined
+  /** A stored value could not be decoded. */
+  unreadable: { readonly error: unknown } | undefined
+  /** How many entries of the history the function has got. */
+  entries = 0
+  /** The function has moved by itself, so it is not where a new replay would be. */
+  isSpoilt = false
+  readonly #open = new Map<string, { readonly call: Call; readonly answer: (answer: Answer) => void }>()
+  readonly #unbegun = new Set<Call>()
+  /** How often the function has used each name. */
+  readonly #names = new Map<string, number>()
+  readonly #changes = new Map<string, number>()
+  #newUndos: string[] = []
+  #position = 0
+  #steps = 0
+  #refusals = 0
+  /** The error of a function that has gone on after too many refusals. */
+  #runaway: string | undefined
+  #lastStepError: StepError | undefined
+  #isMoving = false
+
+  constructor(
+    readonly id: string,
+    readonly history: History,
+    /** The instant of `run.now()`. */
+    public now: number,
+    /** Gets an error for each call that comes while the function should stand still. */
+    readonly onLateCall: (error: Error) => void,
+  ) {}
+
+  // --- for the turn
+
+  start(work: () => unknown): Promise<void> {
+    return this.#move(() => {
+      new Promise((resolve) => resolve(work())).then(
+        (result) => this.endWith({ state: 'returned', result }),
+        (error) => {
+          const own = ownErrorIn(error)
+          this.endWith({ state: 'thrown', error, stepError: own instanceof StepError ? own : this.#lastStepError })
+        },
+      )
+    })
+  }
+
+  /** Gives the function the next entry of the history. `answer` is absent for the cancel, and for a step without a call. */
+  goOn(entry: Entry, answer: Answer | undefined): Promise<void> {
+    return this.#move(() => {
+      this.entries += 1
+      this.now = Math.max(this.now, entry.at)
+      this.#position = entry.position
+      if (entry.type === 'cancelled') return this.endWith({ state: 'cancelled' })
+      if (!answer) return void this.unreached.push(entry.step.name)
+      this.#open.get(answer.name)?.answer(answer)
+      this.#open.delete(answer.name)
+    })
+  }
+
+  /** The call that waits for a stored step, if the function has made it in the same way. */
+  callOf({ name, kind, total, isUndo }: Step): Call | undefined {
+    const call = isUndo ? this.undos.get(name) : this.#open.get(name)?.call
+    return call?.kind === kind && call.total === total ? call : undefined
+  }
+
+  /** The oldest calls whose steps have not begun. */
+  unbegun(limit = Number.POSITIVE_INFINITY): Call[] {
+    const calls: Call[] = []
+    for (const call of this.#unbegun) {
+      if (this.history.begun.has(call.name)) {
+        this.#unbegun.delete(call)
+        call.inputs = undefined
+      } else if (calls.length < limit) calls.push(call)
+      else break
+    }
+    return calls
+  }
+
+  /** The undos and the changes that the history lacks. The caller must append them. */
+  takeEvents(): NewEvent[] {
+    const events: NewEvent[] = []
+    for (const name of this.#newUndos) if (!this.history.undos.has(name)) events.push({ type: 'undo-named', name })
+    for (const [name, position] of this.#changes) events.push({ type: 'changed', name, position })
+    this.#newUndos = []
+    this.#changes.clear()
+    return events
+  }
+
+  // --- for the function
+
+  call<R>(name: string, makeCall: MakeCall, take: (answer: Answer) => R): Promise<R> {
+    const answering = new Promise<Answer>((answer) =>
+      this.#admit(name, () => {
+        if (this.#steps === MAX_STEPS) throw new LimitError('maxSteps', MAX_STEPS, MAX_STEPS + 1)
+        const call = this.#named(name, makeCall)
+        if (this.end) {
+          this.refused.push(call)
+          throw new StepError(call.name, 0, 'cancelled', 'its run is ending')
+        }
+        this.#steps += 1
+        if (call.total === 0) return answer({ name, ends: [], index: 0 })
+        this.#open.set(call.name, { call, answer })
+        this.#unbegun.add(call)
+      }),
+    ).then(take)
+    // The function need not await a step that is cancelled at its end.
+    answering.catch(() => {})
+    return answering
+  }
+
+  nameUndo(name: string, makeCall: MakeCall): void {
+    this.#admit(name, () => {
+      if (this.undos.size === MAX_UNDOS) throw new LimitError('maxUndos', MAX_UNDOS, MAX_UNDOS + 1)
+      const call = this.#named(name, makeCall)
+      this.undos.set(call.name, { ...call, isUndo: true })
+      this.#newUndos.push(call.name)
+    })
+  }
+
+  /** If no step has begun since the last entry, older code has left no trace of having passed this point. */
+  hasChanged(name: string): boolean {
+    stepName(name, 'changed.name')
+    if (!this.isInTime('changed()')) return true
+    const from = this.history.changes.get(name) ?? this.#changes.get(name)
+    if (from !== undefined) return from <= this.#position
+    if (this.history.lastBegin > this.#position) return false
+    this.#changes.set(name, this.#position)
+    return true
+  }
+
+  /** Remembers the error for a function that catches it, and at once throws one of its own. */
+  onStepError(error: StepError): StepError {
+    this.#lastStepError = error
+    return asOwn(error)
+  }
+
+  endWith(end: FunctionEnd): void {
+    if (this.#isMoving) this.end ??= end
+    else this.isSpoilt = true
+  }
+
+  /** Whether the function has made a call. Throws if a closure has made it, and reports a call that follows other I/O. */
+  isInTime(name: string): boolean {
+    if (this.#isMoving) return true
+    this.isSpoilt = true
+    const [closure, ...others] = [...this.atWork].reverse()
+    if (closure !== undefined) throw asOwn(nestedCall(this.id, closure, others.length > 0, name))
+    this.onLateCall(lateCall(this.id, name))
+    return false
+  }
+
+  async #move(push: () => void): Promise<void> {
+    // A closure that is about to call `run` must do so first. Otherwise its call would pass for one of the function.
+    if (this.atWork.size > 0) await promisesSettled()
+    this.#isMoving = true
+    this.#lastStepError = undefined
+    push()
+    await promisesSettled()
+    if (this.#runaway) this.endWith({ state: 'thrown', error: this.#runaway })
+    this.#isMoving = false
+  }
+
+  /**
+   * Takes a call of the function, or throws its refusal. A refusal comes at once, so a loop that retries would freeze the
+   * process. So the later ones are not thrown, and their steps never settle.
+   */
+  #admit(name: string, register: () => void): void {
+    try {
+      if (this.isInTime(name)) register()
+    } catch (error) {
+      if (++this.#refusals <= MAX_REFUSALS) throw asOwn(error)
+      this.#runaway ??= `its function has made more than ${MAX_REFUSALS} refused calls: ${describeReason(error)}`
+    }
+  }
+
+  #named(given: string, makeCall: MakeCall): Call {
+    stepName(given, 'step name')
+    let [name, count] = [given, this.#names.get(given) ?? 1]
+    while (this.#names.has(name)) name = `${given}#${++count}`
+    const call = { name, ...makeCall(`step(${name})`, this.history.begun.has(name)) }
+    this.#names.set(name, 1).set(given, count)
+    return call
+  }
+}
+
+function nestedCall(run: string, closure: string, hasNeighbours: boolean, step: string): RunError {
+  const problem = `has called run for ${describeValue(step)} inside its closure${hasNeighbours ? ', or a step beside it has' : ''}`
+  return new RunError(run, closure, `${problem}. Only the function of the workflow may call run`)
+}
+
+function lateCall(run: string, step: string): Error {
+  return new Error(
+    `run ${describeValue(run)} has named step ${describeValue(step)} too late, so the call is ignored: its function has ` +
+      'awaited a promise that is no step. Put I/O and timers into steps',
+  )
+}
+
+/** Node runs a tick that a promise has planned only when no promise has work left. */
+export async function promisesSettled(): Promise<void> {
+  await undefined
+  await new Promise((resolve) => process.nextTick(resolve))
+}

@@ -1,0 +1,58 @@
+/**
+ * Finds a function that kills its worker, and blocks its run.
+ *
+ * A crash ends the leases of all runs in the process, so a lost lease only makes a run a suspect. Suspects replay one at a time,
+ * and the store has a mark meanwhile. A turn that finds the mark knows that the second crash came during the replay of its run.
+ */
+import { describeValue } from '../../contract/errors.js'
+import { block } from './advance.js'
+import type { Draft } from './draft.js'
+import { TRIALS } from './record.js'
+
+/** The second crash may have had another cause, so the run tries again after so many leases. The pause then doubles. */
+const LEASES_OF_PAUSE = 100
+const MAX_PAUSE_MS = 86_400_000
+
+/** The last trial of each worker. */
+const trials = new WeakMap<object, Promise<unknown>>()
+
+/** Calls `advance`, unless the function is known to kill. A cancelled run then advances without its function. */
+export async function guardAgainstCrashes(
+  draft: Draft,
+  isTryDue: boolean,
+  advance: () => Promise<void>,
+): Promise<void> {
+  const { record, host, turn } = draft
+  if (record.isLethal && record.cancelReason) return advance()
+  if (record.isLethal && !isTryDue) return
+  if (!record.isLethal && !turn.delivery.held.claim.lostLeases) return advance()
+  const trial = Promise.allSettled([trials.get(host)]).then(() => advanceOnTrial(draft, advance))
+  trials.set(host, trial)
+  return trial
+}
+
+async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promise<void> {
+  const { record, run, host, turn } = draft
+  const { records } = host
+  const { signal } = turn
+  const { message } = records.put(TRIALS + run, null, { ifExists: 'keep' })
+  const hasKilled = (await records.insert(message, { signal })) === 'duplicate'
+  if (hasKilled) record.isLethal = true
+  else delete record.isLethal
+  try {
+    if (hasKilled && !record.cancelReason)
+      return block(draft, lethal(run), LEASES_OF_PAUSE * turn.delivery.held.claim.leaseMs, MAX_PAUSE_MS)
+    await advance()
+    // An unhandled rejection ends the process only now.
+    await records.queue.clock.nextTurn()
+  } finally {
+    await records.deleteAll([message.id], signal)
+  }
+}
+
+function lethal(run: string): Error {
+  return new Error(
+    `run ${describeValue(run)} has lost its worker twice, so its function may kill or freeze the process. Mend the function and ` +
+      'retry the run, or cancel the run',
+  )
+}

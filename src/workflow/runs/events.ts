@@ -1,0 +1,97 @@
+/**
+ * The events of a run's history, and how they are stored: in numbered parts, which are never written again.
+ */
+import type { End } from '../../engine/claims/report.js'
+import type { StoredValue } from '../../engine/store/stored-result.js'
+import type { Running, Step } from '../steps/step.js'
+import { type RunReader, type RunRecord, series } from './record.js'
+
+/** A value that `send` or `post` has stored under `id`. */
+export interface Received {
+  readonly type: 'received'
+  readonly id: string
+  readonly name: string
+  readonly kind: 'wait' | 'receive'
+}
+
+/** An attempt has ended without a result, and another follows at `dueAt`. A released attempt does not count. */
+interface Requeued {
+  readonly type: 'requeued'
+  readonly name: string
+  readonly attempt: number
+  readonly how: 'failed' | 'lost' | 'released'
+  readonly reason: string
+  readonly dueAt: number
+}
+
+export type NewEvent =
+  | { readonly type: 'began'; readonly step: Step }
+  | { readonly type: 'ended'; readonly step: Step }
+  | { readonly type: 'attempted'; readonly name: string; readonly running: Running }
+  | Requeued
+  | { readonly type: 'emitted'; readonly name: string; readonly attempt: number; readonly value: StoredValue }
+  | Received
+  | { readonly type: 'undo-named'; readonly name: string }
+  /** `run.changed(name)` is true from this position in the history on. */
+  | { readonly type: 'changed'; readonly name: string; readonly position: number }
+  | { readonly type: 'cancelled'; readonly reason: string }
+  /** The function has called a step, but the run has ended before the step could begin. */
+  | ({ readonly type: 'skipped' } & Pick<Step, 'name' | 'kind' | 'total'>)
+  /** The ends of these steps count no more. A retried step keeps its ids, and a dropped one is forgotten. */
+  | { readonly type: 'retried' | 'dropped'; readonly names: readonly string[] }
+  | { readonly type: 'restarted' }
+  | { readonly type: 'finished'; readonly state: End['state'] }
+
+/** `at` is by the store's clock. */
+export type HistoryEvent = NewEvent & { readonly at: number }
+
+/** A part takes no further event when it has so many events, or so many characters. */
+export const MAX_PART_EVENTS = 1_000
+const FULL_PART = 256 * 1024
+export const PARTS_A_READ = 100
+
+/** Changes the record as an event says. After a crash, the same events bring a stored record up to its checkpoints. */
+export function applyEvent(record: RunRecord, event: HistoryEvent, bytes: number): void {
+  const stepNamed = (name: string) => record.steps.find((step) => step.name === name) as Step
+  record.bytes = (record.bytes ?? 0) + bytes
+  if (event.type === 'began') record.steps.push(event.step)
+  else if (event.type === 'ended') record.steps = record.steps.filter(({ name }) => name !== event.step.name)
+  else if (event.type === 'cancelled') record.cancelReason = event.reason
+  else if (event.type === 'emitted') record.emittedBytes = (record.emittedBytes ?? 0) + sizeOf(event.value)
+  else if (event.type === 'attempted') {
+    const step = stepNamed(event.name)
+    Object.assign(step, { attempt: (step.attempt ?? 0) + 1, sent: 1, running: event.running, dueAt: undefined })
+  } else if (event.type === 'requeued') {
+    const step = Object.assign(stepNamed(event.name), { sent: 0, running: undefined, dueAt: event.dueAt })
+    if (event.how === 'released') step.attempt = event.attempt - 1
+    if (event.how === 'lost') step.lost = (step.lost ?? 0) + 1
+  }
+}
+
+export function sizeOf(value: object): number {
+  return Buffer.byteLength(JSON.stringify(value))
+}
+
+/** Takes as many JSON texts from the front of a list as one message holds, and returns them as one JSON array. */
+export function takePart(texts: string[]): string {
+  let count = 0
+  for (let length = 0; count < Math.min(texts.length, MAX_PART_EVENTS) && length < FULL_PART; count += 1)
+    length += (texts[count] as string).length
+  return `[${texts.splice(0, count).join(',')}]`
+}
+
+/** Reads the parts from `from` to below `to`, but only up to the first one that is missing. */
+export async function readParts(
+  { ids, read }: RunReader,
+  from: number,
+  to = Number.POSITIVE_INFINITY,
+): Promise<HistoryEvent[][]> {
+  const parts: HistoryEvent[][] = []
+  for (let at = from; at < to; at += PARTS_A_READ) {
+    for (const part of await read<HistoryEvent[]>(series(ids.partPrefix, at, Math.min(to, at + PARTS_A_READ)))) {
+      if (!part) return parts
+      parts.push(part)
+    }
+  }
+  return parts
+}

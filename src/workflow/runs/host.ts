@@ -1,0 +1,44 @@
+/**
+ * The surroundings of a turn: its workflow, and its claim.
+ */
+import type { Codec } from '../../contract/codec.js'
+import { DeliveryHandle } from '../../engine/claims/delivery.js'
+import type { OpenQueue } from '../../engine/store/open-queue.js'
+import type { Records } from '../records.js'
+
+/** The parts of a workflow that all its turns share. */
+export interface Host {
+  readonly records: Records
+  readonly codec: Codec<unknown> | undefined
+  readonly checkMs: number
+  readonly keepMs: number
+  /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
+  queueNamed(name: string): OpenQueue<unknown>
+}
+
+/** The claim behind a turn. */
+export interface Turn {
+  readonly delivery: RunDelivery
+  /** Fulfils when the store has the changes of the turn. */
+  readonly stored: Promise<void>
+  /** Ends the calls of the turn to the store when the claim is over. */
+  readonly signal: AbortSignal
+}
+
+/** The message of a turn is a record or a report. Middleware sees the id and the headers of the run in its place. */
+export class RunDelivery extends DeliveryHandle<undefined> {
+  readonly #headers: Readonly<Record<string, string>>
+
+  constructor({ held, renewals }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
+    super(held, renewals, undefined)
+    this.#headers = headers
+  }
+
+  override get id(): string {
+    return this.key ?? ''
+  }
+
+  override get headers(): Readonly<Record<string, string>> {
+    return this.#headers
+  }
+}

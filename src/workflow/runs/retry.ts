@@ -1,0 +1,71 @@
+/**
+ * Lets a failed run go on. The history only grows, so an event says which ends count no more. The next replay then calls those
+ * steps as if they had never begun.
+ */
+import { resume } from '../replay/resume.js'
+import { stateOf } from '../steps/step.js'
+import type { Draft } from './draft.js'
+import { restart, startTimeout } from './ending.js'
+import type { History } from './history.js'
+import { openMark, type RetryRequest, type RunRecord } from './record.js'
+import { upgradeRecord } from './upgrade-record.js'
+
+/** The work that a retry of an ended run repeats, or why there is none. */
+export function retryable(record: RunRecord): 'steps' | 'undos' | 'undone' | 'finished' {
+  const { historyId, undoFailed = [], hasUndone, state, cancelReason } = record
+  if (historyId === undefined) return 'finished'
+  if (undoFailed.length > 0) return 'undos'
+  if (state !== 'failed') return 'finished'
+  if (hasUndone) return 'undone'
+  return cancelReason === undefined ? 'steps' : 'finished'
+}
+
+export function mayRetry(record: RunRecord, request: RetryRequest): boolean {
+  if ('isFromParent' in request) return true
+  return request.retries === (record.retries ?? 0) && ['steps', 'undos'].includes(retryable(record))
+}
+
+export async function retry(draft: Draft, request: RetryRequest): Promise<void> {
+  const { record, host, run, now } = draft
+  const { end, undoFailed = [], retries = 0 } = record
+  const work = retryable(record)
+  Object.assign(record, {
+    retries: retries + 1,
+    isRetryPending: true,
+    emittedBytes: 0,
+    timers: { replay: draft.timerIn(0) },
+  })
+  for (const field of ['end', 'endedAt', 'isLethal'] as const) delete record[field]
+  draft.carry(openMark(host.records, run))
+  const history = await draft.history()
+  if (work === 'steps') {
+    record.state = 'running'
+    startTimeout(record, now)
+    await retrySteps(draft, history)
+  } else if ('isFromParent' in request) {
+    // A child that the earlier release has ended still has its steps in the record.
+    upgradeRecord(run, record)
+    restart(draft, history, request.input)
+    record.historyId ??= record.tag as string
+  } else {
+    Object.assign(record, { state: 'undoing', ending: end })
+    draft.append({ type: 'retried', names: undoFailed.filter((name) => history.ended.has(name)) })
+  }
+}
+
+/** Retries the step that has failed the run, and each step that has failed or was stopped since the last step began. */
+async function retrySteps(draft: Draft, history: History): Promise<void> {
+  const ends = history.entries.filter((entry) => entry.type === 'ended')
+  const failed = ends.filter(
+    ({ step, position }) =>
+      step.name === draft.record.failedStep ||
+      (position > history.lastBegin && (stateOf(step) !== 'done' || step.failures)),
+  )
+  draft.append({ type: 'retried', names: failed.map(({ step }) => step.name) })
+  const failedAt = failed[0]?.position ?? Number.POSITIVE_INFINITY
+  if (history.lastBegin < failedAt) return
+  // Steps have begun after the failure. The function still reaches those of other branches, but not those of a `catch`.
+  const { unreached } = await resume(draft)
+  draft.append({ type: 'dropped', names: unreached.filter((name) => Number(history.begun.get(name)) > failedAt) })
+  draft.replay = undefined
+}

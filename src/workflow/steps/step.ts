@@ -1,0 +1,90 @@
+/**
+ * The stored form of a step. The record has the open steps, and the history has the last state of all others.
+ *
+ *   begin.ts    begins a step of any kind
+ *   inputs.ts   makes the messages of a step, and sending.ts sends them
+ *   results.ts  counts their reports, and reads results
+ *   checks.ts   cancels messages, and finds those that have ended without a report
+ *   waits.ts    ends sleeps, and gives values to the steps that wait for them
+ */
+import type { End, Report } from '../../engine/claims/report.js'
+
+export interface Step {
+  /** Unique in its run. A name that repeats gets a number: `model`, `model#2`. */
+  readonly name: string
+  /** Counts the steps that have begun before it. */
+  readonly index: number
+  /** How often the run had been retried when the step first began. It keeps the ids apart from those of a dropped step. */
+  readonly retries?: number | undefined
+  readonly kind: 'queue' | 'workflow' | 'do' | 'sleep' | 'wait' | 'receive'
+  /** Empty for a step without messages. */
+  readonly queue: string
+  /** The number of its inputs. */
+  readonly total: number
+  readonly isUndo?: true | undefined
+  readonly stopsAtFailure?: true | undefined
+  /** It began together with the step before it. Only the dashboard reads this. */
+  isAlongside?: true
+  /** When a sleep ends, or a wait times out. */
+  until?: number | undefined
+  /** `sent` counts its stored messages, and `ended` their reports. */
+  sent: number
+  ended: number
+  /** It has so many feeds, and so many of them were sent. */
+  feeds?: number
+  fed?: number
+  /** All messages below this index have reported. */
+  checked?: number
+  /** How many reports the next turn reads beside its own. */
+  ahead?: number
+  /** The size of the results so far. */
+  bytes?: number
+  /** Present once the step is being stopped: so many of its messages were cancelled. */
+  stopped?: number
+  failedAt?: number
+  /** How many of the counted reports are not `done`. */
+  failures?: number
+  /** The end of each input, if no stored report or value holds it. */
+  end?: Report
+  /** The name under which a wait gets its value, and the message of the value that the wait has taken. */
+  readonly valueName?: string | undefined
+  valueId?: string
+  /** How many attempts of its closure count so far, and how many of them have lost their worker. */
+  attempt?: number
+  lost?: number
+  /** When the next attempt may begin. */
+  dueAt?: number | undefined
+  running?: Running | undefined
+}
+
+/** An attempt of a closure that is at work. */
+export interface Running {
+  readonly group: number
+  /** The pause before the next attempt if the worker is lost. Absent in the last attempt. */
+  readonly delayMs: number | undefined
+}
+
+export const STOPPED: End = { state: 'cancelled', reason: 'its run has stopped it' }
+
+export function isOver({ end, ended, sent, total, stopped }: Step): boolean {
+  return end !== undefined || ended === (stopped === undefined ? total : sent)
+}
+
+export function hasMessages({ kind }: Step): boolean {
+  return kind === 'queue' || kind === 'workflow'
+}
+
+export function mustCancel({ stopped, sent }: Step): boolean {
+  return stopped !== undefined && stopped < sent
+}
+
+export function mustFeed({ stopped, fed = 0, feeds = 0 }: Step): boolean {
+  return stopped === undefined && fed < feeds
+}
+
+/** How a step has ended as a whole. A `mapSettled` is done although some of its inputs have failed. */
+export function stateOf({ end, failedAt, stopped, failures, sent, total }: Step): End['state'] {
+  if (end) return end.state
+  if (failedAt !== undefined) return 'failed'
+  return stopped !== undefined && (failures || sent < total) ? 'cancelled' : 'done'
+}

@@ -1,0 +1,55 @@
+/**
+ * Stores and loads the values of a run: its input, its results, and the values that it receives or emits.
+ */
+import { type AsyncCodec, type Codec, json } from '../contract/codec.js'
+import { describeValue, InvalidOptionError, LimitError } from '../contract/errors.js'
+import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claims/report.js'
+import { type EncodedValue, encodeResult, type StoredValue, wrapEncoded } from '../engine/store/stored-result.js'
+
+/** Copies a value. Throws a `PayloadError` if the codec cannot hold it, and a `LimitError` if it is too large. */
+export function storeValue(
+  value: unknown,
+  field: 'input' | 'value' | 'result',
+  codec: Codec<unknown> | undefined,
+): StoredValue {
+  if (value === undefined) return { result: undefined }
+  const encoded = codec && wrapEncoded(codec.name, encodeNow(codec, value))
+  const bytes = encodeResult(encoded ? encoded.result : value, field)
+  if (bytes.byteLength > MAX_REPORTED_BYTES)
+    throw new LimitError('maxPayloadBytes', MAX_REPORTED_BYTES, bytes.byteLength)
+  return encoded ?? { result: json().decode(bytes) }
+}
+
+function encodeNow(codec: Codec<unknown>, value: unknown): Uint8Array {
+  const bytes = codec.encode(value)
+  if (ArrayBuffer.isView(bytes)) return bytes
+  throw new InvalidOptionError('WorkflowOptions.codec', codec.name, 'a codec that returns bytes, and no promise')
+}
+
+/** Returns a copy, or the promise of an async codec. Throws if the value needs another codec. */
+export function loadValue({ result, isEncoded }: StoredValue, codec: AsyncCodec<unknown> | undefined): unknown {
+  if (!isEncoded)
+    return result === undefined || typeof result === 'string' ? result : JSON.parse(JSON.stringify(result))
+  const encoded = result as EncodedValue
+  if (codec?.name !== encoded.codec)
+    throw new InvalidOptionError('codec', codec?.name, `${describeValue(encoded.codec)}, which has stored the value`)
+  return codec.decode('text' in encoded ? Buffer.from(encoded.text) : Buffer.from(encoded.base64, 'base64'))
+}
+
+/** As `loadValue`, but a value of another codec stays in its stored form. So the command and the page can show it. */
+export function showValue(stored: StoredValue, codec: Codec<unknown> | undefined): unknown {
+  return stored.isEncoded && (stored.result as EncodedValue).codec === codec?.name
+    ? loadValue(stored, codec)
+    : stored.result
+}
+
+export function loadEnd(report: Report, codec: Codec<unknown> | undefined): End {
+  return report.state === 'done' ? { state: 'done', result: loadValue(report, codec) } : showEnd(report)
+}
+
+/** Leaves out the fields that only the store needs. */
+export function showEnd(report: Report, codec?: Codec<unknown>): End {
+  if (report.state === 'done') return { state: 'done', result: showValue(report, codec) }
+  const { state, reason, hasTakenEffect } = report
+  return { state, reason, ...(hasTakenEffect && { hasTakenEffect }) }
+}

@@ -1,0 +1,60 @@
+/**
+ * One worker of a workflow: a consumer for the turns of its runs, and lanes for their closures. Both stop together.
+ */
+import type { Summary } from '../contract/events.js'
+import type { SinkOptions } from '../contract/flow.js'
+import { onAbort } from '../engine/async/signals.js'
+import { consumerOptions } from '../engine/claims/context.js'
+import { reportLanes } from '../engine/store/hooks.js'
+import { consume } from '../sinks/consume.js'
+import { ClosureLanes } from './closures/lanes.js'
+import type { WorkflowFunction } from './replay/replay.js'
+import { SuspendedRuns } from './replay/suspended.js'
+import type { Host } from './runs/host.js'
+import { takeTurn } from './runs/turn.js'
+
+export interface WorkflowWorkOptions extends SinkOptions {
+  /** How many runs may have closures at work at once. As many again may take a result, a value or a cancel. Default 16. */
+  readonly concurrency?: number
+  /**
+   * Chooses the errors of the function that block its run instead of failing it, such as the `TypeError` of a bad deploy. A
+   * blocked run runs no undo, and goes on when a worker has mended code. Default: none.
+   */
+  readonly blockWhen?: (error: unknown) => boolean
+}
+
+/** The pauses after a turn that has failed because of the store. */
+const RETRY = { baseMs: 100, maxMs: 60_000 }
+
+export async function runWorker(
+  host: Host,
+  work: WorkflowFunction,
+  options: WorkflowWorkOptions = {},
+): Promise<Summary> {
+  const { records } = host
+  const { concurrency = 16, blockWhen, ...sinkOptions } = options
+  const { signal, killSignal } = sinkOptions
+  const { drainMs, graceMs } = consumerOptions(records.queue, sinkOptions)
+  const lanes = new ClosureLanes(records, { concurrency, drainMs, graceMs })
+  const worker = { ...host, work, blockWhen, lanes, suspended: new SuspendedRuns() }
+  const working = consume(records.source(), (delivery) => takeTurn(worker, delivery), {
+    ...sinkOptions,
+    concurrency,
+    retry: RETRY,
+  })
+  // `consume` cannot report them, because the queue of the records has no middleware.
+  reportLanes(records, concurrency, working)
+  // A queue that closes stops its members.
+  records.queue.hints.members.add(lanes)
+  const listeners = [
+    onAbort(signal, () => void lanes.stop({ reason: signal?.reason })),
+    onAbort(killSignal, () => void lanes.stop({ drainMs: 0, graceMs: 0, reason: killSignal?.reason })),
+  ]
+  try {
+    return await working
+  } finally {
+    await lanes.stop({})
+    records.queue.hints.leave(lanes)
+    for (const stopListening of listeners) stopListening()
+  }
+}

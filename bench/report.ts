@@ -13,22 +13,26 @@ const SPEED: Measure = {
   of: (sample) => ('operations' in sample ? (sample.operations * 1000) / sample.elapsedMs : undefined),
 }
 
+const CPU: Measure = {
+  title: 'CPU µs per operation',
+  of: (sample) => ('operations' in sample && sample.cpuUs !== undefined ? sample.cpuUs / sample.operations : undefined),
+}
+
 const MEASURES: readonly Measure[] = [
   SPEED,
-  {
-    title: 'CPU µs per operation',
-    of: (sample) =>
-      'operations' in sample && sample.cpuUs !== undefined ? sample.cpuUs / sample.operations : undefined,
-  },
+  CPU,
   { title: 'p50 ms', of: (sample) => ('latenciesMs' in sample ? quantile(sample.latenciesMs, 0.5) : undefined) },
   { title: 'p99 ms', of: (sample) => ('latenciesMs' in sample ? quantile(sample.latenciesMs, 0.99) : undefined) },
 ]
 
 /** One table per quantity that the samples carry: median, spread over the rounds, ratio to the baseline. */
 export function formatScenario(scenario: Scenario, samples: Samples): string {
-  const tables = [...MEASURES, ...amountsOf(samples)].flatMap(({ title, of }) => {
-    const values = new Map([...samples].map(([name, own]) => [name, valuesOf(own, of)]))
-    if ([...values.values()].every((own) => own.length === 0)) return []
+  const measures = MEASURES.filter((measure) => measure !== CPU || !scenario.isSideBySide)
+  const tables = [...measures, ...amountsOf(samples)].flatMap(({ title, of }) => {
+    const values = new Map(
+      [...samples].map(([name, own]) => [name, valuesOf(own, of)] as const).filter(([, own]) => own.length > 0),
+    )
+    if (values.size === 0) return []
     return [tableOf(title, values, scenario.baseline)]
   })
   return [`\n## ${scenario.title}`, ...tables, ...goalOf(scenario, samples)].join('\n\n')

@@ -28,7 +28,7 @@
  * not count. Garbage is collected before each run.
  *
  * A run returns a throughput with its processor time, which `timed` measures, or latencies, and perhaps `amounts` of
- * other quantities. All contenders of a scenario return the same kinds. A ratio is the median of the ratios within each
+ * other quantities. A contender may leave out a quantity of the baseline. A ratio is the median of the ratios within each
  * round, against the scenario's `baseline`.
  */
 import { headerOf } from './header.js'
@@ -48,7 +48,8 @@ export async function runBench(bench: Bench): Promise<void> {
 }
 
 /** Runs one scenario: a warm-up round, then the measured ones, the contenders taking turns in each. */
-async function measure({ contenders, isCold, staysWarm = false }: Scenario, rounds: number): Promise<Samples> {
+async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
+  const { contenders, isCold } = scenario
   const samples = new Map<string, Sample[]>(contenders.map(({ name }) => [name, []]))
   const ready: Contender[] = []
   try {
@@ -56,9 +57,9 @@ async function measure({ contenders, isCold, staysWarm = false }: Scenario, roun
       ready.push(contender)
       await contender.setUp?.()
     }
-    if (!isCold) await runRound(contenders, staysWarm)
+    if (!isCold) await runRound(scenario)
     for (let round = 0; round < rounds; round += 1) {
-      for (const [name, sample] of await runRound(contenders, staysWarm)) samples.get(name)?.push(sample)
+      for (const [name, sample] of await runRound(scenario)) samples.get(name)?.push(sample)
     }
     return samples
   } finally {
@@ -66,10 +67,8 @@ async function measure({ contenders, isCold, staysWarm = false }: Scenario, roun
   }
 }
 
-async function runRound(
-  contenders: readonly Contender[],
-  staysWarm: boolean,
-): Promise<[name: string, sample: Sample][]> {
+async function runRound({ contenders, staysWarm, isSideBySide }: Scenario): Promise<[name: string, sample: Sample][]> {
+  if (isSideBySide) return Promise.all(contenders.map(async ({ name, run }) => [name, await run()]))
   const round: [string, Sample][] = []
   for (const { name, run } of contenders) {
     // Otherwise a contender pays for the garbage of the one before. `npm run bench` sets --expose-gc.

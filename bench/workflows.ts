@@ -1,70 +1,91 @@
-// Workflows beside the flows of BullMQ on one Redis, and the cost of a child in a map of 10 000 and of 100 000.
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import type { Backend } from 'millrace'
-import { memoryBackend } from 'millrace/memory'
-import { redisBackend } from 'millrace/redis'
-import { sqliteBackend } from 'millrace/sqlite'
+// Workflows beside the flows of BullMQ, DBOS and OpenWorkflow, and the bytes that an agent moves.
 import { installPeers, installServers } from './peers.js'
-import { Server, timedWith } from './redis/server.js'
 import { runBench } from './runner.js'
-import type { Scenario } from './scenario.js'
-import { chosen, ROUNDS, scaled, warm } from './trial.js'
-import { bullmqFlows, LANES, millraceFlows, numbers, type Shape } from './workflows/flows.js'
-import { mapOf } from './workflows/growth.js'
+import { type Sample, type Scenario, timed } from './scenario.js'
+import { chosen, scaled, warm } from './trial.js'
+import { trafficOfAgent } from './workflows/agent.js'
+import { openBullmq } from './workflows/bullmq.js'
+import { openDbos } from './workflows/dbos.js'
+import { type Flow, LANES, numbers, type Product, runChecked } from './workflows/flows.js'
+import { openMillrace } from './workflows/millrace.js'
+import { openOpenWorkflow } from './workflows/open-workflow.js'
+import { startPostgres } from './workflows/postgres.js'
+
+interface Load extends Flow {
+  readonly atOnce: number
+  /** So many times in a row. */
+  readonly times: number
+}
+
+const CHAIN: Load = { shape: 'chain', size: 20, workMs: 0, atOnce: 1, times: 1 }
 
 installPeers()
 installServers()
-const server = await Server.start()
-const folder = mkdtempSync(join(tmpdir(), 'millrace-bench-'))
-const products = [await bullmqFlows(), millraceFlows].filter((product) => product !== undefined)
+const postgres = await startPostgres()
+if (!postgres) console.log('going on without DBOS and OpenWorkflow. They need PostgreSQL: "apt-get install postgresql"')
+const products = [
+  await openMillrace('run.do'),
+  await openMillrace('run.step'),
+  await openBullmq(),
+  postgres && (await openDbos(postgres.url)),
+  postgres && (await openOpenWorkflow(postgres.url)),
+].filter((product) => product !== undefined)
 
-/** The runs follow each other, so the clean-up after one falls into the time of the next. */
-function beside(title: string, shape: Shape, size: number, runs: number, atOnce = 1): Scenario {
-  const contenders = products.map(({ name, open }) => ({
-    name,
-    async run() {
-      await server.clear()
-      await using flows = open(server.address)
-      return await warm(scaled(runs), (count) =>
-        timedWith(server, count * atOnce * size, async () => {
-          for (let done = 0; done < count; done += 1)
-            await Promise.all(numbers(atOnce).map(() => flows.run(shape, size)))
-        }),
-      )
-    },
+async function measure(product: Product, { atOnce, times, ...flow }: Load): Promise<Sample> {
+  const steps = times * atOnce * flow.size
+  const callsBefore = (await product.calls?.()) ?? 0
+  const sample = await timed(steps, async () => {
+    for (let done = 0; done < times; done += 1) await Promise.all(numbers(atOnce).map(() => runChecked(product, flow)))
+  })
+  if (!product.calls) return sample
+  return { ...sample, amounts: { 'calls per step': ((await product.calls()) - callsBefore) / steps } }
+}
+
+function beside(title: string, load: Load): Scenario {
+  const { shape, workMs, atOnce } = load
+  return {
+    title,
+    baseline: 'millrace run.do',
+    contenders: products.map((product) => ({ name: product.name, run: () => measure(product, load) })),
+    rounds: workMs > 0 ? 1 : 3,
+    isCold: true,
+    staysWarm: true,
+    isSideBySide: workMs > 0 && shape === 'chain' && atOnce === 1,
+  }
+}
+
+function agents(title: string, workMs: number): Scenario {
+  const contenders = [50, 200].map((turns) => ({
+    name: `${turns} turns`,
+    run: () => trafficOfAgent(scaled(turns), workMs),
   }))
-  const baseline = contenders[0]?.name ?? ''
-  return { title, baseline, goal: { contender: 'millrace', ratio: 1 }, rounds: ROUNDS, contenders }
+  return { title, baseline: '50 turns', contenders, rounds: 1, isCold: true, isSideBySide: true }
 }
 
-const STORES: Readonly<Record<string, () => Backend>> = {
-  memory: () => memoryBackend(),
-  SQLite: () => sqliteBackend(join(mkdtempSync(join(folder, 'store-')), 'queues.db'), { durability: 'normal' }),
-  Redis: () => redisBackend({ ...server.address }),
+function scenariosWith(work: string, workMs: number): Scenario[] {
+  const chain = { ...CHAIN, workMs }
+  return [
+    beside(`${work}: a short chain, of 20 steps`, { ...chain, times: workMs > 0 ? 1 : scaled(25) }),
+    beside(`${work}: 50 chains of 20 steps at once`, { ...chain, atOnce: scaled(LANES) }),
+    beside(`${work}: a long chain, of 1 000 steps`, { ...chain, size: scaled(1_000) }),
+    beside(`${work}: 1 000 children`, { ...chain, shape: 'fan', size: scaled(1_000) }),
+    agents(`${work}: an agent`, workMs),
+  ]
 }
 
-function growth([store, open]: [string, () => Backend]): Scenario {
-  const contenders = [10_000, 100_000].map((children) => ({
-    name: `${children} children`,
-    run: () => server.clear().then(() => mapOf(open(), scaled(children))),
-  }))
-  return { title: `growth on ${store}: one map`, baseline: '10000 children', rounds: 1, isCold: true, contenders }
-}
+// The workers stay for all scenarios, so one warm-up is enough.
+for (const product of products) await warm(10, (atOnce) => measure(product, { ...CHAIN, atOnce }))
 
 await runBench({
   title: 'workflows',
   payload: 'a number',
-  durability: "none on Redis, 'normal' on SQLite",
-  packages: ['millrace', 'bullmq', 'ioredis'],
-  notes: [`An operation is a child or a step. Redis ${await server.version()}; ${LANES} lanes for the children.`],
-  scenarios: chosen([
-    beside('flows: a parent with 1 000 children', 'fan', 1_000, 5),
-    beside('flows: a chain of 20 steps', 'chain', 20, 50),
-    beside('flows: 50 such chains at once', 'chain', 20, 4, 50),
-    ...Object.entries(STORES).map(growth),
-  ]),
+  durability: 'none: Redis has no persistence, and PostgreSQL no fsync',
+  packages: ['millrace', 'bullmq', 'ioredis', '@dbos-inc/dbos-sdk', 'openworkflow'],
+  notes: [
+    `An operation is a step. An empty step does nothing, and a slow one takes 100 ms. ${LANES} steps work at once.`,
+    `PostgreSQL ${postgres?.version ?? 'is missing'}.`,
+  ],
+  scenarios: chosen([...scenariosWith('empty', 0), ...scenariosWith('slow', 100)]),
 })
-await server.stop()
-rmSync(folder, { recursive: true })
+await Promise.all(products.map((product) => product.close()))
+await postgres?.stop()

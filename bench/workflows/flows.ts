@@ -1,122 +1,68 @@
-/** The same two flows in Millrace and in BullMQ. Each checks its result, and keeps nothing of finished steps. */
+/** The flows that all contenders run, and the work of their steps. */
 import assert from 'node:assert/strict'
-import { redisBackend } from 'millrace/redis'
-import { Task, Workflow } from 'millrace/workflow'
-import { importPeer } from '../peers.js'
-import type { Address } from '../redis/store.js'
+import { setTimeout as sleep } from 'node:timers/promises'
+import PQueue from 'p-queue'
 
 export const LANES = 50
 
-/** `'fan'`: each child adds 1 to its number, and the parent sums them up. `'chain'`: each step adds 1 to the last result. */
-export type Shape = 'fan' | 'chain'
-
-interface Flows extends AsyncDisposable {
-  /** Fulfils when the caller knows the result. */
-  run(shape: Shape, size: number): Promise<void>
+export interface Flow {
+  /** `'fan'`: each child adds 1 to its number, and the parent sums them up. `'chain'`: each step adds 1 to the last result. */
+  readonly shape: 'fan' | 'chain'
+  readonly size: number
+  /** How long the work of each step takes. */
+  readonly workMs: number
 }
 
-interface Product {
+/** A contender whose workers run. */
+export interface Product {
   readonly name: string
-  open(address: Address): Flows
+  /** Starts a run, and fulfils with its result. */
+  run(flow: Flow): Promise<unknown>
+  /** The calls of scripts that its Redis has served so far. */
+  calls?(): Promise<number>
+  close(): Promise<void>
 }
 
 export const numbers = (length: number): number[] => Array.from({ length }, (_, number) => number)
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
-const resultOf = (shape: Shape, size: number) => (shape === 'fan' ? sum(numbers(size)) + size : size)
 
-export const millraceFlows: Product = {
-  name: 'millrace',
-  open(address) {
-    const backend = redisBackend({ ...address })
-    const addOne = new Task<number, number>('steps', { backend })
-    const flow = new Workflow<{ shape: Shape; size: number }, number>('flow', { backend })
-    const stop = new AbortController()
-    const { signal } = stop
-    const working = [
-      addOne.work(({ payload }) => payload + 1, { concurrency: LANES, signal }),
-      flow.work(
-        async (run, { shape, size }) => {
-          if (shape === 'fan') return sum(await run.map('children', addOne, numbers(size)))
-          let last = 0
-          for (const step of numbers(size)) last = await run.step(`step ${step}`, addOne, last)
-          return last
-        },
-        { concurrency: LANES, signal },
-      ),
-    ]
-    return {
-      async run(shape, size) {
-        const { id } = await flow.start({ shape, size })
-        assert.deepEqual(await flow.outcome(id), { state: 'done', result: resultOf(shape, size) })
-      },
-      async [Symbol.asyncDispose]() {
-        stop.abort()
-        await Promise.all(working)
-        await backend.close()
-      },
-    }
-  },
+export async function runChecked(product: Product, flow: Flow): Promise<void> {
+  const { shape, size } = flow
+  assert.equal(await product.run(flow), shape === 'fan' ? sum(numbers(size)) + size : size, product.name)
 }
 
-/** The part of BullMQ that the bench uses. */
-interface Bullmq {
-  FlowProducer: new (options: object) => { add(flow: Node): Promise<unknown>; close(): Promise<void> }
-  Worker: new (queue: string, process: (job: Job) => Promise<number>, options: object) => { close(): Promise<void> }
+type AddOne = (value: number, workMs: number) => Promise<number>
+
+/** The work of one contender. It has lanes of its own, because no contender bounds the parallel closures of one run. */
+export function newWork(): AddOne {
+  const lanes = new PQueue({ concurrency: LANES })
+  return async (value, workMs) => {
+    if (workMs > 0) await lanes.add(() => sleep(workMs))
+    return value + 1
+  }
 }
 
-interface Node {
-  readonly name: string
-  readonly queueName: string
-  readonly data?: number
-  readonly opts: object
-  readonly children?: readonly Node[]
+/** The function of a workflow, with the contender's own kind of step. */
+export async function play(
+  { shape, size }: Flow,
+  step: (name: string, value: number) => Promise<number>,
+): Promise<number> {
+  if (shape === 'fan') return sum(await Promise.all(numbers(size).map((at) => step(`step ${at}`, at))))
+  let last = 0
+  for (const at of numbers(size)) last = await step(`step ${at}`, last)
+  return last
 }
 
-interface Job {
-  readonly name: string
-  readonly data: number
-  getChildrenValues(): Promise<Record<string, number>>
-}
+/** Hands results from a worker to their callers in memory. That saves a peer its poll, or the wait for an event. */
+export class Callers {
+  readonly #resolvers: ((result: number) => void)[] = []
 
-const opts = { removeOnComplete: true }
+  wait(start: (caller: number) => Promise<unknown>): Promise<number> {
+    return new Promise((resolve, reject) => void start(this.#resolvers.push(resolve) - 1).catch(reject))
+  }
 
-function treeOf(shape: Shape, size: number): Node {
-  const leaf = (data: number): Node => ({ name: 'leaf', queueName: 'steps', data, opts })
-  const link = (child: Node): Node => ({ name: 'link', queueName: 'steps', opts, children: [child] })
-  const children = shape === 'fan' ? numbers(size).map(leaf) : [numbers(size - 1).reduce(link, leaf(0))]
-  return { name: 'parent', queueName: 'parents', opts, children }
-}
-
-/** BullMQ's caller gets the result from the parent's handler, and so saves the wait for an event. */
-export async function bullmqFlows(): Promise<Product | undefined> {
-  const library = await importPeer<Bullmq>('bullmq')
-  if (!library) return undefined
-  const sumOfChildren = async (job: Job) => sum(Object.values(await job.getChildrenValues()))
-  const addOne = async (job: Job) => 1 + (job.name === 'leaf' ? job.data : await sumOfChildren(job))
-  return {
-    name: 'BullMQ',
-    open(address) {
-      const connection = { ...address, maxRetriesPerRequest: null }
-      const callers = new Map<number, (result: number) => void>()
-      const answer = async (job: Job) => {
-        const result = await sumOfChildren(job)
-        callers.get(job.data)?.(result)
-        return result
-      }
-      const producer = new library.FlowProducer({ connection })
-      const workers = [
-        new library.Worker('steps', addOne, { connection, concurrency: LANES }),
-        new library.Worker('parents', answer, { connection, concurrency: LANES }),
-      ]
-      return {
-        async run(shape, size) {
-          const data = callers.size
-          const result = new Promise((resolve) => callers.set(data, resolve))
-          await producer.add({ ...treeOf(shape, size), data })
-          assert.equal(await result, resultOf(shape, size))
-        },
-        [Symbol.asyncDispose]: async () => void (await Promise.all([producer, ...workers].map((each) => each.close()))),
-      }
-    },
+  answer(caller: number, result: number): number {
+    this.#resolvers[caller]?.(result)
+    return result
   }
 }

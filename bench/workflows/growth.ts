@@ -29,7 +29,7 @@ export async function mapOf(store: Backend, children: number): Promise<Sample> {
   let calls = 0
   const backend = counting(store, () => calls++)
   const addOne = new Task<number, number>('steps', { backend, retention: { maxOutcomes: 0 } })
-  const flow = new Workflow<null, number>('flow', { backend })
+  const flow = new Workflow<null, void>('flow', { backend, keepMs: 0 })
   const stop = new AbortController()
   const { signal } = stop
   const heaps = [liveHeap()]
@@ -37,21 +37,23 @@ export async function mapOf(store: Backend, children: number): Promise<Sample> {
     if (number === Math.floor(children / 2)) heaps.push(liveHeap())
     return number + 1
   }
+  let total = 0
   const working = [
     addOne.work(({ payload }) => child(payload), { concurrency: LANES, signal }),
     flow.work(
       async (run) => {
         const results = await run.map('children', addOne, numbers(children))
         heaps.push(liveHeap())
-        return sum(results)
+        total = sum(results)
       },
       { signal },
     ),
   ]
   const sample = await timed(children, async () => {
     const { id } = await flow.start(null)
-    assert.deepEqual(await flow.outcome(id), { state: 'done', result: sum(numbers(children)) + children })
-    while ((await records.stats()).delayed > 1) await sleep(20)
+    await flow.outcome(id)
+    assert.equal(total, sum(numbers(children)) + children)
+    while ((await records.stats()).delayed > 0) await sleep(20)
   })
   stop.abort()
   await Promise.all(working)

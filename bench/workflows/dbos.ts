@@ -1,0 +1,23 @@
+/** The flows in DBOS. The caller runs the function itself, without a queue. */
+import { importPeer } from '../peers.js'
+import { type Flow, newWork, type Product, play } from './flows.js'
+
+/** The part of DBOS that the bench uses. */
+interface Dbos {
+  setConfig(config: object): void
+  registerWorkflow<F>(work: F, options: { name: string }): F
+  runStep(closure: () => Promise<number>, options: { name: string }): Promise<number>
+  launch(): Promise<void>
+  shutdown(): Promise<void>
+}
+
+export async function openDbos(systemDatabaseUrl: string): Promise<Product | undefined> {
+  const dbos = (await importPeer<Record<'DBOS', Dbos>>('@dbos-inc/dbos-sdk'))?.DBOS
+  if (!dbos) return undefined
+  dbos.setConfig({ name: 'bench', systemDatabaseUrl, logLevel: 'error' })
+  const addOne = newWork()
+  const work = (flow: Flow) => play(flow, (name, value) => dbos.runStep(() => addOne(value, flow.workMs), { name }))
+  const run = dbos.registerWorkflow(work, { name: 'flow' })
+  await dbos.launch()
+  return { name: 'DBOS', run: (flow) => run(flow), close: () => dbos.shutdown() }
+}

@@ -6,7 +6,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { fillShop } from './fill-shop.js'
-import { CENTURY_MS, SOON_MS } from './shop.js'
+import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
 
 const [dist, url] = process.argv.slice(2)
 const load = (path) => import(pathToFileURL(`${dist}/${path}`).href)
@@ -92,6 +92,8 @@ const held = []
 const handled = []
 let stopping
 let driver
+let orders
+const refused = new Set()
 let seq = 0
 
 const tasks = {
@@ -115,6 +117,18 @@ const tasks = {
   },
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
+
+  /** Works on the runs of `shop.js` and on these tasks, until `stop`. */
+  async workInShop(names) {
+    const shop = openShop(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 })
+    orders = shop.orders
+    stopping = shop.work(names, orders, ({ id }) => refused.add(id))
+  },
+
+  callOrders: (method, ...args) => orders[method](...args),
+
+  /** The ids of the messages whose turns have failed. */
+  refused: async () => [...refused],
 
   async add(name, entries, options) {
     for (const [id, payload = id] of entries) await queue(name, options).enqueue(payload, { id })

@@ -112,7 +112,7 @@ export function openShop({ Schedules, Task, Workflow }, backend, worker, options
       sleep: (...args) => run.sleep(...args),
       waitFor: (...args) => run.waitFor(...args),
     }
-    return functions[name](steps, input)
+    return functions[name](steps, input, run)
   }
 
   /** Starts workers for a workflow and these tasks. Returns the function that stops them. */

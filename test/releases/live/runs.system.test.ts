@@ -37,7 +37,9 @@ it.each(['sqlite', 'redis'] as const)('on %s, a worker of 3bc13bf leaves the run
   expect(await old.ask('callOrders', 'cancel', 'pending-cancel')).toBe('cancelling')
   for (const vote of ['yes', 'no']) await orders.post('votes', 'vote', vote)
   const ids = [...Object.keys(LAST_STEPS), 'closure']
-  await expect.poll(() => old.ask('refused')).toEqual(expect.arrayContaining(ids.map((id) => expect.stringContaining(id))))
+  await expect
+    .poll(() => old.ask('refused'))
+    .toEqual(expect.arrayContaining(ids.map((id) => expect.stringContaining(id))))
   await until('the old worker has done the steps', async () => (await tasks.narrow.stats()).forwardedTotal >= 2)
   // An old worker can still begin a run that today's code has only started.
   await orders.start(null, { id: 'done' })

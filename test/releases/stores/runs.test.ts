@@ -25,6 +25,7 @@ const RUNS: Record<string, [end: object, ...steps: string[]]> = {
   'claimed-report': [done(['old:a', 'old:b', 'new:c']), 'c'],
   'silent-end': [failed('its message was purged'), 'undo-a'],
   stopping: [CANCELLED, 'undo-a'],
+  failing: [failed('broken')],
   large: [done([LARGE, `old:${LARGE}`, 'new:b']), 'b'],
   'caught-failure': [done(['bad[0] failed: broken', 'new:b']), 'b'],
   'half-map': [done([...doneBy('old', 'a012'), ...doneBy('new', '3456789')]), ...'3456789'],
@@ -102,6 +103,37 @@ describe.each(['sqlite', 'redis'] as const)('on %s, in a store of 3bc13bf', (kin
     expect(await all(orders.list({ state: 'running' }))).toEqual([])
   })
 
+  it('an open run takes new code: a change, a closure and a retry', async () => {
+    const { orders, functions, work } = await open(kind)
+    let isDown = true
+    const before = functions.race
+    functions.race = async (steps, input, run) => [
+      run.changed('early'),
+      await before(steps, input),
+      run.changed('late'),
+      await run.do('c', () => (isDown ? Promise.reject(new Error('down')) : 'up'), { maxDeliveries: 1 }),
+    ]
+    const stop = work()
+    expect(await orders.outcome('race')).toMatchObject(failed('down'))
+    isDown = false
+    expect(await orders.retry('race')).toBe('retrying')
+    expect(await orders.outcome('race')).toEqual(done([false, ['old:a', 'new:b'], true, 'up']))
+    await stop()
+  })
+
+  it('a retry of a run that was stopping repeats the failed step and all stopped ones', async () => {
+    const { orders, tasks, work } = await open(kind)
+    const stop = work([])
+    expect(await orders.outcome('failing')).toMatchObject(failed('broken'))
+    expect(await orders.retry('failing')).toBe('retrying')
+    const controller = new AbortController()
+    const working = Object.values(tasks).map((task) => task.work(() => 'mended', { signal: controller.signal }))
+    expect(await orders.send('failing', 'go', 'new value')).toBe('sent')
+    expect(await orders.outcome('failing')).toEqual(done(['mended', 'new value', ['mended', 'mended'], 'mended']))
+    controller.abort()
+    await Promise.all([stop(), ...working])
+  })
+
   it('nothing of the runs is left after keepMs', async () => {
     const { backend, orders, tasks, work } = await open(kind, { keepMs: 0 })
     const stop = work()
@@ -119,6 +151,7 @@ describe.each(['sqlite', 'redis'] as const)('on %s, in a store of 3bc13bf', (kin
       { id: 'failed', end: failed('broken'), undoFailed: ['bad-undo'] },
       { id: 'long-sleep', end: CANCELLED },
     ])
+    expect(await archive.retry('failed')).toBe('finished')
     expect(await archive.outcome('done')).toEqual(done('old:a'))
     expect((await archive.status('failed')).steps).toMatchObject([{ name: 'bad' }, { name: 'bad-undo', isUndo: true }])
     expect(await archive.start(null, { id: 'done' })).toMatchObject({ status: 'duplicate' })

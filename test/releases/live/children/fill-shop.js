@@ -90,14 +90,23 @@ async function fillOpenRuns({ orders, tasks, functions, handle }) {
   await until(async () => (await orders.status('blocked')).blocked)
 }
 
+/** On a slow machine a lease may end, so an earlier step may come first. */
+async function receiveStep(task, payload) {
+  const delivery = await task.receive()
+  return delivery.payload === payload ? delivery : receiveStep(task, payload)
+}
+
 /** Fulfils with the claimed step of each run. */
-async function holdSteps({ orders, tasks }) {
+async function holdSteps({ orders, tasks, handle }) {
   const held = {}
   for (const id of ['claimed-step', 'pending-report', 'claimed-report', 'stopping']) {
     await orders.start(null, { id })
-    // On a slow machine an earlier lease may end, and its step comes again.
-    while (held[id]?.payload !== `${id}/b`) held[id] = await tasks.manual.receive()
+    held[id] = await receiveStep(tasks.manual, `${id}/b`)
   }
+  await orders.start(null, { id: 'failing' })
+  const bad = await receiveStep(tasks.manual, 'failing/bad')
+  await receiveStep(tasks.manual, 'failing/b')
+  if ((await handle(bad)) === 'settled') await reach(orders, 'failing', 'map', ({ isOver }) => isOver)
   await orders.cancel('stopping')
   await until(() => held.stopping.signal.aborted)
   await startUntil(orders, 'silent-end', 'b')

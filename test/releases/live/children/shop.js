@@ -28,6 +28,14 @@ const FUNCTIONS = {
   'claimed-report': chainThrough('manual'),
   'silent-end': chainThrough('manual'),
   stopping: chainThrough('manual'),
+  /** The failure has stopped the wait and the map. The last step is claimed, so it is still open. */
+  failing: (run) =>
+    Promise.all([
+      run.step('bad', 'manual'),
+      run.waitFor('go'),
+      run.map('map', 'late', ['a', 'b']),
+      run.step('b', 'manual'),
+    ]),
   large: async (run, input) => [input, await run.step('large', 'early'), await run.step('b', 'late')],
   'caught-failure': async (run) => [await run.step('bad', 'early').catch(explain), await run.step('b', 'late')],
   'half-map': async (run) => [await run.step('a', 'early'), ...(await run.map('map', 'narrow', [...'0123456789']))],

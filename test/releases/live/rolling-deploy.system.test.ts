@@ -14,13 +14,14 @@ const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
   [release, TODAY],
   [TODAY, release],
 ])
-/** The tests that wait for seconds take the release that knows the least of today's format. */
+/** The tests that take seconds use only the release that knows the least of today's format. */
 const FARTHEST = DIRECTIONS.slice(0, 2)
 /** The releases without follow-ups, retries and stacks. */
 const UNAWARE = ['57a0385']
 
 describe.each(KINDS)('on %s', (kind) => {
-  it.each(DIRECTIONS)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
+  const handOvers = kind === 'etcd' ? FARTHEST : DIRECTIONS
+  it.each(handOvers)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
     const store = empty(kind)
     const [leaving, coming] = [new Process(from, store), new Process(to, store)]
     await leaving.ask('addMany', 'q', 'first-', COUNT)

@@ -3,8 +3,9 @@
  *
  * The converted record has no `journal`. So the turn of an old worker throws, and its message waits for a new worker.
  */
+import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '../../engine/claims/report.js'
-import { isOver, type Step } from '../steps/step.js'
+import { isOver, STOPPED, type Step } from '../steps/step.js'
 import type { HistoryEvent, NewEvent } from './events.js'
 import { CANCEL_REASON, type RunRecord, sentId } from './record.js'
 
@@ -19,16 +20,12 @@ interface OldRecord extends RunRecord {
 /** Takes the past out of the record, and returns it as events. The record kept no instants, so all get that of the start. */
 export function upgradeRecord(run: string, record: OldRecord): HistoryEvent[] {
   const { journal = [], undos = [], received = [], startedAt: at = 0 } = record
-  const steps = new Map(record.steps.map((step, index) => [step.name, upgradeStep(run, step, index)]))
+  const steps = record.steps.map((step, index) => upgradeStep(run, step, index))
   const events: NewEvent[] = [
     ...received.map((name) => ({ type: 'received', id: sentId(run, name), name, kind: 'wait' }) as const),
     ...undos.map((name) => ({ type: 'undo-named', name }) as const),
+    ...eventsOfSteps(steps, journal),
   ]
-  for (const name of new Set([...journal, ...steps.keys()])) {
-    const step = steps.get(name)
-    events.push(step ? { type: 'began', step } : { type: 'cancelled', reason: CANCEL_REASON })
-    if (step && isOver(step)) events.push({ type: 'ended', step })
-  }
   if (record.steps.some(({ isUndo }) => isUndo)) record.hasUndone = true
   record.steps = []
   delete record.journal
@@ -37,8 +34,31 @@ export function upgradeRecord(run: string, record: OldRecord): HistoryEvent[] {
   return events.map((event) => ({ ...event, at }))
 }
 
+/**
+ * The record has the order of the begins and that of the ends, but not how they interleave. Each begin comes as late as it can,
+ * so that `changed` keeps a run on its old way in doubt. Only undos begin after a stop. Otherwise a retry would miss stopped steps.
+ */
+function* eventsOfSteps(steps: readonly Step[], journal: readonly string[]): Generator<NewEvent> {
+  const byName = new Map(steps.map((step) => [step.name, step]))
+  const lastBeforeUndos = steps.findLastIndex(({ isUndo }) => !isUndo)
+  let next = 0
+  for (const name of new Set([...journal, ...byName.keys()])) {
+    const step = byName.get(name)
+    const last = Math.max(step?.index ?? -1, !step || isStoppedByRun(step) ? lastBeforeUndos : -1)
+    while (next <= last || steps[next]?.isAlongside) yield { type: 'began', step: steps[next++] as Step }
+    if (!step) yield { type: 'cancelled', reason: CANCEL_REASON }
+    else if (isOver(step)) yield { type: 'ended', step }
+  }
+}
+
+function isStoppedByRun({ stopped, failedAt, end }: Step): boolean {
+  return (stopped !== undefined && failedAt === undefined) || isDeepStrictEqual(end, STOPPED)
+}
+
 function upgradeStep(run: string, { endedAs, ...old }: OldRecord['steps'][number], index: number): Step {
   const step = { ...old, index, ...(endedAs && { end: endedAs }) }
+  // The record did not count failures. Without one, a stopped map would pass for done.
+  if (!step.end && step.stopped !== undefined && step.ended > 0) step.failures = 1
   if (step.kind !== 'wait') return step
   return { ...step, valueName: step.name, ...(step.sent > 0 && { valueId: sentId(run, step.name) }) }
 }

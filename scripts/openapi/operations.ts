@@ -7,6 +7,7 @@ import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contr
 import type { Finding } from '../../src/contract/finding.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
 import type { Enqueued, EnqueueInOptions, Outcome } from '../../src/contract/queue.js'
+import type { FailedGroups } from '../../src/diagnosis/failed-runs.js'
 import type { StepRetry } from '../../src/diagnosis/retry-step.js'
 import type * as answers from '../../src/http/dashboard/answers.js'
 import type { RunState } from '../../src/workflow/index.js'
@@ -150,7 +151,28 @@ export interface Operations {
   cancel: { args: ById; answer: { state: CancelReply } }
   retry: { args: ById; answer: { state: RetryReply } }
 
-  runs: { args: { state?: RunState /** @default 50 */; limit?: Count }; answer: answers.RunList }
+  runs: {
+    args: {
+      state?: RunState
+      /** The start of the ids. */
+      idPrefix?: string
+      /** The text of a group of failed runs. */
+      error?: string
+      /** @default 50 */
+      limit?: Count
+    }
+    answer: answers.RunList
+  }
+  'failed-groups': { args: None; answer: FailedGroups }
+  'retry-runs': {
+    args: {
+      /** The text of a group of failed runs. */
+      error: string
+      /** From the answer of the last step. */
+      after?: string
+    }
+    answer: answers.RetryRunsStep
+  }
   run: { args: ById; answer: answers.RunDetail }
   'cancel-run': { args: ById; answer: { state: 'cancelling' | 'finished' | 'unknown' } }
   'retry-step': { args: { id: Name /** Default: all open steps. */; step?: Name }; answer: StepRetry }

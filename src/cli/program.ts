@@ -7,7 +7,7 @@ import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
-import { addRuns, addSend } from './verbs/runs.js'
+import { addFailed, addRuns, addSend } from './verbs/runs.js'
 import { addSchedules } from './verbs/schedules.js'
 import { addServe } from './verbs/serve.js'
 import { addStatus } from './verbs/status.js'
@@ -28,6 +28,7 @@ const VERBS = [
   addPurge,
   addConfigure,
   addRuns,
+  addFailed,
   addSend,
   addSchedules,
   addUpgrade,

@@ -5,8 +5,12 @@ import { isUtf8 } from 'node:buffer'
 import { type Codec, storedJson } from '../contract/codec.js'
 import type { Backend, QueueDriver, SharedSettings } from '../contract/driver.js'
 import { PayloadError } from '../contract/errors.js'
+import { WORKFLOW } from '../contract/names.js'
 import { Queue } from '../queue.js'
-import { Workflow } from '../workflow/index.js'
+import { type RunFilter, type RunSummary, Workflow } from '../workflow/index.js'
+import { instantOf, ListReader } from '../workflow/reading/list-reader.js'
+import { mergeSorted } from '../workflow/reading/run-index.js'
+import { Records } from '../workflow/records.js'
 
 /** Reads a queue without its codec, and without creating it. */
 export async function onDriver<T>(
@@ -34,6 +38,31 @@ export async function onWorkflow<T>(
   } finally {
     await workflow.close()
   }
+}
+
+/** Reads the stored messages of a workflow. */
+export async function onRecords<T>(backend: Backend, name: string, read: (records: Records) => Promise<T>): Promise<T> {
+  const records = new Records(WORKFLOW + name, { backend }, 'workflow')
+  try {
+    return await read(records)
+  } finally {
+    await records.queue.close()
+  }
+}
+
+/** Reads the runs of a workflow without a budget. */
+export function onRuns<T>(backend: Backend, name: string, read: (reader: ListReader) => Promise<T>): Promise<T> {
+  return onRecords(backend, name, (records) => read(new ListReader(records)))
+}
+
+export type WorkflowRun = RunSummary & { readonly workflow: string }
+
+/** Lists the runs of several workflows together, newest first. The workflows stay open until the backend closes. */
+export function runsOf(backend: Backend, names: readonly string[], filter: RunFilter): AsyncIterable<WorkflowRun> {
+  async function* list(workflow: string): AsyncGenerator<WorkflowRun> {
+    for await (const run of new Workflow(workflow, { backend }).list(filter)) yield { workflow, ...run }
+  }
+  return mergeSorted(names.map(list), (run) => -instantOf(run))
 }
 
 /** The first call of the queue object would create a missing queue, so check {@link exists} first. The caller closes it. */

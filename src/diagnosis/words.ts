@@ -37,3 +37,18 @@ export function count(value: number, noun: string): string {
 export function countIs(value: number, noun: string): string {
   return `${count(value, noun)} ${value === 1 ? 'is' : 'are'}`
 }
+
+/** Says what the retry of a group of failed runs has done. */
+export function describeRetries(counts: Readonly<Record<string, number>>): string {
+  const { retrying = 0, undone = 0, child = 0, finished = 0, unknown = 0 } = counts
+  if (Object.values(counts).every((count) => count === 0))
+    return 'No run with this error can go on. The runs were retried already, or have failed under an earlier release.'
+  const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`
+  const sentences = [
+    `Retrying ${runs(retrying)}.`,
+    undone > 0 && `Left out ${runs(undone)} whose steps are undone.`,
+    child > 0 && `Left out ${runs(child)} with a parent: retry the parent.`,
+    finished + unknown > 0 && `Left out ${runs(finished + unknown)} with nothing to retry.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
+}

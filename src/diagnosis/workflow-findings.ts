@@ -3,34 +3,81 @@
  */
 import type { Backend, QueueDriver, QueueStats } from '../contract/driver.js'
 import type { WorkflowFinding } from '../contract/finding.js'
-import { WORKFLOW } from '../contract/names.js'
 import { describeName } from '../contract/safe-text.js'
-import { CANCELS, SWEEPS, sentId } from '../workflow/runs/record.js'
+import { type ListedRun, ListReader } from '../workflow/reading/list-reader.js'
+import { listRuns } from '../workflow/reading/run-index.js'
+import { markedRuns, runsIn } from '../workflow/reading/unindexed.js'
+import type { Records } from '../workflow/records.js'
+import { CANCELS, INDEXED_MARK_MS, SWEEPS, sentId, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
 import { isOver } from '../workflow/steps/step.js'
 import { firstLine } from './errors.js'
-import { onDriver } from './open.js'
-import { LATELY_MS, type RunSample, recordIn, type SampledRun, sampleRuns } from './run-sample.js'
-import { age, ago, duration } from './words.js'
+import { onRecords } from './open.js'
+import { age, ago, duration, MINUTE_MS } from './words.js'
 
 /** A live worker takes a turn much sooner. */
 const UNTAKEN_MS = 5_000
 const READY_SAMPLE = 20
+const MAX_SAMPLED_RUNS = 50
+const MAX_SAMPLED_MESSAGES = 80
+/** A run that has failed within this time has failed lately. */
+const LATELY_MS = 15 * MINUTE_MS
+
+interface RunSample {
+  readonly runs: readonly ListedRun[]
+  /** The sample has all runs of its kind. */
+  readonly isWhole: boolean
+}
 
 /** Fulfils with the troubles of a workflow, the gravest first. A run that sleeps or works is healthy. Changes nothing. */
 export function diagnoseWorkflow(backend: Backend, name: string): Promise<WorkflowFinding[]> {
-  return onDriver(backend, WORKFLOW + name, async (driver) => {
+  return onRecords(backend, name, async (records) => {
+    const { driver } = records.queue
     const stats = await driver.stats()
-    const sample = stats.delayed > 0 ? await sampleRuns(driver) : { runs: [], isWhole: true }
-    const [noWorker, waiting] = await Promise.all([findNoWorker(driver, stats), findWaiting(driver, name, sample)])
-    return [noWorker, findBlocked(name, sample), findFailed(name, sample), waiting].filter((each) => each !== undefined)
+    const ofRuns = stats.delayed > 0 ? [findBlocked, findFailed, findWaiting] : []
+    const findings = await Promise.all([findNoWorker(driver, stats), ...ofRuns.map((find) => find(records, name))])
+    return findings.filter((each) => each !== undefined)
   })
+}
+
+/** Reads the first runs of a listing, as long as they are wanted. */
+async function sampleRuns(
+  records: Records,
+  list: (reader: ListReader) => AsyncIterable<ListedRun>,
+  isWanted: (run: ListedRun) => boolean = () => true,
+): Promise<RunSample> {
+  let left = MAX_SAMPLED_MESSAGES
+  const reader = new ListReader(records, {
+    get isSpent(): boolean {
+      return left <= 0
+    },
+    spend({ length }): void {
+      left -= length
+    },
+  })
+  const runs: ListedRun[] = []
+  for await (const run of list(reader)) {
+    if (!isWanted(run)) break
+    if (runs.push(run) === MAX_SAMPLED_RUNS) return { runs, isWhole: false }
+  }
+  return { runs, isWhole: !reader.isCut }
+}
+
+/** The oldest open runs have waited longest. The newest show a wait behind many runs that sleep. */
+async function sampleOpenRuns(records: Records): Promise<RunSample> {
+  const samples = await Promise.all(
+    [UNINDEXED_MARK_MS, INDEXED_MARK_MS].map((delayMs) => sampleRuns(records, (reader) => markedRuns(reader, delayMs))),
+  )
+  const isWhole = samples.every((sample) => sample.isWhole)
+  if (!isWhole) samples.push(await sampleRuns(records, (reader) => listRuns(reader, { state: 'running' })))
+  const byId = new Map(samples.flatMap(({ runs }) => runs).map((run) => [run.id, run]))
+  return { runs: [...byId.values()], isWhole }
 }
 
 async function findNoWorker(driver: QueueDriver, before: QueueStats): Promise<WorkflowFinding | undefined> {
   if (before.claimed > 0 || before.oldestReadyAgeMs < UNTAKEN_MS) return undefined
   const { items, next } = await driver.list('ready', { limit: READY_SAMPLE })
   // The clean-up after the end of a run can wait.
-  const turn = items.find(({ id, key, bytes }) => !id.startsWith(SWEEPS) && !(id === key && recordIn(bytes).end))
+  const turn = items.find((item) => !item.id.startsWith(SWEEPS) && !runsIn([item])[0]?.record.end)
   if (!turn && next === undefined) return undefined
   // A busy worker may have been between two claims.
   const after = await driver.stats()
@@ -48,8 +95,9 @@ function endsOf({ ackedTotal, forwardedTotal }: QueueStats): number {
   return ackedTotal + forwardedTotal
 }
 
-function findBlocked(workflow: string, sample: RunSample): WorkflowFinding | undefined {
-  const blocked = sample.runs.filter(({ record }) => !record.end && record.error !== undefined).sort(byStart)
+async function findBlocked(records: Records, workflow: string): Promise<WorkflowFinding | undefined> {
+  const sample = await sampleRuns(records, (reader) => listRuns(reader, { blocked: true }))
+  const blocked = sample.runs.toSorted(byStart)
   if (!blocked[0]) return undefined
   const { id, record } = blocked[0]
   const others = othersOf(blocked.length, sample, 'are blocked')
@@ -61,11 +109,12 @@ function findBlocked(workflow: string, sample: RunSample): WorkflowFinding | und
   }
 }
 
-function findFailed(workflow: string, sample: RunSample): WorkflowFinding | undefined {
-  const failed = sample.runs
-    .flatMap(({ id, record: { end, endedAt = 0 } }) => (end?.state === 'failed' ? { id, endedAt, ...end } : []))
-    .filter(({ endedAt }) => endedAt > Date.now() - LATELY_MS)
-    .sort((a, b) => b.endedAt - a.endedAt)
+async function findFailed(records: Records, workflow: string): Promise<WorkflowFinding | undefined> {
+  const isFresh = ({ record: { endedAt = 0 } }: ListedRun): boolean => endedAt > Date.now() - LATELY_MS
+  const sample = await sampleRuns(records, (reader) => listRuns(reader, { state: 'failed' }), isFresh)
+  const failed = sample.runs.flatMap(({ id, record: { end, endedAt = 0 } }) =>
+    end?.state === 'failed' ? { id, endedAt, ...end } : [],
+  )
   if (!failed[0]) return undefined
   const { id, endedAt, reason } = failed[0]
   const others = othersOf(failed.length, sample, `have failed in the last ${duration(LATELY_MS)}`)
@@ -77,11 +126,9 @@ function findFailed(workflow: string, sample: RunSample): WorkflowFinding | unde
   }
 }
 
-async function findWaiting(
-  driver: QueueDriver,
-  workflow: string,
-  sample: RunSample,
-): Promise<WorkflowFinding | undefined> {
+async function findWaiting(records: Records, workflow: string): Promise<WorkflowFinding | undefined> {
+  const { driver } = records.queue
+  const sample = await sampleOpenRuns(records)
   const waits = sample.runs.toSorted(byStart).flatMap((run) => {
     const { end, error, steps } = run.record
     const step = end || error !== undefined ? undefined : steps.find((each) => each.kind === 'wait' && !isOver(each))
@@ -92,11 +139,10 @@ async function findWaiting(
   const stored = (await driver.read?.(waits.flatMap(({ id, name }) => [sentId(id, name), CANCELS + id]))) ?? []
   const waiting = waits.filter((_, at) => !stored[2 * at] && !stored[2 * at + 1])
   if (!waiting[0]) return undefined
-  const { id, name, record, turnAt = (await driver.inspect?.(id))?.enqueuedAt } = waiting[0]
+  const { id, name, record } = waiting[0]
+  const turnAt = (await driver.inspect?.(id))?.enqueuedAt
   // The record has no instant for the begin of a step. It is the last turn, unless another step or value has caused a later one.
-  const hasSpare = record.received?.some((value) => !record.steps.some((each) => each.name === value))
-  const bound =
-    !hasSpare && record.steps.at(-1)?.name === name && record.steps.filter((each) => !isOver(each)).length === 1
+  const bound = !record.unread && record.steps.length === 1 && !record.steps[0]?.isAlongside
   const time = turnAt === undefined ? '' : ` for ${bound ? '' : 'at least '}${age(turnAt)}`
   const others = othersOf(waiting.length, sample, 'wait for a value')
   return {
@@ -107,7 +153,7 @@ async function findWaiting(
   }
 }
 
-function byStart(a: SampledRun, b: SampledRun): number {
+function byStart(a: ListedRun, b: ListedRun): number {
   return (a.record.startedAt ?? 0) - (b.record.startedAt ?? 0)
 }
 

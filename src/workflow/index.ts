@@ -4,6 +4,7 @@
 export type { End } from '../engine/claims/report.js'
 export { NonRetryableError, RunError, StepError } from './errors.js'
 export type { RunOutcome } from './reading/outcome.js'
+export type { RunFilter } from './reading/run-index.js'
 export type { RunStatus, RunSummary, StepStatus } from './reading/status.js'
 export type { RunEvent, WatchOptions } from './reading/stream.js'
 export type { StepFailure } from './reading/timeline.js'

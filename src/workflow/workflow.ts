@@ -7,23 +7,34 @@ import { UnsupportedError } from '../contract/errors.js'
 import type { Released, Summary } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
 import { WORKFLOW } from '../contract/names.js'
-import { callable, checkOptions, duration, has, integer, oneOf, type Rules, record } from '../contract/options.js'
+import {
+  boolean,
+  callable,
+  checkOptions,
+  duration,
+  has,
+  integer,
+  oneOf,
+  type Rules,
+  record,
+} from '../contract/options.js'
 import type { ReceiveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
 import { postValue, requestRetry, sendValue } from './messaging.js'
+import { ListReader } from './reading/list-reader.js'
 import { Outcomes, type RunOutcome } from './reading/outcome.js'
 import { readRecord } from './reading/present.js'
-import { listRuns } from './reading/run-index.js'
-import { type RunStatus, type RunSummary, statusOf } from './reading/status.js'
+import { listRuns, RUN_STATES, type RunFilter } from './reading/run-index.js'
+import { type RunStatus, type RunSummary, statusOf, summaryOf } from './reading/status.js'
 import { type RunEvent, streamOf, type WatchOptions } from './reading/stream.js'
 import { Records, type RecordsOptions, recipients } from './records.js'
 import type { WorkflowFunction } from './replay/replay.js'
 import type { JsonRun } from './run.js'
 import type { Host } from './runs/host.js'
 import { DEFAULT_KEEP_MS, runId, stepName, valueId, workflowName } from './runs/limits.js'
-import { cancelMessage, firstRecord, type RunRecord, type RunState, turnMessage } from './runs/record.js'
+import { cancelMessage, firstRecord, type RunRecord, turnMessage } from './runs/record.js'
 import type { SentValue } from './steps/waits.js'
 import { storeValue } from './values.js'
 import { runWorker, type WorkflowWorkOptions } from './worker.js'
@@ -62,7 +73,12 @@ const WORK_RULES = {
   concurrency: integer(1),
   blockWhen: callable,
 } satisfies Rules<WorkflowWorkOptions>
-const LIST_RULES = { state: oneOf('running', 'stopping', 'undoing', 'done', 'failed', 'cancelled'), limit: integer(1) }
+const LIST_RULES = {
+  state: oneOf(...RUN_STATES),
+  blocked: boolean,
+  idPrefix: (value, field) => value === '' || rules.name(value, field),
+  limit: integer(1),
+} satisfies Rules<RunFilter>
 const backendRule = has('a backend', 'open', 'queues')
 
 /**
@@ -176,17 +192,17 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   }
 
   /**
-   * Lists the runs, or those in one state. Changes nothing. It reads page by page, so a run that begins or ends meanwhile
-   * may be missing or appear twice.
+   * Lists the runs, newest first: an ended run counts by its end, and an open run by its start. Changes nothing. It reads page by
+   * page, so a run that changes its state meanwhile may be missing or appear twice.
    *
    * @example
    * ```ts
    * for await (const { id, end } of order.list({ state: 'failed', limit: 20 })) console.log(id, end)
    * ```
    */
-  list(options: { readonly state?: RunState; readonly limit?: number } = {}): AsyncIterable<RunSummary<O>> {
+  list(options: RunFilter = {}): AsyncIterable<RunSummary<O>> {
     checkOptions(options, 'list', LIST_RULES)
-    return { [Symbol.asyncIterator]: () => this.#list(options.state, options.limit) }
+    return { [Symbol.asyncIterator]: () => this.#list(options) }
   }
 
   /**
@@ -296,17 +312,10 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     return stored?.status
   }
 
-  async *#list(
-    state: RunState | undefined,
-    limit = Number.POSITIVE_INFINITY,
-  ): AsyncGenerator<RunSummary<O>, undefined> {
-    let left = limit
+  async *#list(filter: RunFilter): AsyncGenerator<RunSummary<O>, undefined> {
     await this.#records.queue.calls.whenStarted()
-    for await (const run of listRuns(this.#records)) {
-      if (state !== undefined && run.state !== state) continue
-      yield run as RunSummary<O>
-      if (--left === 0) return
-    }
+    for await (const { id, record } of listRuns(new ListReader(this.#records), filter))
+      yield summaryOf(id, record, this.#host.codec) as RunSummary<O>
   }
 
   /** Reads the record of a run, after the earlier calls of this object. */

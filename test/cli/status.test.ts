@@ -1,6 +1,7 @@
 import { Queue } from 'millrace'
+import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { shop } from '../diagnosis/shop.js'
+import { outage, shop } from '../diagnosis/shop.js'
 import { millrace, openStore, paste } from './in-process.js'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', async () => {
@@ -51,4 +52,33 @@ it('finds a run that waits for a value, and offers the line that sends it', asyn
     expect(await millrace('send', url, 'order', id, 'approval')).toMatchObject({ code: 1 })
   expect((await millrace('retry', url, 'order', 'a')).out).toContain('has ended, and cannot run again')
   expect((await millrace('runs', url, 'order')).out).toMatch(/\norder +a +done /)
+})
+
+it('groups failed runs by error, and retries one group after a yes', async () => {
+  const { url, backend } = await openStore()
+  const { mail, service } = await outage(backend, {
+    a1: 'HTTP 503 for 1',
+    a2: 'HTTP 503 for 2',
+    b: 'no \x1b[2Jaddress',
+  })
+  const { out } = await millrace('failed', url, 'mail')
+  expect(out).toMatch(/^Failed runs: 3\n\n.*\n +2 .*HTTP 503 for #\n +1 .* b /)
+  expect(out).not.toContain('\x1b')
+  expect(await paste(out)).toMatchObject({ code: 1, err: expect.stringContaining('--yes to retry 2 of') })
+  expect((await millrace('failed', url, 'mail', '--error', 'HTTP', '--retry', '--yes')).out).toMatch(
+    /^No failed runs with/,
+  )
+  expect(service.calls).toBe(3)
+  expect((await paste(out, '--yes')).out).toMatch(/\nRetrying 2 runs\.\n$/)
+  const ends = await Promise.all(['a1', 'a2', 'b'].map((id) => mail.outcome(id)))
+  expect(ends.map(({ state }) => state)).toEqual(['done', 'done', 'failed'])
+})
+
+it('lists the newest runs of all workflows, or those whose id begins with a text', async () => {
+  const { url, backend } = await openStore()
+  await outage(backend, { old: 'down' })
+  await new Workflow('zebra', { backend }).start(null, { id: 'new' })
+  const runs = async (...words: string[]) => JSON.parse((await millrace('runs', url, '--json', ...words)).out)
+  expect(await runs()).toMatchObject([{ workflow: 'zebra', id: 'new' }, { id: 'old' }])
+  expect(await runs('--id-prefix', 'ol')).toMatchObject([{ id: 'old' }])
 })

@@ -2,6 +2,7 @@ import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
 import { startStores } from '../releases/stores/stores.js'
+import { viewOf } from '../workflow/world.js'
 import { shop, startAll } from './shop.js'
 
 const { empty } = await startStores()
@@ -19,7 +20,7 @@ function counting(backend: Backend) {
     }
     return driver
   }
-  return { count, counted: { open } as Backend }
+  return { count, counted: { ...viewOf(backend, (_, call) => call()), open } as Backend }
 }
 
 it.each(['redis', 'sqlite'] as const)('finds troubles behind many other runs on %s', async (kind) => {

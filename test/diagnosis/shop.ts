@@ -41,3 +41,28 @@ export async function startAll(order: Workflow<string>, kind: string, count: num
   for (const id of ids) await order.start(kind, { id })
   for (const id of ids) await until(`${id} has begun`, async () => (await order.status(id))?.startedAt !== undefined)
 }
+
+/** Fails one run of the workflow `mail` for each id, with its error. Then the outage is over, unless the test says otherwise. */
+export async function outage(backend: Backend, errors: Record<string, string>) {
+  const mail = new Workflow<string>('mail', { backend })
+  const service = { isDown: true, calls: 0 }
+  const send = (error: string) => {
+    service.calls += 1
+    if (service.isDown) throw new Error(error)
+  }
+  const stopped = new AbortController()
+  const sink = { signal: stopped.signal, onFailure: () => {} }
+  const working = mail.work((run, error) => run.do('send', () => send(error), { maxDeliveries: 1 }), sink)
+  onTestFinished(async () => {
+    stopped.abort()
+    await working
+  })
+  for (const [id, error] of Object.entries(errors)) {
+    await mail.start(error, { id })
+    await mail.outcome(id)
+    const endedBy = Date.now()
+    await until('the clock has moved', () => Date.now() > endedBy + 1)
+  }
+  service.isDown = false
+  return { mail, service }
+}

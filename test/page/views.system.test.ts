@@ -2,6 +2,7 @@
 import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { outage } from '../diagnosis/shop.js'
 import { expectStats } from '../support/queues.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
 import { serve, useBrowser } from './tab.system.js'
@@ -304,6 +305,20 @@ describe('schedules and workflows', () => {
     expect((await schedules.list())[0]).toHaveProperty('pausedAt')
     await tab.press('Resume', row)
     await tab.sees(/Never in \d/, row)
+  })
+
+  it('groups the failed runs, retries a group, and finds runs by the start of their id', async () => {
+    const { backend, watched } = onSqlite()
+    const { mail } = await outage(backend, { a1: 'HTTP 503 for 1', a2: 'HTTP 503 for 2', b: '<b>no address</b>' })
+    const tab = await open(await serve(watched), 'workflows/mail')
+    await tab.sees(/2 runs .*HTTP 503 for #.*1 run .*<b>no address<\/b>/, tab.get('region', 'Failures'))
+    await tab.press('Retry', tab.get('region', 'Failures').getByRole('listitem').first())
+    await tab.confirm('Retry 2 runs')
+    await tab.sees('Retrying 2 runs.')
+    expect([await mail.outcome('a1'), await mail.outcome('b')]).toMatchObject([{ state: 'done' }, { state: 'failed' }])
+    await tab.page.getByLabel("Start of a run's id").fill('b')
+    await tab.press('Find')
+    await tab.lists(tab.get('table', 'Runs').getByRole('link'), ['b'])
   })
 
   it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {

@@ -98,7 +98,7 @@ describe('list', () => {
         if (ids.size === 0) await runs.send('r119', 'go').then(() => wait(1))
         ids.add(_.id)
       }
-      expect([ids.size, calls.filter((verb) => verb === 'list').length]).toEqual([120, 5])
+      expect([ids.size, calls.filter((verb) => verb === 'list').length]).toEqual([120, 17])
     }))
 })
 

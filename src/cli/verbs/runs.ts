@@ -1,38 +1,44 @@
 /**
- * The runs of workflows: lists them, and sends a value to one.
+ * The runs of workflows: lists them, groups and retries the failed ones, and sends a value to one.
  */
 import { type Command, Option } from 'commander'
 import { WORKFLOW } from '../../contract/names.js'
-import { shellWord } from '../../contract/safe-text.js'
-import { ago } from '../../diagnosis/words.js'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { firstLine } from '../../diagnosis/errors.js'
+import { type FailedGroups, groupFailedRuns, retryFailedRuns } from '../../diagnosis/failed-runs.js'
+import { onRuns, runsOf, type WorkflowRun } from '../../diagnosis/open.js'
+import { ago, describeRetries } from '../../diagnosis/words.js'
 import type { Backend } from '../../index.js'
-import { type RunState, type RunSummary, Workflow } from '../../workflow/index.js'
-import { verb } from '../arguments.js'
-import { cut, type OutputOptions, print, printListing } from '../output.js'
+import { type RunState, Workflow } from '../../workflow/index.js'
+import { verb, YES } from '../arguments.js'
+import { isConfirmed } from '../confirm.js'
+import { commandLine, cut, type OutputOptions, print, printListing, table } from '../output.js'
 import { onBackend } from '../store.js'
 import { jsonOperand, wholeNumber } from '../values.js'
 
 const HEAD = ['WORKFLOW', 'ID', 'STATE', 'STARTED', 'ENDED', '']
 const RUN_STATES: readonly RunState[] = ['running', 'stopping', 'undoing', 'done', 'failed', 'cancelled']
 
-interface ListOptions extends OutputOptions {
-  readonly state?: RunState
-  readonly blocked?: boolean
-  readonly limit: number
+interface FailedOptions extends OutputOptions {
+  readonly url: string
+  readonly error?: string
+  readonly retry?: true
+  readonly yes?: true
 }
 
-type Listed = RunSummary & { readonly workflow: string }
-
 export function addRuns(program: Command): void {
-  verb(program, 'runs', 'show the runs of a workflow, or of all')
+  verb(program, 'runs', 'show the newest runs of a workflow, or of all')
     .argument('[workflow]')
     .addOption(new Option('--state <state>', 'only these').choices(RUN_STATES))
     .option('--blocked', 'only those that cannot go on: they wait for their old code, say')
+    .option('--id-prefix <text>', 'only those whose id begins with this text')
     .option('--limit <number>', 'at most so many', wholeNumber(1), 20)
     .action((url, given, options) =>
       onBackend(url, async (backend) => {
         const names = given === undefined ? await Workflow.names(backend) : [await workflowNamed(backend, given)]
-        await printListing(runsOf(backend, names, options), options, { head: HEAD, rowOf, none: 'No runs.' })
+        const { state, blocked, idPrefix, limit } = options
+        const runs = runsOf(backend, names, { state, blocked, idPrefix, limit })
+        await printListing(runs, options, { head: HEAD, rowOf, none: 'No runs.' })
       }),
     )
 }
@@ -44,18 +50,60 @@ async function workflowNamed(backend: Backend, given: string): Promise<string> {
   throw new Error(`there is no workflow ${shellWord(given)}. The store has: ${wordsOf(all) || 'none'}`)
 }
 
-async function* runsOf(backend: Backend, names: readonly string[], options: ListOptions): AsyncGenerator<Listed> {
-  const { state, blocked } = options
-  for (const workflow of names)
-    for await (const run of new Workflow(workflow, { backend }).list(state ? { state } : {}))
-      if (run.blocked || !blocked) yield { workflow, ...run }
-}
-
-function rowOf({ workflow, id, state, startedAt, endedAt, end, blocked, undoFailed }: Listed): string[] {
+function rowOf({ workflow, id, state, startedAt, endedAt, end, blocked, undoFailed }: WorkflowRun): string[] {
   const undos = undoFailed.length > 0 && `undo failed: ${wordsOf(undoFailed)}`
   const note = [undos, blocked?.error, end?.state === 'failed' && end.reason].filter(Boolean).join('; ')
   const instants = [startedAt, endedAt].map((at) => (at === undefined ? '-' : ago(at)))
   return [shellWord(workflow), shellWord(id), state, ...instants, cut(note)]
+}
+
+export function addFailed(program: Command): void {
+  verb(program, 'failed', 'show the failed runs of a workflow by error, or retry them')
+    .argument('<workflow>')
+    .option('--error <text>', 'only this group')
+    .option('--retry', 'let them go on at their failed steps')
+    .option(...YES)
+    .action((url, given, options) =>
+      onBackend(url, async (backend) => {
+        const workflow = new Workflow(await workflowNamed(backend, given), { backend })
+        await failed(backend, workflow, { ...options, url })
+      }),
+    )
+}
+
+async function failed(backend: Backend, workflow: Workflow, options: FailedOptions): Promise<void> {
+  // Masks passwords first, because a URL with a `#` for its port does not look like one.
+  const choice = { error: options.error, show: (reason: string) => printable(firstLine(reason, reason.length)) }
+  const { count, groups } = await onRuns(backend, workflow.name, (reader) => groupFailedRuns(reader, choice))
+  const found = { workflow: workflow.name, count, groups }
+  const isActing = count > 0 && options.retry
+  // JSON output is one document, so it is printed once, with the result.
+  if (!isActing || !options.json) print(found, options, () => describeGroups(workflow.name, found, options))
+  if (!isActing) return
+  if (!options.yes && !(await isConfirmed(`retry ${count} of the failed runs of ${shellWord(workflow.name)}`))) {
+    process.exitCode = 1
+    return
+  }
+  const { counts } = await onRuns(backend, workflow.name, (reader) => retryFailedRuns(workflow, reader, choice))
+  print({ ...found, counts }, options, () => `\n${describeRetries(counts)}`)
+  if (counts.retrying === 0) process.exitCode = 1
+}
+
+function describeGroups(
+  workflow: string,
+  { count, groups }: Omit<FailedGroups, 'hasMore'>,
+  { url, error, retry }: FailedOptions,
+): string {
+  const [largest] = groups
+  if (!largest)
+    return error === undefined
+      ? 'No failed runs.'
+      : 'No failed runs with this error. --error takes the whole text of a group.'
+  const rows = groups.map((group) => [group.count, ago(group.lastFailedAt), shellWord(group.id), group.error])
+  const text = `Failed runs: ${count}\n\n${table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows)}`
+  const look = commandLine('why', url, [workflow, largest.id])
+  const again = commandLine('failed', url, [workflow], ['--error', largest.error, '--retry'])
+  return retry ? text : `${text}\n\nNext: look at one: ${look}\nOr retry its group: ${again}`
 }
 
 const SENT = {

@@ -6,6 +6,7 @@
  */
 import type { Explanation, QueueStats, SharedSettings } from '../../contract/driver.js'
 import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
+import type { RetryCounts } from '../../diagnosis/failed-runs.js'
 import type { ListedSchedule, RunStatus, RunSummary } from '../../workflow/index.js'
 
 /** `GET /queues` */
@@ -167,9 +168,16 @@ export interface DeadStep {
   readonly isDone: boolean
 }
 
-/** `GET /workflows/NAME/runs?state=&limit=` */
+/** `POST /workflows/NAME/retry-runs`. One request does one bounded step. The client goes on with `after` until `isDone`. */
+export interface RetryRunsStep {
+  readonly counts: RetryCounts
+  readonly after?: string
+  readonly isDone: boolean
+}
+
+/** `GET /workflows/NAME/runs?state=&idPrefix=&error=&limit=` */
 export interface RunList {
-  /** The open runs, oldest first. Then the ended ones, latest first. A listing has no results. */
+  /** Newest first: an ended run counts by its end, and an open run by its start. A listing has no results. */
   readonly runs: readonly RunSummary[]
   /** More runs fit, or may fit: the listing has read only `searched` runs. */
   readonly hasMore: boolean

@@ -27,6 +27,8 @@ export type OperatingAction =
   | 'purge-dead'
   | 'workflows'
   | 'runs'
+  | 'failed-groups'
+  | 'retry-runs'
   | 'run'
   | 'cancel-run'
   | 'retry-step'

@@ -1,5 +1,6 @@
 /** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
-import type { DeadStep } from '../../http/dashboard/answers.js'
+import { describeRetries } from '../../diagnosis/words.js'
+import type { DeadStep, RetryRunsStep } from '../../http/dashboard/answers.js'
 import { urlOf } from '../text/address.js'
 import { sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
@@ -44,6 +45,23 @@ export function retryStep(workflow: string, id: string, step: string): Promise<v
     state === 'retried' ? 'good' : 'warning',
   ]
   return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
+}
+
+/** Takes one step after the other. The server keeps no job, so the work ends with the page's last request. */
+export async function retryRuns(workflow: string, error: string): Promise<void> {
+  const totals: Record<string, number> = {}
+  let step: RetryRunsStep | undefined
+  try {
+    while (!step?.isDone) {
+      step = await post<RetryRunsStep>(urlOf(['workflows', workflow, 'retry-runs']), { error, after: step?.after })
+      for (const [answer, count] of Object.entries(step.counts)) totals[answer] = (totals[answer] ?? 0) + count
+    }
+    notify([describeRetries(totals), totals['retrying'] ? 'good' : 'warning'])
+  } catch (failure) {
+    const [text] = describeFailure(failure as RequestError)
+    notify([step ? `${describeRetries(totals)} The next step has failed: ${text}` : text, 'alarm'])
+  }
+  readAgain()
 }
 
 /** `json` goes into the body as the user has typed it, so that no number is rounded. */

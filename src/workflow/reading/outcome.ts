@@ -14,7 +14,7 @@ import { cancelled, onAbort } from '../../engine/async/signals.js'
 import type { End } from '../../engine/claims/report.js'
 import type { Member } from '../../engine/store/hints.js'
 import type { Records } from '../records.js'
-import { OPEN, openMark, type RunRecord } from '../runs/record.js'
+import { OPEN, openMark, type RunRecord, UNINDEXED_MARK_MS } from '../runs/record.js'
 import { loadEnd } from '../values.js'
 
 /** How a run has ended. `'pending'`: it has not ended yet. `'unknown'`: there is no such run, or `keepMs` is over. */
@@ -97,7 +97,7 @@ export class Outcomes implements Member {
       if (!present || present.end) return present
     }
     // The run has no mark, because no worker has begun it, or because it is retried.
-    const [status] = await records.store([openMark(records, id).message])
+    const [status] = await records.store([openMark(records, id, UNINDEXED_MARK_MS).message])
     // A mark that this waiter has stored may have to go again, so these reads go on after it has left.
     await watch()
     const record = await this.readRecord(id)

@@ -1,48 +1,135 @@
 /**
- * Lists the runs of a workflow.
+ * The index of runs. `workflow.list`, the command, the diagnosis and the page all list runs through it.
+ *
+ * A store keeps delayed messages in the order of their due times, and a listing can begin at any due time. So each run has one
+ * small delayed message, its entry, and the due time of the entry is a sort key that lies millennia ahead:
+ *
+ *   records, marks, history … | blocked | running | stopping | undoing | done | failed | cancelled |
+ *                                         newest ──▶ oldest
+ *
+ * `unindexed.ts` finds the runs that have no entry.
  */
-import { json } from '../../contract/codec.js'
-import type { StoredMessage } from '../../contract/driver.js'
-import { pages } from '../../queue/paging.js'
+import type { CarriedMessage } from '../../contract/driver.js'
+import { RUN } from '../../contract/names.js'
+import { PAGE_SIZE } from '../../queue/paging.js'
 import type { Records } from '../records.js'
-import { OPEN, type RunRecord } from '../runs/record.js'
-import { type RunSummary, summaryOf } from './status.js'
+import type { RunRecord, RunState } from '../runs/record.js'
+import { type Candidate, instantOf, type ListedRun, type ListReader } from './list-reader.js'
+import { findNotBegun, findUnindexed } from './unindexed.js'
 
+const OPEN_STATES = ['running', 'stopping', 'undoing'] as const
+export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as const satisfies RunState[]
+
+/** Stored entries depend on this order, and on the three numbers below. */
+const BANDS = ['blocked', ...RUN_STATES] as const
+/** A delay counts from the ack, not from the start of its turn. At this scale a turn of 128 ms misplaces its run by 1 ms. */
+const SCALE = 128
+/** All bands end below 2 ** 53, so each store keeps their due times exactly. */
+const BAND_WIDTH = 2 ** 49
+const LAST_INSTANT = Date.UTC(2109, 0)
+
+const ENTRIES = `${RUN}index/`
+/** A listing reads so many entries of each band, also of those that it takes no run from. */
+const FIRST_PAGE = 16
 /** How many runs a listing remembers, so that it does not show them twice. */
 const MAX_REMEMBERED = 10_000
 
-/**
- * Each turn moves the record of a run, so a listing could miss it. An open run is found by its mark instead, which never
- * moves. The record counts only before the first turn and after the last.
- */
-export async function* listRuns(records: Records): AsyncGenerator<RunSummary, undefined> {
+type Band = (typeof BANDS)[number]
+
+export interface RunFilter {
+  readonly state?: RunState | undefined
+  /** With `true`, only the runs that cannot go on. */
+  readonly blocked?: boolean | undefined
+  /** Only the runs whose id begins with this text. */
+  readonly idPrefix?: string | undefined
+  /** The most runs to list. Default: all. */
+  readonly limit?: number | undefined
+}
+
+export function entryId(run: string): string {
+  return ENTRIES + run
+}
+
+/** Returns the entry for the ack of a turn, and notes it in the record. Returns none if the stored entry is still right. */
+export function updateEntry(records: Records, run: string, record: RunRecord, now: number): CarriedMessage[] {
+  const band = isBlocked(record) ? 'blocked' : record.state
+  const dueAt = startOf(band) + SCALE * Math.max(1, LAST_INSTANT - Math.floor(instantOf(record)))
+  if (record.entryDueAt === dueAt) return []
+  record.entryDueAt = dueAt
+  return [records.put(entryId(run), null, { delayMs: dueAt - Math.floor(now) })]
+}
+
+/** Yields the runs that fit, newest first. */
+export async function* listRuns(reader: ListReader, filter: RunFilter): AsyncGenerator<ListedRun, undefined> {
   const shown = new Set<string>()
-  for await (const page of pagesWithRuns(records)) {
-    for (const [id, record] of await runsIn(records, page)) {
-      if (shown.has(id)) continue
-      if (shown.size < MAX_REMEMBERED) shown.add(id)
-      yield summaryOf(id, record)
+  let left = filter.limit ?? Number.POSITIVE_INFINITY
+  for await (const run of findRuns(reader, filter)) {
+    if (shown.has(run.id) || !fits(run, filter)) continue
+    if (shown.size < MAX_REMEMBERED) shown.add(run.id)
+    yield run
+    if (--left === 0) return
+  }
+}
+
+async function* findRuns(reader: ListReader, filter: RunFilter): AsyncGenerator<ListedRun, undefined> {
+  const bands = bandsOf(filter)
+  const scope = { hasNotBegun: bands.includes('running'), hasOpen: bands.includes('blocked'), hasAll: bands === BANDS }
+  // These come first. So a run that begins between the two reads is in one of them.
+  if (scope.hasNotBegun) yield* await findNotBegun(reader)
+  yield* indexedRuns(reader, filter)
+  const isWhole = scope.hasAll && !filter.idPrefix
+  const others = await findUnindexed(reader, { ...scope, isWhole }, (run) => fits(run, filter))
+  yield* reader.withRecords(others, filter.limit)
+}
+
+/** Yields the runs of the entries that fit, from a `place` on. A run may have changed its state since. */
+export function indexedRuns(reader: ListReader, filter: RunFilter, from = 0): AsyncGenerator<ListedRun, undefined> {
+  const bands = bandsOf(filter).map((band) => entriesIn(reader, band, filter, from))
+  const entries = mergeSorted(bands, ({ place = 0 }) => place)
+  return reader.withRecords(entries, filter.limit)
+}
+
+async function* entriesIn(reader: ListReader, band: Band, filter: RunFilter, from: number): AsyncGenerator<Candidate> {
+  const { idPrefix = '' } = filter
+  const start = startOf(band)
+  for await (const page of reader.pages('delayed', { dueFrom: start + from, limit: FIRST_PAGE, isSmall: true })) {
+    for (const { id, dueAt = 0 } of page) {
+      // A slow store may spend a budget at once. The first page is listed all the same.
+      if (dueAt >= start + BAND_WIDTH || (reader.searched > PAGE_SIZE && reader.cutIfSpent())) return
+      reader.searched += 1
+      if (id.startsWith(ENTRIES + idPrefix)) yield { id: id.slice(ENTRIES.length), place: dueAt - start }
     }
   }
 }
 
-async function* pagesWithRuns({ queue }: Records): AsyncGenerator<readonly StoredMessage[], undefined> {
-  for (const state of ['ready', 'claimed', 'delayed'] as const) {
-    for await (const page of pages((next) => queue.request((driver) => driver.list(state, next)))) {
-      yield page
-      // Results, inputs and feeds have no key. They have the longest delay, so no run follows them.
-      if (page.some(({ id, key }) => key === undefined && !id.startsWith(OPEN))) return
-    }
+/** Merges sources that each yield their lowest rank first. It reads one item ahead in each. */
+export async function* mergeSorted<T>(
+  sources: readonly AsyncIterator<T>[],
+  rankOf: (item: T) => number,
+): AsyncGenerator<T, undefined> {
+  const heads = await Promise.all(sources.map(async (source) => ({ source, next: await source.next() })))
+  for (;;) {
+    const [first] = heads.filter(({ next }) => !next.done).sort((a, b) => rankOf(a.next.value) - rankOf(b.next.value))
+    if (!first) return
+    yield first.next.value
+    first.next = await first.source.next()
   }
 }
 
-/** The runs that a page of the queue stands for. */
-export async function runsIn(records: Records, page: readonly StoredMessage[]): Promise<[string, RunRecord][]> {
-  const stored = page
-    .filter(({ id, key }) => id === key)
-    .map(({ id, bytes }) => [id, json<RunRecord>().decode(bytes)] as const)
-  const marked = page.filter(({ id }) => id.startsWith(OPEN)).map(({ id }) => id.slice(OPEN.length))
-  const open = await records.read<RunRecord>(marked)
-  const runs = [...stored.filter(([, { tag, end }]) => !tag || end), ...marked.map((id, at) => [id, open[at]] as const)]
-  return runs.flatMap(([id, record]) => (record ? [[id, record]] : []))
+function bandsOf({ state, blocked }: RunFilter): readonly Band[] {
+  if (blocked) return ['blocked']
+  if (state === undefined) return BANDS
+  return OPEN_STATES.some((open) => open === state) ? ['blocked', state] : [state]
+}
+
+function startOf(band: Band): number {
+  return (BANDS.indexOf(band) + 1) * BAND_WIDTH
+}
+
+function fits({ id, record }: ListedRun, { state = record.state, blocked, idPrefix = '' }: RunFilter): boolean {
+  return record.state === state && (!blocked || isBlocked(record)) && id.startsWith(idPrefix)
+}
+
+function isBlocked({ end, error }: RunRecord): boolean {
+  return !end && error !== undefined
 }

@@ -1,10 +1,12 @@
 /**
  * The changes of one turn: the record in its next version, the new events, and the messages that the ack will store with them.
  */
+
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { Report } from '../../engine/claims/report.js'
 import type { Verb } from '../../engine/store/store-call.js'
 import type { ClosureLanes } from '../closures/lanes.js'
+import { updateEntry } from '../reading/run-index.js'
 import type { Replay, WorkflowFunction } from '../replay/replay.js'
 import type { SuspendedRuns } from '../replay/suspended.js'
 import { hasMessages, mustCancel, mustFeed, type Step } from '../steps/step.js'
@@ -192,6 +194,7 @@ export class Draft {
     record.wakeAt = now + delayMs
     if (this.#history) record.unread = this.#history.unread.size
     this.carryEvents()
+    for (const entry of updateEntry(host.records, run, record, now)) this.carry(entry)
     return [...this.#toOthers, ...this.#toOwnQueue.values(), host.records.put(run, record, { key: run, delayMs })]
   }
 

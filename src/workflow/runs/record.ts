@@ -6,6 +6,7 @@
  *   @step/…                       the report of a step. Once counted, it stays as the result, unless the history holds that
  *   @run/attempts/<group>/<n>     results and emitted values of closures that have outlived their turn
  *   @run/open/<run>               stays until the run ends. `outcome` waits for its end
+ *   @run/index/<run>              its entry in the index of runs
  *   @run/cancel/<run>             a cancel
  *   @run/retry/<run>              lets a failed run go on
  *   @run/replay/<run>             lets a run try again before its timer, if it is blocked or waits for a lane
@@ -60,6 +61,8 @@ export interface RunRecord {
   timers: { check?: Timer; feed?: Timer; lane?: Timer; replay?: Timer }
   /** When the record becomes ready. */
   wakeAt?: number
+  /** The due time of the run's entry in the index. Absent if the run has no entry. */
+  entryDueAt?: number
   /** The next turn may store checkpoints. So the history may be longer than this record says. */
   allowsCheckpoints?: true
   /** Why the last replay could not go on. */
@@ -99,7 +102,8 @@ export const CANCEL_REASON = 'the run was cancelled'
 
 /** The order of these delays lets a listing stop early: first the records, then the marks of open runs, then the rest. */
 export const MAX_RECORD_DELAY_MS = FOR_EVER_MS / 4
-const MARK_DELAY_MS = FOR_EVER_MS / 2
+export const UNINDEXED_MARK_MS = 2 * MAX_RECORD_DELAY_MS
+export const INDEXED_MARK_MS = 3 * MAX_RECORD_DELAY_MS
 
 export const OPEN = `${RUN}open/`
 export const CANCELS = `${RUN}cancel/`
@@ -196,8 +200,9 @@ export function replayMessage(run: string): NewMessage {
   return turnMessage(run, REPLAYS + run, null)
 }
 
-export function openMark(records: Records, run: string): CarriedMessage {
-  return records.put(OPEN + run, null, { delayMs: MARK_DELAY_MS, ifExists: 'keep' })
+/** A mark from outside a turn gets `UNINDEXED_MARK_MS`, because a worker of an earlier release may begin the run. */
+export function openMark(records: Records, run: string, delayMs = INDEXED_MARK_MS): CarriedMessage {
+  return records.put(OPEN + run, null, { delayMs, ifExists: 'keep' })
 }
 
 /** Reads messages of the workflow's queue by their ids. The caller may change the values. */

@@ -2,6 +2,7 @@
  * Deletes the messages of a run: its open mark at its end, and all others at a restart or when `keepMs` is over.
  */
 import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
+import { entryId } from '../reading/run-index.js'
 import { PORTION, type Records } from '../records.js'
 import { hasMessages } from '../steps/step.js'
 import type { Draft } from './draft.js'
@@ -32,7 +33,7 @@ export async function forget(draft: Draft): Promise<CarriedMessage[]> {
   const { host, run, turn } = draft
   const history = await draft.history()
   // A later run with the same id uses these ids again, so they go before the record does.
-  await host.records.deleteAll([TRIALS + run, ...valueIds(draft, history)], turn.signal)
+  await host.records.deleteAll([entryId(run), TRIALS + run, ...valueIds(draft, history)], turn.signal)
   return sweepsOfHistory(draft, history, 0)
 }
 

@@ -93,6 +93,7 @@ async function readAll(use: Use): Promise<void> {
   expect((await use('dead-groups')).groups).toHaveLength(3)
   expect(await use('count-dead', { all: true })).toMatchObject({ count: 3 })
   expect((await use('schedules')).schedules).toMatchObject([{ name: 'daily' }])
+  expect(await use('failed-groups')).toMatchObject({ groups: [{ id: 'failed' }], count: 1 })
   expect((await use('runs')).runs).toHaveLength(3)
   for (const id of ['done', 'failed', 'open']) expect((await use('run', { id })).status).toMatchObject({ id })
 }
@@ -122,6 +123,7 @@ async function steer(use: Use): Promise<void> {
   await Promise.all([use('receive', { timeoutMs: 0 }, 204), use('stream'), use('page'), use('openapi')])
   expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))
   await use('resume')
+  expect(await use('retry-runs', { error: 'another' })).toMatchObject({ counts: { retrying: 0 }, isDone: true })
   const answers = [
     await use('retry-step', { id: 'open', step: 'ship' }),
     await use('send', { id: 'open', name: 'approval', value: true }),

@@ -1,6 +1,8 @@
-import { Schedules, type Workflow } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
-import { shop } from '../../diagnosis/shop.js'
+import { Schedules, Workflow } from 'millrace/workflow'
+import { aroundEach, describe, expect, it, vi } from 'vitest'
+import { Scan } from '../../../src/http/dashboard/routes/scan.js'
+import { outage, shop } from '../../diagnosis/shop.js'
+import { onFakeClock } from '../../support/fake-clock.js'
 import { queueOn } from '../../support/queues.js'
 import { until } from '../../support/wait.js'
 import { refusal } from '../client.js'
@@ -16,7 +18,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     return { backend, ...shop(backend), ...operatorOf(backend) }
   }
 
-  it('lists the open runs first, then the latest, without their results', async () => {
+  it('lists the newest runs first, without their results', async () => {
     const { order, stop, ask } = setUp()
     for (const id of ['done', 'fail']) {
       await order.start(id, { id })
@@ -29,9 +31,10 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     await stop()
     await order.start('done', { id: 'new' })
     const { runs, hasMore, searched } = await ask('/workflows/order/runs')
-    expect([idsOf(runs), hasMore, searched]).toEqual([['wait', 'new', 'fail', 'done'], false, 4])
+    expect([idsOf(runs), hasMore, searched]).toEqual([['new', 'wait', 'fail', 'done'], false, 4])
     expect([runs[2].end, runs[3].end]).toEqual([{ state: 'failed', reason: 'Error: no stock' }, { state: 'done' }])
-    expect(await ask('/workflows/order/runs?limit=1')).toMatchObject({ runs: [{ id: 'wait' }], hasMore: true })
+    expect(await ask('/workflows/order/runs?limit=1')).toMatchObject({ runs: [{ id: 'new' }], hasMore: true })
+    expect(idsOf((await ask('/workflows/order/runs?idPrefix=wa')).runs)).toEqual(['wait'])
     expect(await ask('/workflows/order/runs?state=failed')).toMatchObject({ runs: [{ id: 'fail' }], hasMore: false })
     expect((await ask('/workflows/order/run?id=done')).status.end).toEqual({ state: 'done', result: 'done' })
   })
@@ -91,14 +94,65 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
   })
 
   it('finds an open run without reading the ended ones', async () => {
-    const { backend, order, stop, ask } = setUp()
+    const { order, stop, ask } = setUp()
     for (const { id } of await Promise.all(times(60, () => order.start('done')))) await order.outcome(id)
     await order.start('wait', { id: 'open' })
     await untilStepsOf(order, 'open')
     await stop()
-    const before = backend.calls.length
-    expect(await ask('/workflows/order/runs?state=running')).toMatchObject({ runs: [{ id: 'open' }], hasMore: false })
-    expect(backend.calls.slice(before).filter((verb) => verb === 'list')).toHaveLength(3)
+    expect(await ask('/workflows/order/runs?state=running')).toMatchObject({
+      runs: [{ id: 'open' }],
+      hasMore: false,
+      searched: 1,
+    })
     expect(await ask('/workflows/order/runs')).toMatchObject({ runs: { length: 50 }, hasMore: true })
+  })
+})
+
+describe('failed runs', () => {
+  aroundEach(onFakeClock)
+
+  it('are grouped by error, and the steps of a retry meet each run once, although it fails again', async () => {
+    const backend = storeOf('memory')
+    const { mail, service } = await outage(backend, { a1: 'HTTP 503 for 1', b: 'no address', a2: 'HTTP 503 for 2' })
+    const { ask, call, steps } = operatorOf(backend)
+    const found = await ask('/workflows/mail/failed-groups')
+    expect(found).toMatchObject({ groups: [{ count: 2 }, { count: 1, id: 'b' }], count: 3, hasMore: false })
+    const { error } = found.groups[0]
+    expect(idsOf((await ask(`/workflows/mail/runs?${new URLSearchParams({ error })}`)).runs).sort()).toEqual([
+      'a1',
+      'a2',
+    ])
+    for (const bad of [{}, { error: '' }, { error, after: '7' }])
+      expect(await call('/workflows/mail/retry-runs', bad)).toMatchObject(refusal(400, 'INVALID_OPTION'))
+
+    service.isDown = true
+    vi.spyOn(Scan.prototype, 'isSpent', 'get').mockReturnValue(true)
+    const untilFailed = async () => void (await Promise.all([mail.outcome('a1'), mail.outcome('a2')]))
+    expect((await steps('/workflows/mail/retry-runs', { error }, untilFailed)).length).toBeGreaterThan(1)
+    await untilFailed()
+    expect(service.calls).toBe(5)
+  })
+
+  it('are grouped and chosen by the part of their error that shows', async () => {
+    const backend = storeOf('memory')
+    await outage(backend, { a: 'SyntaxError: Ann', b: 'SyntaxError: Bob' })
+    const { ask } = operatorOf(backend, { hidePayloads: true })
+    const { groups } = await ask('/workflows/mail/failed-groups')
+    expect(groups).toMatchObject([{ count: 2, error: expect.stringMatching(/SyntaxError: \(hidden\)$/) }])
+    const retry = async (error: string) => (await ask('/workflows/mail/retry-runs', { error })).counts.retrying
+    expect([await retry(groups[0].error.replace('(hidden)', 'Ann')), await retry(groups[0].error)]).toEqual([0, 2])
+  })
+
+  it('are left out of a retry if they have a parent', async () => {
+    const backend = storeOf('memory')
+    const { order } = shop(backend)
+    await using parent = new Workflow('parent', { backend })
+    const stop = new AbortController()
+    const working = parent.work((run) => run.step('order', order, 'fail'), { signal: stop.signal, onFailure: () => {} })
+    await parent.outcome((await parent.start(null)).id)
+    stop.abort()
+    await working
+    const { counts } = await operatorOf(backend).ask('/workflows/order/retry-runs', { error: 'Error: no stock' })
+    expect(counts).toMatchObject({ retrying: 0, child: 1 })
   })
 })

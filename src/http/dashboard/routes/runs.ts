@@ -1,122 +1,77 @@
 /**
- * Shows the runs of a workflow. The store lists ended runs oldest first, and may keep a million. So a listing goes straight to
- * the open runs, and then back in time through ever wider windows. `diagnosis/run-sample.ts` draws the order of the records.
+ * Lists the runs of a workflow, groups the failed ones, and retries a group. A scan bounds each request.
  */
-import type { StoredMessage } from '../../../contract/driver.js'
-import { WORKFLOW } from '../../../contract/names.js'
 import { firstLine } from '../../../diagnosis/errors.js'
-import { keepMsOf } from '../../../diagnosis/run-sample.js'
-import type { RunState, RunSummary } from '../../../workflow/index.js'
-import { runsIn } from '../../../workflow/reading/run-index.js'
+import {
+  chosenGroup,
+  type ErrorChoice,
+  type FailedGroups,
+  groupFailedRuns,
+  retryFailedRuns,
+} from '../../../diagnosis/failed-runs.js'
+import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
+import type { RunSummary } from '../../../workflow/index.js'
+import { instantOf, ListReader } from '../../../workflow/reading/list-reader.js'
+import { listRuns, type RunFilter } from '../../../workflow/reading/run-index.js'
 import { summaryOf } from '../../../workflow/reading/status.js'
-import { Records } from '../../../workflow/records.js'
-import { MAX_RECORD_DELAY_MS, OPEN } from '../../../workflow/runs/record.js'
-import type { RunList } from '../answers.js'
+import { withoutQuotes } from '../../hidden-quotes.js'
+import type { RetryRunsStep, RunList } from '../answers.js'
 import type { RouteContext } from '../route.js'
+import { decodeCursor, encodeCursor } from './cursor.js'
 import { DEFAULT_ROWS } from './messages.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
 
-const OPEN_STATES = ['running', 'stopping', 'undoing'] as const
-export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as const satisfies RunState[]
-
-/** Without a worker, reports pile up among the runs that have not begun. They must not use up the scan. */
-const MAX_TURNS_READ = 1_000
-/** Each mark costs the read of a record, which may have megabytes. */
-const MARKS_A_PAGE = 20
-const FIRST_WINDOW_MS = 10_000
-const WINDOW_GROWTH = 8
 const MAX_LISTED_UNDOS = 10
 
-export function listRuns(context: RouteContext, query: { state?: RunState; limit?: number }): Promise<RunList> {
-  const { state, limit = DEFAULT_ROWS } = query
-  return readsOf(context).share(context, ['runs', state, limit], async (signal) => {
-    const records = new Records(WORKFLOW + context.name, { backend: context.backend }, 'workflow')
-    try {
-      return await new RunSearch(records, new Scan(records.queue, signal), state, limit).run()
-    } finally {
-      await records.queue.close()
+export function showRuns(context: RouteContext, query: RunFilter & { error?: string }): Promise<RunList> {
+  const { error, idPrefix, state = error === undefined ? undefined : 'failed', limit = DEFAULT_ROWS } = query
+  return share(context, ['runs', state, idPrefix, error, limit], async (reader) => {
+    const runs: RunSummary[] = []
+    for await (const run of listRuns(reader, { state, idPrefix })) {
+      if (error !== undefined && chosenGroup(run, choiceOf(context, error)) === undefined) continue
+      if (runs.push(shortened(summaryOf(run.id, run.record))) > limit) break
     }
+    // A slow turn misplaces its run in the index by some milliseconds.
+    runs.sort((a, b) => instantOf(b) - instantOf(a))
+    const searched = Math.max(reader.searched, runs.length)
+    return { runs: runs.slice(0, limit), hasMore: runs.length > limit || reader.isCut, searched }
   })
 }
 
-class RunSearch {
-  readonly #found = new Map<string, RunSummary>()
-  readonly #seen = new Set<string>()
-  #isWhole = true
-
-  constructor(
-    readonly records: Records,
-    readonly scan: Scan,
-    readonly state: RunState | undefined,
-    readonly limit: number,
-  ) {}
-
-  async run(): Promise<RunList> {
-    const { state, limit } = this
-    const isOpen = OPEN_STATES.some((each) => each === state)
-    if (isOpen || !state) await this.#findOpen()
-    if (!isOpen) await this.#findEnded()
-    const runs = [...this.#found.values()].sort(byUrgency)
-    return { runs: runs.slice(0, limit), hasMore: runs.length > limit || !this.#isWhole, searched: this.#seen.size }
-  }
-
-  get #hasEnough(): boolean {
-    return this.#found.size > this.limit
-  }
-
-  async #findOpen(): Promise<void> {
-    const marks = { dueFrom: Date.now() + 1.5 * MAX_RECORD_DELAY_MS, limit: MARKS_A_PAGE }
-    // Results, inputs and feeds have no key, and follow the marks.
-    await this.#read('delayed', marks, ({ id, key }) => this.#hasEnough || (!key && !id.startsWith(OPEN)))
-    for (const state of ['claimed', 'ready'] as const) {
-      const most = this.scan.messages + MAX_TURNS_READ
-      if (await this.#read(state, {}, () => this.#hasEnough || this.scan.messages >= most)) this.#isWhole = false
-    }
-  }
-
-  async #findEnded(): Promise<void> {
-    const { items } = await this.scan.read<StoredMessage>('delayed', {})
-    const first = (await runsIn(this.records, items.filter(isRecord))).map(([id, record]) => ({ id, record }))
-    const latest = Date.now() + keepMsOf(first)
-    let dueUntil = latest + MAX_RECORD_DELAY_MS / 2
-    for (let ms = FIRST_WINDOW_MS; !this.#hasEnough && dueUntil > (items[0]?.dueAt ?? dueUntil); ms *= WINDOW_GROWTH) {
-      const dueFrom = Math.max(0, Math.floor(latest - ms))
-      await this.#read('delayed', { dueFrom }, ({ dueAt = 0 }) => dueAt >= dueUntil, isRecord)
-      dueUntil = dueFrom
-    }
-  }
-
-  /** Reads until the last message of a page is far enough. Fulfils with whether the listing goes on behind it. */
-  async #read(
-    state: StoredMessage['state'],
-    from: { readonly dueFrom?: number; readonly limit?: number },
-    isFarEnough: (last: StoredMessage) => boolean,
-    isWanted: (message: StoredMessage) => boolean = () => true,
-  ): Promise<boolean> {
-    let after: string | undefined
-    while (!this.scan.isSpent) {
-      const { items, next } = await this.scan.read<StoredMessage>(state, { ...from, after })
-      for (const [id, record] of await runsIn(this.records, items.filter(isWanted))) {
-        this.#seen.add(id)
-        if (record.state === (this.state ?? record.state)) this.#found.set(id, shortened(summaryOf(id, record)))
-      }
-      if (next === undefined || items.slice(-1).some(isFarEnough)) return next !== undefined
-      after = next
-    }
-    this.#isWhole = false
-    return true
-  }
+export function showFailedGroups(context: RouteContext): Promise<FailedGroups> {
+  return share(context, 'failed-groups', (reader) => groupFailedRuns(reader, choiceOf(context)))
 }
 
-function isRecord({ id, key }: StoredMessage): boolean {
-  return id === key
+export async function retryRuns(
+  context: RouteContext,
+  { error, after }: { error: string; after?: string },
+): Promise<RetryRunsStep> {
+  const { backend, name, signal } = context
+  const listing = [name, 'retry-runs', error]
+  const from = after === undefined ? 0 : decodeCursor<number>(listing, after)
+  const { counts, next } = await readsOf(context).admit(() =>
+    onRecords(backend, name, (records) => {
+      const scan = new Scan(records.queue, signal)
+      // The scan must not end the listing, because the step needs the place of the next run.
+      const reader = new ListReader(records, { isSpent: false, spend: (messages) => scan.spend(messages) })
+      const step = { ...choiceOf(context, error), from, isOver: () => scan.isSpent }
+      return onWorkflow(backend, name, (workflow) => retryFailedRuns(workflow, reader, step))
+    }),
+  )
+  return { counts, ...(next !== undefined && { after: encodeCursor(listing, next) }), isDone: next === undefined }
 }
 
-/** Open runs first, the oldest first. Then the ended ones, the latest first. */
-function byUrgency(one: RunSummary, other: RunSummary): number {
-  const last = Number.MAX_SAFE_INTEGER
-  return (other.endedAt ?? last) - (one.endedAt ?? last) || (one.startedAt ?? last) - (other.startedAt ?? last)
+function share<T>(context: RouteContext, key: unknown, read: (reader: ListReader) => Promise<T>): Promise<T> {
+  return readsOf(context).share(context, key, (signal) =>
+    onRecords(context.backend, context.name, (records) =>
+      read(new ListReader(records, new Scan(records.queue, signal))),
+    ),
+  )
+}
+
+function choiceOf({ hidePayloads }: RouteContext, error?: string): ErrorChoice {
+  return { error, show: hidePayloads ? withoutQuotes : String }
 }
 
 function shortened(run: RunSummary): RunSummary {

@@ -17,7 +17,7 @@ const NEWEST_LETTERS = 100
 
 export type Stored = StoredMessage | StoredDeadLetter
 
-type Wanted = { readonly [Field in keyof Page]?: Page[Field] | undefined }
+type Wanted = { readonly [Field in 'after' | 'limit']?: Page[Field] | undefined }
 
 export class Scan {
   /** How many messages it has read. */
@@ -47,9 +47,8 @@ export class Scan {
   }
 
   /** Reads one page, which may be shorter than `limit`. */
-  async read<S extends Stored>(state: MessageState, { after, limit = PAGE_SIZE, dueFrom }: Wanted): Promise<Paged<S>> {
-    const from = after === undefined ? dueFrom !== undefined && { dueFrom } : { after }
-    const page: Page = { limit: Math.min(limit, this.#pageSize), ...from }
+  async read<S extends Stored>(state: MessageState, { after, limit = PAGE_SIZE }: Wanted): Promise<Paged<S>> {
+    const page: Page = { limit: Math.min(limit, this.#pageSize), ...(after !== undefined && { after }) }
     const list = (driver: QueueDriver) => (state === 'dead' ? driver.deadLetters(page) : driver.list(state, page))
     const paged = await this.open.request<Paged<Stored>>(list)
     this.#largestPayload = Math.max(this.#largestPayload ?? 1, ...paged.items.map(({ bytes }) => bytes.byteLength))

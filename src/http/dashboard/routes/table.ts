@@ -20,6 +20,7 @@ import { integer, name, oneOf } from '../../../contract/options.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
 import { retryStep } from '../../../diagnosis/retry-step.js'
 import { WATCH_MS } from '../../../diagnosis/sampling.js'
+import { RUN_STATES } from '../../../workflow/reading/run-index.js'
 import { Refusal } from '../../errors.js'
 import { anyJson, text } from '../../input/arguments.js'
 import { parseExactly } from '../../input/json.js'
@@ -27,9 +28,10 @@ import type { About, QueueHistory } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'
 import { VERSION } from '../version.js'
 import { SELECTION, takeStep } from './dead-steps.js'
+import { filledText } from './matching.js'
 import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
 import { describeRun } from './run.js'
-import { listRuns, RUN_STATES } from './runs.js'
+import { retryRuns, showFailedGroups, showRuns } from './runs.js'
 import { listSchedules, runNow, setSchedulePaused } from './schedules.js'
 import { readsOf } from './shared-reads.js'
 
@@ -85,9 +87,17 @@ const OF_QUEUE: Definitions = {
 
 const OF_WORKFLOW: Definitions = {
   runs: {
-    summary: 'Lists the open runs, then the latest',
-    rules: { state: oneOf(...RUN_STATES), limit },
-    run: listRuns,
+    summary: 'Lists the runs, newest first',
+    rules: { state: oneOf(...RUN_STATES), idPrefix: text, error: filledText, limit },
+    run: showRuns,
+  },
+  'failed-groups': { summary: 'Groups the failed runs by their error', run: showFailedGroups },
+  'retry-runs': {
+    summary: 'Retries the failed runs with one error, in steps',
+    ...CHANGE,
+    rules: { error: filledText, after: filledText },
+    needs: ['error'],
+    run: retryRuns,
   },
   run: { summary: 'Shows the steps of a run, and says what it waits for', ...BY_ID, run: describeRun },
   'cancel-run': {

@@ -1,7 +1,7 @@
-/** One workflow: its findings, and its runs by state. */
+/** One workflow: its findings, its failed runs by error, and its runs by state. */
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
-import { Refresh, SearchField, Tabs } from '../../parts/controls.js'
+import { LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
 import { Findings } from '../../parts/findings.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded, Problem } from '../../parts/states.js'
@@ -14,19 +14,28 @@ import { links, type Query, urlOf } from '../../text/address.js'
 import { counted, duration } from '../../text/format.js'
 import { RUN_STATES } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
+import { FailedRuns } from './failed-runs.js'
 import { useWorkflows } from './workflows.js'
 
 const STATES = Object.keys(RUN_STATES) as RunState[]
 /** The most that the server lists. */
 const ROWS = 100
 
+type Filter = { state: RunState | undefined; idPrefix: string | undefined; error: string | undefined }
+
 export function WorkflowView({ workflow, query }: { workflow: string; query: Query }) {
   const answer = useWorkflows()
   const state = STATES.find((each) => each === query['state'])
+  const filter = { state, idPrefix: query['idPrefix'] || undefined, error: query['error'] || undefined }
   return (
     <>
       <Heading title={workflow} trail={[['Workflows', links.workflows()]]}>
-        <SearchField label="Find a run by id" button="Find" onSearch={(id) => id && goTo(links.run(workflow, id))} />
+        <SearchField
+          label="Start of a run's id"
+          value={filter.idPrefix}
+          button="Find"
+          onSearch={(text) => goTo(links.workflow(workflow, { idPrefix: text || undefined }))}
+        />
       </Heading>
       <Loaded answer={answer}>
         {(_, { workflows }) => {
@@ -34,7 +43,8 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
           return findings ? (
             <>
               {findings.length > 0 && <Findings findings={findings} />}
-              <Runs workflow={workflow} state={state} />
+              {!filter.idPrefix && <FailedRuns workflow={workflow} error={filter.error} isBrief={state !== 'failed'} />}
+              <Runs workflow={workflow} filter={filter} />
             </>
           ) : (
             <div class="card">
@@ -47,15 +57,20 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
   )
 }
 
-function Runs({ workflow, state }: { workflow: string; state: RunState | undefined }) {
-  const answer = useAnswer<RunList>(urlOf(['workflows', workflow, 'runs'], { state, limit: String(ROWS) }), 'once')
+function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
+  const { state, idPrefix, error } = filter
+  const answer = useAnswer<RunList>(urlOf(['workflows', workflow, 'runs'], { ...filter, limit: String(ROWS) }), 'once')
   const tabs = [undefined, ...STATES].map((each) => ({
-    href: links.workflow(workflow, { state: each }),
+    href: links.workflow(workflow, { state: each, idPrefix }),
     isCurrent: each === state,
     title: each ? RUN_STATES[each][0] : 'All',
   }))
   return (
-    <Card title="Runs" tools={<Refresh at={answer.at} />}>
+    <Card
+      title="Runs"
+      hint={error ? 'with this error, newest first' : 'newest first'}
+      tools={<Refresh at={answer.at} />}
+    >
       <Tabs label="States" tabs={tabs} />
       <Loaded answer={answer} isPart>
         {({ runs, hasMore, searched = runs.length }) => (
@@ -63,11 +78,16 @@ function Runs({ workflow, state }: { workflow: string; state: RunState | undefin
             {runs.length > 0 ? (
               <RunTable workflow={workflow} runs={runs} />
             ) : (
-              <Empty icon="workflow" title={state ? `No ${state} runs${hasMore ? ' found' : ''}` : 'No runs'} />
+              <Empty icon="workflow" title={`No ${state ?? ''} runs${hasMore || idPrefix || error ? ' found' : ''}`} />
             )}
             {hasMore && (
               <p class="card-note">
-                The listing has stopped after {counted(searched, 'run')}. Find any other by its id.
+                {runs.length === ROWS
+                  ? `These are the newest ${ROWS}. Find any other by the start of its id.`
+                  : `The search has stopped after ${counted(searched, 'run')}.`}{' '}
+                {idPrefix && (
+                  <LinkButton href={links.run(workflow, idPrefix)}>Open the run with exactly this id</LinkButton>
+                )}
               </p>
             )}
           </>

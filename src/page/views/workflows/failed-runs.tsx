@@ -1,0 +1,113 @@
+/** The failed runs of a workflow by error, each group with a button that retries it. */
+import type { JSX } from 'preact'
+import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.js'
+import { Dialog } from '../../dialogs/dialog.js'
+import { Action, Button, LinkButton } from '../../parts/controls.js'
+import { Card } from '../../parts/layout.js'
+import { NameLink, Text, When } from '../../parts/text.js'
+import { retryRuns } from '../../state/actions.js'
+import { closeDialog, dialog } from '../../state/overlays.js'
+import { useAnswer } from '../../state/use-answer.js'
+import { links, urlOf } from '../../text/address.js'
+import { count, counted } from '../../text/format.js'
+
+/** More groups would push the runs off the screen. */
+const BRIEF_GROUPS = 3
+const MAX_GROUPS = 100
+
+interface GroupProps {
+  workflow: string
+  group: FailedGroup
+  /** The group may have more runs than were counted. */
+  hasMore: boolean
+}
+
+export function FailedRuns(props: {
+  workflow: string
+  error: string | undefined
+  isBrief: boolean
+}): JSX.Element | null {
+  const { workflow, error, isBrief } = props
+  const { data } = useAnswer<FailedGroups>(urlOf(['workflows', workflow, 'failed-groups']), 'once')
+  if (!data?.count) return null
+  const { groups, hasMore } = data
+  const shown = groups
+    .filter((group) => group.error === (error ?? group.error))
+    .slice(0, isBrief ? BRIEF_GROUPS : MAX_GROUPS)
+  const hint = `${counted(groups.length, 'error')} in ${hasMore ? 'the newest ' : ''}${counted(data.count, 'run')}`
+  const all = <LinkButton href={links.workflow(workflow, { state: 'failed' })}>All errors</LinkButton>
+  return (
+    <Card title="Failures" hint={hint} tools={(isBrief || error) && shown.length < groups.length && all}>
+      <ul class="groups">
+        {shown.map((group) => (
+          <Group key={group.error} workflow={workflow} group={group} hasMore={hasMore} />
+        ))}
+      </ul>
+    </Card>
+  )
+}
+
+function Group(props: GroupProps): JSX.Element {
+  const { workflow, group } = props
+  const { error, id, firstFailedAt, lastFailedAt } = group
+  const isOne = group.count === 1
+  return (
+    <li>
+      <p class="group-count">
+        {count(group.count)} <span class="hint block">{isOne ? 'run' : 'runs'}</span>
+      </p>
+      <div class="group-text">
+        <p class="group-error">
+          <a href={links.workflow(workflow, { state: 'failed', error })}>
+            <Text>{error}</Text>
+          </a>
+        </p>
+        <p class="group-facts">
+          {!isOne && (
+            <span>
+              First failed <When at={firstFailedAt} />
+            </span>
+          )}
+          <span>
+            {isOne ? 'Failed' : 'Last failed'} <When at={lastFailedAt} />
+          </span>
+          <span>
+            {isOne ? 'Run' : 'Newest'} <NameLink href={links.run(workflow, id)} name={id} isId />
+          </span>
+        </p>
+      </div>
+      <div class="row">
+        <Action icon="retry" look="primary" onClick={() => confirmRetry(props)}>
+          Retry
+        </Action>
+      </div>
+    </li>
+  )
+}
+
+function confirmRetry({ workflow, group, hasMore }: GroupProps): void {
+  const verb = `Retry ${hasMore ? 'at least ' : ''}${counted(group.count, 'run')}`
+  const buttons = (
+    <>
+      <Button onClick={closeDialog}>Close</Button>
+      <button type="submit" class="button primary">
+        {verb}
+      </button>
+    </>
+  )
+  const onSubmit = (): Promise<void> => {
+    closeDialog()
+    return retryRuns(workflow, group.error)
+  }
+  dialog.value = (
+    <Dialog title={`${verb}?`} buttons={buttons} onSubmit={onSubmit}>
+      <p class="quote">
+        <Text>{group.error}</Text>
+      </p>
+      <p>
+        Each run with this error goes on at its failed step, with fresh attempts. Mend the cause first, or the runs fail
+        again.
+      </p>
+    </Dialog>
+  )
+}

@@ -10,6 +10,7 @@ const DESTINATION = 'messaging.destination.name'
 const GROUP = 'messaging.consumer.group.name'
 export const MESSAGE_ID = 'messaging.message.id'
 export const BATCH_SIZE = 'messaging.batch.message_count'
+export const ATTEMPT = 'messaging.millrace.attempt'
 export const OUTCOME = 'messaging.millrace.outcome'
 /** Programs make ephemeral queues for each tab or connection, so all of them have this name in labels and span names. */
 const EPHEMERAL = '(ephemeral)'

@@ -1,6 +1,7 @@
 import type { Middleware } from '../contract/middleware.js'
 import { boolean, checkOptions, type Rules } from '../contract/options.js'
 import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.js'
+import { traceClosure } from './closures.js'
 import { lanesOf } from './instruments.js'
 import { onDelivered, onFailed, traceWork } from './processing.js'
 import { traceEnqueue } from './sending.js'
@@ -30,7 +31,8 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
   const { parent = true } = options
   const middleware: Required<Middleware> & { readonly [WATCHER]: Watcher } = {
     enqueue: traceEnqueue,
-    work: ({ deliveries }, next) => traceWork(deliveries, next, parent),
+    work: ({ deliveries, step }, next) =>
+      step === undefined ? traceWork(deliveries, next, parent) : traceClosure(step, deliveries, next),
     [WATCHER]: {
       onDelivered: (delivery) => onDelivered(delivery, parent),
       onFailed: (delivery, error) => onFailed(delivery, error, parent),

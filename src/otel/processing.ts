@@ -19,7 +19,7 @@ import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
-import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, OUTCOME, recordError } from './attributes.js'
+import { ATTEMPT, BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, OUTCOME, recordError } from './attributes.js'
 import { instruments, lanesOf, tracer } from './instruments.js'
 
 /** A claim does not say when its message became ready. So the producer writes the delay into this header. */
@@ -136,7 +136,7 @@ class Processing {
     const [only] = deliveries.length === 1 ? deliveries : []
     if (only) {
       attributes[MESSAGE_ID] = only.id
-      attributes['messaging.millrace.attempt'] = only.attempt
+      attributes[ATTEMPT] = only.attempt
     } else attributes[BATCH_SIZE] = deliveries.length
     const { parent, links } = relativesOf(deliveries, isChild)
     const start = this.#startTime === undefined ? {} : { startTime: this.#startTime }
@@ -177,7 +177,7 @@ function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Contex
   return { parent: only ? trace.deleteSpan(only) : contextWithoutTrace(), links }
 }
 
-function creationContextOf({ headers }: Delivery<unknown>): Context {
+export function creationContextOf({ headers }: Delivery<unknown>): Context {
   return propagation.extract(contextWithoutTrace(), headers)
 }
 

@@ -1,6 +1,7 @@
 /**
  * One worker of a workflow: a consumer for the turns of its runs, and lanes for their closures. Both stop together.
  */
+import { inBackground } from '../contract/background.js'
 import type { Summary } from '../contract/events.js'
 import type { SinkOptions } from '../contract/flow.js'
 import { onAbort } from '../engine/async/signals.js'
@@ -37,7 +38,7 @@ export async function runWorker(
   const { drainMs, graceMs } = consumerOptions(records.queue, sinkOptions)
   const lanes = new ClosureLanes(records, { concurrency, drainMs, graceMs })
   const worker = { ...host, work, blockWhen, lanes, suspended: new SuspendedRuns() }
-  const working = consume(records.source(), (delivery) => takeTurn(worker, delivery), {
+  const working = consume(records.source(), (delivery) => inBackground(() => takeTurn(worker, delivery)), {
     ...sinkOptions,
     concurrency,
     retry: RETRY,

@@ -26,6 +26,18 @@ describe('a workflow', () => {
     expect(replays).toEqual(range(2).map(() => ['@workflow/order', 'seven', { stamp: 'yes' }]))
   })
 
+  it('passes each attempt of a closure through work, which may fail the attempt', async () => {
+    const seen: unknown[] = []
+    const work: Middleware['work'] = ({ step, deliveries: [{ id, attempt, headers }] }, next) => {
+      if (step) seen.push([step, id, attempt, headers])
+      return step && attempt === 1 ? Promise.reject(new Error('not yet')) : next()
+    }
+    const order = new Workflow('order', { backend: backendOfTest(), middleware: [...stamping().middleware, { work }] })
+    inBackground(order.work((run) => run.do('charge', ({ id }) => id), { onFailure() {} }))
+    const { result: id } = (await order.outcome((await order.start(0)).id)) as { result: string }
+    expect(seen).toEqual([1, 2].map((attempt) => ['charge', id, attempt, { stamp: 'yes' }]))
+  })
+
   it('does not start when enqueue refuses', async () => {
     const order = new Workflow('order', { backend: backendOfTest(), middleware: [refusing] })
     await expect(order.start(1, { id: 'seven' })).rejects.toThrow('not today')

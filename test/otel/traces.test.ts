@@ -189,6 +189,35 @@ describe('a trace crosses', () => {
     expect((await spans('process orders')).map(parentOf)).toEqual((await spans('send orders')).map(idOf))
   })
 
+  it('each attempt of a closure, quick or slow, as a child of the start of its run', async () => {
+    const { spans } = startSdk()
+    const order = new Workflow('order', traced())
+    const charge = async ({ attempt }: { attempt: number }) => {
+      if (attempt === 1) throw new RangeError('declined')
+      await pass(200)
+      await inSpan('request', async () => {})
+    }
+    const losing = ({ signal }: { signal: AbortSignal }) => aborted(signal)
+    inBackground(
+      order.work((run) => Promise.race([run.do('charge', charge), run.do('lose', losing)]), { onFailure() {} }),
+    )
+    await order.outcome((await order.start(0)).id)
+    const [start] = await spans('send @workflow/order', 1)
+    const attempts = [...(await spans('step charge', 2)), ...(await spans('step lose', 1))]
+    expect(
+      attempts.map((span) => [
+        parentOf(span),
+        span.attributes['messaging.millrace.attempt'],
+        span.attributes['error.type'],
+      ]),
+    ).toEqual([
+      [idOf(start), 1, 'RangeError'],
+      [idOf(start), 2, undefined],
+      [idOf(start), 1, undefined],
+    ])
+    expect((await spans('request', 1)).map(parentOf)).toEqual([idOf(attempts[1])])
+  })
+
   it('the steps, the sleeps and the child runs of a workflow, and keeps two runs apart', async () => {
     const { spans, all: ended } = startSdk()
     const options = traced()

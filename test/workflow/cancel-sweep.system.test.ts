@@ -46,7 +46,7 @@ const ENDS = {
 
 /** `first` starts the first worker, and fulfils when it has ended. */
 function play(ending: Ending, first: (store: Backend) => Promise<void>): Promise<void> {
-  return inVirtualTime(async ({ backend, quiet, untilSwept }) => {
+  return inVirtualTime(async ({ backend, quiet, forgetRuns }) => {
     const { twice, idle, child, parent, work } = appOn(backend)
     await parent.start(ending, { id: 'r' })
     await parent.send('r', 'value', 10)
@@ -58,7 +58,7 @@ function play(ending: Ending, first: (store: Backend) => Promise<void>): Promise
     await first(backend)
     void work(quiet)
     expect(await parent.outcome('r')).toEqual(ENDS[ending])
-    await Promise.all([untilSwept(parent), untilSwept(child, 2)])
+    await Promise.all([forgetRuns(parent), forgetRuns(child)])
     expect(await twice.stats()).toMatchObject({ enqueuedTotal: 7, forwardedTotal: 7 })
     expect(await idle.stats()).toMatchObject({ enqueuedTotal: 2, cancelledTotal: 2 })
   })

@@ -22,6 +22,9 @@ describe('a workflow refuses', () => {
     ['no id', (flow) => flow.cancel(bad(undefined)), invalid('id')],
     ['a value that is no JSON', (flow) => flow.send('r', 'a', [1n]), { name: 'PayloadError', field: 'value[0]' }],
     ['a value without a name', (flow) => flow.send('r', ''), invalid('send.name')],
+    ['a timeout of 0', (flow) => flow.start(1, { timeoutMs: 0 }), invalid('start.timeoutMs')],
+    ['a posted value with an empty id', (flow) => flow.post('r', 'a', 1, { id: '' }), invalid('post.id')],
+    ['a place in a stream that is no number', (flow) => flow.watch('r', { after: bad('1') }), invalid('watch.after')],
     ['an unknown state', (flow) => flow.list(bad({ state: 'dead' })), invalid('list.state')],
     ['no function', (flow) => flow.work(bad(1)), invalid('work.function')],
     ['dead letters', (flow) => flow.work(() => {}, bad({ deadLetter: {} })), invalid('work.deadLetter')],
@@ -53,12 +56,14 @@ describe('a workflow refuses', () => {
 describe('a run refuses', () => {
   type Call = (run: Run, to: Queue<unknown>, world: World) => unknown
   const calls: [string, Call, string][] = [
+    ['a closure that is no function', (run) => run.do('a', bad(Promise.resolve())), 'step(a).closure must be'],
     [
-      'a name twice',
-      (run, to) => Promise.all([run.step('a', to, 1), run.sleep('a', 1)]),
-      'no other step of the run has, not "a"',
+      'a closure without attempts',
+      (run) => run.do('a', () => 1, { maxDeliveries: 0 }),
+      'step(a).maxDeliveries must be',
     ],
-    ['the name of a step for an undo', (run, to) => run.undo('a', to, run.step('a', to, 1)), 'no other step'],
+    ['an invalid date', (run) => run.sleepUntil('a', new Date('soon')), 'step(a).date must be'],
+    ['a restart whose input is no JSON', (run) => run.restart(1n), 'PayloadError'],
     ['a long name', (run, to) => run.step('x'.repeat(151), to, 1), 'step name must be a string of at most 150 bytes'],
     ['an id for a step', (run, to) => run.step('a', to, 1, bad({ id: 'x' })), 'there is no option step(a).id'],
     ['a key for a child run', (run, _, { flow }) => run.step('a', flow(), 1, { key: 'k' }), 'no option step(a).key'],
@@ -73,7 +78,11 @@ describe('a run refuses', () => {
       (run, _, { backend }) => run.step('a', new Queue('a', { backend, ephemeral: true }), 1),
       'not ephemeral',
     ],
-    ['step 1,001', (run, to) => Promise.all(range(1_001).map((n) => run.step(`s${n}`, to, n))), 'maxSteps is 1000'],
+    [
+      'step 10,001',
+      (run, to) => Promise.all(range(10_001).map((n) => run.step(`s${n}`, to, n))),
+      'maxSteps is 10000, but this request has 10001: go on with `return run.restart',
+    ],
     ['undo 1,001', (run, to) => range(1_001).map((n) => run.undo(`s${n}`, to, n)), 'maxUndos is 1000'],
     ['a map of 33 MiB', (run, to) => run.map('a', to, Array(1e5).fill('x'.repeat(1e6))), 'maxMapBytes is 33554432'],
     [

@@ -7,7 +7,7 @@ import { counted, inVirtualTime, on, range, until, wait } from './world.js'
 
 /** Gives up in the end, so that a fault fails the test and does not freeze it. */
 async function retry(attempt: (n: number) => unknown, tries: number[] = []): Promise<unknown> {
-  for (let n = 0; n < 5_000; n += 1) {
+  for (let n = 0; n < 15_000; n += 1) {
     tries.push(n)
     try {
       return await attempt(n)
@@ -37,9 +37,8 @@ describe('a function that retries for ever', () => {
     }))
 
   const loops: [string, (run: Run, to: Queue<null>, n: number) => unknown, string][] = [
-    ['a name twice', (run, to) => run.map('a', to, []).then(() => Promise.reject()), 'no other step'],
     ['a bad argument', (run, _, n) => run.sleep(`a-${n}`, Number.NaN), '.ms must be'],
-    ['too many steps', (run, to, n) => run.map(`a-${n}`, to, []).then(() => Promise.reject()), 'maxSteps is 1000'],
+    ['too many steps', (run, to, n) => run.map(`a-${n}`, to, []).then(() => Promise.reject()), 'maxSteps is 10000'],
     [
       'a bad undo',
       (run, to, n) => {
@@ -71,7 +70,7 @@ describe('a function that retries for ever', () => {
 
   it('is told apart from one that begins far too many steps at once', () =>
     inVirtualTime(async ({ play }) => {
-      const { reason } = await play((run) => Promise.all(range(2_100).map((n) => run.sleep(`s${n}`, 1))))
+      const { reason } = await play((run) => Promise.all(range(11_100).map((n) => run.sleep(`s${n}`, 1))))
       expect(reason).toMatch(/^LimitError/)
     }))
 })

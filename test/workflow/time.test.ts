@@ -93,7 +93,7 @@ describe('outcome', () => {
 })
 
 describe('the calls to the store', () => {
-  /** Counts the calls of the workflow's worker, until the run is swept. */
+  /** Counts the calls of the workflow's worker, until the run has ended. */
   async function callsOf(work: (run: Run, twice: Task<number, number>) => Promise<unknown>): Promise<number> {
     let count = 0
     await inVirtualTime(async (world) => {
@@ -104,8 +104,8 @@ describe('the calls to the store', () => {
       const flow = world.flow((run) => work(run, twice), { backend })
       await flow.start(null, { id: 'r' })
       await until(async () => (await world.statsOf(flow)).cancelledTotal)
-      await world.untilSwept(flow)
       count = calls.length
+      await world.forgetRuns(flow)
     })
     return count
   }
@@ -114,14 +114,22 @@ describe('the calls to the store', () => {
     const perChild = async (n: number) => (await callsOf((run, twice) => run.map('m', twice, range(n)))) / n
     const [few, many] = [await perChild(scaled(200)), await perChild(scaled(2_000))]
     expect(many).toBeLessThanOrEqual(few)
-    expect(many).toBeLessThan(1.2)
+    expect(many).toBeLessThan(0.2)
   })
 
-  it('are a claim, a read, an ack and the next claim for a step of a chain', async () => {
+  it('are a claim, an ack and the next claim for a step of a chain', async () => {
     const chain = (length: number) =>
       callsOf(async (run, twice) => {
         for (const n of range(length)) await run.step(`s${n}`, twice, n)
       })
-    expect(((await chain(30)) - (await chain(10))) / 20).toBeLessThanOrEqual(4)
+    expect(((await chain(30)) - (await chain(10))) / 20).toBeLessThanOrEqual(3)
+  })
+
+  it('are one for a quick closure', async () => {
+    const chain = (length: number) =>
+      callsOf(async (run) => {
+        for (const n of range(length)) await run.do('next', () => n)
+      })
+    expect((await chain(300)) - (await chain(100))).toBe(200)
   })
 })

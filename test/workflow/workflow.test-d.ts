@@ -59,3 +59,15 @@ it('a workflow types its function, its start and its end', async () => {
   if (end.state === 'done') expectTypeOf(end.result).toBeBoolean()
   expectTypeOf((await child.status('id'))?.end).toEqualTypeOf<End<boolean> | undefined>()
 })
+
+it('a closure types its result, unless JSON cannot hold the result', () => {
+  void child.work(async (run) => {
+    expectTypeOf(await run.do('a', async ({ attempt }) => ({ attempt }))).toEqualTypeOf<{ attempt: number }>()
+    expectTypeOf(await run.do('b', () => {})).toBeVoid()
+    expectTypeOf(await run.receive<string>('c', { timeoutMs: 1 })).toEqualTypeOf<string | undefined>()
+    const row = await run.do('d', async () => ({ createdAt: new Date() }))
+    // @ts-expect-error
+    return row.createdAt.getTime() > 0
+  })
+  void child.work(async (run: Run) => (await run.do('with a codec', () => new Date())).getTime() > 0)
+})

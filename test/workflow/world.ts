@@ -4,7 +4,15 @@
 import type { Backend, Delivery, Failure, QueueOptions, QueueStats } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { type Run, type RunOutcome, Task, Workflow, type WorkflowOptions } from 'millrace/workflow'
+import {
+  type Run,
+  type RunOutcome,
+  type StepStatus,
+  Task,
+  Workflow,
+  type WorkflowOptions,
+  type WorkflowWorkOptions,
+} from 'millrace/workflow'
 import { firstValueFrom, timer } from 'rxjs'
 
 export const DAY = 86_400_000
@@ -76,6 +84,8 @@ export class World {
   }
 
   noting = () => this.task<string, string>(({ payload }) => this.#note(payload))
+  /** A closure that notes a text, and returns it. */
+  note = (text: string) => () => this.#note(text)
   failing = () => this.task<string, never>(({ payload }) => Promise.reject(new Error(payload)))
   twice = () => this.task<number, number>(({ payload }) => 2 * payload)
   hanging = () =>
@@ -91,10 +101,15 @@ export class World {
   }
 
   /** Starts a worker. Returns the function that stops it. */
-  deploy = <I, O>(flow: Workflow<I, O>, work: (run: Run, input: I) => Promise<O>) => {
+  deploy = <I, O>(flow: Workflow<I, O>, work: (run: Run, input: I) => Promise<O>, options?: WorkflowWorkOptions) => {
     const replaced = new AbortController()
     const onFailure = (failure: Failure) => void this.failures.push(failure)
-    const working = flow.work(work, { signal: replaced.signal, killSignal: this.#stopped.signal, onFailure })
+    const working = flow.work(work, {
+      signal: replaced.signal,
+      killSignal: this.#stopped.signal,
+      onFailure,
+      ...options,
+    })
     this.#workers.push(working)
     return () => {
       replaced.abort()
@@ -102,21 +117,27 @@ export class World {
     }
   }
 
-  /** Runs a function as the run `r`, and fulfils with its end when only its record is left. */
+  /** Runs a function as the run `r`, and fulfils with its end when nothing of it is left. */
   play = async <O>(work: (run: Run) => Promise<O>, meanwhile?: (flow: Workflow<null, O>) => Promise<unknown>) => {
     const flow = this.flow<null, O>(work)
     await flow.start(null, { id: 'r' })
     await meanwhile?.(flow)
     const end = await flow.outcome('r')
-    await this.untilSwept(flow)
+    await this.forgetRuns(flow)
     return end as RunOutcome<O> & { readonly result?: O; readonly reason?: string }
   }
 
-  untilSwept = (flow: { readonly name: string }, runs = 1) =>
-    until(async () => {
-      const { ready, delayed, claimed, dead } = await this.statsOf(flow)
-      return delayed === runs && ready + claimed + dead === 0
+  /** Ends the `keepMs` of all ended runs now. Fulfils when the queue of the workflow is empty. */
+  forgetRuns = async (flow: Pick<Workflow, 'name' | 'list'>) => {
+    const driver = this.backend.open(`@workflow/${flow.name}`, { close: async () => {} })
+    for (const { id, end } of await all(flow.list()))
+      if (end) await driver.retry?.(id, { session: this.name('forget'), seq: 1, floor: 1 })
+    await until(async () => {
+      const { ready, delayed, claimed, dead } = await driver.stats()
+      return ready + delayed + claimed + dead === 0
     })
+    await driver.close()
+  }
 
   statsOf = async ({ name }: { readonly name: string }): Promise<QueueStats> => {
     const driver = this.backend.open(`@workflow/${name}`, { close: async () => {} })
@@ -157,4 +178,9 @@ export function counted(store: Backend): { readonly backend: Backend; readonly c
     return call()
   })
   return { backend, calls }
+}
+
+/** Waits until a step of the run `r` has begun and fits. */
+export function untilStep(flow: Pick<Workflow, 'status'>, name: string, fits = (_: StepStatus): unknown => true) {
+  return until(async () => (await flow.status('r'))?.steps.find((step) => step.name === name && fits(step)))
 }

@@ -48,7 +48,7 @@ export type HistoryEvent = NewEvent & { readonly at: number }
 /** A part takes no further event when it has so many events, or so many characters. */
 export const MAX_PART_EVENTS = 1_000
 const FULL_PART = 256 * 1024
-export const PARTS_A_READ = 100
+const PARTS_A_READ = 100
 
 /** Changes the record as an event says. After a crash, the same events bring a stored record up to its checkpoints. */
 export function applyEvent(record: RunRecord, event: HistoryEvent, bytes: number): void {

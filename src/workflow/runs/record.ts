@@ -163,13 +163,13 @@ export function postedId(run: string, name: string, id: string): string {
   return POSTED + [run, name, id].map(escapePart).join('/')
 }
 
-/** It has the form of the earlier release, so that the workers of both can begin the run. */
+/** With a `journal`, a worker of the earlier release can begin the run too. That worker would ignore a codec and a timeout. */
 export function firstRecord({ result: input, isEncoded }: StoredValue, timeoutMs?: number): RunRecord {
   const digest = createHash('sha256')
     .update(JSON.stringify([input], withSortedKeys))
     .digest('base64url')
-  const empty = { steps: [], journal: [], undos: [], timers: {} }
-  return { state: 'running', input, isInputEncoded: isEncoded, digest, timeoutMs, ...empty }
+  const rest = isEncoded || timeoutMs ? { isInputEncoded: isEncoded, timeoutMs } : { journal: [], undos: [] }
+  return { state: 'running', input, digest, steps: [], timers: {}, ...rest }
 }
 
 function withSortedKeys(_: string, value: unknown): unknown {

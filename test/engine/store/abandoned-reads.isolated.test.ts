@@ -80,7 +80,7 @@ const CALLERS: Record<string, (setting: Setting) => Promise<unknown>> = {
     await workflow.status('a')
     const options = { signal, graceMs: 0 }
     const mailing = task.work(() => breakDown('read'), options)
-    return Promise.all([mailing, workflow.work((run, input) => run.step('mail', task, input), options)])
+    return Promise.all([mailing, workflow.work((run, input) => run.map('mail', task, [input, input]), options)])
   },
   async 'the sweep behind a run'({ backend, signal, breakDown }) {
     const workflow = new Workflow<string>('order', { backend })

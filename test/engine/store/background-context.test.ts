@@ -72,6 +72,15 @@ describe('the store', () => {
   })
 })
 
+it('the function of a workflow and its closures have no context of the starter', async () => {
+  const backend = memoryBackend()
+  const flow = new Workflow('report', { backend })
+  const context = () => storage.getStore() ?? 'none'
+  storage.run('start', () => flow.work(async (run) => [context(), await run.do('a', context)])).catch(() => {})
+  expect(await flow.outcome((await flow.start(null)).id)).toMatchObject({ result: ['none', 'none'] })
+  await backend.close()
+})
+
 it('background work has no context even if a request has loaded the package', async () => {
   const path = '../../../src/contract/background.js?again'
   const { inBackground } = await storage.run('request', () => import(path))

@@ -36,7 +36,9 @@ it.each(['sqlite', 'redis'] as const)('on %s, a worker of 3bc13bf leaves the run
   expect(await old.ask('callOrders', 'send', 'wait', 'go', 'old value')).toBe('sent')
   expect(await old.ask('callOrders', 'cancel', 'pending-cancel')).toBe('cancelling')
   for (const vote of ['yes', 'no']) await orders.post('votes', 'vote', vote)
-  const ids = [...Object.keys(LAST_STEPS), 'closure']
+  functions.timed = () => 'in time'
+  await orders.start(null, { id: 'timed', timeoutMs: 3_600_000 })
+  const ids = [...Object.keys(LAST_STEPS), 'closure', 'timed']
   await expect
     .poll(() => old.ask('refused'))
     .toEqual(expect.arrayContaining(ids.map((id) => expect.stringContaining(id))))
@@ -58,6 +60,7 @@ it.each(['sqlite', 'redis'] as const)('on %s, a worker of 3bc13bf leaves the run
     { state: 'cancelled' },
     { result: [1, 'yes', 'no'] },
     { result: 1 },
+    { result: 'in time' },
   ])
   expect(handled).toContain('pending-cancel/undo-a')
   expect(handled).toEqual([...new Set(handled)])

@@ -1,6 +1,6 @@
 import type { Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { type Case, until, type World, wait } from '../world.js'
+import { type Case, until, untilStep, type World, wait } from '../world.js'
 
 /** Leaves the run `r` blocked: the new code has renamed its first step. */
 async function afterRename({ task, noting, flow, deploy }: World) {
@@ -46,6 +46,56 @@ export const deploys: Record<string, Case> = {
     expect([world.log, await idle.size()]).toEqual([['undo new', 'undo known'], 0])
     const undoReasons = { 'undo old': expect.stringContaining('does not name it') }
     expect(await order.status('r')).toMatchObject({ undoFailed: ['undo old'], undoReasons })
+  },
+
+  async 'changed lets one function serve an old and a new run'({ flow, deploy, note }) {
+    const order = flow()
+    const stop = deploy(order, (run) => run.waitFor('go'))
+    await order.start(null, { id: 'r' })
+    await untilStep(order, 'go').then(stop)
+    const work = async (run: Run) => {
+      const way = run.changed('check') ? await run.do('check', note('new')) : 'old'
+      return run.waitFor('go').then(() => way)
+    }
+    const stopAgain = deploy(order, work)
+    await order.start(null, { id: 'later' })
+    await until(async () => (await order.status('later'))?.steps[1]).then(stopAgain)
+    deploy(order, work)
+    const ends = ['r', 'later'].map((id) => order.send(id, 'go').then(() => order.outcome(id)))
+    expect(await Promise.all(ends)).toMatchObject([{ result: 'old' }, { result: 'new' }])
+  },
+
+  async 'a version that swaps two finished steps is told the first of them'({ flow, deploy, note, log }) {
+    const order = flow()
+    const version = (names: string) => async (run: Run) => {
+      for (const name of names) await run.do(name, note(name))
+      await run.waitFor('go')
+    }
+    const stop = deploy(order, version('abc'))
+    await order.start(null, { id: 'r' })
+    await untilStep(order, 'go').then(stop)
+    deploy(order, version('bac'))
+    await order.send('r', 'go')
+    expect((await until(async () => (await order.status('r'))?.blocked)).error).toContain('step "a"')
+    expect(log).toEqual([...'abc'])
+  },
+
+  async 'blockWhen holds the run of a bad deploy, and undoes nothing'({ flow, deploy, note, log }) {
+    const order = flow()
+    const version = (user?: { name: string }) => async (run: Run) => {
+      await run.do('charge', note('charge'))
+      run.undo('refund', note('refund'))
+      return (user as { name: string }).name
+    }
+    const stop = deploy(order, version(), { blockWhen: (error) => error instanceof TypeError })
+    await order.start(null, { id: 'r' })
+    await until(async () => (await order.status('r'))?.blocked).then(stop)
+    expect([(await order.status('r'))?.stack, await order.retry('r')]).toEqual([
+      expect.stringContaining('deploys.ts'),
+      'retrying',
+    ])
+    deploy(order, version({ name: 'Ada' }))
+    expect([await order.outcome('r'), log]).toEqual([{ state: 'done', result: 'Ada' }, ['charge']])
   },
 
   async 'a version whose map has another length holds the run'({ task, flow, deploy }) {

@@ -1,7 +1,22 @@
+import { closures } from './closures.js'
 import { deploys } from './deploys.js'
+import { errors } from './errors.js'
+import { retries } from './retries.js'
 import { steps } from './steps.js'
 import { stopping } from './stopping.js'
+import { streams } from './streams.js'
 import { values } from './values.js'
+import { workers } from './workers.js'
 
 /** The rules of workflows. They hold on each backend, in real and in virtual time. */
-export const CASES = Object.entries({ ...steps, ...stopping, ...deploys, ...values })
+export const CASES = Object.entries({
+  ...steps,
+  ...stopping,
+  ...deploys,
+  ...values,
+  ...closures,
+  ...workers,
+  ...errors,
+  ...retries,
+  ...streams,
+})

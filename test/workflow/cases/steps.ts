@@ -14,7 +14,7 @@ export const steps: Record<string, Case> = {
     expect(end).toStrictEqual({ state: 'done', result: 18 })
   },
 
-  async 'a large input and a large result come back in each replay'({ task, flow, untilSwept }) {
+  async 'a large input and a large result come back in each replay'({ task, flow, forgetRuns }) {
     const echo = task<string, string>(({ payload }) => payload)
     const long = flow<string, number>(async (run, text) => {
       const first = await run.step('a', echo, text)
@@ -23,7 +23,7 @@ export const steps: Record<string, Case> = {
     })
     await long.start('x'.repeat(1_000_000), { id: 'r' })
     expect(await long.outcome('r')).toEqual({ state: 'done', result: 2_000_000 })
-    await untilSwept(long)
+    await forgetRuns(long)
   },
 
   async 'a function that changes its input and its results sees the same in each replay'({ task, flow }) {
@@ -98,13 +98,16 @@ export const steps: Record<string, Case> = {
     ])
   },
 
-  async 'a result of the function that is no JSON fails the run, and its undos run'({ noting, play, log }) {
+  async 'a result of the function that is no JSON fails the run, but undoes nothing'({ noting, play, log }) {
     const note = noting()
     const end = await play(async (run) => {
       run.undo('u', note, 'undo')
       return new Date()
     })
-    expect([end.state, end.reason, log]).toEqual(['failed', expect.stringContaining('instance of Date'), ['undo']])
+    expect([end, log]).toEqual([
+      { state: 'failed', reason: expect.stringContaining('instance of Date'), hasTakenEffect: true },
+      [],
+    ])
   },
 
   async 'a map and many single steps wait for room in a bounded queue'({ task, play }) {
@@ -135,7 +138,7 @@ export const steps: Record<string, Case> = {
     expect(result).toEqual(['late', 'quick', 'too late'])
   },
 
-  async 'child runs are steps'({ twice, flow, play, untilSwept }) {
+  async 'child runs are steps'({ twice, flow, play, forgetRuns }) {
     const double = twice()
     const child = flow<number, number>(async (run, n) => {
       if (n === 0) throw new Error('zero')
@@ -146,7 +149,7 @@ export const steps: Record<string, Case> = {
       { state: 'failed', reason: 'Error: zero' },
       { state: 'done', result: 8 },
     ])
-    await untilSwept(child, 2)
+    await forgetRuns(child)
   },
 
   async 'an id starts once while its run is kept, and anew afterwards'({ task, flow, log }) {

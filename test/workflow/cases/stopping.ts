@@ -75,13 +75,13 @@ export const stopping: Record<string, Case> = {
     expect([(await failing.status('r'))?.undoFailed, await failing.cancel('r')]).toEqual([[], 'finished'])
   },
 
-  async 'a cancel before the first turn runs nothing'({ flow, deploy, noting, untilSwept, log }) {
+  async 'a cancel before the first turn runs nothing'({ flow, deploy, noting, forgetRuns, log }) {
     const [early, note] = [flow<null, string>(), noting()]
     await early.start(null, { id: 'r' })
     expect([await early.cancel('r'), await early.cancel('other')]).toEqual(['cancelling', 'unknown'])
     deploy(early, (run) => run.step('a', note, 'a'))
     expect([(await early.outcome('r')).state, log]).toEqual(['cancelled', []])
-    await untilSwept(early)
+    await forgetRuns(early)
   },
 
   async 'a cancel empties the queue of a large map that has no worker'({ task, play }) {

@@ -1,0 +1,32 @@
+/**
+ * The span of one attempt of a `run.do`. An attempt has no claim of its own, so it counts in no metric of messages.
+ */
+import { context, trace } from '@opentelemetry/api'
+import { restMsOf } from '../contract/checks.js'
+import type { Delivery } from '../contract/delivery.js'
+import { HandlerTimeoutError } from '../contract/errors.js'
+import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
+import { tracer } from './instruments.js'
+import { creationContextOf } from './processing.js'
+
+/** The parent is the span that has started the run, because a slow closure outlives the span of its turn. */
+export async function traceClosure(
+  step: string,
+  deliveries: readonly Delivery<unknown>[],
+  next: () => Promise<unknown>,
+): Promise<unknown> {
+  const delivery = deliveries[0] as Delivery<unknown>
+  const { id, attempt, signal } = delivery
+  const parent = creationContextOf(delivery)
+  const attributes = { [MESSAGE_ID]: id, [ATTEMPT]: attempt, 'messaging.millrace.step': step }
+  const span = tracer().startSpan(`step ${step.replace(/#\d+$/, '')}`, { attributes }, parent)
+  try {
+    return await context.with(trace.setSpan(parent, span), next)
+  } catch (error) {
+    if (signal.reason instanceof HandlerTimeoutError) recordError(span, {}, signal.reason)
+    else if (!signal.aborted && restMsOf(error) === undefined) recordError(span, {}, error)
+    throw error
+  } finally {
+    span.end()
+  }
+}

@@ -1,0 +1,50 @@
+/** Runs that end the process of their worker. These tests count lost leases, so a stall of the machine must lose none. */
+import { readFileSync } from 'node:fs'
+import { redisBackend } from 'millrace/redis'
+import { sqliteBackend } from 'millrace/sqlite'
+import { Workflow } from 'millrace/workflow'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { freshPath } from '../sources/sqlite/rig.js'
+import { bundled } from '../support/bundled.js'
+import { Child } from '../support/child.js'
+import { startRedis } from '../support/servers/redis-server.js'
+import { until } from './world.js'
+
+const program = await bundled(new URL('children/lethal.ts', import.meta.url))
+
+/** Starts a run, and a new worker after each death, until the run has ended or is blocked. */
+async function supervise(kind: string, id: string) {
+  const server = kind === 'redis' ? await startRedis() : undefined
+  const [url, log] = [server?.url ?? `sqlite:${freshPath()}`, freshPath()]
+  const backend = server ? redisBackend(url) : sqliteBackend(url)
+  onTestFinished(() => backend.close().then(() => server?.stop()))
+  const flow = new Workflow('lethal', { backend })
+  await flow.start(null, { id })
+  const resting = until(() => flow.status(id).then((status) => status?.end ?? status?.blocked))
+  for (let deaths = 0; ; deaths += 1) {
+    const end = await Promise.race([resting, new Child(program, [url, log]).end().catch(() => {})])
+    if (end) return { flow, end, deaths, log }
+  }
+}
+
+describe.each(['sqlite', 'redis'])('on %s', (kind) => {
+  it('a branch that fails before it is awaited leaves the process alive', async () => {
+    expect(await supervise(kind, 'branches')).toMatchObject({
+      deaths: 0,
+      end: { reason: expect.stringContaining('no car') },
+    })
+  })
+
+  it('a closure that kills its process runs maxDeliveries times, and its predecessor once', async () => {
+    const { end, log } = await supervise(kind, 'closure')
+    expect(end).toMatchObject({ reason: expect.stringContaining('"kill" failed: its worker was lost') })
+    expect(readFileSync(log, 'utf8')).toBe('before kill kill kill ')
+  })
+
+  it.each(['exit', 'rejection'])('a function that kills twice by %s is blocked, and can be cancelled', async (id) => {
+    const { flow, ...rest } = await supervise(kind, id)
+    expect(rest).toMatchObject({ deaths: 2, end: { error: expect.stringContaining('lost its worker twice') } })
+    await flow.cancel(id)
+    expect((await flow.outcome(id)).state).toBe('cancelled')
+  })
+})

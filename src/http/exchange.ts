@@ -52,6 +52,8 @@ export function formatEvent(type: string, data: object): Buffer {
 export class Exchange {
   /** The warnings of the request's queue, once the server knows it. */
   warnings: Warnings | undefined
+  /** The request is for an event stream. The path tells, because an error may come before the route is known. */
+  isForEvents: boolean
   readonly #finished = deferred()
   /** Runs while the response is an event stream. */
   #heartbeat: NodeJS.Timeout | undefined
@@ -62,6 +64,7 @@ export class Exchange {
     readonly signal: AbortSignal,
     readonly shared: Shared,
   ) {
+    this.isForEvents = /^[^?]*\/(stream|run-events)\/?(\?|$)/.test(transport.url)
     // With `no-transform`, a proxy does not collect events in order to compress them.
     transport.setHeader('cache-control', 'no-store, no-transform')
   }
@@ -165,7 +168,6 @@ export class Exchange {
   }
 
   get #isEventSource(): boolean {
-    const { url, headers } = this.transport
-    return /^[^?]*\/stream\/?(\?|$)/.test(url) && Boolean(headers['accept']?.includes('text/event-stream'))
+    return this.isForEvents && Boolean(this.transport.headers['accept']?.includes('text/event-stream'))
   }
 }

@@ -15,6 +15,7 @@
  *   reads.ts             listings and outcomes
  *   claims.ts            hands claims over to clients, and settles them by their tokens
  *   stream.ts            the event stream
+ *   run-events.ts        `runEvents()`: the event stream of a run
  *   exchange.ts          writes the response to one request
  *   transport/           Node's response or a `Response` below an exchange, and a server of our own
  *   budget.ts            bounds the bytes that all requests hold together
@@ -30,4 +31,5 @@ export type {
   DashboardOptions,
 } from './dashboard/options.js'
 export type { HttpAccess, HttpAction, HttpOptions, HttpServer, Served } from './options.js'
+export { runEvents } from './run-events.js'
 export { serve } from './server.js'

@@ -1,0 +1,77 @@
+/**
+ * The stream of a run as server-sent events, for the dashboard and for the application's own server.
+ *
+ * An `EventSource` connects again whenever a stream ends. Only a status other than 200 stops it.
+ */
+import { stringify } from '../contract/codec.js'
+import { describeValue } from '../contract/errors.js'
+import { has } from '../contract/options.js'
+import type { RunEvent, RunOutcome, Workflow } from '../workflow/index.js'
+import { Refusal } from './errors.js'
+import type { Exchange } from './exchange.js'
+import { Gateway } from './gateway.js'
+import { withoutQuotes } from './hidden-quotes.js'
+import { FetchTransport } from './transport/fetch.js'
+
+interface WatchedRun {
+  readonly workflow: Pick<Workflow, 'name' | 'watch'>
+  readonly id: string
+  readonly state: RunOutcome['state']
+}
+
+/**
+ * Answers a request with the stream of a run. Each event has a `RunEvent` as its JSON `data`, and the event's `number` as its
+ * `id`. The stream goes on after `Last-Event-ID`. It ends with the run, when the client leaves, and when the workflow closes.
+ *
+ * Fulfils with status 204 if the run has ended and the client has all events, with 404 if there is no such run, and with 400 for a
+ * bad `id` or header. Rejects with an `InvalidOptionError` if `workflow` or `request` has another type.
+ * It checks no rights, so first check that the user may see the run.
+ *
+ * @example
+ * ```ts
+ * app.get('/runs/:id', ({ req }) => runEvents(agent, req.param('id'), req.raw)) // Hono
+ * new EventSource('/runs/7').onmessage = ({ data }) => console.log(JSON.parse(data)) // in the browser
+ * ```
+ */
+export async function runEvents<I, O>(workflow: Workflow<I, O>, id: string, request: Request): Promise<Response> {
+  has('a Workflow', 'watch', 'outcome')(workflow, 'runEvents.workflow')
+  has('a Request of the Fetch API', 'clone')(request, 'runEvents.request')
+  const transport = new FetchTransport(request)
+  void new Gateway({}).answer(transport, async (exchange) => {
+    exchange.isForEvents = true
+    const { state } = await workflow.outcome(id, { timeoutMs: 0, signal: exchange.signal })
+    return sendRunEvents(exchange, { workflow, id, state })
+  })
+  return transport.response
+}
+
+export async function sendRunEvents(exchange: Exchange, { workflow, id, state }: WatchedRun): Promise<undefined> {
+  const { transport, signal, shared } = exchange
+  const after = parseEventId(transport.headers['last-event-id'])
+  if (state === 'unknown') throw unknownRun(workflow.name)
+  if (transport.method === 'HEAD') return void exchange.beginEvents()
+  if (state === 'pending') exchange.beginEvents()
+  for await (const event of workflow.watch(id, { after, signal })) {
+    const data = stringify(shared.hidePayloads ? withoutValue(event) : event)
+    const bytes = Buffer.from(`id: ${event.number}\ndata: ${data}\n\n`)
+    await exchange.hold(bytes.length, performance.now() + shared.options.bodyTimeoutMs)
+    exchange.beginEvents()
+    if (!(await exchange.write(bytes))) break
+    exchange.free()
+  }
+  if (!transport.hasBegun) transport.begin(204)
+  return undefined
+}
+
+export function unknownRun(workflow: string): Refusal {
+  return new Refusal('NOT_FOUND', `workflow ${describeValue(workflow)} has no such run`)
+}
+
+function parseEventId(header = ''): number {
+  if (/^\d{0,15}$/.test(header)) return Number(header)
+  throw new Refusal('INVALID_OPTION', 'the header Last-Event-ID must be the number of an event')
+}
+
+function withoutValue(event: RunEvent): RunEvent {
+  return withoutQuotes(event.type === 'value' ? { ...event, value: undefined } : event)
+}

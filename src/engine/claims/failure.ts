@@ -76,8 +76,9 @@ export function fail(delivery: FailedDelivery, error: unknown, decision?: Decisi
  * workflow leaves no dead letter, and gets a report with the error's name and code instead.
  */
 export function withStack(delivery: FailedDelivery, command: Command, error: unknown): Command {
-  if (command.kind === 'ack' || command.kind === 'release') return command
+  if (command.kind === 'release') return command
   if (error !== undefined && wantsReport(delivery.held.claim)) return { ...command, report: failureBy(error) }
+  if (command.kind === 'ack') return command
   const stack = command.kind === 'dead-letter' || isLastAttempt(delivery) ? topOfStack(error) : ''
   return stack ? { ...command, stack } : command
 }

@@ -13,6 +13,7 @@ import { Encoded } from '../../contract/codec.js'
 import type { Delivery } from '../../contract/delivery.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { describeValue, LeaseLostError, PayloadError, SchemaError } from '../../contract/errors.js'
+import { wantsReport } from '../../contract/names.js'
 import type { Entry, ForwardTarget } from '../../contract/queue.js'
 import { queue as queueRule } from '../../contract/rules.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
@@ -23,6 +24,7 @@ import { encodeResultError } from '../store/stored-result.js'
 import { ACK, type Command } from './commands.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { failure } from './report.js'
 
 /** After this the store's clock shows another millisecond, although a timer may fire one too early. */
 const TICK_MS = 2
@@ -73,7 +75,9 @@ export async function moveCommand(cause: Cause, to: ForwardTarget<never>, reason
     return carryOrStore(cause, to, { ...entry, payload: (await codec?.decode(held.claim.bytes)) as never })
   })
   if (carry) return { kind: 'dead-letter', reason, carry }
-  return { kind: 'ack', result: encodeResultError(`moved to queue ${describeValue(to.name)}: ${reason}`) }
+  const moved = `moved to queue ${describeValue(to.name)}: ${reason}`
+  // Without the report, a run would take the ack for work that was done.
+  return { kind: 'ack', result: encodeResultError(moved), ...(wantsReport(held.claim) && { report: failure(moved) }) }
 }
 
 /** A move keeps stored JSON as it is, unless a schema has changed the payload. A decode may have rounded its numbers. */

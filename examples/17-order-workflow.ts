@@ -32,7 +32,7 @@ const workers = [
       run.undo('refund', refund, payment)
       return run.map('ship', ship, parcels)
     },
-    { signal },
+    { signal, blockWhen: (error) => error instanceof TypeError },
   ),
 ]
 

@@ -1,0 +1,24 @@
+/** Works on the runs of the agent, and serves their page. */
+import { readFileSync } from 'node:fs'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { csrf } from 'hono/csrf'
+import { runEvents } from 'millrace/http'
+import { sqliteBackend } from 'millrace/sqlite'
+import { Workflow } from 'millrace/workflow'
+import { agent } from './agent.js'
+
+const trips = new Workflow<string, string>('trip', { backend: sqliteBackend('agent.db'), leaseMs: 5_000 })
+
+const app = new Hono()
+  .use(csrf())
+  .get('/', (c) => c.html(readFileSync(new URL('index.html', import.meta.url), 'utf8')))
+  .post('/runs', async (c) => c.json(await trips.start(await c.req.text())))
+  .get('/runs/:id', (c) => runEvents(trips, c.req.param('id'), c.req.raw))
+  .post('/runs/:id/:step', async (c) =>
+    c.json(await trips.send(c.req.param('id'), c.req.param('step'), (await c.req.text()) === 'Book')),
+  )
+
+const address = { hostname: '127.0.0.1', port: Number(process.env['PORT'] ?? 3000) }
+serve({ fetch: app.fetch, ...address }, ({ port }) => console.log(`http://127.0.0.1:${port}`))
+await trips.work(agent, { blockWhen: (error) => error instanceof TypeError })

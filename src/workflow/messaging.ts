@@ -9,7 +9,7 @@ import { MAX_VALUES } from './runs/limits.js'
 import { postedId, type RunRecord, replayMessage, retryMessage, sentId, turnMessage } from './runs/record.js'
 import { retryable } from './runs/retry.js'
 import { isOver, type Step } from './steps/step.js'
-import type { SentValue } from './steps/waits.js'
+import { isFor, type SentValue } from './steps/waits.js'
 
 /** Addresses the value to the first open wait of its name that has none yet. Without an open wait, the value is early. */
 export async function sendValue(
@@ -76,8 +76,8 @@ export async function requestRetry(
   return 'retrying'
 }
 
-function waitsFor({ steps }: RunRecord, kind: Step['kind'], name: string): Step[] {
-  return steps.filter((step) => step.kind === kind && (step.valueName === name || step.name === name))
+function waitsFor({ steps }: RunRecord, kind: 'wait' | 'receive', name: string): Step[] {
+  return steps.filter((step) => isFor(step, { kind, name }))
 }
 
 /** Only the sender checks the limit. A turn takes each stored value, because its sender has got the answer `'sent'`. */

@@ -42,6 +42,19 @@ describe('status', () => {
       })
     }))
 
+  it('shows the result of a map of one, the failure of a large map, and the stack of a closure', () =>
+    inVirtualTime(async ({ task, flow }) => {
+      const check = task<number, number>(({ payload }) => payload || Promise.reject(new Error('zero')))
+      const order = flow(async (run) => {
+        await run.map('one', check, [1])
+        await run.map('many', check, range(101)).catch(() => {})
+        await run.do('last', () => Promise.reject(new Error('broken')))
+      })
+      await order.start(null, { id: 'r' }).then(() => order.outcome('r'))
+      const steps = [{ result: [1] }, { reason: 'Error: zero' }, { reason: 'Error: broken' }].map((end) => ({ end }))
+      expect(await order.status('r')).toMatchObject({ steps, stack: expect.stringContaining('status.test.ts') })
+    }))
+
   it('shows a cancel and a value that no worker has seen, and values that no wait has taken', () =>
     inVirtualTime(async ({ flow, deploy }) => {
       const order = flow()

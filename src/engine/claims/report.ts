@@ -26,7 +26,8 @@ export interface ErrorFacts {
 }
 
 /** An end as the store keeps it. */
-export type Report = End & Pick<StoredValue, 'isEncoded'> & { readonly cause?: ErrorFacts; readonly attempt?: number }
+export type Report = End &
+  Pick<StoredValue, 'isEncoded'> & { readonly cause?: ErrorFacts; readonly attempt?: number; readonly stack?: string }
 
 /** A command may bring its own report, if that says more than the command's result or reason. */
 export interface WithReport {

@@ -7,7 +7,7 @@ import { HandlerTimeoutError } from '../../contract/errors.js'
 import { backoffMs } from '../../engine/claims/failure.js'
 import { failureBy, type Report, unstored } from '../../engine/claims/report.js'
 import { runHooks } from '../../engine/flow/work-hooks.js'
-import { describeReason } from '../../engine/reporting/describe.js'
+import { describeReason, topOfStack } from '../../engine/reporting/describe.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
 import { NonRetryableError, RunError } from '../errors.js'
 import type { Call } from '../replay/calls.js'
@@ -151,7 +151,8 @@ export class Attempt {
     const isFinal = error instanceof NonRetryableError || error instanceof RunError
     const delayMs = isFinal ? undefined : await this.#delayAfter(error)
     this.#report(error, delayMs)
-    return { end: failureBy(error, error instanceof NonRetryableError ? (error.cause ?? error) : error), delayMs }
+    const end = failureBy(error, error instanceof NonRetryableError ? (error.cause ?? error) : error)
+    return { end: delayMs === undefined ? { ...end, stack: topOfStack(error) } : end, delayMs }
   }
 
   async #delayAfter(error: unknown): Promise<number | undefined> {

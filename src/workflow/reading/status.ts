@@ -33,7 +33,7 @@ export interface RunSummary<O = unknown> {
 
 export interface RunStatus<O = unknown> extends RunSummary<O> {
   readonly input: unknown
-  /** The top of the stack, if an error of the function itself has failed or blocked the run. */
+  /** The top of the stack, if an error of the function or of a closure has failed or blocked the run. */
   readonly stack: string | undefined
   /** The steps that have begun, in that order, and then those that were skipped. */
   readonly steps: readonly StepStatus[]
@@ -101,7 +101,7 @@ export async function statusOf({ records, codec }: Host, id: string, record: Run
   )
   const show = async (timed: TimedStep): Promise<StepStatus> => {
     const { step, state } = timed
-    const end = state === 'ended' ? endOf(step, ends.get(step), codec) : undefined
+    const end = state === 'ended' ? await endOf(reader, step, ends.get(step), codec) : undefined
     return {
       ...factsOf(timed),
       end: state === 'skipped' ? SKIPPED : end,
@@ -112,7 +112,7 @@ export async function statusOf({ records, codec }: Host, id: string, record: Run
   return {
     ...summaryOf(id, record, codec),
     input: showValue(input, codec),
-    stack: record.stack,
+    stack: record.stack ?? (steps.find(({ step }) => step.name === record.failedStep)?.step.end?.stack || undefined),
     steps: await Promise.all(steps.map(show)),
     isCancelPending: cancel !== undefined,
     unusedValues,
@@ -141,12 +141,20 @@ function isShown({ state, step: { total, bytes = 0 } }: TimedStep): boolean {
   return state === 'ended' && total <= MAX_SHOWN_INPUTS && bytes <= MAX_SHOWN_BYTES
 }
 
-function endOf(step: Step, reports: readonly Report[] | undefined, codec: Codec<unknown> | undefined): End {
+async function endOf(
+  { ids, read }: RunReader,
+  step: Step,
+  reports: readonly Report[] | undefined,
+  codec: Codec<unknown> | undefined,
+): Promise<End> {
   const { end, total, failedAt, stopsAtFailure } = step
-  if (end) return showEnd(end, codec)
-  const ends = reports?.map((report) => showEnd(report, codec))
-  if (failedAt !== undefined) return ends?.[failedAt] ?? failure(`input ${failedAt} has failed`)
-  if (total === 1 && ends?.[0]) return ends[0]
+  if (end && end.state !== 'done') return showEnd(end)
+  if (failedAt !== undefined) {
+    const report = reports?.[failedAt] ?? (await read<Report>(ids.reports(step, failedAt, failedAt + 1)))[0]
+    return showEnd(report ?? failure(`input ${failedAt} has failed`))
+  }
+  const ends = (end ? [end] : reports)?.map((report) => showEnd(report, codec))
+  if (total === 1 && !stopsAtFailure && ends?.[0]) return ends[0]
   if (stateOf(step) === 'cancelled') return STOPPED
   return {
     state: 'done',

@@ -18,7 +18,7 @@ export interface StepFailure {
 export interface TimedStep {
   step: Step
   state: 'open' | 'ended' | 'skipped'
-  readonly startedAt?: number
+  readonly startedAt?: number | undefined
   endedAt?: number
   readonly errors: StepFailure[]
 }
@@ -53,16 +53,17 @@ async function readEvents(reader: RunReader): Promise<HistoryEvent[]> {
 
 function addEvent(steps: Map<string, TimedStep>, event: HistoryEvent): void {
   const { at } = event
+  const knownAt = event.isUntimed ? undefined : at
   const addError = (name: string, attempt: number, reason: string) => {
     const { errors = [] } = steps.get(name) ?? {}
     if (errors.push({ attempt, reason, at }) > ERRORS_KEPT) errors.shift()
   }
   if (event.type === 'began') {
     const { step } = event
-    steps.set(step.name, { step, state: 'open', startedAt: at, errors: steps.get(step.name)?.errors ?? [] })
+    steps.set(step.name, { step, state: 'open', startedAt: knownAt, errors: steps.get(step.name)?.errors ?? [] })
   } else if (event.type === 'ended') {
     const { step } = event
-    Object.assign(steps.get(step.name) as TimedStep, { step, state: 'ended', endedAt: at })
+    Object.assign(steps.get(step.name) as TimedStep, { step, state: 'ended', endedAt: knownAt })
     if (step.end?.state === 'failed') addError(step.name, step.attempt ?? step.end.attempt ?? 1, step.end.reason)
   } else if (event.type === 'requeued' && event.how !== 'released') addError(event.name, event.attempt, event.reason)
   else if (event.type === 'skipped' && !steps.has(event.name)) {

@@ -25,7 +25,7 @@ export async function guardAgainstCrashes(
   const { record, host, turn } = draft
   if (record.isLethal && record.cancelReason) return advance()
   if (record.isLethal && !isTryDue) return
-  if (!record.isLethal && !turn.delivery.held.claim.lostLeases) return advance()
+  if (!record.isLethal && !turn.delivery.held.claim.lostLeases) return advanceAndSurvive(draft, advance)
   const trial = Promise.allSettled([trials.get(host)]).then(() => advanceOnTrial(draft, advance))
   trials.set(host, trial)
   return trial
@@ -42,12 +42,16 @@ async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promi
   try {
     if (hasKilled && !record.cancelReason)
       return block(draft, lethal(run), LEASES_OF_PAUSE * turn.delivery.held.claim.leaseMs, MAX_PAUSE_MS)
-    await advance()
-    // An unhandled rejection ends the process only now.
-    await records.queue.clock.nextTurn()
+    await advanceAndSurvive(draft, advance)
   } finally {
     await records.deleteAll([message.id], signal)
   }
+}
+
+/** An unhandled rejection must end the process before the ack leaves. Otherwise the crash would cost the run no lease. */
+async function advanceAndSurvive({ host }: Draft, advance: () => Promise<void>): Promise<void> {
+  await advance()
+  await host.records.queue.clock.nextTurn()
 }
 
 function lethal(run: string): Error {

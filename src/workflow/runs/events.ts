@@ -42,8 +42,8 @@ export type NewEvent =
   | { readonly type: 'restarted' }
   | { readonly type: 'finished'; readonly state: End['state'] }
 
-/** `at` is by the store's clock. */
-export type HistoryEvent = NewEvent & { readonly at: number }
+/** `at` is by the store's clock. An event of a converted record is untimed: `at` is then the start of its run. */
+export type HistoryEvent = NewEvent & { readonly at: number; readonly isUntimed?: true }
 
 /** A part takes no further event when it has so many events, or so many characters. */
 export const MAX_PART_EVENTS = 1_000

@@ -17,7 +17,7 @@ interface OldRecord extends RunRecord {
   received?: string[]
 }
 
-/** Takes the past out of the record, and returns it as events. The record kept no instants, so all get that of the start. */
+/** Takes the past out of the record, and returns it as events. The record kept no instants. */
 export function upgradeRecord(run: string, record: OldRecord): HistoryEvent[] {
   const { journal = [], undos = [], received = [], startedAt: at = 0 } = record
   const steps = record.steps.map((step, index) => upgradeStep(run, step, index))
@@ -31,7 +31,7 @@ export function upgradeRecord(run: string, record: OldRecord): HistoryEvent[] {
   delete record.journal
   delete record.undos
   delete record.received
-  return events.map((event) => ({ ...event, at }))
+  return events.map((event) => ({ ...event, at, isUntimed: true }))
 }
 
 /**

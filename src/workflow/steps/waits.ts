@@ -51,6 +51,6 @@ export function takeValue(draft: Draft, history: History, step: Step): void {
 }
 
 /** `send` addresses one step, such as `vote#2`. A posted value is for any step of its name. */
-function isFor(step: Step, { kind, name }: Pick<Received, 'kind' | 'name'>): boolean {
+export function isFor(step: Step, { kind, name }: Pick<Received, 'kind' | 'name'>): boolean {
   return step.kind === kind && (step.valueName === name || (kind === 'wait' && step.name === name))
 }

@@ -2,7 +2,7 @@
  * Takes screenshots of the page on the demo's shop: each view, light and dark, wide and narrow. Also of an empty store, and of
  * a Redis that has stopped. Checks each with axe-core, and ends with code 1 after a violation or an error in the page.
  *
- *   npm run screenshots              all, into screenshots/, and the picture of the README
+ *   npm run screenshots              all, into screenshots/, and the pictures of the docs
  *   npm run screenshots -- dead run  only those whose name has one of these words
  */
 import { execSync } from 'node:child_process'
@@ -26,6 +26,7 @@ import { startRedis } from '../test/support/servers/redis-server.js'
 
 const FOLDER = fileURLToPath(new URL('../screenshots/', import.meta.url))
 const README_PICTURE = fileURLToPath(new URL('../docs/images/dashboard.png', import.meta.url))
+const RUN_PICTURE = fileURLToPath(new URL('../docs/images/run.png', import.meta.url))
 const KEY = crypto.randomUUID()
 const WIDTHS = { wide: 1280, narrow: 390 }
 /** The charts and the findings need some history. */
@@ -50,6 +51,7 @@ const SHOP: Record<string, readonly [address: string, button?: string]> = {
   workflow: ['workflows/order'],
   'run-waiting': ['workflows/order/runs/order-999'],
   'run-send': ['workflows/order/runs/order-999', 'Send value'],
+  'run-failed': ['workflows/order/runs/order-998'],
   'run-done': ['workflows/order/runs/order-1001'],
   schedules: ['schedules'],
   'not-found': ['queues/no-such-queue'],
@@ -85,6 +87,7 @@ async function shootShop(): Promise<void> {
       const page = await open(address)
       if (button) await page.getByRole('button', { name: button }).click()
       if (button) await page.locator('dialog [type=submit]').waitFor()
+      if (name === 'run-done') await page.screenshot({ path: RUN_PICTURE, fullPage: true })
       await shoot(name, page)
     }
   })

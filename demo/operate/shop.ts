@@ -114,7 +114,7 @@ export class Shop {
     this.#every(300, (n) => this.ledger.send(invoices, { order: n, format: 'pdf' }, { id: `invoice-${n}` }))
   }
 
-  /** One run waits for an approval that no person knows of. */
+  /** One run has failed in an outage of the tax service. Another is healthy, and waits for an approval. */
   async #orders(): Promise<void> {
     const { backend } = this
     const { signal } = this.#stop
@@ -125,8 +125,19 @@ export class Shop {
     ]
     for (const task of [stock, payments, shipping]) this.#work(task, 4, () => this.#takeAbout(400))
     const orders = new Workflow<Order, string>('order', { backend })
+    let isTaxServiceDown = true
+    const fetchTax = async (cents: number, attempt: number): Promise<{ rate: number; cents: number }> => {
+      await this.#takeAbout(120)
+      if (isTaxServiceDown || attempt === 1) throw new Error('HTTP 503 from the tax service')
+      return { rate: 0.19, cents: Math.round(0.19 * cents) }
+    }
     const working = orders.work(
       async (run, { order, cents, parcels }) => {
+        await run.do('load customer', () => ({ email: `customer-${order}@example.com`, country: 'DE' }))
+        await run.do('fetch tax', ({ attempt }) => fetchTax(cents, attempt), {
+          maxDeliveries: 3,
+          retry: { baseMs: 50 },
+        })
         await Promise.all([
           run.step('reserve', stock, { order, parcels }),
           run.step('charge', payments, { order, cents }),
@@ -136,11 +147,14 @@ export class Shop {
         await run.map('ship', shipping, parcels)
         return `${parcels.length} parcels shipped`
       },
-      { signal },
+      { signal, onFailure: () => {} },
     )
     this.#running.push(working)
     const start = (order: number, cents: number) =>
       orders.start({ order, cents, parcels: [`${order}-A`, `${order}-B`] }, { id: `order-${order}` })
+    await start(998, 7_450)
+    await orders.outcome('order-998')
+    isTaxServiceDown = false
     await start(999, 248_000)
     this.#every(2_500, (n) => start(n, 4_990))
   }

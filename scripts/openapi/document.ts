@@ -30,6 +30,7 @@ const OPERATIONS: readonly Operation[] = [
 
 const TEXT_ANSWERS: Readonly<Record<string, string>> = {
   stream: 'text/event-stream',
+  'run-events': 'text/event-stream',
   page: 'text/html',
   metrics: 'text/plain',
 }
@@ -88,7 +89,7 @@ function readSchemas(): Schemas {
   })
   const { definitions } = generator.createSchema('*')
   // OpenAPI allows no brackets in a name, and a client needs no arguments of generic types.
-  const text = JSON.stringify(definitions, withOptionalResult).replace(
+  const text = JSON.stringify(definitions, withOptionalValues).replace(
     /"(#\/definitions\/)?([A-Z]\w+)<[^"]*>"/g,
     '"$1$2"',
   )
@@ -96,8 +97,10 @@ function readSchemas(): Schemas {
 }
 
 /** The type `unknown` includes `undefined`, which JSON leaves out. */
-function withOptionalResult(name: string, value: unknown): unknown {
-  return name === 'required' && Array.isArray(value) ? value.filter((field) => field !== 'result') : value
+function withOptionalValues(name: string, value: unknown): unknown {
+  return name === 'required' && Array.isArray(value)
+    ? value.filter((field) => field !== 'result' && field !== 'input')
+    : value
 }
 
 function describe({ action, path, method, needs, summary }: Operation, types: Schema = {}, schemas: Schemas): object {
@@ -126,6 +129,9 @@ function responsesOf(action: string, answer: Schema | undefined): object {
   return {
     200: { description: 'The answer.', content: text ? { [text]: { schema: { type: 'string' } } } : jsonOf(answer) },
     ...(action === 'receive' && { 204: { description: 'No message came in time.' } }),
+    ...(action === 'run-events' && {
+      204: { description: 'The run has ended, and no event follows `Last-Event-ID`.' },
+    }),
     default: { $ref: '#/components/responses/Failure' },
   }
 }

@@ -7,7 +7,7 @@ import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contr
 import type { Finding } from '../../src/contract/finding.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
 import type { Enqueued, EnqueueInOptions, Outcome } from '../../src/contract/queue.js'
-import type { FailedGroups } from '../../src/diagnosis/failed-runs.js'
+import type { FailedGroups, RunRetry } from '../../src/diagnosis/failed-runs.js'
 import type { StepRetry } from '../../src/diagnosis/retry-step.js'
 import type * as answers from '../../src/http/dashboard/answers.js'
 import type { RunState } from '../../src/workflow/index.js'
@@ -173,11 +173,33 @@ export interface Operations {
     }
     answer: answers.RetryRunsStep
   }
-  run: { args: ById; answer: answers.RunDetail }
+  run: {
+    args: {
+      id: Name
+      /** How many steps to leave out. Default: the page at which the run stands. @asType integer @minimum 0 @maximum 11000 */
+      from?: number
+      /** The most steps. @default 2000 @asType integer @minimum 1 @maximum 2000 */
+      limit?: number
+    }
+    answer: answers.RunDetail
+  }
+  'run-events': { args: ById }
+  'retry-run': { args: ById; answer: RunRetry }
   'cancel-run': { args: ById; answer: { state: 'cancelling' | 'finished' | 'unknown' } }
   'retry-step': { args: { id: Name /** Default: all open steps. */; step?: Name }; answer: StepRetry }
   send: {
     args: { id: Name /** The name in `run.waitFor(name)`. */; name: Name; value?: unknown }
+    answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
+  }
+  post: {
+    args: {
+      id: Name
+      /** The name in `run.receive(name)`. */
+      name: Name
+      value?: unknown
+      /** The run drops a second value with this id. At most 100 bytes. */
+      valueId?: string
+    }
     answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
   }
   'run-now': { args: { /** The name of the schedule. */ name: Name }; answer: Enqueued }

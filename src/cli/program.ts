@@ -7,11 +7,12 @@ import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
-import { addFailed, addRuns, addSend } from './verbs/runs.js'
+import { addFailed, addRuns, addSendAndPost } from './verbs/runs.js'
 import { addSchedules } from './verbs/schedules.js'
 import { addServe } from './verbs/serve.js'
 import { addStatus } from './verbs/status.js'
 import { addCancel, addPauseAndResume, addRetry } from './verbs/steer.js'
+import { addTimeline } from './verbs/timeline.js'
 import { addWhy } from './verbs/why.js'
 
 /** In the order of the help. */
@@ -28,8 +29,9 @@ const VERBS = [
   addPurge,
   addConfigure,
   addRuns,
+  addTimeline,
   addFailed,
-  addSend,
+  addSendAndPost,
   addSchedules,
   addUpgrade,
 ]

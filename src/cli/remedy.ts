@@ -1,17 +1,17 @@
 /**
  * Makes the line `Next: …` of a remedy, with a command to copy where the page has a button.
  */
-import type { Remedy, RemedyAction } from '../contract/finding.js'
+import type { AnyAction, AnyRemedy } from '../contract/finding.js'
 import { WORKFLOW } from '../contract/names.js'
 import { commandLine } from './output.js'
 
 /** With `queues`, the names of all queues, a workflow gets its plain name where that cannot mean a queue. */
-export function nextLine({ text, action }: Remedy, url: string, queues?: readonly string[]): string {
+export function nextLine({ text, action }: AnyRemedy, url: string, queues?: readonly string[]): string {
   const words = text.charAt(0).toLowerCase() + text.slice(1)
   return `Next: ${action ? `${words.replace(/\.$/, '')}: ${commandOf(action, url, queues)}` : words}`
 }
 
-function commandOf(action: RemedyAction, url: string, queues: readonly string[] | undefined): string {
+function commandOf(action: AnyAction, url: string, queues: readonly string[] | undefined): string {
   const nameOf = (workflow: string) => (queues?.includes(workflow) === false ? workflow : WORKFLOW + workflow)
   switch (action.verb) {
     case 'resume':
@@ -26,8 +26,11 @@ function commandOf(action: RemedyAction, url: string, queues: readonly string[] 
       return commandLine('why', url, [nameOf(action.workflow), action.id])
     case 'cancel-run':
       return commandLine('cancel', url, [nameOf(action.workflow), action.id])
+    case 'retry-run':
+      return commandLine('retry', url, [nameOf(action.workflow), action.id])
     case 'send':
+    case 'post':
       // The verb refuses this word. A paste without it would send no value, and the first value counts.
-      return commandLine('send', url, [action.workflow, action.id, action.name, 'JSON'])
+      return commandLine(action.verb, url, [action.workflow, action.id, action.name, 'JSON'])
   }
 }

@@ -39,15 +39,34 @@ export type RemedyAction =
   | { readonly verb: 'why-run' | 'cancel-run'; readonly workflow: string; readonly id: string }
   | { readonly verb: 'send'; readonly workflow: string; readonly id: string; readonly name: string }
 
+/** `name` is the name under which the run gets the value. */
+export interface ValueAction {
+  readonly verb: 'send' | 'post'
+  readonly workflow: string
+  readonly id: string
+  readonly name: string
+}
+
+/** The public `RemedyAction` gets no new verb, because a program may switch over all of its verbs. */
+export type AnyAction =
+  | RemedyAction
+  | ValueAction
+  | { readonly verb: 'retry-run'; readonly workflow: string; readonly id: string }
+
+export interface AnyRemedy extends Omit<Remedy, 'action'> {
+  readonly action?: AnyAction
+}
+
 /** Says why a message or a run is where it is. */
 export interface Advice {
   /** Follows the id: `'is delayed and due in 3 min.'` */
   readonly reason: string
   readonly notes: readonly string[]
-  readonly remedy: Remedy
+  readonly remedy: AnyRemedy
 }
 
-/** One trouble of a workflow. `'waiting'`: runs wait for a value that only a `send` can give. */
-export interface WorkflowFinding extends Omit<Finding, 'code'> {
+/** One trouble of a workflow. `'waiting'`: runs wait for a value that only a `send` or a `post` can give. */
+export interface WorkflowFinding extends Omit<Finding, 'code' | 'remedy'> {
   readonly code: 'no-consumer' | 'stuck' | 'failing' | 'waiting'
+  readonly remedy: AnyRemedy
 }

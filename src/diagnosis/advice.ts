@@ -3,7 +3,7 @@
  */
 import { storedJson, stringify } from '../contract/codec.js'
 import type { Backend, Explanation, InspectedMessage, Retention } from '../contract/driver.js'
-import type { Advice, Remedy, RemedyAction } from '../contract/finding.js'
+import type { Advice, AnyAction, AnyRemedy } from '../contract/finding.js'
 import { FOLLOW_UP, followedId } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
 import { firstLine } from './errors.js'
@@ -39,10 +39,10 @@ type Claimed = Extract<Explanation, { state: 'claimed' }>
 type Limited = Extract<Explanation, { state: 'limited' }>
 
 /** A reason, the text of its remedy, and the action if Millrace can do it. */
-export type Words = readonly [reason: string, text: string, action?: RemedyAction]
+export type Words = readonly [reason: string, text: string, action?: AnyAction]
 
 export function adviceOf([reason, text, action]: Words, notes: readonly string[] = []): Advice {
-  const remedy: Remedy = action ? { text, action } : { text }
+  const remedy: AnyRemedy = action ? { text, action } : { text }
   return { reason, notes, remedy }
 }
 

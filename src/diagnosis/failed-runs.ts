@@ -1,7 +1,8 @@
 /**
- * Groups the failed runs of a workflow by their errors, and retries a group. The command and the routes share both.
+ * Groups the failed runs of a workflow by their errors, and retries a group or one run, for the command and the routes.
  */
 import { InvalidOptionError } from '../contract/errors.js'
+import { shellWord } from '../contract/safe-text.js'
 import type { Workflow } from '../workflow/index.js'
 import type { ListedRun, ListReader } from '../workflow/reading/list-reader.js'
 import { indexedRuns, listRuns } from '../workflow/reading/run-index.js'
@@ -77,8 +78,8 @@ export async function retryFailedRuns(
   const counts: RetryCounts = { retrying: 0, undone: 0, finished: 0, unknown: 0, child: 0 }
   const batch: string[] = []
   async function retryBatch(): Promise<void> {
-    const answers = await Promise.all(batch.splice(0).map((id) => workflow.retry(id).catch(asChild)))
-    for (const answer of answers) counts[answer] += 1
+    const answers = await Promise.all(batch.splice(0).map((id) => retryFailedRun(workflow, id)))
+    for (const { state } of answers) counts[state] += 1
   }
   let last: number | undefined
   let next: number | undefined
@@ -91,6 +92,26 @@ export async function retryFailedRuns(
   }
   await retryBatch()
   return { counts, next }
+}
+
+export interface RunRetry {
+  /** The answer of `workflow.retry`, or `'child'` for a child run. */
+  readonly state: keyof RetryCounts
+  /** Says what the call did. It quotes the id, so escape it for a terminal or a page. */
+  readonly sentence: string
+}
+
+const RETRIED: Readonly<Record<RunRetry['state'], string>> = {
+  retrying: 'goes on. A worker repeats its failed steps or undos.',
+  undone: 'cannot go on, because its undos have begun. Start a new run if you need its work.',
+  finished: 'has ended, and cannot run again. Start a new run if you need its work.',
+  unknown: 'is unknown.',
+  child: 'is a child run. Retry its parent.',
+}
+
+export async function retryFailedRun(workflow: Workflow, id: string): Promise<RunRetry> {
+  const state = await workflow.retry(id).catch(asChild)
+  return { state, sentence: `Run ${shellWord(id)} ${RETRIED[state]}` }
 }
 
 function asChild(error: unknown): 'child' {

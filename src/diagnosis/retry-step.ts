@@ -1,18 +1,19 @@
 /**
  * Runs the open work of a run again now. The command and the page share it.
  *
- * A step that has ended cannot run again, because the function of the run has gone on with its result.
+ * A step that has ended cannot run again, because the function of the run has gone on with its result. `failed-runs.ts`
+ * retries a run that has failed.
  */
 import type { Backend } from '../contract/driver.js'
 import { WORKFLOW } from '../contract/names.js'
 import { name as nameRule } from '../contract/options.js'
 import { shellWord } from '../contract/safe-text.js'
-import { PORTION, Records } from '../workflow/records.js'
-import { isRunId } from '../workflow/runs/limits.js'
-import { Ids, type RunRecord, replayMessage } from '../workflow/runs/record.js'
+import { readRecord } from '../workflow/reading/present.js'
+import { PORTION } from '../workflow/records.js'
+import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/runs/record.js'
 import { unreported } from '../workflow/steps/checks.js'
 import { hasMessages, isOver, type Step } from '../workflow/steps/step.js'
-import { openQueue } from './open.js'
+import { onRecords, onWorkflow, openQueue } from './open.js'
 import { count } from './words.js'
 
 /** The most messages and child runs that one call retries. A `map` may have half a million. */
@@ -22,7 +23,7 @@ export interface StepRetry {
   /**
    * - `'retried'`: `count` messages or blocked runs are ready now.
    * - `'ready'`: the work was ready before, and waits for a worker.
-   * - `'waiting'`: only time or a value can end the step.
+   * - `'waiting'`: only time, a value or its closure can end the step.
    * - `'finished'`: the step or the run has ended, or the run stops the step.
    * - `'unknown'`: there is no such run or step.
    */
@@ -37,6 +38,7 @@ interface Tally {
   seen: number
   retried: number
   ready: number
+  closures: number
 }
 
 /**
@@ -45,54 +47,65 @@ interface Tally {
  */
 export async function retryStep(backend: Backend, workflow: string, id: string, step?: string): Promise<StepRetry> {
   nameRule(id, 'id')
-  const tally = { seen: 0, retried: 0, ready: 0 }
+  const tally = { seen: 0, retried: 0, ready: 0, closures: 0 }
   const record = await retryRun(backend, tally, workflow, id, step)
   const run = `Run ${shellWord(id)}`
   const subject = step === undefined ? run : `Step ${shellWord(step)} of run ${shellWord(id)}`
   const answer = (state: StepRetry['state'], sentence: string) => ({ state, count: tally.retried, sentence })
   if (!record) return answer('unknown', `${run} is unknown.`)
-  const named = record.steps.find(({ name }) => name === step)
-  if (step !== undefined && !named) return answer('unknown', `${run} has begun no step ${shellWord(step)}.`)
-  if (record.end || (named && !isAtWork(named)))
-    return answer('finished', `${subject} has ended, and cannot run again. Start a new run if you need its work.`)
+  const steps = stepsAtWork(record, step)
+  const isMissing = step !== undefined && steps.length === 0
+  if (isMissing && !(await hasBegun(backend, workflow, id, step)))
+    return answer('unknown', `${run} has begun no step ${shellWord(step)}.`)
+  if (record.end || isMissing)
+    return answer('finished', `${subject} has ended, and cannot run again. You can retry a failed run as a whole.`)
   const rest = tally.seen >= MAX_RETRIED ? ` One retry takes only the oldest ${MAX_RETRIED}.` : ''
   if (record.error !== undefined) return answer('retried', `${run} was blocked. The next free worker tries it again.`)
   if (tally.retried > 0) return answer('retried', `${subject} runs again: ${count(tally.retried, 'message')}.${rest}`)
-  const isWaiting = tally.ready === 0 && (tally.seen > 0 || (named ? [named] : record.steps).some(isPause))
+  if (tally.ready === 0 && tally.closures > 0)
+    return answer('waiting', `${subject} waits for a closure. Its worker begins each attempt when it is due.`)
+  const isWaiting = tally.ready === 0 && (tally.seen > 0 || !steps.every(hasMessages))
   return isWaiting
     ? answer('waiting', `${subject} sleeps or waits for a value, so it has nothing to run again.`)
     : answer('ready', `${subject} is ready, and waits for a worker.`)
 }
 
-function isAtWork(step: Step): boolean {
-  return !isOver(step) && step.stopped === undefined
+/** A record of an earlier release also has the steps that are over. */
+function stepsAtWork({ steps }: RunRecord, only: string | undefined): Step[] {
+  return steps.filter((step) => !isOver(step) && step.stopped === undefined && (only ?? step.name) === step.name)
 }
 
-function isPause(step: Step): boolean {
-  return isAtWork(step) && !hasMessages(step)
+async function hasBegun(backend: Backend, workflow: string, id: string, step: string): Promise<boolean> {
+  const status = await onWorkflow(backend, workflow, (opened) => opened.status(id))
+  return status?.steps.some(({ name, isSkipped }) => name === step && !isSkipped) ?? false
 }
 
-async function retryRun(backend: Backend, tally: Tally, workflow: string, id: string, only?: string) {
-  const records = new Records(WORKFLOW + workflow, { backend }, 'backend')
-  try {
-    const [record] = isRunId(id) ? await records.read<RunRecord>([id]) : []
+/** Fulfils with the record as it was before the retry. */
+function retryRun(
+  backend: Backend,
+  tally: Tally,
+  workflow: string,
+  id: string,
+  only?: string,
+): Promise<RunRecord | undefined> {
+  return onRecords(backend, workflow, async (records) => {
+    const record = await readRecord(records, id)
     if (!record || record.end) return record
-    const steps = record.steps.filter((step) => isAtWork(step) && (only ?? step.name) === step.name)
+    const steps = stepsAtWork(record, only)
     if (only !== undefined && steps.length === 0) return record
     if (record.tag === undefined) tally.ready += 1
     if (record.error !== undefined) {
       await records.store([replayMessage(id)])
       tally.retried += 1
     }
+    tally.closures += steps.filter(({ kind }) => kind === 'do').length
     const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
     for (const step of steps.filter(hasMessages)) await retryOpen(backend, tally, reader, step)
     return record
-  } finally {
-    await records.queue.close()
-  }
+  })
 }
 
-async function retryOpen(backend: Backend, tally: Tally, reader: Parameters<typeof unreported>[0], step: Step) {
+async function retryOpen(backend: Backend, tally: Tally, reader: RunReader, step: Step) {
   const retryAll = step.kind === 'queue' ? retryMessages : retryChildren
   for (let from = step.checked ?? 0; from < step.sent && tally.seen < MAX_RETRIED; from += PORTION) {
     const open = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))

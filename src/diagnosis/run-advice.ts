@@ -4,9 +4,13 @@
 import type { Backend, Explanation } from '../contract/driver.js'
 import type { Advice } from '../contract/finding.js'
 import { shellWord } from '../contract/safe-text.js'
-import type { RunStatus, StepStatus } from '../workflow/index.js'
+import type { End, RunStatus, StepStatus } from '../workflow/index.js'
+import { readRecord } from '../workflow/reading/present.js'
+import { retryable } from '../workflow/runs/retry.js'
 import { type AdviceOptions, adviceOf, adviseOnMessage, quoted, type Words } from './advice.js'
-import { onWorkflow } from './open.js'
+import { firstLine } from './errors.js'
+import { onRecords, onWorkflow } from './open.js'
+import { hasLostResult, valueActionOf } from './steps.js'
 import { ago } from './words.js'
 
 /** A run may have a thousand open steps, undos or values. */
@@ -68,7 +72,7 @@ async function followRun(search: Search, workflow: string, id: string): Promise<
     return { ...run, advice: adviceOf([reason, 'Check the id.']) }
   }
   const notes = notesOn(status)
-  const own = describeRun(workflow, status, search)
+  const own = status.end ? await describeEnd(search, workflow, status, status.end) : describeOpenRun(workflow, status)
   if (own) return { ...run, advice: adviceOf(own, notes) }
   const open = status.steps.filter(({ isOver }) => !isOver)
   const waits = await Promise.all(open.slice(0, MAX_SHOWN).map((step) => followStep(search, workflow, id, step)))
@@ -77,31 +81,54 @@ async function followRun(search: Search, workflow: string, id: string): Promise<
   return { ...run, advice: { reason: `is ${status.state}, and waits for ${steps}.`, notes, remedy }, waits }
 }
 
-function notesOn({ undoReasons, unusedValues }: RunStatus): string[] {
+function notesOn({ undoReasons, unusedValues, steps }: RunStatus): string[] {
   const undos = Object.entries(undoReasons).slice(0, MAX_SHOWN)
-  const notes = undos.map(([name, reason]) => `Undo ${shellWord(name)} failed: ${reason}`)
-  if (unusedValues.length === 0) return notes
-  return [...notes, `It has values that it has not waited for. Check their names: ${listOf(unusedValues)}`]
+  const namesOf = (fits: (step: StepStatus) => boolean): string[] => steps.filter(fits).map(({ name }) => name)
+  const noteOn = (names: readonly string[], text: string): string[] =>
+    names.length > 0 ? [`${text}: ${listOf(names)}`] : []
+  return [
+    ...undos.map(([name, reason]) => `Undo ${shellWord(name)} failed: ${reason}`),
+    ...noteOn(namesOf(hasLostResult), 'These steps took effect, but their results were not stored'),
+    ...noteOn(
+      namesOf(({ isSkipped }) => isSkipped),
+      'The run ended before these steps could begin',
+    ),
+    ...noteOn(unusedValues, 'It has values that it has not waited for. Check their names'),
+  ]
 }
 
 function listOf(names: readonly string[]): string {
   return names.slice(0, MAX_SHOWN).map(shellWord).join(', ') + (names.length > MAX_SHOWN ? ', …' : '')
 }
 
-/** `undefined` if the run waits for its steps. */
-function describeRun(workflow: string, status: RunStatus, { hidesPayloads }: Search): Words | undefined {
-  const { id, end, endedAt = 0, blocked, startedAt, steps, undoFailed } = status
-  if (end?.state === 'done') {
-    const result = hidesPayloads ? '' : ` Result: ${quoted(end.result ?? null)}`
+async function describeEnd(search: Search, workflow: string, status: RunStatus, end: End): Promise<Words> {
+  const { id, endedAt = 0, undoFailed, parent, steps } = status
+  if (end.state === 'done') {
+    const result = search.hidesPayloads ? '' : ` Result: ${quoted(end.result ?? null)}`
     return [`was done ${ago(endedAt)}.${result}`, 'Nothing is left to do.']
   }
-  if (end) {
-    const undos = listOf(undoFailed)
+  const reason = `${end.state === 'failed' ? 'failed' : 'was cancelled'} ${ago(endedAt)}: ${end.reason}`
+  const record = await onRecords(search.backend, workflow, (records) => readRecord(records, id))
+  const work = record && retryable(record)
+  const retry = { verb: 'retry-run', workflow, id } as const
+  const checkUndos = `Check whether the work of these undos is done: ${listOf(undoFailed)}`
+  if (work === 'undos') return [reason, `${checkUndos}. If not, retry them.`, retry]
+  if (undoFailed.length > 0) return [reason, checkUndos]
+  if (work !== 'steps') return [reason, 'Start it with a new id if you need it.']
+  if (parent)
     return [
-      `${end.state === 'failed' ? 'failed' : 'was cancelled'} ${ago(endedAt)}: ${end.reason}`,
-      undos ? `Check whether the work of these undos is done: ${undos}` : 'Start it with a new id if you need it.',
+      reason,
+      'Only its parent can be retried. Look at the parent.',
+      { verb: 'why-run', workflow: parent.workflow, id: parent.id },
     ]
-  }
+  if (end.hasTakenEffect && steps.some(hasLostResult))
+    return [reason, 'Let the step return a result that can be stored. Retry only if its work may happen twice.', retry]
+  return [reason, 'Mend the cause, and then retry the run.', retry]
+}
+
+/** `undefined` if the run waits for its steps. */
+function describeOpenRun(workflow: string, status: RunStatus): Words | undefined {
+  const { id, blocked, startedAt, steps } = status
   if (status.isCancelPending) return ['has a cancel, but no worker has seen it yet.', START_A_WORKER]
   if (blocked) {
     const retry =
@@ -115,6 +142,7 @@ function describeRun(workflow: string, status: RunStatus, { hidesPayloads }: Sea
 
 async function followStep(search: Search, workflow: string, run: string, status: StepStatus): Promise<Wait> {
   const { name: step, kind, queue = '', openId: id, ended, total } = status
+  if (kind === 'do') return { step, status, advice: adviseOnClosure(status) }
   if (id === undefined) return { step, status, advice: adviceOf(describeStep(workflow, run, status)) }
   const reason = `waits for ${kind} ${shellWord(queue)}${total > 1 ? `: ${ended} of ${total} have ended` : ''}.`
   if (kind === 'queue') {
@@ -134,15 +162,30 @@ async function followStep(search: Search, workflow: string, run: string, status:
   return { step, status, advice: { reason, notes, remedy: child.advice.remedy }, child }
 }
 
+function adviseOnClosure({ attempts = 0, dueAt, errors }: StepStatus): Advice {
+  const notes = errors.slice(-1).map(({ attempt, reason }) => `Attempt ${attempt} failed: ${firstLine(reason)}`)
+  if (dueAt === undefined)
+    return adviceOf(
+      [`is in attempt ${attempts}.`, 'Wait. If its worker has died, the attempt ends with its lease.'],
+      notes,
+    )
+  if (dueAt <= Date.now()) return adviceOf([`is ready for attempt ${attempts + 1}.`, START_A_WORKER], notes)
+  return adviceOf(
+    [`begins attempt ${attempts + 1} ${ago(dueAt)}.`, 'Mend the cause before the attempts run out.'],
+    notes,
+  )
+}
+
 /** For a step without an open message. */
 function describeStep(workflow: string, id: string, step: StepStatus): Words {
-  const { kind, name, queue = '', until, sent, total, isValuePending } = step
+  const { kind, queue = '', until, sent, total, isValuePending } = step
   if (isValuePending) return ['has a value, but no worker has seen it yet.', START_A_WORKER]
   if (until !== undefined && until <= Date.now()) return [`was over ${ago(until)}.`, START_A_WORKER]
   if (kind === 'sleep') return [`sleeps, and ends ${ago(until ?? 0)}.`, 'Wait.']
-  if (kind === 'wait') {
+  const action = valueActionOf(workflow, id, step)
+  if (action) {
     const timeout = until === undefined ? '' : `, and times out ${ago(until)}`
-    return [`waits for a value${timeout}.`, 'Send the value.', { verb: 'send', workflow, id, name }]
+    return [`waits for a value${timeout}.`, 'Send the value.', action]
   }
   if (sent === total) return ['has ended, but the run has not counted that yet.', START_A_WORKER]
   return [

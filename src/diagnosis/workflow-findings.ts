@@ -1,18 +1,20 @@
 /**
- * Finds the troubles of a workflow. It reads a sample of the runs, so the cost does not grow with their number.
+ * Finds the troubles of a workflow. It reads a sample of the runs, so its cost has a bound.
  */
 import type { Backend, QueueDriver, QueueStats } from '../contract/driver.js'
 import type { WorkflowFinding } from '../contract/finding.js'
 import { describeName } from '../contract/safe-text.js'
 import { type ListedRun, ListReader } from '../workflow/reading/list-reader.js'
-import { listRuns } from '../workflow/reading/run-index.js'
+import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/reading/run-index.js'
 import { markedRuns, runsIn } from '../workflow/reading/unindexed.js'
 import type { Records } from '../workflow/records.js'
-import { CANCELS, INDEXED_MARK_MS, SWEEPS, sentId, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
+import { readParts } from '../workflow/runs/events.js'
+import { CANCELS, Ids, INDEXED_MARK_MS, POSTED, SWEEPS, sentId, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
 import { isOver } from '../workflow/steps/step.js'
 import { firstLine } from './errors.js'
 import { onRecords } from './open.js'
-import { age, ago, duration, MINUTE_MS } from './words.js'
+import { valueActionOf } from './steps.js'
+import { age, ago, amount, duration, MINUTE_MS } from './words.js'
 
 /** A live worker takes a turn much sooner. */
 const UNTAKEN_MS = 5_000
@@ -27,6 +29,8 @@ interface RunSample {
   /** The sample has all runs of its kind. */
   readonly isWhole: boolean
 }
+
+type RunCount = Pick<RunSample, 'isWhole'> & { readonly count: number }
 
 /** Fulfils with the troubles of a workflow, the gravest first. A run that sleeps or works is healthy. Changes nothing. */
 export function diagnoseWorkflow(backend: Backend, name: string): Promise<WorkflowFinding[]> {
@@ -100,7 +104,7 @@ async function findBlocked(records: Records, workflow: string): Promise<Workflow
   const blocked = sample.runs.toSorted(byStart)
   if (!blocked[0]) return undefined
   const { id, record } = blocked[0]
-  const others = othersOf(blocked.length, sample, 'are blocked')
+  const others = othersOf(await countAll(records, sample, 'blocked'), 'are blocked')
   return {
     code: 'stuck',
     severity: 'alarm',
@@ -110,14 +114,18 @@ async function findBlocked(records: Records, workflow: string): Promise<Workflow
 }
 
 async function findFailed(records: Records, workflow: string): Promise<WorkflowFinding | undefined> {
-  const isFresh = ({ record: { endedAt = 0 } }: ListedRun): boolean => endedAt > Date.now() - LATELY_MS
+  const since = Date.now() - LATELY_MS
+  const isFresh = ({ record: { endedAt = 0 } }: ListedRun): boolean => endedAt > since
   const sample = await sampleRuns(records, (reader) => listRuns(reader, { state: 'failed' }), isFresh)
   const failed = sample.runs.flatMap(({ id, record: { end, endedAt = 0 } }) =>
     end?.state === 'failed' ? { id, endedAt, ...end } : [],
   )
   if (!failed[0]) return undefined
   const { id, endedAt, reason } = failed[0]
-  const others = othersOf(failed.length, sample, `have failed in the last ${duration(LATELY_MS)}`)
+  const others = othersOf(
+    await countAll(records, sample, 'failed', since),
+    `have failed in the last ${duration(LATELY_MS)}`,
+  )
   return {
     code: 'failing',
     severity: 'warning',
@@ -131,26 +139,43 @@ async function findWaiting(records: Records, workflow: string): Promise<Workflow
   const sample = await sampleOpenRuns(records)
   const waits = sample.runs.toSorted(byStart).flatMap((run) => {
     const { end, error, steps } = run.record
-    const step = end || error !== undefined ? undefined : steps.find((each) => each.kind === 'wait' && !isOver(each))
-    return step ? { ...run, name: step.name } : []
+    const step = steps.find((each) => (each.kind === 'wait' || each.kind === 'receive') && !isOver(each))
+    const action = step && valueActionOf(workflow, run.id, step)
+    return action && !end && error === undefined ? { ...run, step: step.name, action } : []
   })
   if (waits.length === 0) return undefined
-  // A run whose value or cancel is stored waits for a worker instead.
-  const stored = (await driver.read?.(waits.flatMap(({ id, name }) => [sentId(id, name), CANCELS + id]))) ?? []
-  const waiting = waits.filter((_, at) => !stored[2 * at] && !stored[2 * at + 1])
+  // A run whose value or cancel is stored waits for a worker instead. A posted value may have any id, so only a listing finds it.
+  const stored = (await driver.read?.(waits.flatMap(({ id, step }) => [sentId(id, step), CANCELS + id]))) ?? []
+  const { items } = await driver.list('ready', { limit: READY_SAMPLE })
+  const posted = new Set(items.filter(({ id }) => id.startsWith(POSTED)).map(({ key }) => key))
+  const waiting = waits.filter(({ id }, at) => !stored[2 * at] && !stored[2 * at + 1] && !posted.has(id))
   if (!waiting[0]) return undefined
-  const { id, name, record } = waiting[0]
-  const turnAt = (await driver.inspect?.(id))?.enqueuedAt
-  // The record has no instant for the begin of a step. It is the last turn, unless another step or value has caused a later one.
-  const bound = !record.unread && record.steps.length === 1 && !record.steps[0]?.isAlongside
-  const time = turnAt === undefined ? '' : ` for ${bound ? '' : 'at least '}${age(turnAt)}`
-  const others = othersOf(waiting.length, sample, 'wait for a value')
+  const { id, step, action } = waiting[0]
+  const time = await describeWaitTime(records, waiting[0], step)
+  const others = othersOf({ count: waiting.length, isWhole: sample.isWhole }, 'wait for a value')
   return {
     code: 'waiting',
     severity: 'note',
-    sentence: `${others}Run ${describeName(id)} has waited${time} for the value ${describeName(name)}.`,
-    remedy: { text: 'Send the value.', action: { verb: 'send', workflow, id, name } },
+    sentence: `${others}Run ${describeName(id)} has waited${time} for the value ${describeName(action.name)}.`,
+    remedy: { text: 'Send the value.', action },
   }
+}
+
+/** Reads only the last part of the history. If the step began before that part, it has waited since the last turn at least. */
+async function describeWaitTime(records: Records, { id, record }: ListedRun, step: string): Promise<string> {
+  const { nextPart = 0 } = record
+  const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
+  const [last] = await readParts(reader, nextPart - 1, nextPart)
+  const began = last?.findLast((event) => event.type === 'began' && event.step.name === step)
+  if (began) return ` for ${age(began.at)}`
+  const turnAt = (await records.queue.driver.inspect?.(id))?.enqueuedAt
+  return turnAt === undefined ? '' : ` for at least ${age(turnAt)}`
+}
+
+/** Counts the entries of the index if the sample is full. Otherwise "at least 50" would stand beside a list of 905 runs. */
+async function countAll(records: Records, { runs, isWhole }: RunSample, band: Band, since?: number): Promise<RunCount> {
+  const count = runs.length < MAX_SAMPLED_RUNS ? 0 : (await readInstants(records, band, since)).length
+  return count < runs.length ? { count: runs.length, isWhole } : { count, isWhole: count < MAX_COUNTED }
 }
 
 function byStart(a: ListedRun, b: ListedRun): number {
@@ -158,6 +183,6 @@ function byStart(a: ListedRun, b: ListedRun): number {
 }
 
 /** The sentence before the one that names a run. Empty if that run is the only one. */
-function othersOf(count: number, { isWhole }: RunSample, predicate: string): string {
-  return count === 1 ? '' : `${isWhole ? '' : 'At least '}${count} runs ${predicate}. `
+function othersOf({ count, isWhole }: RunCount, predicate: string): string {
+  return count === 1 ? '' : `${isWhole ? '' : 'At least '}${amount(count)} runs ${predicate}. `
 }

@@ -84,19 +84,27 @@ export class Gateway {
     const action = ACTIONS[access.action]
     signal.throwIfAborted()
     const args = (await readArguments(exchange, access, action)) as never
-    const { maxWaiters } = this.shared.options
-    if (action.waits && this.#waiters >= maxWaiters)
-      throw new Refusal('TOO_MANY_WAITERS', `maxWaiters is ${maxWaiters}, and so many requests wait: try again later`)
-    if (action.waits) this.#waiters += 1
-    try {
+    const run = async (): Promise<object | undefined> => {
       // Only the preparation may be cut short. An action must take the answer to its claim.
       const findInStore = await abortable(signal, find())
       const open = async () => this.#open(await findInStore(), access, args, exchange)
       const context = await abortable(signal, action.whileOpening?.(exchange, open) ?? open())
       signal.throwIfAborted()
-      return await action.run(context, args)
+      return action.run(context, args)
+    }
+    return action.waits ? this.asWaiter(run) : run()
+  }
+
+  /** Runs a request that may wait for long. Rejects at once if too many others do. */
+  async asWaiter<T>(run: () => Promise<T>): Promise<T> {
+    const { maxWaiters } = this.shared.options
+    if (this.#waiters >= maxWaiters)
+      throw new Refusal('TOO_MANY_WAITERS', `maxWaiters is ${maxWaiters}, and so many requests wait: try again later`)
+    this.#waiters += 1
+    try {
+      return await run()
     } finally {
-      if (action.waits) this.#waiters -= 1
+      this.#waiters -= 1
     }
   }
 

@@ -34,14 +34,15 @@ it('shows five troubles, and loses no message when they are mended', async () =>
     thumbnails: 'falling-behind',
     invoices: 'stuck',
     payouts: 'failing',
-    order: 'waiting',
+    order: 'failing',
   })
   const { invoices, payouts, order } = actions
   await call('schedules/shop/run-now', { name: 'start-email-worker' })
   await call('schedules/shop/run-now', { name: 'add-thumbnail-worker' })
   await call('queues/invoices/retry', { id: invoices.id })
   await call('queues/payouts/requeue-dead', { error: payouts.error })
-  await call('workflows/order/send', { id: order.id, name: order.name, value: true })
+  await call('workflows/order/retry-run', { id: order.id })
+  await call('workflows/order/send', { id: 'order-999', name: 'approval', value: true })
   await expect.poll(troubles, WAITING).toEqual({})
   await expect
     .poll(() => call(`workflows/order/run?id=${order.id}`), WAITING)

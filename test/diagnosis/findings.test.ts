@@ -206,7 +206,7 @@ describe('failing', () => {
       work(1, fail)
       void sendEvery(100)
       await frames(10 * SECOND)
-      const sentence = expect.stringMatching(/^At least 25 messages died/)
+      const sentence = expect.stringMatching(/^1\d\d messages are dead, and the latest died/)
       expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'alarm', sentence }])
     }))
 

@@ -1,8 +1,11 @@
 import { memoryBackend } from 'millrace/memory'
+import { Workflow } from 'millrace/workflow'
+import { retryFailedRun } from '../../src/diagnosis/failed-runs.js'
+import { retryStep } from '../../src/diagnosis/retry-step.js'
 import { aroundEach, expect, it } from 'vitest'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
-import { shop } from './shop.js'
+import { shop, workOn } from './shop.js'
 
 aroundEach(onFakeClock)
 
@@ -53,4 +56,53 @@ it('has no status for an unknown run, and creates no workflow', async () => {
   const backend = memoryBackend()
   expect(await adviseOnRun(backend, 'order', 'a')).toMatchObject({ status: undefined, waits: [] })
   expect(await backend.queues()).toEqual([])
+})
+
+it('follows the attempts of a closure, which no retry hastens', async () => {
+  const backend = memoryBackend()
+  const call = () => new Promise((_, reject) => setTimeout(reject, 1_000, new Error('busy')))
+  const order = workOn(new Workflow('order', { backend }), async (run) => {
+    await run.do('load', () => 1)
+    await run.do('call', call, { retry: { baseMs: 60_000, maxMs: 60_000, jitter: 0 } })
+  })
+  const adviceOf = async () => (await adviseOnRun(backend, 'order', 'a')).waits[0]?.advice
+  await order.start(0, { id: 'a' })
+  await pass(500)
+  expect(await adviceOf()).toMatchObject({ reason: 'is in attempt 1.' })
+  await pass(1_500)
+  expect(await adviceOf()).toMatchObject({
+    reason: 'begins attempt 2 in 59 s.',
+    notes: ['Attempt 1 failed: Error: busy'],
+  })
+  expect(await retryStep(backend, 'order', 'a', 'load')).toMatchObject({ state: 'finished' })
+  expect((await retryStep(backend, 'order', 'a')).sentence).toContain('waits for a closure')
+})
+
+it('offers a retry only where one works, and warns if a step took effect', async () => {
+  const backend = memoryBackend()
+  const order: Workflow<string> = workOn(new Workflow<string>('order', { backend }), async (run, kind) => {
+    if (kind === 'parent') await run.step('child', order, 'child')
+    if (kind === 'effect') await run.do('charge', () => 1n)
+    if (kind === 'undone') run.undo('refund', () => {})
+    if (kind === 'undo fails') run.undo('refund', () => Promise.reject(new Error('no bank')), { maxDeliveries: 1 })
+    throw new Error('no stock')
+  })
+  const ids = ['parent', 'effect', 'undone', 'undo fails']
+  for (const id of ids) await order.start(id, { id })
+  await pass(100)
+  for await (const { id, parent } of order.list()) if (parent) ids.push(id)
+  const advices = await Promise.all(ids.map(async (id) => (await adviseOnRun(backend, 'order', id)).advice))
+  expect(advices.map(({ remedy }) => remedy.action?.verb)).toEqual([
+    'retry-run',
+    'retry-run',
+    undefined,
+    'retry-run',
+    'why-run',
+  ])
+  expect(advices[1]).toMatchObject({
+    notes: ['These steps took effect, but their results were not stored: charge'],
+    remedy: { text: expect.stringContaining('twice') },
+  })
+  const retries = await Promise.all(ids.slice(1).map((id) => retryFailedRun(order, id)))
+  expect(retries.map(({ state }) => state)).toEqual(['retrying', 'undone', 'retrying', 'child'])
 })

@@ -19,6 +19,7 @@ export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
       if (kind === 'sleep') await run.sleep('a day', 86_400_000)
       if (kind === 'wait') await run.waitFor('approval')
       if (kind === 'wait a while') await run.waitFor('approval', { timeoutMs: 3 * 86_400_000 })
+      while (kind === 'chat') await run.receive('line')
       if (kind === 'ship') await run.map('ship', ship, [1, 2])
       if (kind === 'parcels') await run.map('parcels', parcel, [1, 2])
       return kind
@@ -33,6 +34,17 @@ export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
     await ship.close({ graceMs: 0 })
   })
   return { ship, order, code, stop }
+}
+
+/** Works on the runs of a workflow until the test ends. */
+export function workOn<I, O>(workflow: Workflow<I, O>, work: Parameters<Workflow<I, O>['work']>[0]): Workflow<I, O> {
+  const stopped = new AbortController()
+  const working = workflow.work(work, { signal: stopped.signal, onFailure: () => {} })
+  onTestFinished(async () => {
+    stopped.abort()
+    await working
+  })
+  return workflow
 }
 
 /** Starts runs of one kind, and fulfils when each has had its first turn. */
@@ -50,13 +62,7 @@ export async function outage(backend: Backend, errors: Record<string, string>) {
     service.calls += 1
     if (service.isDown) throw new Error(error)
   }
-  const stopped = new AbortController()
-  const sink = { signal: stopped.signal, onFailure: () => {} }
-  const working = mail.work((run, error) => run.do('send', () => send(error), { maxDeliveries: 1 }), sink)
-  onTestFinished(async () => {
-    stopped.abort()
-    await working
-  })
+  workOn(mail, (run, error) => run.do('send', () => send(error), { maxDeliveries: 1 }))
   for (const [id, error] of Object.entries(errors)) {
     await mail.start(error, { id })
     await mail.outcome(id)

@@ -38,6 +38,26 @@ it('names a blocked run, the latest failure and the oldest run that waits for a 
   expect((await diagnoseWorkflow(backend, 'order')).map(({ code }) => code)).toEqual(['stuck', 'failing'])
 })
 
+it('names a run that waits for a post, until a value is stored', async () => {
+  const backend = memoryBackend()
+  const { order, stop } = shop(backend)
+  await startAll(order, 'chat', 1)
+  await order.post('chat-0', 'line')
+  await pass(9_000)
+  await stop()
+  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([
+    { sentence: 'Run "chat-0" has waited for 9 s for the value "line".', remedy: { action: { verb: 'post' } } },
+  ])
+  await order.post('chat-0', 'line')
+  expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
+})
+
+it('counts more failed runs than it reads', async () => {
+  const backend = memoryBackend()
+  await startAll(shop(backend).order, 'fail', 60)
+  expect((await diagnoseWorkflow(backend, 'order'))[0]?.sentence).toMatch(/^60 runs have failed/)
+})
+
 describe('as time passes', () => {
   it('finds that no worker begins a run, or ends a sleep', async () => {
     const backend = memoryBackend()

@@ -102,6 +102,7 @@ describe('the overview', () => {
     workflows: [
       { name: 'order', findings: findingsOf('note') },
       { name: 'refund', findings: [] },
+      { name: 'onboarding', findings: [{ code: 'waiting', severity: 'note' }] },
     ],
   }
   const namesOf = (filter?: string) => entriesOf(overview, filter).map(({ name }) => name)

@@ -2,6 +2,7 @@
  * The runs of workflows: lists them, groups and retries the failed ones, and sends a value to one.
  */
 import { type Command, Option } from 'commander'
+import type { ValueAction } from '../../contract/finding.js'
 import { WORKFLOW } from '../../contract/names.js'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { firstLine } from '../../diagnosis/errors.js'
@@ -9,7 +10,7 @@ import { type FailedGroups, groupFailedRuns, retryFailedRuns } from '../../diagn
 import { onRuns, runsOf, type WorkflowRun } from '../../diagnosis/open.js'
 import { ago, describeRetries } from '../../diagnosis/words.js'
 import type { Backend } from '../../index.js'
-import { type RunState, Workflow } from '../../workflow/index.js'
+import { type RunState, type StepStatus, Workflow } from '../../workflow/index.js'
 import { verb, YES } from '../arguments.js'
 import { isConfirmed } from '../confirm.js'
 import { commandLine, cut, type OutputOptions, print, printListing, table } from '../output.js'
@@ -43,7 +44,7 @@ export function addRuns(program: Command): void {
     )
 }
 
-async function workflowNamed(backend: Backend, given: string): Promise<string> {
+export async function workflowNamed(backend: Backend, given: string): Promise<string> {
   const all = await Workflow.names(backend)
   const found = all.find((name) => given === name || given === WORKFLOW + name)
   if (found !== undefined) return found
@@ -113,32 +114,52 @@ const SENT = {
   unknown: 'is unknown.',
 }
 
-export function addSend(program: Command): void {
-  verb(program, 'send', 'send a value to a run that waits for it')
+const POSTED = { ...SENT, duplicate: 'has had a value with this id already. The first one counts.' }
+
+export function addSendAndPost(program: Command): void {
+  valueVerb(program, 'send', 'send a value to a run that waits for it')
+  valueVerb(program, 'post', 'add one of many values for a run').option(
+    '--value-id <id>',
+    'the run drops a second value with this id',
+  )
+}
+
+function valueVerb(program: Command, how: ValueAction['verb'], description: string): Command {
+  return verb(program, how, description)
     .argument('<workflow>')
     .argument('<id>', 'the run')
-    .argument('<name>', 'the name in its waitFor')
+    .argument('<name>', `the name in its ${how === 'send' ? 'waitFor' : 'receive'}`)
     .argument('[json]', 'the value')
     .action((url, given, id, name, json, options) =>
       onBackend(url, async (backend) => {
         const value = json === undefined ? undefined : jsonOperand(json).value
-        await send(new Workflow(await workflowNamed(backend, given), { backend }), id, name, value, options)
+        const workflow = new Workflow(await workflowNamed(backend, given), { backend })
+        await giveValue(workflow, { verb: how, id, name }, value, options)
       }),
     )
 }
 
-async function send(workflow: Workflow, id: string, name: string, value: unknown, options: OutputOptions) {
+async function giveValue(
+  workflow: Workflow,
+  { verb: how, id, name }: Omit<ValueAction, 'workflow'>,
+  value: unknown,
+  { valueId, ...options }: OutputOptions & { readonly valueId?: string },
+): Promise<void> {
   const { steps = [] } = (await workflow.status(id)) ?? {}
-  const awaited = steps.filter(({ kind, isOver }) => kind === 'wait' && !isOver).map((step) => step.name)
-  const state = await workflow.send(id, name, value)
-  // A misspelt name would otherwise look like a success.
-  const others = awaited.length > 0 ? ` It waits for: ${cut(wordsOf(awaited))}` : ''
-  const isEarly = state === 'sent' && !awaited.includes(name)
-  const note = isEarly
-    ? ` It does not wait for ${shellWord(name)} yet, and keeps the value until it does.${others}`
-    : ''
-  print({ id, name, state }, options, () => `Run ${shellWord(id)} ${SENT[state]}${note}`)
+  const state = await workflow[how](id, name, value, valueId === undefined ? {} : { id: valueId })
+  const note = state === 'sent' ? noteIfEarly(steps, how, name) : ''
+  print({ id, name, state }, options, () => `Run ${shellWord(id)} ${(how === 'send' ? SENT : POSTED)[state]}${note}`)
   if (state === 'finished' || state === 'unknown') process.exitCode = 1
+}
+
+/** A misspelt name or the wrong verb would otherwise look like a success. */
+function noteIfEarly(steps: readonly StepStatus[], how: ValueAction['verb'], name: string): string {
+  const waits = steps.filter(({ isOver, valueName }) => !isOver && valueName !== undefined)
+  const named = waits.filter((step) => step.valueName === name || (step.kind === 'wait' && step.name === name))
+  if (named.some(({ kind }) => kind === (how === 'send' ? 'wait' : 'receive'))) return ''
+  if (named.length > 0) return ` But its open step needs the verb ${how === 'send' ? 'post' : 'send'}.`
+  const others = waits.length > 0 ? ` It waits for: ${cut(wordsOf(waits.flatMap((step) => step.valueName ?? [])))}` : ''
+  return ` It does not wait for ${shellWord(name)} yet, and keeps the value until it does.${others}`
 }
 
 function wordsOf(names: readonly string[]): string {

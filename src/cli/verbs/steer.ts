@@ -3,8 +3,9 @@
  */
 import type { Command } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
+import { retryFailedRun } from '../../diagnosis/failed-runs.js'
 import { onWorkflow } from '../../diagnosis/open.js'
-import { retryStep } from '../../diagnosis/retry-step.js'
+import { retryStep, type StepRetry } from '../../diagnosis/retry-step.js'
 import type { Backend, CancelReply, Queue, RetryReply } from '../../index.js'
 import { idVerb, queueVerb } from '../arguments.js'
 import { maskNotes, type OutputOptions, print } from '../output.js'
@@ -36,7 +37,7 @@ const RUN_CANCELLED = {
 }
 
 export function addRetry(program: Command): void {
-  idVerb(program, 'retry', 'run a hung, delayed or dead message now, or the open steps of a run')
+  idVerb(program, 'retry', 'run a hung, delayed or dead message now, a failed run, or the open steps of a run')
     .option('--step <name>', 'only this step of the run')
     .action((url, name, id, options) =>
       onMessageOrRun(
@@ -57,9 +58,16 @@ async function retry(queue: Queue, id: string, options: RetryOptions): Promise<v
 }
 
 async function retryRun(backend: Backend, workflow: string, id: string, options: RetryOptions): Promise<void> {
-  const { sentence, ...result } = await retryStep(backend, workflow, id, options.step)
+  const ofSteps = await retryStep(backend, workflow, id, options.step)
+  const hasEnded = ofSteps.state === 'finished' && options.step === undefined
+  const { sentence, ...result } = hasEnded ? await retryEndedRun(backend, workflow, id) : ofSteps
   print({ id, ...result }, options, () => printable(sentence))
   if (result.state !== 'retried' && result.state !== 'ready') process.exitCode = 1
+}
+
+async function retryEndedRun(backend: Backend, workflow: string, id: string): Promise<StepRetry> {
+  const { state, sentence } = await onWorkflow(backend, workflow, (opened) => retryFailedRun(opened, id))
+  return state === 'retrying' ? { state: 'retried', count: 1, sentence } : { state: 'finished', count: 0, sentence }
 }
 
 export function addCancel(program: Command): void {

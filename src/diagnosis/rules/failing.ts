@@ -3,7 +3,7 @@
  */
 import type { Finding } from '../../contract/finding.js'
 import { type Failures, LATELY_MS } from '../evidence.js'
-import { age, count, MINUTE_MS } from '../words.js'
+import { age, amount, count, countIs, MINUTE_MS } from '../words.js'
 import { type Facts, FEW } from './facts.js'
 
 export function failing(facts: Facts): Finding | undefined {
@@ -14,10 +14,13 @@ function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined
   if (!deaths || stats.dead === 0 || deaths.at <= now - LATELY_MS) return undefined
   const doMostDie = trend !== undefined && trend.died >= FEW && 2 * trend.died >= trend.finished
   const when = `${deaths.count > 1 ? 'in the last hour, the latest ' : ''}${age(deaths.at, now)} ago`
+  const died = deaths.isPartial
+    ? `${countIs(stats.dead, 'message')} dead, and the latest died ${age(deaths.at, now)} ago`
+    : `${count(deaths.count, 'message')} died ${when}`
   return {
     code: 'failing',
     severity: doMostDie ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
-    sentence: `${counted(deaths)} died ${when}. ${errorOf(deaths)}`,
+    sentence: `${died}. ${errorOf(deaths)}`,
     remedy: {
       text: 'Mend the cause, and then requeue the dead letters.',
       action: { verb: 'dead', queue, error: deaths.group },
@@ -28,16 +31,15 @@ function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined
 /** One retry now and then is no trouble. */
 function retrying({ queue, stats, trend, retries }: Facts): Finding | undefined {
   if (!retries || stats.delayed === 0 || Math.max(retries.count, retries.maxAttempts) < FEW) return undefined
+  const failed = retries.isPartial
+    ? `At least the next ${retries.count} of ${amount(stats.delayed)} delayed messages`
+    : count(retries.count, 'message')
   return {
     code: 'failing',
     severity: retries.maxAttempts < FEW && (trend?.finished ?? 0) > retries.count ? 'note' : 'warning',
-    sentence: `${counted(retries)} failed, and will be tried again. ${errorOf(retries)}`,
+    sentence: `${failed} failed, and will be tried again. ${errorOf(retries)}`,
     remedy: { text: 'Mend the cause before the attempts run out.', action: { verb: 'why', queue, id: retries.id } },
   }
-}
-
-function counted(failures: Failures): string {
-  return `${failures.isPartial ? 'At least ' : ''}${count(failures.count, 'message')}`
 }
 
 function errorOf(failures: Failures): string {

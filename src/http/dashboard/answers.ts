@@ -7,6 +7,7 @@
 import type { Explanation, QueueStats, SharedSettings } from '../../contract/driver.js'
 import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
 import type { RetryCounts } from '../../diagnosis/failed-runs.js'
+import type { StepPage } from '../../diagnosis/steps.js'
 import type { ListedSchedule, RunStatus, RunSummary } from '../../workflow/index.js'
 
 /** `GET /queues` */
@@ -184,24 +185,28 @@ export interface RunList {
   readonly searched?: number
 }
 
-/** `GET /workflows/NAME/run?id=` */
+/** `GET /workflows/NAME/run?id=&from=&limit=` */
 export interface RunDetail {
+  /** It has the steps of one `page`, without their results and without the input. */
   readonly status: RunStatus
+  readonly page: StepPage
   readonly advice: Advice
   /** Why each of the first open steps waits. */
   readonly waits: readonly { readonly step: string; readonly advice: Advice }[]
-  /** How the steps have ended. It lacks a `mapSettled`, and a step with a large result. */
+  /** How the steps of the page have ended. */
   readonly ends: readonly StepEnd[]
   /** The names of the steps that began together with the step before them. */
   readonly alongside: readonly string[]
-  /** Absent with `hidePayloads`, and once the run has ended. */
-  readonly input?: Content
+  /** Absent with `hidePayloads`. */
+  readonly input?: Content | undefined
 }
 
 export interface StepEnd {
   readonly step: string
   readonly state: 'done' | 'failed' | 'cancelled'
   readonly reason?: string
+  /** Absent with `hidePayloads`. The steps of a page share 1 MiB in equal parts. */
+  readonly result?: Content | undefined
 }
 
 /** `GET /schedules` */

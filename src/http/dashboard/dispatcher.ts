@@ -144,11 +144,13 @@ export class Dispatcher {
     const { backend, readOnly = false, hidePayloads = false } = this.options
     const args = (await readArguments(exchange, access, route)) as never
     const queue = () => abortable(signal, this.#openQueue(call))
-    const running = route.run({ backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue }, args)
+    const context = { backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue, exchange }
+    if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
+    const running = route.run(context, args)
     // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
     const invalidate = () => call.target && this.#monitor.invalidate(name)
     const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
-    return beginDocument(exchange, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
+    return body && beginDocument(exchange, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
   }
 
   async #openQueue({ exchange, access, target }: Call): Promise<Queue> {

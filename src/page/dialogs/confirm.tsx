@@ -1,7 +1,7 @@
 /** The questions before a step that cannot be undone. */
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
-import { cancel, cancelRun, purge } from '../state/actions.js'
+import { cancel, cancelRun, purge, retryRun } from '../state/actions.js'
 import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
 import { quoted } from '../text/names.js'
@@ -24,16 +24,26 @@ export function confirmCancelRun(workflow: string, id: string): void {
   confirm({ title: 'Cancel 1 run?', text, verb: 'Cancel run', act: () => cancelRun(workflow, id) })
 }
 
+export function confirmRetryRun(workflow: string, id: string): void {
+  const text = `A worker repeats the failed steps or undos of ${quoted(id)}, with fresh attempts. A step that is done does not run again.`
+  confirm({ title: 'Retry 1 run?', text, verb: 'Retry run', isHarmful: false, act: () => retryRun(workflow, id) })
+}
+
 export function confirmForgetKey(): void {
   const text = 'This browser forgets the key, in all its tabs. You need it again to come back.'
   confirm({ title: 'Forget the key?', text, verb: 'Forget the key', act: forgetKey })
 }
 
-function confirm({ title, text, verb, act }: Record<'title' | 'text' | 'verb', string> & { act: () => unknown }) {
+interface Question extends Record<'title' | 'text' | 'verb', string> {
+  isHarmful?: boolean
+  act: () => unknown
+}
+
+function confirm({ title, text, verb, isHarmful = true, act }: Question): void {
   const buttons = (
     <>
-      <Button onClick={closeDialog}>Keep it</Button>
-      <button type="submit" class="button danger">
+      <Button onClick={closeDialog}>{isHarmful ? 'Keep it' : 'Close'}</Button>
+      <button type="submit" class={isHarmful ? 'button danger' : 'button primary'}>
         {verb}
       </button>
     </>

@@ -1,4 +1,6 @@
 import { useState } from 'preact/hooks'
+import type { ValueAction } from '../../contract/finding.js'
+import { valueActionOf } from '../../diagnosis/steps.js'
 import type { RunDetail } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
@@ -13,21 +15,19 @@ import { Dialog } from './dialog.js'
 let draft = { wait: '', text: '' }
 
 /** Asks for the value that a run waits for, and sends it. */
-export function askForValue(workflow: string, id: string, name: string): void {
-  dialog.value = <SendDialog workflow={workflow} id={id} name={name} />
+export function askForValue(action: ValueAction): void {
+  dialog.value = <SendDialog {...action} />
 }
 
-type WaitProps = Record<'workflow' | 'id' | 'name', string>
-
-function SendDialog({ workflow, id, name }: WaitProps) {
-  const wait = JSON.stringify([workflow, id, name])
+function SendDialog(action: ValueAction) {
+  const wait = JSON.stringify([action.workflow, action.id, action.name])
   const [text, setText] = useState(draft.wait === wait ? draft.text : '')
   const [isInvalid, setInvalid] = useState(false)
   const onSubmit = () => {
     const json = text.trim() || 'null'
     if (!isJson(json)) return setInvalid(true)
     closeDialog()
-    return send(workflow, id, name, json)
+    return send(action, json)
   }
   const onInput = (typed: string) => {
     draft = { wait, text: typed }
@@ -44,7 +44,7 @@ function SendDialog({ workflow, id, name }: WaitProps) {
   )
   return (
     <Dialog title="Send a value" buttons={buttons} onSubmit={onSubmit}>
-      <Wait {...{ workflow, id, name }} />
+      <Wait {...action} />
       <label class="field">
         Value, as JSON
         <textarea
@@ -68,9 +68,9 @@ function SendDialog({ workflow, id, name }: WaitProps) {
 }
 
 /** Says all that the store knows of a wait. The type of its value stands only in the code of the workflow. */
-function Wait({ workflow, id, name }: WaitProps) {
+function Wait({ verb, workflow, id, name }: ValueAction) {
   const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
-  const step = data?.status.steps.find((each) => each.name === name)
+  const step = data?.status.steps.findLast((each) => valueActionOf(workflow, id, each)?.name === name)
   const [run, href] = [`${workflow} › ${id}`, links.run(workflow, id)]
   const deadline = step?.until === undefined ? 'Never' : <Instant at={step.until} />
   return (
@@ -85,14 +85,15 @@ function Wait({ workflow, id, name }: WaitProps) {
           ['Times out', step && !step.isOver ? deadline : <None key="none" />],
         ]}
       />
-      {step?.isOver || step?.isValuePending ? (
+      {verb === 'send' && (step?.isOver || step?.isValuePending) ? (
         <p class="invalid" role="alert">
           The run does not wait for this value any more.
         </p>
       ) : (
         <p>
-          Only the first value counts. Millrace does not check its type, so see what the workflow does with the result
-          of <code>run.waitFor()</code>.
+          {verb === 'send' ? 'Only the first value counts.' : 'The run gets each value that you send, in order.'}{' '}
+          Millrace does not check its type, so see what the workflow does with the result of{' '}
+          <code>{verb === 'send' ? 'run.waitFor()' : 'run.receive()'}</code>.
         </p>
       )}
     </>

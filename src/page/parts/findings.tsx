@@ -1,7 +1,7 @@
 /** The sentence that says what is wrong, and the step that mends it. */
 import type { ComponentChildren } from 'preact'
-import type { Advice, Remedy, RemedyAction, Severity } from '../../contract/finding.js'
-import { confirmCancel, confirmCancelRun } from '../dialogs/confirm.js'
+import type { Advice, AnyAction, AnyRemedy, Severity } from '../../contract/finding.js'
+import { confirmCancel, confirmCancelRun, confirmRetryRun } from '../dialogs/confirm.js'
 import { askForValue } from '../dialogs/send.js'
 import { resume, retry } from '../state/actions.js'
 import { useCell } from '../state/cell.js'
@@ -44,7 +44,7 @@ interface AdviceProps {
   advice: Advice
   tone: Tone
   /** The view has buttons of its own for these verbs. */
-  except?: readonly RemedyAction['verb'][]
+  except?: readonly AnyAction['verb'][]
 }
 
 /** Says why a message or a run is where it is. */
@@ -73,7 +73,7 @@ export function AllClear({ tone, title, children }: { tone: Tone; title: string;
 
 interface StatementProps {
   sentence: string
-  remedy?: Remedy | undefined
+  remedy?: AnyRemedy | undefined
   notes?: readonly string[]
   /** Only a screen reader says it. */
   severity?: Severity
@@ -101,11 +101,12 @@ export function Statement({ sentence, remedy, notes = [], severity, badge }: Sta
 }
 
 /** The text of a `send` leads to a line of the command. Here it would only repeat the button. */
-function textOf(remedy: Remedy | undefined): string {
-  return remedy?.action?.verb === 'send' ? 'The run goes on as soon as you send the value.' : (remedy?.text ?? '')
+function textOf(remedy: AnyRemedy | undefined): string {
+  const verb = remedy?.action?.verb
+  return verb === 'send' || verb === 'post' ? 'The run goes on as soon as you send the value.' : (remedy?.text ?? '')
 }
 
-function RemedyButton({ action }: { action: RemedyAction }) {
+export function RemedyButton({ action }: { action: AnyAction }) {
   const here = hrefOf(useCell(address).path)
   const link = (title: string, href: string) => (href === here ? null : <LinkButton href={href}>{title}</LinkButton>)
   switch (action.verb) {
@@ -125,9 +126,16 @@ function RemedyButton({ action }: { action: RemedyAction }) {
       return <Action onClick={() => confirmCancel(action.queue, action.id)}>Cancel message</Action>
     case 'cancel-run':
       return <Action onClick={() => confirmCancelRun(action.workflow, action.id)}>Cancel run</Action>
-    case 'send':
+    case 'retry-run':
       return (
-        <Action icon="send" look="primary" onClick={() => askForValue(action.workflow, action.id, action.name)}>
+        <Action icon="retry" look="primary" onClick={() => confirmRetryRun(action.workflow, action.id)}>
+          Retry run
+        </Action>
+      )
+    case 'send':
+    case 'post':
+      return (
+        <Action icon="send" look="primary" onClick={() => askForValue(action)}>
           Send value
         </Action>
       )

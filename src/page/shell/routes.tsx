@@ -34,7 +34,7 @@ export function viewAt({ path, query }: Address): { section?: Section; view: Com
     case 'workflows/*':
       return { section: 'workflows', view: <WorkflowView workflow={name} query={query} /> }
     case 'workflows/*/runs/*':
-      return { section: 'workflows', view: <RunView workflow={name} id={id} /> }
+      return { section: 'workflows', view: <RunView workflow={name} id={id} query={query} /> }
     case 'schedules':
       return { section: 'schedules', view: <SchedulesView query={query} /> }
     default:

@@ -1,4 +1,6 @@
 /** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
+import type { ValueAction } from '../../contract/finding.js'
+import type { RunRetry } from '../../diagnosis/failed-runs.js'
 import { describeRetries } from '../../diagnosis/words.js'
 import type { DeadStep, RetryRunsStep } from '../../http/dashboard/answers.js'
 import { urlOf } from '../text/address.js'
@@ -47,6 +49,11 @@ export function retryStep(workflow: string, id: string, step: string): Promise<v
   return change(['workflows', workflow, 'retry-step'], { id, step }, describe)
 }
 
+export function retryRun(workflow: string, id: string): Promise<void> {
+  const describe = ({ state, sentence }: RunRetry): Label => [sentence, state === 'retrying' ? 'good' : 'warning']
+  return change(['workflows', workflow, 'retry-run'], { id }, describe)
+}
+
 /** Takes one step after the other. The server keeps no job, so the work ends with the page's last request. */
 export async function retryRuns(workflow: string, error: string): Promise<void> {
   const totals: Record<string, number> = {}
@@ -65,9 +72,9 @@ export async function retryRuns(workflow: string, error: string): Promise<void> 
 }
 
 /** `json` goes into the body as the user has typed it, so that no number is rounded. */
-export function send(workflow: string, id: string, name: string, json: string): Promise<void> {
+export function send({ verb, workflow, id, name }: ValueAction, json: string): Promise<void> {
   const body = `${JSON.stringify({ id, name }).slice(0, -1)},"value":${json}}`
-  return change(['workflows', workflow, 'send'], body, byState(results.sent(`Run ${quoted(id)}`)))
+  return change(['workflows', workflow, verb], body, byState(results.sent(`Run ${quoted(id)}`)))
 }
 
 export function runNow(owner: string, name: string): Promise<void> {

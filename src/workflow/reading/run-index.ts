@@ -14,14 +14,14 @@ import { RUN } from '../../contract/names.js'
 import { PAGE_SIZE } from '../../queue/paging.js'
 import type { Records } from '../records.js'
 import type { RunRecord, RunState } from '../runs/record.js'
-import { type Candidate, instantOf, type ListedRun, type ListReader } from './list-reader.js'
+import { type Candidate, instantOf, type ListedRun, ListReader } from './list-reader.js'
 import { findNotBegun, findUnindexed } from './unindexed.js'
 
 const OPEN_STATES = ['running', 'stopping', 'undoing'] as const
 export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as const satisfies RunState[]
 
 /** Stored entries depend on this order, and on the three numbers below. */
-const BANDS = ['blocked', ...RUN_STATES] as const
+export const BANDS = ['blocked', ...RUN_STATES] as const
 /** A delay counts from the ack, not from the start of its turn. At this scale a turn of 128 ms misplaces its run by 1 ms. */
 const SCALE = 128
 /** All bands end below 2 ** 53, so each store keeps their due times exactly. */
@@ -33,8 +33,9 @@ const ENTRIES = `${RUN}index/`
 const FIRST_PAGE = 16
 /** How many runs a listing remembers, so that it does not show them twice. */
 const MAX_REMEMBERED = 10_000
+export const MAX_COUNTED = 10_000
 
-type Band = (typeof BANDS)[number]
+export type Band = (typeof BANDS)[number]
 
 export interface RunFilter {
   readonly state?: RunState | undefined
@@ -100,6 +101,16 @@ async function* entriesIn(reader: ListReader, band: Band, filter: RunFilter, fro
       if (id.startsWith(ENTRIES + idPrefix)) yield { id: id.slice(ENTRIES.length), place: dueAt - start }
     }
   }
+}
+
+/** Reads no record. Fulfils with the instants of the newest runs of a band after `since`, `MAX_COUNTED` at most. */
+export async function readInstants(records: Records, band: Band, since = -Infinity): Promise<number[]> {
+  const instants: number[] = []
+  for await (const { place = 0 } of entriesIn(new ListReader(records), band, {}, 0)) {
+    const at = LAST_INSTANT - place / SCALE
+    if (at <= since || instants.push(at) === MAX_COUNTED) break
+  }
+  return instants
 }
 
 /** Merges sources that each yield their lowest rank first. It reads one item ahead in each. */

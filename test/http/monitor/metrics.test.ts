@@ -2,6 +2,9 @@ import { BackendError } from 'millrace'
 import { register } from 'prom-client'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
+import { memoryBackend } from 'millrace/memory'
+import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
+import { outage } from '../../diagnosis/shop.js'
 import { HOUR_MS, ODD_NAMES, watchMemory } from './rig.js'
 
 function scraper() {
@@ -146,4 +149,16 @@ it('keeps odd names as text', async () => {
       'ü,state:ready',
     ].map((label) => `millrace_queue_up{queue="${label}"}`),
   ])
+})
+
+it('counts the runs by state, also right after a round for the page', async () => {
+  const backend = memoryBackend()
+  await outage(backend, { a: 'down', b: 'down', c: 'down' })
+  const monitor = new Monitor(backend)
+  await monitor.overview()
+  const { text } = await metricsOf(monitor)
+  await monitor.close()
+  expect(text).toContain('millrace_workflow_runs{workflow="mail",state="failed"} 3\n')
+  expect(text).toContain('millrace_workflow_runs{workflow="mail",state="running"} 0\n')
+  expect(text).toContain('millrace_workflow_end_rate{workflow="mail",state="failed"} 0.01\n')
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { ALERTS, namesIn, pathOf, SCALING, textOf } from './prometheus-files.js'
+import { ALERTS, namesIn, pathOf, SCALING, SUCCESS, textOf } from './prometheus-files.js'
 import { HOUR_MS, ODD_NAMES, watchMemory } from './rig.js'
 
 function expectSuccess(...args: string[]): void {
@@ -42,7 +42,7 @@ it('has metrics that promtool accepts, also for odd names', async () => {
 })
 
 it('has rules that promtool accepts, and ships them', () => {
-  expectSuccess('check', 'rules', '--lint-fatal', pathOf(ALERTS), pathOf(SCALING))
+  expectSuccess('check', 'rules', '--lint-fatal', pathOf(ALERTS), pathOf(SCALING), pathOf(SUCCESS))
   expect(JSON.parse(textOf('package.json')).files).toContain('prometheus')
 })
 
@@ -141,4 +141,32 @@ it('gives the number of lanes and workers that a load needs, and none in an outa
     ]),
   )
   expectToHold(SCALING, [...tests, caseOf('the store is down', seriesOf(BUSY, ' stale'), [[11, lanes, []]])])
+})
+
+it('gives the share of the work that ends well, also if all of it is forwarded', () => {
+  const attempts = (name: string, outcome: string) =>
+    `millrace_attempts_total{messaging_destination_name="${name}", messaging_millrace_outcome="${outcome}"}`
+  const series = {
+    'millrace_queue_ended_total{queue="q", outcome="acked"}': '0+0x20',
+    'millrace_queue_ended_total{queue="q", outcome="forwarded"}': '0+180x20',
+    'millrace_queue_messages{queue="q", state="dead"}': '0+60x10 600+0x7 0 0',
+    'millrace_workflow_end_rate{workflow="w", state="done"}': '3+0x10 0+0x9',
+    'millrace_workflow_end_rate{workflow="w", state="failed"}': '1+0x10 0+0x9',
+    [attempts('q', 'acked')]: '0+180x20',
+    [attempts('q', 'requeued')]: '0+600x20',
+    [attempts('q', 'dead-lettered')]: '0+60x20',
+    [attempts('broken', 'dead-lettered')]: '0+60x20',
+  }
+  const percent = (level: string, pick = 'max') => `round(100 * ${pick}(${level}:millrace_success:ratio5m))`
+  const valued = (value: number) => [{ labels: '{}', value }]
+  expectToHold(SUCCESS, [
+    caseOf('a quarter fails, and then the dead letters are purged', series, [
+      [10, percent('queue'), valued(75)],
+      [10, percent('workflow'), valued(75)],
+      [10, percent('destination'), valued(75)],
+      [10, percent('destination', 'min'), valued(0)],
+      [20, percent('queue'), valued(100)],
+      [20, percent('workflow'), []],
+    ]),
+  ])
 })

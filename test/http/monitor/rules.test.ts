@@ -1,15 +1,16 @@
 import { expect, it } from 'vitest'
 import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { ALERTS, namesIn, SCALING, textOf } from './prometheus-files.js'
+import { ALERTS, namesIn, SCALING, SUCCESS, textOf } from './prometheus-files.js'
 import { watchMemory } from './rig.js'
 
 it('uses only the names, labels and codes that the server has', async () => {
   const { make, monitor } = watchMemory()
   await make('q')
   const { text } = await metricsOf(monitor)
-  const rules = textOf(ALERTS) + textOf(SCALING)
+  const rules = textOf(ALERTS) + textOf(SCALING) + textOf(SUCCESS)
   const served = namesIn(text, /(?<=^# TYPE )\w+/gm)
-  expect(namesIn(rules, /(?<![:\w])millrace_\w+/g)).toEqual(served)
+  // The workers count the attempts.
+  expect(namesIn(rules, /(?<![:\w])millrace_\w+/g)).toEqual(['millrace_attempts_total', ...served])
   for (const label of ['state="ready"', 'state="claimed"', 'outcome="acked"', 'outcome="forwarded"'])
     expect(text).toContain(label)
   const codes = namesIn(textOf('src/contract/finding.ts'), /(?<=^ {2}\| ')[a-z-]+/gm)

@@ -19,7 +19,7 @@ const ALL = [
 const CHANGES = [
   ...['push', 'receive', 'stream', 'ack', 'fail', 'release', 'extend', 'pause', 'resume', 'cancel', 'retry'],
   ...['requeue-dead', 'purge-dead', 'cancel-run', 'retry-step', 'retry-runs', 'send', 'run-now'],
-  ...['pause-schedule', 'resume-schedule'],
+  ...['pause-schedule', 'resume-schedule', 'retry-run', 'post'],
 ]
 
 function recording() {

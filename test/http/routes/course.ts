@@ -66,6 +66,7 @@ async function startRuns(backend: FaultyBackend): Promise<void> {
   const stopped = new AbortController()
   const working = order.work(
     async (run) => {
+      await run.do('load', () => SECRET)
       if (run.id === 'failed') throw new Error('broken')
       if (run.id === 'open') await Promise.all([run.step('ship', ship, SECRET), run.waitFor('approval')])
       return SECRET
@@ -124,12 +125,16 @@ async function steer(use: Use): Promise<void> {
   expect((await use('diagnose')).findings).toContainEqual(expect.objectContaining({ code: 'paused' }))
   await use('resume')
   expect(await use('retry-runs', { error: 'another' })).toMatchObject({ counts: { retrying: 0 }, isDone: true })
+  await use('run-events', { id: 'done' })
   const answers = [
+    await use('retry-run', { id: 'failed' }),
+    await use('post', { id: 'open', name: 'line', value: 1, valueId: 'a' }),
+    await use('post', { id: 'open', name: 'line', value: 2, valueId: 'a' }),
     await use('retry-step', { id: 'open', step: 'ship' }),
     await use('send', { id: 'open', name: 'approval', value: true }),
     await use('cancel-run', { id: 'open' }),
   ]
-  expect(answers.map(({ state }) => state)).toEqual(['retried', 'sent', 'cancelling'])
+  expect(answers.map(({ state }) => state)).toEqual(['retrying', 'sent', 'duplicate', 'retried', 'sent', 'cancelling'])
 }
 
 export async function takeCourse(backend: FaultyBackend): Promise<void> {

@@ -126,7 +126,12 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
   it('answers 404 for a name that the store lacks, and creates nothing', async () => {
     const { backend, queue, call } = setUp()
     await queue.stats()
-    const bodies: Record<string, object> = { ids: { all: true }, id: { id: 'a' }, name: { name: 'a' } }
+    const bodies: Record<string, object> = {
+      ids: { all: true },
+      id: { id: 'a' },
+      name: { name: 'a' },
+      error: { error: 'a' },
+    }
     for (const { path, method, action, needs: [first] = [] } of ROUTES.filter(({ path }) => path.includes(':name'))) {
       const body = { ...(first && bodies[first]), ...(action === 'send' && { name: 'a' }) }
       const url = path.replace(':name', 'none')

@@ -34,7 +34,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
       return [`${method} ${path}`, { action: operationId, args: Object.keys(properties).sort(), required }]
     })
     const served = SERVED.map(({ action, method, path, rules, needs = [] }) => {
-      const required = action === 'send' ? ['id', 'name'] : needs.length === 1 ? needs : []
+      const required = action === 'send' || action === 'post' ? ['id', 'name'] : needs.length === 1 ? needs : []
       return [`${method} ${path.replace(':name', '{name}')}`, { action, args: Object.keys(rules).sort(), required }]
     })
     expect(Object.fromEntries(described)).toEqual(Object.fromEntries(served))

@@ -1,11 +1,12 @@
 import { consume } from 'millrace'
 import { Task, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
+import { workOn } from '../../diagnosis/shop.js'
 import { until } from '../../support/wait.js'
 import { operatorOf, storeOf } from './operator.js'
 
 it.each(['small', 'large'.repeat(1_000)])(
-  'shows the input of an open run, and how its steps have ended (%#)',
+  'shows the input of a run, and how its steps have ended (%#)',
   async (note) => {
     const backend = storeOf('memory')
     const stop = new AbortController()
@@ -34,7 +35,8 @@ it.each(['small', 'large'.repeat(1_000)])(
     const ends = [
       { step: 'first card', state: 'failed', reason: 'Error: declined' },
       { step: 'second card', state: 'done' },
-      { step: 'fees', state: 'done' },
+      { step: 'fees', state: 'done', result: expect.objectContaining({ text: '[null,null]' }) },
+      { step: 'tips', state: 'done', result: expect.objectContaining({ text: expect.stringContaining('declined') }) },
     ]
     const { ask } = operatorOf(backend)
     const open = await ask('/workflows/order/run?id=r')
@@ -47,7 +49,7 @@ it.each(['small', 'large'.repeat(1_000)])(
     await order.outcome('r')
     const ended = await ask('/workflows/order/run?id=r')
     expect(ended.ends).toMatchObject([...ends, { step: 'approval', state: 'cancelled' }])
-    expect(ended).not.toHaveProperty('input')
+    expect(ended.input).toEqual(open.input)
   },
 )
 
@@ -68,4 +70,18 @@ it('names the steps that began together with the step before them, also after th
   await order.start(0, { id: 'r' })
   await order.outcome('r')
   expect((await operatorOf(backend).ask('/workflows/order/run?id=r')).alongside).toEqual(['b2', 'b3', 'c2'])
+})
+
+it('shows the steps page by page, and cuts their results', async () => {
+  const backend = storeOf('memory')
+  const order = workOn(new Workflow('order', { backend }), async (run) => {
+    for (const length of [600_000, 1, 1]) await run.do('load', () => 'x'.repeat(length))
+  })
+  await order.start(0, { id: 'r' })
+  await order.outcome('r')
+  const { ask } = operatorOf(backend)
+  const show = (query: string) => ask(`/workflows/order/run?id=r&${query}`)
+  expect(await show('limit=2')).toMatchObject({ page: { from: 2, total: 3, open: 0 }, ends: [{ step: 'load#3' }] })
+  expect(JSON.stringify(await show('limit=2&from=0')).length).toBeLessThan(600_000)
+  expect((await show('limit=1&from=0')).ends[0].result).toMatchObject({ bytes: 600_002, isCut: false })
 })

@@ -49,6 +49,8 @@ function declareMetrics(registry: Registry) {
     enqueued: counter('queue_enqueued_total', 'Messages that the queue has taken.'),
     ended: counter('queue_ended_total', 'Messages that have left the queue, by outcome.', ['queue', 'outcome']),
     findings: gauge('queue_findings', 'The present findings of the diagnosis.', ['queue', 'code', 'severity']),
+    runs: gauge('workflow_runs', 'Runs in the store, by state. Each count stops at 10000.', ['workflow', 'state']),
+    runEnds: gauge('workflow_end_rate', 'Runs that have ended each second, over five minutes.', ['workflow', 'state']),
     workflowFindings: gauge('workflow_findings', 'The present findings of a workflow.', [
       'workflow',
       'code',
@@ -65,8 +67,16 @@ function record(metrics: Metrics, { queues, workflows, ephemeralTotals }: Scrape
   }
   for (const [queue, members] of byLabel) recordQueues(metrics, queue, members)
   if (byLabel.has(EPHEMERAL) || ephemeralTotals.enqueuedTotal > 0) recordTotals(metrics, EPHEMERAL, ephemeralTotals)
-  for (const { name, findings } of workflows)
-    for (const { code, severity } of findings) metrics.workflowFindings.inc({ workflow: escaped(name), code, severity })
+  for (const workflow of workflows) recordWorkflow(metrics, workflow)
+}
+
+function recordWorkflow(metrics: Metrics, { name, findings, counts }: Scrape['workflows'][number]): void {
+  const workflow = escaped(name)
+  for (const { code, severity } of findings) metrics.workflowFindings.inc({ workflow, code, severity })
+  for (const { state, count, rate } of counts) {
+    metrics.runs.inc({ workflow, state }, count)
+    if (rate !== undefined) metrics.runEnds.inc({ workflow, state }, rate)
+  }
 }
 
 /** Records the queues that share one label. */

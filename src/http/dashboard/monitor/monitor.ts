@@ -7,6 +7,7 @@
  *   queue-list.ts        their names
  *   watched-queue.ts     the sample and the findings of one queue
  *   watched-workflow.ts  the findings of one workflow
+ *   run-counts.ts        the number of its runs in each state
  *   history.ts           the last hour of one queue
  *   totals.ts            the numbers that only rise
  *   watchdog.ts          ends reads when the store is silent
@@ -22,6 +23,7 @@ import { describeName } from '../../../contract/safe-text.js'
 import { describeSafely, Refusal } from '../../errors.js'
 import type { Overview, QueueHistory, QueueSummary, WorkflowSummary } from '../answers.js'
 import { contentOf } from '../routes/show.js'
+import type { RunCount } from './run-counts.js'
 import { Sampler, type Scope } from './sampler.js'
 import type { Totals } from './totals.js'
 import type { Reading, WatchedQueue } from './watched-queue.js'
@@ -37,7 +39,7 @@ const MAX_CHANGED = 1_000
 export interface Scrape {
   /** A queue that cannot be read has no `reading`. */
   readonly queues: readonly { readonly name: string; readonly isEphemeral: boolean; readonly reading?: Reading }[]
-  readonly workflows: readonly WorkflowSummary[]
+  readonly workflows: readonly (WorkflowSummary & { readonly counts: readonly RunCount[] })[]
   readonly ephemeralTotals: Totals
 }
 
@@ -96,7 +98,10 @@ export class Monitor {
     const queues = this.#queues.map(({ name, isEphemeral, reading, error }) => {
       return { name, isEphemeral, ...(reading && !error && { reading }) }
     })
-    return { queues, workflows: this.#workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
+    const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
+      summary ? { ...summary, counts } : [],
+    )
+    return { queues, workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
   }
 
   /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */
@@ -121,12 +126,20 @@ export class Monitor {
     return [...this.#sampler.workflows.values()].flatMap(({ summary }) => summary ?? [])
   }
 
+  get #needsDetails(): boolean {
+    const { workflows, now } = this.#sampler
+    return (
+      this.#queues.some(({ needsDetails }) => needsDetails) ||
+      [...workflows.values()].some((each) => each.needsCounts(now()))
+    )
+  }
+
   async #refresh(isThorough = false): Promise<void> {
     // A running update may have begun before the last change, or may leave details out.
     while (this.#updating !== undefined) await this.#updating
     if (this.#isClosed) throw new ClosedError('the dashboard')
     const isWhole = this.#clock.now() >= this.#dueAt
-    const hasWork = this.#changed.size > 0 || (isThorough && this.#queues.some(({ needsDetails }) => needsDetails))
+    const hasWork = this.#changed.size > 0 || (isThorough && this.#needsDetails)
     if (isWhole || (hasWork && !this.#outage)) {
       this.#updating = this.#update({ changed: this.#changed, isWhole, isThorough })
       await this.#updating

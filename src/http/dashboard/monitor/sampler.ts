@@ -26,7 +26,7 @@ export interface Scope {
   readonly changed: ReadonlySet<string>
   /** The counts of all queues, and the details that they need, within the budget. */
   readonly isWhole: boolean
-  /** All details that are needed, however long that takes. */
+  /** All details that are needed and the counts of runs, however long that takes. */
   readonly isThorough: boolean
 }
 
@@ -86,9 +86,10 @@ export class Sampler {
     const outage = queues.find(({ error }) => error instanceof BackendUnavailableError)?.error
     if (isAllFailed && outage) throw outage
     this.#countEphemeral()
-    await this.#forEach([...this.workflows.values()], (workflow, watchdog) =>
-      workflow.update(watchdog, this.now(), scope.changed.has(workflow.name)),
-    )
+    await this.#forEach([...this.workflows.values()], async (workflow, watchdog) => {
+      await workflow.update(watchdog, this.now(), scope.changed.has(workflow.name))
+      if (scope.isThorough) await workflow.count(watchdog, this.now())
+    })
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
     this.#list.expire()

@@ -4,17 +4,23 @@
 import type { Backend } from '../../../contract/driver.js'
 import type { WorkflowFinding } from '../../../contract/finding.js'
 import { WORKFLOW } from '../../../contract/names.js'
+import { onRecords } from '../../../diagnosis/open.js'
 import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'
 import { describeSafely } from '../../errors.js'
 import type { WorkflowSummary } from '../answers.js'
+import { countRuns, type RunCount } from './run-counts.js'
 import type { Watchdog } from './watchdog.js'
 
 const FINDINGS_MS = 10_000
+const COUNTS_MS = 30_000
 
 export class WatchedWorkflow {
   summary: WorkflowSummary | undefined
+  /** Empty until a scrape wants them, and while they cannot be read. */
+  counts: readonly RunCount[] = []
   readonly #backend: Backend
   #readAt = -Infinity
+  #countedAt = -Infinity
 
   /** `name` is that of the workflow's queue. */
   constructor(
@@ -22,6 +28,18 @@ export class WatchedWorkflow {
     backend: Backend,
   ) {
     this.#backend = backend
+  }
+
+  needsCounts(now: number): boolean {
+    return Math.abs(now - this.#countedAt) >= COUNTS_MS
+  }
+
+  /** Never rejects, because `update` reports a workflow that cannot be read. */
+  async count(watchdog: Watchdog, now: number): Promise<void> {
+    if (!this.needsCounts(now)) return
+    const name = this.name.slice(WORKFLOW.length)
+    this.counts = await onRecords(this.#backend, name, (records) => countRuns(records, watchdog, now)).catch(() => [])
+    this.#countedAt = now
   }
 
   /** Never rejects: a failure becomes a finding, because a workflow without one counts as healthy. */

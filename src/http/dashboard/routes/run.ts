@@ -1,60 +1,70 @@
 /**
- * Shows one run: its status and advice, and the facts that only its record has: its input, and how its steps began and ended.
+ * The routes of one run. A run may have 10,000 steps and 256 MiB of results, so an answer has a part of both.
  */
-import { describeValue } from '../../../contract/errors.js'
-import { WORKFLOW } from '../../../contract/names.js'
+import { asBuffer, type Encoded } from '../../../contract/codec.js'
 import { firstLine } from '../../../diagnosis/errors.js'
+import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
 import { adviseOnRun } from '../../../diagnosis/run-advice.js'
-import { Records } from '../../../workflow/records.js'
-import { Ids, type RunRecord } from '../../../workflow/runs/record.js'
-import { isOver, type Step } from '../../../workflow/steps/step.js'
+import { pageOfSteps } from '../../../diagnosis/steps.js'
+import type { StepStatus } from '../../../workflow/index.js'
+import { readRecord } from '../../../workflow/reading/present.js'
 import { Refusal } from '../../errors.js'
-import type { RunDetail, StepEnd } from '../answers.js'
-import type { RouteContext } from '../route.js'
+import { parseExactly } from '../../input/json.js'
+import { sendRunEvents, unknownRun } from '../../run-events.js'
+import type { Content, RunDetail, StepEnd } from '../answers.js'
+import type { Route, RouteContext } from '../route.js'
 import { withoutResult } from './runs.js'
 import { readsOf } from './shared-reads.js'
 import { contentOf } from './show.js'
 
+/** Clients of earlier releases expect all steps in one answer. Their runs had 1,000 steps and 1,000 undos at most. */
+export const MAX_SHOWN_STEPS = 2_000
 const MAX_INPUT_BYTES = 65_536
+/** The steps of one answer share these bytes for their results. */
+const MAX_RESULT_BYTES = 1_048_576
 
-export function describeRun(context: RouteContext, { id }: { id: string }): Promise<RunDetail> {
+export function describeRun(
+  context: RouteContext,
+  { id, from, limit = MAX_SHOWN_STEPS }: { id: string; from?: number; limit?: number },
+): Promise<RunDetail> {
   const { backend, name, hidePayloads } = context
-  return readsOf(context).share(context, ['run', id], async () => {
+  const show = (value: unknown, maxBytes: number): Content | undefined =>
+    hidePayloads || value === undefined ? undefined : contentOf(Buffer.from(JSON.stringify(value)), true, maxBytes)
+  return readsOf(context).share(context, ['run', id, from, limit], async () => {
     const { status, advice, waits } = await adviseOnRun(backend, name, id, { hidesPayloads: hidePayloads })
-    if (!status) throw new Refusal('NOT_FOUND', `workflow ${describeValue(name)} has no such run`)
+    if (!status) throw unknownRun(name)
+    const { steps, page } = pageOfSteps(status, limit, from)
     return {
-      status: hidePayloads ? withoutResult(status) : status,
+      status: { ...(hidePayloads ? withoutResult(status) : status), input: undefined, steps: steps.map(withoutResult) },
+      page,
       advice,
       waits: waits.map(({ step, advice }) => ({ step, advice })),
-      ...(await readRecord(context, id)),
+      ends: steps.flatMap((step) => endOf(step, (result) => show(result, MAX_RESULT_BYTES / steps.length)) ?? []),
+      alongside: steps.filter(({ isAlongside }) => isAlongside).map((step) => step.name),
+      input: show(status.input, MAX_INPUT_BYTES),
     }
   })
 }
 
-async function readRecord(context: RouteContext, id: string): Promise<Pick<RunDetail, 'ends' | 'alongside' | 'input'>> {
-  const records = new Records(WORKFLOW + context.name, { backend: context.backend }, 'workflow')
-  try {
-    const [record] = await records.read<RunRecord>([id])
-    const steps = record?.steps ?? []
-    const alongside = steps.filter(({ isAlongside }) => isAlongside).map(({ name }) => name)
-    const ends = steps.filter(isOver).flatMap((step) => {
-      const end = endOf(step)
-      return end ? [{ step: step.name, ...end }] : []
-    })
-    if (!record || record.end || context.hidePayloads) return { ends, alongside }
-    const [input] = record.isInputApart ? await records.read([new Ids(records.name, id, record).input]) : [record.input]
-    if (input === undefined) return { ends, alongside }
-    return { ends, alongside, input: contentOf(Buffer.from(JSON.stringify(input)), true, MAX_INPUT_BYTES) }
-  } finally {
-    await records.queue.close()
-  }
+function endOf({ name: step, end }: StepStatus, show: (result: unknown) => Content | undefined): StepEnd | undefined {
+  if (end?.state === 'done') return { step, state: end.state, result: show(end.result) }
+  return end && { step, state: end.state, reason: firstLine(end.reason) }
 }
 
-/** `undefined` if only the step's reports know its end. They may have megabytes, and go when the run ends. */
-function endOf(step: Step): Omit<StepEnd, 'step'> | undefined {
-  const { kind, end, failedAt, stopped, stopsAtFailure, sent, total } = step
-  if (end) return 'reason' in end ? { state: end.state, reason: firstLine(end.reason) } : { state: end.state }
-  if (failedAt !== undefined) return { state: 'failed', reason: `input ${failedAt} has failed` }
-  if (stopped !== undefined) return { state: 'cancelled' }
-  return sent === total && (stopsAtFailure || kind === 'wait') ? { state: 'done' } : undefined
+export async function streamRun(context: RouteContext, { id }: { id: string }): Promise<undefined> {
+  const { backend, name, exchange, signal } = context
+  // `workflow.outcome` would need the codec of the workflow.
+  const record = await onRecords(backend, name, (records) => readRecord(records, id, signal))
+  const state = record ? (record.end?.state ?? 'pending') : 'unknown'
+  return onWorkflow(backend, name, (workflow) => sendRunEvents(exchange, { workflow, id, state }))
+}
+
+export function giveValue(verb: 'send' | 'post'): Route['run'] {
+  return async (context, args: { id: string; name?: string; value?: Encoded; valueId?: string }) => {
+    const { id, name, value, valueId } = args
+    if (name === undefined) throw new Refusal('INVALID_OPTION', `${verb} needs name`)
+    const parsed = value && parseExactly(asBuffer(value.bytes).toString(), 'value')
+    const options = valueId === undefined ? {} : { id: valueId }
+    return { state: await onWorkflow(context.backend, context.name, (each) => each[verb](id, name, parsed, options)) }
+  }
 }

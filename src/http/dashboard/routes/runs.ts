@@ -85,6 +85,6 @@ function shortened(run: RunSummary): RunSummary {
   }
 }
 
-export function withoutResult<R extends RunSummary>(run: R): R {
-  return run.end?.state === 'done' ? { ...run, end: { state: 'done', result: undefined } } : run
+export function withoutResult<T extends Pick<RunSummary, 'end'>>(runOrStep: T): T {
+  return runOrStep.end?.state === 'done' ? { ...runOrStep, end: { state: 'done', result: undefined } } : runOrStep
 }

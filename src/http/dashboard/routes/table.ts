@@ -13,24 +13,24 @@
  *   show.ts          a stored message as an answer
  *   cursor.ts        the `after` of a listing
  */
-import { asBuffer, type Encoded } from '../../../contract/codec.js'
 import { describeValue } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
 import { integer, name, oneOf } from '../../../contract/options.js'
+import { retryFailedRun } from '../../../diagnosis/failed-runs.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
 import { retryStep } from '../../../diagnosis/retry-step.js'
 import { WATCH_MS } from '../../../diagnosis/sampling.js'
 import { RUN_STATES } from '../../../workflow/reading/run-index.js'
+import { MAX_STEPS, MAX_UNDOS, valueId } from '../../../workflow/runs/limits.js'
 import { Refusal } from '../../errors.js'
 import { anyJson, text } from '../../input/arguments.js'
-import { parseExactly } from '../../input/json.js'
 import type { About, QueueHistory } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'
 import { VERSION } from '../version.js'
 import { SELECTION, takeStep } from './dead-steps.js'
 import { filledText } from './matching.js'
 import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
-import { describeRun } from './run.js'
+import { describeRun, giveValue, MAX_SHOWN_STEPS, streamRun } from './run.js'
 import { retryRuns, showFailedGroups, showRuns } from './runs.js'
 import { listSchedules, runNow, setSchedulePaused } from './schedules.js'
 import { readsOf } from './shared-reads.js'
@@ -88,7 +88,7 @@ const OF_QUEUE: Definitions = {
 const OF_WORKFLOW: Definitions = {
   runs: {
     summary: 'Lists the runs, newest first',
-    rules: { state: oneOf(...RUN_STATES), idPrefix: text, error: filledText, limit },
+    rules: { state: oneOf(...RUN_STATES), idPrefix: text, error: text, limit },
     run: showRuns,
   },
   'failed-groups': { summary: 'Groups the failed runs by their error', run: showFailedGroups },
@@ -99,7 +99,19 @@ const OF_WORKFLOW: Definitions = {
     needs: ['error'],
     run: retryRuns,
   },
-  run: { summary: 'Shows the steps of a run, and says what it waits for', ...BY_ID, run: describeRun },
+  run: {
+    summary: 'Shows the steps of a run, and says what it waits for',
+    ...BY_ID,
+    rules: { id: name, from: integer(0, MAX_STEPS + MAX_UNDOS), limit: integer(1, MAX_SHOWN_STEPS) },
+    run: describeRun,
+  },
+  'run-events': { summary: 'Sends the stream of a run as Server-Sent Events', ...BY_ID, streams: true, run: streamRun },
+  'retry-run': {
+    summary: 'Lets a failed run go on, or repeats its failed undos',
+    ...CHANGE,
+    ...BY_ID,
+    run: ({ backend, name }, { id }) => onWorkflow(backend, name, (workflow) => retryFailedRun(workflow, id)),
+  },
   'cancel-run': {
     summary: 'Cancels a run',
     ...CHANGE,
@@ -118,7 +130,14 @@ const OF_WORKFLOW: Definitions = {
     ...CHANGE,
     ...BY_ID,
     rules: { id: name, name, value: anyJson },
-    run: send,
+    run: giveValue('send'),
+  },
+  post: {
+    summary: 'Adds one of many values for a run',
+    ...CHANGE,
+    ...BY_ID,
+    rules: { id: name, name, value: anyJson, valueId },
+    run: giveValue('post'),
   },
 }
 
@@ -189,10 +208,4 @@ function setPaused(verb: 'pause' | 'resume'): Route['run'] {
 
 function changeMessage(verb: 'cancel' | 'retry'): Route['run'] {
   return async (context, { id }) => ({ state: await (await context.queue())[verb](id) })
-}
-
-async function send(context: RouteContext, { id, name, value }: { id: string; name?: string; value?: Encoded }) {
-  if (name === undefined) throw new Refusal('INVALID_OPTION', 'send needs name')
-  const parsed = value && parseExactly(asBuffer(value.bytes).toString(), 'value')
-  return { state: await onWorkflow(context.backend, context.name, (workflow) => workflow.send(id, name, parsed)) }
 }

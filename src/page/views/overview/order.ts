@@ -1,5 +1,5 @@
 /** Puts the queues and workflows of the overview in order: the gravest first, and each group under its topic. */
-import type { Overview, QueueSummary } from '../../../http/dashboard/answers.js'
+import type { Overview, QueueSummary, WorkflowSummary } from '../../../http/dashboard/answers.js'
 import type { AnyFinding } from '../../text/labels.js'
 
 export interface Entry {
@@ -20,14 +20,21 @@ export function isTroubled(entry: Entry): boolean {
   return rankOf(entry) < UNTROUBLED
 }
 
-/** A workflow is an entry only while it has findings. `filter` is a part of a name, in any case. */
+/** A run may wait for its user for days, and be healthy. So only the views of workflows show that finding. */
+export function troubledWorkflows(workflows: readonly WorkflowSummary[]): WorkflowSummary[] {
+  return workflows
+    .map(({ name, findings }) => ({ name, findings: findings.filter(({ code }) => code !== 'waiting') }))
+    .filter(({ findings }) => findings.length > 0)
+}
+
+/** A workflow is an entry only while it is in trouble. `filter` is a part of a name, in any case. */
 export function entriesOf({ queues, workflows }: Pick<Overview, 'queues' | 'workflows'>, filter = ''): Entry[] {
   const text = filter.trim().toLowerCase()
   const entries = [
     ...queues.map(entryOf),
-    ...workflows
-      .filter(({ findings }) => findings.length > 0)
-      .map(({ name, findings }): Entry => ({ kind: 'workflow', name, title: name, findings })),
+    ...troubledWorkflows(workflows).map(
+      ({ name, findings }): Entry => ({ kind: 'workflow', name, title: name, findings }),
+    ),
   ].filter(({ name, title, topic = '' }) => [name, title, topic].some((part) => part.toLowerCase().includes(text)))
 
   // The troubled groups of a topic stay together, at the rank of the gravest.

@@ -10,7 +10,7 @@ import { useAnswer } from '../../state/use-answer.js'
 import type { Query } from '../../text/address.js'
 import { count, counted } from '../../text/format.js'
 import { quoted } from '../../text/names.js'
-import { entriesOf, isTroubled } from './order.js'
+import { entriesOf, isTroubled, troubledWorkflows } from './order.js'
 import { QueueTable } from './rows.js'
 
 /** The page draws so many rows, until the user asks for more. So a refresh costs the same with 1,000 queues. */
@@ -36,7 +36,7 @@ function summaryOf(overview: Overview | undefined): string {
   if (!overview) return 'Reading the store…'
   const { queues, workflows } = overview
   const troubled = queues.filter((queue) => 'error' in queue || queue.findings.length > 0).length
-  const troubledFlows = workflows.filter(({ findings }) => findings.length > 0).length
+  const troubledFlows = troubledWorkflows(workflows).length
   const parts = [
     troubled > 0 && `${count(troubled)} of ${counted(queues.length, 'queue')}`,
     troubledFlows > 0 && counted(troubledFlows, 'workflow'),

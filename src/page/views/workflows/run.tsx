@@ -1,22 +1,28 @@
 /** One run of a workflow. */
+
+import type { JSX } from 'preact'
+import { type StepPage, timeTaken } from '../../../diagnosis/steps.js'
 import type { RunDetail } from '../../../http/dashboard/answers.js'
-import type { RunStatus } from '../../../workflow/index.js'
 import { confirmCancelRun } from '../../dialogs/confirm.js'
 import { Code, describeContent, Stored } from '../../parts/code.js'
-import { Action } from '../../parts/controls.js'
+import { Action, Button } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, Facts, Heading } from '../../parts/layout.js'
 import { Loaded } from '../../parts/states.js'
 import { Badge, NameLink, When } from '../../parts/text.js'
+import { setFilters } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
-import { links, urlOf } from '../../text/address.js'
+import { links, type Query, urlOf } from '../../text/address.js'
+import { count } from '../../text/format.js'
 import { RUN_STATES } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
 import { Steps } from './steps.js'
-import { timeTaken } from './workflow.js'
 
-export function RunView({ workflow, id }: { workflow: string; id: string }) {
-  const answer = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
+const STEPS_A_PAGE = 100
+
+export function RunView({ workflow, id, query }: { workflow: string; id: string; query: Query }): JSX.Element {
+  const args = { id, from: query['from'], limit: String(STEPS_A_PAGE) }
+  const answer = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], args))
   const fresh = answer.error ? undefined : answer.steady?.status
   const trail = [
     ['Workflows', links.workflows()],
@@ -36,9 +42,10 @@ export function RunView({ workflow, id }: { workflow: string; id: string }) {
   )
 }
 
-function Run({ workflow, status, advice, waits, ends, alongside, input }: RunDetail & { workflow: string }) {
+function Run(run: RunDetail & { workflow: string }): JSX.Element {
+  const { status, page, advice, waits, input } = run
   // The only open step says more than the run does, so its sentence comes first.
-  const only = status.steps.filter(({ isOver }) => !isOver).length === 1 ? waits[0] : undefined
+  const only = page.open === 1 ? waits[0] : undefined
   // With several open steps, each has its own remedy in the picture.
   const own = waits.length > 1 ? { ...advice, remedy: { text: '' } } : advice
   const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : own
@@ -51,12 +58,21 @@ function Run({ workflow, status, advice, waits, ends, alongside, input }: RunDet
         tone={tone}
         except={['cancel-run', 'retry']}
       />
+      {status.stack && (
+        <Card title="Stack">
+          <Code text={status.stack} />
+        </Card>
+      )}
       <div class="columns top">
-        <Card title="Steps" hint="In the order in which they began">
-          <Steps {...{ workflow, status, ends, alongside }} waits={only ? [] : waits} hasSendButtons={!only} />
+        <Card
+          title="Steps"
+          hint="In the order in which they began"
+          tools={status.steps.length < page.total && <PageButtons {...page} />}
+        >
+          <Steps {...run} waits={only ? [] : waits} hasSendButtons={!only} />
         </Card>
         <div class="stack">
-          <Details {...status} />
+          <Details {...run} />
           {input && (
             <Card title="Input" hint={describeContent(input)}>
               <Stored content={input} />
@@ -73,8 +89,35 @@ function Run({ workflow, status, advice, waits, ends, alongside, input }: RunDet
   )
 }
 
-function Details(status: RunStatus) {
-  const { startedAt, endedAt, parent, steps } = status
+/** Without `from` in the address, the view follows the run. */
+function PageButtons({ from, total }: StepPage): JSX.Element {
+  const show = (first: number | '') => (): void => setFilters({ from: String(first) })
+  const firsts = Array.from({ length: Math.ceil(total / STEPS_A_PAGE) }, (_, index) => index * STEPS_A_PAGE)
+  return (
+    <nav class="row" aria-label="Pages of steps">
+      {from > 0 && <Button onClick={show(Math.max(0, from - STEPS_A_PAGE))}>Earlier</Button>}
+      <select
+        class="button"
+        aria-label="Shown steps"
+        value={from}
+        onChange={({ currentTarget }) => setFilters({ from: currentTarget.value })}
+      >
+        {firsts.map((first) => (
+          <option key={first} value={first}>
+            {count(first + 1)} to {count(Math.min(total, first + STEPS_A_PAGE))}
+          </option>
+        ))}
+      </select>
+      {from + STEPS_A_PAGE < total && <Button onClick={show(from + STEPS_A_PAGE)}>Later</Button>}
+      <Button look="quiet" onClick={show('')}>
+        Current
+      </Button>
+    </nav>
+  )
+}
+
+function Details({ status, page: { total, open } }: RunDetail): JSX.Element {
+  const { startedAt, endedAt, parent } = status
   const parentLink = parent && (
     <NameLink href={links.run(parent.workflow, parent.id)} name={`${parent.workflow} › ${parent.id}`} />
   )
@@ -85,7 +128,7 @@ function Details(status: RunStatus) {
           ['Started', startedAt === undefined ? 'Not yet' : <When at={startedAt} />],
           ['Ended', endedAt && <When at={endedAt} />],
           ['Took', timeTaken(status)],
-          ['Steps', `${steps.filter(({ isOver }) => isOver).length} of ${steps.length} have ended`],
+          ['Steps', `${count(total - open)} of ${count(total)} have ended`],
           ['Started by', parentLink],
         ]}
       />

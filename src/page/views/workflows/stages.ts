@@ -3,7 +3,7 @@ import type { StepStatus } from '../../../workflow/index.js'
 /**
  * Puts the steps of a run into stages, in the order in which they began. The steps of one stage were all open at one instant.
  *
- * A record does not say when a step began. So a step that began while an earlier one was open may stand below it.
+ * A step that began while an earlier one was open may stand below it.
  */
 export function stagesOf<Step extends Pick<StepStatus, 'name' | 'isOver'>>(
   steps: readonly Step[],

@@ -1,4 +1,5 @@
 /** One workflow: its findings, its failed runs by error, and its runs by state. */
+import { timeTaken } from '../../../diagnosis/steps.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
 import { LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
@@ -11,7 +12,7 @@ import { RequestError } from '../../state/api.js'
 import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
-import { counted, duration } from '../../text/format.js'
+import { counted } from '../../text/format.js'
 import { RUN_STATES } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
 import { FailedRuns } from './failed-runs.js'
@@ -116,8 +117,4 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
 
 function reasonOf({ end, blocked }: RunSummary): string | undefined {
   return end && 'reason' in end ? end.reason : blocked?.error
-}
-
-export function timeTaken({ startedAt, endedAt }: RunSummary): string | undefined {
-  return startedAt === undefined || endedAt === undefined ? undefined : duration(endedAt - startedAt)
 }

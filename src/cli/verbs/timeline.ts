@@ -1,0 +1,86 @@
+/**
+ * Prints one run: its input, its end, and its steps with their times, attempts and results.
+ */
+import type { Command } from 'commander'
+import { printable, shellWord } from '../../contract/safe-text.js'
+import { quoted } from '../../diagnosis/advice.js'
+import { onWorkflow } from '../../diagnosis/open.js'
+import { titleOf } from '../../diagnosis/run-advice.js'
+import { pageOfSteps, type StepPage, stateOfStep, timeTaken } from '../../diagnosis/steps.js'
+import { ago } from '../../diagnosis/words.js'
+import type { End, RunStatus, StepStatus } from '../../workflow/index.js'
+import { verb } from '../arguments.js'
+import { cut, jsonOf, type OutputOptions, print, table } from '../output.js'
+import { onBackend } from '../store.js'
+import { wholeNumber } from '../values.js'
+import { workflowNamed } from './runs.js'
+
+const HEAD = ['STEP', 'KIND', 'STATE', 'BEGAN', 'TOOK', 'ATTEMPTS', 'RESULT OR ERROR']
+
+export function addTimeline(program: Command): void {
+  verb(program, 'timeline', 'show the input, the steps and the result of a run')
+    .argument('<workflow>')
+    .argument('<id>', 'the run')
+    .option('--step <name>', 'only this step, with its errors and its whole result')
+    .option('--from <number>', 'leave out so many steps', wholeNumber(0))
+    .option('--limit <number>', 'at most so many steps', wholeNumber(1), 100)
+    .action((url, given, id, options) =>
+      onBackend(url, async (backend) => {
+        const workflow = await workflowNamed(backend, given)
+        const status = await onWorkflow(backend, workflow, (opened) => opened.status(id))
+        if (!status) throw new Error(`workflow ${shellWord(workflow)} has no run ${shellWord(id)}`)
+        if (options.step !== undefined) return printStep(status, options.step, options)
+        const run = { workflow, ...status, ...pageOfSteps(status, options.limit, options.from) }
+        print(run, options, () => `${describeRun(run)}\n\n${describeSteps(run, run.page)}`)
+      }),
+    )
+}
+
+function describeRun(run: RunStatus): string {
+  const { id, state, startedAt, input, end, blocked, stack } = run
+  return textOf([
+    `Run ${shellWord(id)}: ${state}`,
+    `Started: ${startedAt === undefined ? 'not yet' : ago(startedAt)}`,
+    end && `Took: ${timeTaken(run) ?? '-'}`,
+    input !== undefined && `Input: ${quoted(input)}`,
+    end && describeEnd(end, quoted),
+    blocked && `Blocked: ${blocked.error}`,
+    ...(stack?.split('\n').map((frame) => `    ${frame.trim()}`) ?? []),
+  ])
+}
+
+function describeSteps({ steps, startedAt }: RunStatus, { from, total }: StepPage): string {
+  if (steps.length === 0) return total === 0 ? 'No steps.' : `--from must be less than ${total}, the number of steps.`
+  const rows = steps.map((step) => rowOf(step, startedAt))
+  const rest = `\n\nSteps ${from + 1} to ${from + steps.length} of ${total}. --from and --limit show others.`
+  return table(HEAD, rows) + (steps.length < total ? rest : '')
+}
+
+function rowOf(step: StepStatus, runStartedAt: number | undefined): (string | number)[] {
+  const { name, kind, isUndo, startedAt, attempts = '-', end, errors, total, ended, failures } = step
+  const began = timeTaken({ startedAt: runStartedAt, endedAt: startedAt })
+  const times = [began ? `+${began}` : '-', timeTaken(step) ?? '-']
+  const inputs = total > 1 ? ` (${Math.max(0, ended - failures)} of ${total} done)` : ''
+  const note = end?.state === 'done' ? end.result !== undefined && quoted(end.result) : (end ?? errors.at(-1))?.reason
+  return [shellWord(name), isUndo ? 'undo' : kind, stateOfStep(step) + inputs, ...times, attempts, cut(note || '')]
+}
+
+function printStep({ id, steps }: RunStatus, name: string, options: OutputOptions): void {
+  const step = steps.find((each) => each.name === name)
+  if (!step) throw new Error(`run ${shellWord(id)} has no step ${shellWord(name)}`)
+  print(step, options, () =>
+    textOf([
+      `${titleOf(step)}: ${stateOfStep(step)}`,
+      ...step.errors.map(({ attempt, at, reason }) => `Attempt ${attempt} failed ${ago(at)}: ${reason}`),
+      step.end && describeEnd(step.end, jsonOf),
+    ]),
+  )
+}
+
+function describeEnd(end: End, show: (result: unknown) => string): string | false {
+  return end.state === 'done' ? end.result !== undefined && `Result: ${show(end.result)}` : `Reason: ${end.reason}`
+}
+
+function textOf(lines: readonly (string | false | undefined)[]): string {
+  return lines.flatMap((line) => (line ? printable(line) : [])).join('\n')
+}

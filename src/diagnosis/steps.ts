@@ -1,0 +1,58 @@
+/**
+ * Chooses and describes the steps of a timeline. The page uses this file too, so it imports no code of the server.
+ */
+import type { ValueAction } from '../contract/finding.js'
+import type { RunStatus, StepStatus } from '../workflow/index.js'
+import { duration } from './words.js'
+
+/** The place of some steps among all steps of their run. */
+export interface StepPage {
+  /** How many steps come before them. */
+  readonly from: number
+  /** How many steps the run has, and how many of them are open. */
+  readonly total: number
+  readonly open: number
+}
+
+export type StepState = 'open' | 'done' | 'failed' | 'cancelled' | 'skipped' | 'took effect'
+
+/** Without `from`, takes the page with the first open step, the last failure of a failed run, or else the last step. */
+export function pageOfSteps(
+  { steps, state }: RunStatus,
+  limit: number,
+  from?: number,
+): { steps: StepStatus[]; page: StepPage } {
+  const open = steps.filter(({ isOver }) => !isOver)
+  const focus = state === 'failed' ? steps.findLast(({ end }) => end?.state === 'failed') : open[0]
+  const index = focus ? steps.indexOf(focus) : Math.max(0, steps.length - 1)
+  from ??= index - (index % limit)
+  return { steps: steps.slice(from, from + limit), page: { from, total: steps.length, open: open.length } }
+}
+
+export function stateOfStep(step: StepStatus): StepState {
+  if (step.isSkipped) return 'skipped'
+  return hasLostResult(step) ? 'took effect' : (step.end?.state ?? 'open')
+}
+
+/** The work of a step or a run was done, but its result could not be stored. */
+export function hasLostResult({ end }: Pick<StepStatus, 'end'>): boolean {
+  return end !== undefined && 'hasTakenEffect' in end
+}
+
+/** How long a step or a run took: `40 ms`, `1.5 s`, `3 min`. Absent until it has ended. */
+export function timeTaken({ startedAt, endedAt }: Pick<StepStatus, 'startedAt' | 'endedAt'>): string | undefined {
+  if (startedAt === undefined || endedAt === undefined) return undefined
+  const ms = Math.max(0, Math.round(endedAt - startedAt))
+  if (ms < 1_000) return `${ms} ms`
+  return ms < 10_000 ? `${(ms / 1_000).toFixed(1)} s` : duration(ms)
+}
+
+/** The action that gives a step its value. A `send` names the step itself, so a late one cannot end the next wait of a loop. */
+export function valueActionOf(
+  workflow: string,
+  id: string,
+  { kind, name, valueName = name }: Pick<StepStatus, 'kind' | 'name'> & Partial<Pick<StepStatus, 'valueName'>>,
+): ValueAction | undefined {
+  if (kind === 'wait') return { verb: 'send', workflow, id, name }
+  return kind === 'receive' ? { verb: 'post', workflow, id, name: valueName } : undefined
+}

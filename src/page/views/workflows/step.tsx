@@ -1,0 +1,184 @@
+/** One step of a run: its state, its time, its attempts, its result, and the buttons that let it go on. */
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Advice } from '../../../contract/finding.js'
+import { type StepState, stateOfStep, timeTaken, valueActionOf } from '../../../diagnosis/steps.js'
+import type { Content } from '../../../http/dashboard/answers.js'
+import type { StepStatus } from '../../../workflow/index.js'
+import { Code, Stored } from '../../parts/code.js'
+import { Action, LinkButton } from '../../parts/controls.js'
+import { RemedyButton, Statement } from '../../parts/findings.js'
+import type { IconName } from '../../parts/icon.js'
+import { NameLink, Snippet, Text, When } from '../../parts/text.js'
+import { retryStep } from '../../state/actions.js'
+import { links } from '../../text/address.js'
+import { count, counted, dateAndTime } from '../../text/format.js'
+import type { Tone } from '../../text/labels.js'
+import { queueTitle } from '../../text/names.js'
+
+const PREVIEW_LENGTH = 200
+
+type Look = readonly [word: string, tone: Tone, icon: IconName]
+
+const KINDS: Record<StepStatus['kind'], readonly [title: string, whileOpen: string, icon: IconName]> = {
+  do: ['Closure', 'Open', 'play'],
+  queue: ['Queue', 'Open', 'play'],
+  workflow: ['Workflow', 'Open', 'workflow'],
+  sleep: ['Sleep', 'Sleeping', 'moon'],
+  wait: ['Value from outside', 'Waiting', 'pause'],
+  receive: ['Next posted value', 'Waiting', 'inbox'],
+}
+
+const ENDED: Record<Exclude<StepState, 'open'>, Look> = {
+  done: ['Done', 'good', 'check'],
+  failed: ['Failed', 'alarm', 'close'],
+  cancelled: ['Cancelled', 'idle', 'close'],
+  skipped: ['Skipped', 'idle', 'minus'],
+  'took effect': ['Took effect, result not stored', 'warning', 'warning'],
+}
+
+export function lookOf(step: StepStatus): Look {
+  const state = stateOfStep(step)
+  const [, word, icon] = KINDS[step.kind]
+  return state === 'open' ? [word, 'busy', icon] : ENDED[state]
+}
+
+interface StepProps {
+  workflow: string
+  id: string
+  step: StepStatus
+  result: Content | undefined
+  advice: Advice | undefined
+  /** False if the sentence above the picture has the button. */
+  hasSendButtons: boolean
+}
+
+export function Step(props: StepProps): JSX.Element {
+  const { step, result, advice } = props
+  const { name, isUndo, isOver, isSkipped, total } = step
+  const [word, tone] = lookOf(step)
+  return (
+    <div class={`step ${tone}`}>
+      <div class="row apart">
+        <p class="row">
+          <b>
+            <Text>{isUndo ? `Undo ${name}` : name}</Text>
+          </b>
+          <span class="badge">{word}</span>
+        </p>
+        <StepFacts {...step} />
+      </div>
+      {total > 1 && !isSkipped && <Inputs {...step} />}
+      <Errors {...step} />
+      {result && (
+        <Fold title="Result" preview={result.text}>
+          <Stored content={result} />
+        </Fold>
+      )}
+      {advice && <StepAdvice {...advice} />}
+      {!isOver && <StepButtons {...props} />}
+    </div>
+  )
+}
+
+function StepFacts(step: StepStatus): JSX.Element {
+  const { kind, queue, attempts = 0, startedAt } = step
+  const linkTo = kind === 'queue' ? links.queue : links.workflow
+  return (
+    <span class="hint">
+      {KINDS[kind][0]} {queue !== undefined && <NameLink href={linkTo(queue)} name={queueTitle(queue)} />}
+      {attempts > 1 && ` · ${counted(attempts, 'attempt')}`}
+      {startedAt !== undefined && (
+        <span title={`Began ${dateAndTime(startedAt)}`}>
+          {' · '}
+          {timeTaken(step) ?? (
+            <>
+              began <When at={startedAt} />
+            </>
+          )}
+        </span>
+      )}
+    </span>
+  )
+}
+
+/** The bar of a map has one part for the inputs that are done, and one for those that have ended otherwise. */
+function Inputs({ total, ended, failures }: StepStatus): JSX.Element {
+  const done = Math.max(0, ended - failures)
+  return (
+    <div class="step-progress">
+      <div class="shares" aria-hidden="true">
+        {done > 0 && <span class="good" style={{ width: `${(100 * done) / total}%` }} />}
+        {failures > 0 && <span class="alarm" style={{ width: `${(100 * failures) / total}%` }} />}
+      </div>
+      <span class="hint">
+        {count(done)} of {count(total)} done{failures > 0 && `, ${count(failures)} failed or cancelled`}
+      </span>
+    </div>
+  )
+}
+
+function Errors({ errors, end }: StepStatus): JSX.Element {
+  const reason = end?.state === 'done' ? undefined : end?.reason
+  const last = errors.at(-1)
+  const lines = errors.map((each) => `Attempt ${each.attempt}, ${dateAndTime(each.at)}\n${each.reason}`)
+  return (
+    <>
+      {reason && (
+        <p class="mono soft">
+          <Text>{reason}</Text>
+        </p>
+      )}
+      {last && (errors.length > 1 || last.reason !== reason) && (
+        <Fold title={counted(errors.length, 'error')} preview={last.reason === reason ? '' : last.reason}>
+          <Code text={lines.join('\n\n')} />
+        </Fold>
+      )}
+    </>
+  )
+}
+
+/** Draws its content only while it is open. Otherwise a hundred coloured results would slow each refresh. */
+function Fold(props: { title: string; preview: string; children: ComponentChildren }): JSX.Element {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <details class="fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        {props.title} {!isOpen && <Snippet text={props.preview.slice(0, PREVIEW_LENGTH)} />}
+      </summary>
+      {isOpen && props.children}
+    </details>
+  )
+}
+
+/** The step has buttons of its own to retry and to send. A pause of its queue needs the remedy's. */
+function StepAdvice({ reason, notes, remedy }: Advice): JSX.Element {
+  const verb = remedy.action?.verb
+  const shown = verb === 'resume' ? remedy : { text: verb === 'send' || verb === 'post' ? '' : remedy.text }
+  return (
+    <div class="row apart">
+      <Statement sentence={`It ${reason}`} notes={notes} remedy={shown} />
+    </div>
+  )
+}
+
+function StepButtons({ workflow, id, step, hasSendButtons }: StepProps): JSX.Element {
+  const { name, kind, queue = '', openId, isValuePending } = step
+  const action = hasSendButtons && !isValuePending && valueActionOf(workflow, id, step)
+  return (
+    <div class="row step-buttons">
+      {action && <RemedyButton action={action} />}
+      {kind === 'queue' && openId !== undefined && (
+        <>
+          <Action icon="retry" onClick={() => retryStep(workflow, id, name)}>
+            Retry step
+          </Action>
+          <LinkButton href={links.message(queue, openId)}>Show message</LinkButton>
+        </>
+      )}
+      {kind === 'workflow' && openId !== undefined && (
+        <LinkButton href={links.run(queue, openId)}>Show child run</LinkButton>
+      )}
+    </div>
+  )
+}

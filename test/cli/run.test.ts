@@ -1,0 +1,39 @@
+import { Workflow } from 'millrace/workflow'
+import { expect, it } from 'vitest'
+import { outage, workOn } from '../diagnosis/shop.js'
+import { until } from '../support/wait.js'
+import { millrace, openStore } from './in-process.js'
+
+it('shows the timeline of a failed run, and retries the run', async () => {
+  const { url, backend } = await openStore()
+  const { mail } = await outage(backend, { a: 'no \u001bpaper' })
+  const onRun = (verb: string, ...flags: string[]) => millrace(verb, url, 'mail', 'a', ...flags)
+  const { out } = await onRun('timeline')
+  expect(out).toMatch(/^Run a: failed\n.*Input: "no \\u001bpaper"\n.*\n {4}at .*shop\.ts/s)
+  expect(out).toMatch(/\nsend +do +failed +\+\S+ m?s +\S+ m?s +1 +Error: no \\u001bpaper\n$/)
+  expect((await onRun('why')).out).toContain(`retry the run: npx millrace retry ${url} @workflow/mail a`)
+  expect(await onRun('retry', '--json')).toMatchObject({ code: 0, out: '{"id":"a","state":"retried","count":1}\n' })
+  expect(await mail.outcome('a')).toMatchObject({ state: 'done' })
+  expect((await onRun('timeline', '--step', 'send')).out).toMatch(/^Step send: done\nAttempt 1 failed .*paper\n$/)
+  expect(await onRun('timeline', '--step', 'typo')).toMatchObject({ code: 1, out: '' })
+  expect(await onRun('retry')).toMatchObject({ code: 1, out: expect.stringContaining('cannot run again') })
+})
+
+it('posts values, and shows a long run page by page', async () => {
+  const { url, backend } = await openStore()
+  const chat = workOn(new Workflow('chat', { backend }), async (run) => [
+    await run.receive('line'),
+    await run.receive('line'),
+  ])
+  const onRun = async (verb: string, ...words: string[]) => (await millrace(verb, url, 'chat', 'a', ...words)).out
+  await chat.start(null, { id: 'a' })
+  await onRun('post', 'line', '"hi"', '--value-id', 'x')
+  await until('the run waits again', async () => (await chat.status('a'))?.steps.length === 2)
+  expect(await onRun('post', 'line', '"hi"', '--value-id', 'x')).toContain('with this id already')
+  expect(await onRun('why')).toContain(`npx millrace post ${url} chat a line JSON`)
+  expect(await onRun('send', 'line', '1')).toContain('needs the verb post')
+  expect(await onRun('timeline', '--limit', '1')).toMatch(/line#2'? +receive +open .*\n\nSteps 2 to 2 of 2/)
+  expect(await onRun('timeline', '--limit', '1', '--from', '0')).toMatch(/line +receive +done .*"hi"/)
+  expect(await onRun('post', 'line', '2')).toBe('Run a has the value now.\n')
+  expect(await chat.outcome('a')).toEqual({ state: 'done', result: ['hi', 2] })
+})

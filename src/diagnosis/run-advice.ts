@@ -104,7 +104,7 @@ function listOf(names: readonly string[]): string {
 async function describeEnd(search: Search, workflow: string, status: RunStatus, end: End): Promise<Words> {
   const { id, endedAt = 0, undoFailed, parent, steps } = status
   if (end.state === 'done') {
-    const result = search.hidesPayloads ? '' : ` Result: ${quoted(end.result ?? null)}`
+    const result = search.hidesPayloads || end.result === undefined ? '' : ` Result: ${quoted(end.result)}`
     return [`was done ${ago(endedAt)}.${result}`, 'Nothing is left to do.']
   }
   const reason = `${end.state === 'failed' ? 'failed' : 'was cancelled'} ${ago(endedAt)}: ${end.reason}`

@@ -1,9 +1,10 @@
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
+import { aroundEach, expect, it } from 'vitest'
 import { retryFailedRun } from '../../src/diagnosis/failed-runs.js'
 import { retryStep } from '../../src/diagnosis/retry-step.js'
-import { aroundEach, expect, it } from 'vitest'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
+import { deferred } from '../../src/engine/async/deferred.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { shop, workOn } from './shop.js'
 
@@ -60,16 +61,17 @@ it('has no status for an unknown run, and creates no workflow', async () => {
 
 it('follows the attempts of a closure, which no retry hastens', async () => {
   const backend = memoryBackend()
-  const call = () => new Promise((_, reject) => setTimeout(reject, 1_000, new Error('busy')))
+  const reply = deferred()
   const order = workOn(new Workflow('order', { backend }), async (run) => {
     await run.do('load', () => 1)
-    await run.do('call', call, { retry: { baseMs: 60_000, maxMs: 60_000, jitter: 0 } })
+    await run.do('call', () => reply.promise, { retry: { baseMs: 60_000, maxMs: 60_000, jitter: 0 } })
   })
   const adviceOf = async () => (await adviseOnRun(backend, 'order', 'a')).waits[0]?.advice
   await order.start(0, { id: 'a' })
   await pass(500)
   expect(await adviceOf()).toMatchObject({ reason: 'is in attempt 1.' })
-  await pass(1_500)
+  reply.reject(new Error('busy'))
+  await pass(1_000)
   expect(await adviceOf()).toMatchObject({
     reason: 'begins attempt 2 in 59 s.',
     notes: ['Attempt 1 failed: Error: busy'],

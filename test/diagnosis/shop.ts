@@ -19,7 +19,6 @@ export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {
       if (kind === 'sleep') await run.sleep('a day', 86_400_000)
       if (kind === 'wait') await run.waitFor('approval')
       if (kind === 'wait a while') await run.waitFor('approval', { timeoutMs: 3 * 86_400_000 })
-      while (kind === 'chat') await run.receive('line')
       if (kind === 'ship') await run.map('ship', ship, [1, 2])
       if (kind === 'parcels') await run.map('parcels', parcel, [1, 2])
       return kind

@@ -40,11 +40,14 @@ it('names a blocked run, the latest failure and the oldest run that waits for a 
 
 it('names a run that waits for a post, until a value is stored', async () => {
   const backend = memoryBackend()
-  const { order, stop } = shop(backend)
+  const order = new Workflow<string>('order', { backend })
+  const stopped = new AbortController()
+  const working = order.work((run) => run.receive('line').then(() => run.receive('line')), { signal: stopped.signal })
   await startAll(order, 'chat', 1)
   await order.post('chat-0', 'line')
   await pass(9_000)
-  await stop()
+  stopped.abort()
+  await working
   expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([
     { sentence: 'Run "chat-0" has waited for 9 s for the value "line".', remedy: { action: { verb: 'post' } } },
   ])

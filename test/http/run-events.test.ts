@@ -9,7 +9,9 @@ import { until } from '../support/wait.js'
 /** The run `r` fails once, emits a value, and waits. The dashboard lacks its codec. */
 async function startAgent(options: Partial<DashboardOptions> = {}) {
   const backend = memoryBackend()
-  const agent = workOn(new Workflow('agent', { backend, codec: { ...json(), name: 'own' } }), async (run) => {
+  const open = () => new Workflow('agent', { backend, codec: { ...json(), name: 'own' } })
+  const agent = open()
+  workOn(open(), async (run) => {
     const think = ({ attempt, emit }) => (attempt === 1 ? JSON.parse('sesame') : emit('sesame\n\nid: 0'))
     await run.do('think', think, { retry: { baseMs: 0 } })
     return run.waitFor('approval')
@@ -28,7 +30,7 @@ async function eventsOf(response: Response) {
   return [...events].map(([, id, data]) => ({ id, ...JSON.parse(data) }))
 }
 
-const after = (id: string) => ({ headers: { 'last-event-id': id } })
+const withLastId = (id: string) => ({ headers: { 'last-event-id': id } })
 
 describe.each(['route', 'runEvents'] as const)('%s', (door) => {
   it('follows a run to its end, goes on after an event, and then stops the client', async () => {
@@ -44,19 +46,19 @@ describe.each(['route', 'runEvents'] as const)('%s', (door) => {
       'step-began attempt-ended value step-ended step-began step-ended run-ended',
     )
     expect(JSON.stringify(events[2].value)).toMatch(/sesame.*id: 0/)
-    expect(await eventsOf(await get('r', after(events[2].id)))).toEqual(events.slice(3))
-    expect((await get('r', after(events.at(-1).id))).status).toBe(204)
+    expect(await eventsOf(await get('r', withLastId(events[2].id)))).toEqual(events.slice(3))
+    expect((await get('r', withLastId(events.at(-1).id))).status).toBe(204)
   })
 
   it('refuses an unknown run, an empty id and a bad header', async () => {
     const { get } = (await startAgent())[door]
-    const answers = await Promise.all([get('typo'), get(''), get('r', after('-1')), get('r', { method: 'HEAD' })])
+    const answers = await Promise.all([get('typo'), get(''), get('r', withLastId('-1')), get('r', { method: 'HEAD' })])
     expect(answers.map(({ status }) => status)).toEqual([404, 400, 400, 200])
   })
 
   it('ends at a close, and lets an EventSource try again', async () => {
     const { get, close } = (await startAgent())[door]
-    const reading = (await get('r', after('999999'))).text()
+    const reading = (await get('r', withLastId('999999'))).text()
     await close()
     expect(await reading).toMatch(/^event: end\n.*ERR_MILLRACE_CLOSED/m)
     expect(await (await get('r', { headers: { accept: 'text/event-stream' } })).text()).toMatch(/^retry: /)
@@ -65,7 +67,7 @@ describe.each(['route', 'runEvents'] as const)('%s', (door) => {
 
 it('counts as a waiter until its client leaves', async () => {
   const { get } = (await startAgent({ maxWaiters: 1 })).route
-  const first = await get('r', after('999999'))
+  const first = await get('r', withLastId('999999'))
   expect((await get('r')).status).toBe(429)
   await first.body?.cancel()
   await until('the place is free', async () => (await get('r')).status === 200)

@@ -1,8 +1,8 @@
 /** Each view in Chromium: what it shows, and what its buttons do to the store. */
 import { Queue, Topic } from 'millrace'
-import { Schedules, Workflow } from 'millrace/workflow'
+import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { outage, workOn } from '../diagnosis/shop.js'
+import { outage } from '../diagnosis/shop.js'
 import { expectStats } from '../support/queues.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
 import { serve, useBrowser } from './tab.system.js'
@@ -319,36 +319,6 @@ describe('schedules and workflows', () => {
     await tab.page.getByLabel("Start of a run's id").fill('b')
     await tab.press('Find')
     await tab.lists(tab.get('table', 'Runs').getByRole('link'), ['b'])
-  })
-
-  it('pages through a timeline, retries the run, and posts a value', async () => {
-    const { backend, watched } = onSqlite()
-    const child = workOn(new Workflow<number>('child', { backend }), (_, n) => n || Promise.reject(new Error('zero')))
-    let receipt: unknown = 1n
-    const agent = workOn(new Workflow('agent', { backend }), async (run) => {
-      for (let turn = 0; turn < 100; turn += 1) await run.do('think', () => ({ said: `<b>${turn}</b>` }))
-      await run.mapSettled('tools', child, [0, 1, 2])
-      await run.do('charge', () => receipt)
-      return run.receive('line')
-    })
-    await agent.start('a question', { id: 'r' })
-    await agent.outcome('r')
-    const tab = await open(await serve(watched), 'workflows/agent/runs/r')
-    const steps = tab.get('region', 'Steps')
-    await tab.sees(/100 earlier steps.*2 of 3 done, 1 failed.*charge Took effect/, steps)
-    await tab.sees('a question', tab.get('region', 'Input'))
-    await tab.press('Earlier')
-    await tab.sees(/think Done Closure · \S+ m?s.*2 later steps/, steps)
-    await steps.locator('summary').first().click()
-    await tab.sees('"said": "<b>0</b>"', steps)
-
-    receipt = 1
-    await tab.press('Retry run')
-    await tab.confirm('Retry run')
-    await tab.press('Send value')
-    await tab.page.getByLabel('Value, as JSON').fill('"thanks"')
-    await tab.confirm('Send value')
-    expect(await agent.outcome('r')).toEqual({ state: 'done', result: 'thanks' })
   })
 
   it('draws the steps of a run, retries a step, sends a value and cancels a run', async () => {

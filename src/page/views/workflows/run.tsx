@@ -91,7 +91,7 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
 
 /** Without `from` in the address, the view follows the run. */
 function PageButtons({ from, total }: StepPage): JSX.Element {
-  const show = (first: number | '') => (): void => setFilters({ from: String(first) })
+  const show = (first: number) => (): void => setFilters({ from: String(first) })
   const firsts = Array.from({ length: Math.ceil(total / STEPS_A_PAGE) }, (_, index) => index * STEPS_A_PAGE)
   return (
     <nav class="row" aria-label="Pages of steps">
@@ -102,6 +102,7 @@ function PageButtons({ from, total }: StepPage): JSX.Element {
         value={from}
         onChange={({ currentTarget }) => setFilters({ from: currentTarget.value })}
       >
+        <option value="">Current steps</option>
         {firsts.map((first) => (
           <option key={first} value={first}>
             {count(first + 1)} to {count(Math.min(total, first + STEPS_A_PAGE))}
@@ -109,9 +110,6 @@ function PageButtons({ from, total }: StepPage): JSX.Element {
         ))}
       </select>
       {from + STEPS_A_PAGE < total && <Button onClick={show(from + STEPS_A_PAGE)}>Later</Button>}
-      <Button look="quiet" onClick={show('')}>
-        Current
-      </Button>
     </nav>
   )
 }

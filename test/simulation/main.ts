@@ -4,13 +4,14 @@ import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
-const { seeds, from, seed, shrink, plant } = new Command('npm run simulate --')
+const { seeds, from, seed, shrink, runs, plant } = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their history.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
   .option('--from <seed>', 'the first of these seeds', wholeNumber, 1)
   .addOption(
     new Option('--seed <seed>', 'print the history of one seed').argParser(wholeNumber).conflicts(['seeds', 'from']),
   )
+  .option('--runs', 'draw other scenarios, which aim at the runs of a workflow')
   .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
   .addOption(new Option('--plant <fault>', 'put a known fault into the library').choices(Object.keys(PLANTED_FAULTS)))
   .parse()
@@ -18,15 +19,17 @@ const { seeds, from, seed, shrink, plant } = new Command('npm run simulate --')
 const planted = PLANTED_FAULTS[plant]
 
 if (seed === undefined) {
-  const total = await search({ from, seeds }, planted)
+  const total = await search({ from, seeds, runs }, planted)
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)
   console.log(`${total.seeds} seeds, ${hours} simulated hours, ${total.claims} claims, ${total.faults} faults`)
   const broken = Object.entries(total.broken)
   for (const [rule, all] of broken)
-    console.log(`BROKEN ${rule}: by ${all.length}, such as --seed ${all.slice(0, 5).join(', ')}`)
+    console.log(
+      `BROKEN ${rule}: by ${all.length}, such as ${runs ? '--runs ' : ''}--seed ${all.slice(0, 5).join(', ')}`,
+    )
   end(broken.length)
 } else {
-  const { scenario, lines, violations } = await replay({ seed, shrinks: shrink }, planted)
+  const { scenario, lines, violations } = await replay({ seed, shrinks: shrink, runs }, planted)
   console.log([JSON.stringify(scenario), ...lines].join('\n'))
   for (const { rule, detail } of violations) console.log(`BROKEN ${rule}: ${detail}`)
   end(violations.length)

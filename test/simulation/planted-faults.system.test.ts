@@ -6,7 +6,8 @@ import { replay, search } from './simulator.js'
 const MAX_SEEDS = 3_000
 
 it.each(Object.entries(PLANTED_FAULTS))('the simulator finds the planted fault %s', async (_, fault) => {
-  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: fault.rule }, fault)
+  const runs = fault.file.startsWith('src/workflow/')
+  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: fault.rule, runs }, fault)
   expect(Object.keys(broken)).toContain(fault.rule)
 })
 

@@ -72,4 +72,34 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     changes: { '!this.#hasEnded && backend.features.exactHints': '!this.#hasEnded' },
     rule: 'all work ends when the faults end',
   },
+  'unfenced-checkpoint': {
+    file: 'src/workflow/closures/checkpoints.ts',
+    changes: { "ifExists: 'keep'": "ifExists: 'replace'" },
+    rule: 'a step begins again only after a failure and a retry',
+  },
+  'forgotten-checkpoints': {
+    file: 'src/workflow/closures/checkpoints.ts',
+    changes: { 'if (isFirst) return': 'if (record) return' },
+    rule: 'no closure sees a result that is later replaced',
+  },
+  'closure-after-lease': {
+    file: 'src/workflow/closures/checkpoints.ts',
+    changes: { '!held.loseIfOverdue() && held.isHeld': 'true' },
+    rule: 'no closure begins after its result was used',
+  },
+  'counted-stop': {
+    file: 'src/workflow/closures/attempt.ts',
+    changes: { 'delayMs: restMs, isReleased: true': 'delayMs: restMs' },
+    rule: 'a stop costs a closure no attempt',
+  },
+  'newest-value-first': {
+    file: 'src/workflow/steps/waits.ts',
+    changes: { 'of history.unread.values()': 'of [...history.unread.values()].reverse()' },
+    rule: 'a run receives its values once and in order',
+  },
+  'unswept-values': {
+    file: 'src/workflow/runs/sweep.ts',
+    changes: { '...values.map(({ id }) => id), ': '' },
+    rule: 'nothing of a run is left after keepMs',
+  },
 }

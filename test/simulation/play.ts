@@ -130,24 +130,27 @@ export class Play {
 
   #note(process: string, note: Note): void {
     this.history.push(Object.assign({ at: world.now, process }, note))
+    if (world.elapsedMs >= 2 * this.scenario.stormMs) return
+    if (note.type === 'attempted') this.#aimAt(process, 3, (actor) => actor.stopBackground?.())
     if (note.type !== 'answered' || !(note.reply as ClaimReply | undefined)?.claims?.length) return
     const sent = this.history.findLast(
       (entry) => entry.type === 'sent' && entry.process === process && entry.call === note.call,
     ) as Entry<'sent'>
-    if (world.elapsedMs < 2 * this.scenario.stormMs) this.#aimAt(sent, note.reply as ClaimReply)
+    const { leaseMs } = sent.args[0] as ClaimRequest
+    const claims = sent.queue === 'jobs' ? (note.reply as ClaimReply).claims : undefined
+    this.#aimAt(process, 1, (actor) => actor.stoppers.get(leaseMs)?.(), claims)
   }
 
-  /** The store has just granted these claims, and its reply is on its way. */
-  #aimAt({ process, queue, args: [request] }: Entry<'sent'>, { claims }: ClaimReply): void {
+  /** Strikes within so many trips of a packet: while the reply to a claim is on its way, or the checkpoint after a closure. */
+  #aimAt(process: string, trips: number, stop: (actor: Actor) => void, claims?: ClaimReply['claims']): void {
     const member = this.#members.find(({ actor }) => actor.name === process) as Member
     const random = this.#random
     for (const { kind, share } of this.scenario.aims) {
       if (!random.chance(share)) continue
-      const inMs = random.span(this.#network.latencyMs)
-      const stop = () => member.actor.stoppers.get((request as ClaimRequest).leaseMs)?.()
-      if (kind === 'stop') world.after(inMs, member.link.process, stop)
+      const inMs = random.span(trips * this.#network.latencyMs)
+      if (kind === 'stop') world.after(inMs, member.link.process, () => stop(member.actor))
       else if (kind !== 'cancel') this.#later(inMs, () => this.#strike(member, kind, random.span(10_000)))
-      else if (queue === 'jobs') this.#later(inMs, () => this.#cancel(random.pick(claims).id))
+      else if (claims) this.#later(inMs, () => this.#cancel(random.pick(claims).id))
     }
   }
 

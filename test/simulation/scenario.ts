@@ -4,7 +4,7 @@
  * Each process has a seed of its own. So the other processes keep their choices when shrinking leaves one out.
  */
 import fc from 'fast-check'
-import { PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
+import { ACTS, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
 
 export type FaultKind = 'cut' | 'silence' | 'freeze' | 'kill'
 
@@ -28,7 +28,7 @@ export interface Scenario {
     readonly ms: number
     readonly target: number
   }[]
-  /** The worst instant for a stop, a cancel or a fault is that of a claim. Each aim meets this share of all claims. */
+  /** The worst instant for a stop, a cancel or a fault is that of a claim or a closure. Each aim meets this share of them. */
   readonly aims: readonly { readonly kind: FaultKind | 'stop' | 'cancel'; readonly share: number }[]
   /** The share of workers whose link breaks for good before their stop. Their processes must end all the same. */
   readonly stranded: number
@@ -108,4 +108,34 @@ export const SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
   { arbitrary: fc.record(OUTAGES), weight: 2 },
   { arbitrary: fc.record(STORM), weight: 5 },
   { arbitrary: fc.record(CANCELS), weight: 1 },
+)
+
+/** Workers that overlap, and short leases. So a run often changes hands while its former holder still acts. */
+const RUNS = {
+  plan: fc
+    .record(PLAN_FIELDS)
+    .chain((plan) =>
+      some(ACTS).map(
+        (acts): Plan => ({
+          ...plan,
+          acts,
+          hasRuns: true,
+          hasSchedule: false,
+          leases: [600],
+          deeds: ['rush'],
+          verbs: [],
+        }),
+      ),
+    ),
+  stormMs: fc.constantFrom(3_000, 10_000),
+  producers: fc.tuple(fc.record({ ...host, calls: fc.integer({ min: 5, max: 25 }) })),
+  workers: fc.array(fc.record({ ...host, start: fc.nat(30), life: fc.nat(200), consumers: fc.constant(1) }), {
+    minLength: 2,
+    maxLength: 5,
+  }),
+}
+
+export const RUN_SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
+  { arbitrary: fc.record({ ...CALM, ...RUNS }), weight: 1 },
+  { arbitrary: fc.record({ ...STORM, ...RUNS }), weight: 5 },
 )

@@ -4,12 +4,14 @@ import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
 import { lineOf } from '../workload/history.js'
 import { Play } from './play.js'
-import { SCENARIOS, type Scenario } from './scenario.js'
+import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { world } from './world.js'
 
-export type Order =
+/** With `runs`, a seed draws from the scenarios for workflows. */
+export type Order = { readonly runs?: boolean } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
   | { readonly task: 'replay'; readonly seed: number; readonly shrinks: boolean }
+)
 
 export interface Searched {
   seeds: number
@@ -31,7 +33,7 @@ function drawing(seed: number) {
 }
 
 function scenarioOf(seed: number): Scenario {
-  return fc.sample(SCENARIOS, drawing(seed))[0] as Scenario
+  return fc.sample(scenarios, drawing(seed))[0] as Scenario
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
@@ -57,7 +59,7 @@ async function shrunk(seed: number): Promise<Scenario> {
     rule ??= violations[0]?.rule
     return !violations.some((violation) => violation.rule === rule)
   }
-  const { counterexample } = await fc.check(fc.asyncProperty(SCENARIOS, keepsRule), drawing(seed))
+  const { counterexample } = await fc.check(fc.asyncProperty(scenarios, keepsRule), drawing(seed))
   return counterexample?.[0] ?? scenarioOf(seed)
 }
 
@@ -72,5 +74,6 @@ async function replay({ seed, shrinks }: Extract<Order, { task: 'replay' }>): Pr
 // Stacks would take most of the time of a search.
 Error.stackTraceLimit = 0
 const order: Order = JSON.parse(process.argv[2] as string)
+const scenarios = order.runs ? RUN_SCENARIOS : SCENARIOS
 const result = await (order.task === 'search' ? search(order) : replay(order))
 process.stdout.write(JSON.stringify(result))

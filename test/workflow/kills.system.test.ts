@@ -1,21 +1,25 @@
-/** Workers of workflows and of a schedule die by SIGKILL, again and again. */
+/** Workers of workflows and of a schedule freeze and die, again and again. `MILLRACE_SCALE=50` plays 500 runs. */
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import { consume } from 'millrace'
+import type { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { range } from '../../src/testing/conformance/wait.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { EVERY_MS, endOf, openApp, STEPS_OF_RUN } from './children/app.js'
+import { type Begun, closuresOf, EVERY_MS, endOf, MESSAGES_OF_RUN, openApp } from './children/app.js'
+import { all, World } from './world.js'
 
-const RUNS = scaled(12)
+const RUNS = scaled(10)
 const program = await bundled(new URL('children/worker.ts', import.meta.url))
-/** A worker dies after so many steps, and so many milliseconds more. */
+/** Longer than a lease. */
+const FREEZE_MS = 1_500
+/** A fault meets a worker after so many steps, and so many milliseconds more. */
 const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(20)), {
   seed: 1,
   numRuns: 999,
@@ -28,12 +32,27 @@ async function urlOf(kind: 'sqlite' | 'redis', folder: string): Promise<string> 
   return server.url
 }
 
+/** The history has one end of each closure, and each attempt has seen the stored results in their stored order. */
+async function expectClosuresStoredOnce(
+  parent: Workflow<number, number>,
+  number: number,
+  begun: readonly Begun[],
+): Promise<void> {
+  const id = `run-${number}`
+  const closures = (await parent.status(id))?.steps.filter(({ kind }) => kind === 'do')
+  const ends = (await all(parent.watch(id))).filter((event) => event.type === 'step-ended')
+  const stored = ends.flatMap(({ step }) => closures?.find(({ name }) => name === step) ?? [])
+  expect(stored.map(({ name }) => name).sort()).toEqual(closuresOf(number).sort())
+  const results = stored.map(({ end }) => end?.state === 'done' && end.result)
+  for (const { run, seen = [] } of begun) if (run === id) expect(seen).toEqual(results.slice(0, seen.length))
+}
+
 it.each(['sqlite', 'redis'] as const)(
-  `on %s, ${RUNS} runs end right through kills, each step is stored once, and each slot comes once`,
+  `on %s, ${RUNS} runs end right through kills and freezes, each step and each slot is stored once, and nothing is left`,
   async (kind) => {
     const folder = mkdtempSync(join(tmpdir(), 'millrace-kills-'))
     const [url, log] = [await urlOf(kind, folder), join(folder, 'steps')]
-    const { backend, twice, ticks, parent, schedules } = openApp(url)
+    const { backend, twice, ticks, child, parent, schedules } = openApp(url)
     onTestFinished(() => backend.close())
     await Promise.all(range(RUNS).map((number) => parent.start(number, { id: `run-${number}` })))
     const slots: number[] = []
@@ -43,30 +62,58 @@ it.each(['sqlite', 'redis'] as const)(
       signal: stop.signal,
     })
 
-    let [lives, kills, isOver] = [0, 0, false]
+    let [lives, isOver] = [0, false]
+    const faults = { SIGKILL: 0, SIGSTOP: 0 }
+    const blocked = new Set<string>()
     const ends = Promise.all(range(RUNS).map((number) => parent.outcome(`run-${number}`))).finally(
       () => (isOver = true),
     )
-    const killAgainAndAgain = async () => {
-      while (!isOver) {
-        const [steps, ms] = LIVES[lives++ % LIVES.length]
+    const strike = async (worker: Child<number>, signal: keyof typeof faults) => {
+      const [steps, ms] = LIVES[lives++ % LIVES.length]
+      // The first faults come early, so that few runs meet several too.
+      const count = worker.said.length + Math.min(steps, 3 * lives)
+      await Promise.race([worker.hear((begun) => begun === count).then(() => sleep(ms, faults[signal]++)), ends])
+      worker.process.kill(signal)
+    }
+    const strikeAgainAndAgain = async (life: number) => {
+      for (; !isOver; life++) {
         const worker = new Child<number>(program, [url, log])
-        await Promise.race([worker.hear((begun) => begun === steps).then(() => sleep(ms, kills++)), ends])
+        if (life % 2 === 0) {
+          await strike(worker, 'SIGSTOP')
+          await sleep(FREEZE_MS)
+          worker.process.kill('SIGCONT')
+        }
+        await strike(worker, 'SIGKILL')
         await worker.kill()
       }
     }
-    await Promise.all([killAgainAndAgain(), killAgainAndAgain()])
+    // Two faults in a row can make a sound function look as if it killed its worker.
+    const retryBlocked = async (flow: typeof parent) => {
+      for (; !isOver; await sleep(500))
+        for (const { id, blocked: why } of await all(flow.list({ blocked: true }))) {
+          expect(why?.error).toContain('lost its worker twice')
+          blocked.add(id)
+          await flow.retry(id)
+        }
+    }
+    await Promise.all([...range(2).map(strikeAgainAndAgain), ...[parent, child].map(retryBlocked)])
 
     expect(await ends).toEqual(range(RUNS).map(endOf))
-    const steps = RUNS * STEPS_OF_RUN
-    expect(await twice.stats()).toMatchObject({ enqueuedTotal: steps, forwardedTotal: steps, dead: 0 })
-    const begun = readFileSync(log, 'utf8').trimEnd().split('\n')
-    expect(new Set(begun).size).toBe(steps)
+    const messages = RUNS * MESSAGES_OF_RUN
+    const steps = messages + range(RUNS).flatMap(closuresOf).length
+    expect(await twice.stats()).toMatchObject({ enqueuedTotal: messages, forwardedTotal: messages, dead: 0 })
+    const begun: Begun[] = readFileSync(log, 'utf8')
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+    expect(new Set(begun.map(({ id }) => id)).size).toBe(steps)
+    for (const number of range(RUNS)) await expectClosuresStoredOnce(parent, number, begun)
 
     // The schedule must have outlived the last kill.
     const lastKillAt = Date.now()
     const last = new Child(program, [url, log])
     await expect.poll(() => Math.max(...slots)).toBeGreaterThan(lastKillAt)
+    await Promise.all([parent, child].map(new World(backend).forgetRuns))
     await last.kill()
     await schedules.remove('tick')
     await expect.poll(() => ticks.stats()).toMatchObject({ ready: 0, claimed: 0 })
@@ -74,7 +121,9 @@ it.each(['sqlite', 'redis'] as const)(
     await taking
     const first = Math.min(...slots)
     expect(slots.toSorted()).toEqual(slots.map((_, index) => first + index * EVERY_MS))
-    expect(kills).toBeGreaterThan(1)
+    expect(faults.SIGKILL).toBeGreaterThan(1)
+    expect(faults.SIGSTOP).toBeGreaterThan(0)
+    console.log(kind, { runs: RUNS, steps, attempts: begun.length, ...faults, blocked: blocked.size })
   },
   scaled(200_000),
 )

@@ -2,12 +2,14 @@
 import { type Backend, MillraceError, Queue, Topic } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import type { Note } from './history.js'
-import type { Plan } from './plan.js'
+import type { Plan, Script } from './plan.js'
 import type { Random } from './random.js'
 
 export class Actor {
   /** Stops a running consumer, by its lease. The simulator aims stops at the instants of claims. */
   readonly stoppers = new Map<number, () => void>()
+  /** Stops the workers of the workflow, its task and the schedule. */
+  stopBackground: (() => void) | undefined
   #count = 0
   #consumers = 0
 
@@ -45,7 +47,7 @@ export class Actor {
       slots: hasSchedule ? new Queue<string>('slots', options) : undefined,
       schedules: hasSchedule ? new Schedules('clock', options) : undefined,
       double: hasRuns ? new Task<number, number>('double', { ...options, maxDeliveries: 1_000 }) : undefined,
-      sum: hasRuns ? new Workflow<number, number>('sum', options) : undefined,
+      flow: hasRuns ? new Workflow<Script, string[]>('flow', { ...options, checkMs: 5_000 }) : undefined,
     }
   }
 
@@ -73,6 +75,7 @@ export class Actor {
 }
 
 export type Queues = ReturnType<Actor['open']>
+export type ScriptedFlow = NonNullable<Queues['flow']>
 
 /** Uses the global timer, which the simulator replaces. A pause of the workload does not keep its process alive. */
 export function sleep(ms: number): Promise<void> {

@@ -1,6 +1,7 @@
 /** The notes that the processes of a run write. The checker reads nothing else. */
 import type { Backend, QueueDriver, QueueStats } from 'millrace'
-import type { Deed, Face } from './plan.js'
+import type { RunEvent, RunOutcome } from 'millrace/workflow'
+import type { Act, Deed, Face } from './plan.js'
 
 /** A consumer is known by its process and by its `leaseMs`, which no other consumer of that process has. */
 export type Note =
@@ -9,7 +10,9 @@ export type Note =
   | { type: 'answered'; call: number; reply: unknown }
   // Producers. `place` counts the enqueues of a process in the order in which it made them.
   | { type: 'enqueued'; place: number; ids: string[]; statuses: string[] }
-  | { type: 'run-started'; id: string; input: number }
+  | { type: 'run-started'; id: string; acts: Act[]; mayBeCancelled: boolean }
+  | { type: 'posted'; run: string; value: number }
+  | { type: 'watched'; run: string; events: RunEvent[] }
   // Consumers.
   | { type: 'consuming'; leaseMs: number; face: Face; lanes: number; timeoutMs: number | null }
   | { type: 'event'; leaseMs: number; event: string; id?: string }
@@ -20,9 +23,12 @@ export type Note =
   | { type: 'aborted'; work: number; reason: string }
   | { type: 'succeeded'; work: number }
   | { type: 'threw'; work: number; wasStopped: boolean }
+  // Closures. The attempt returns `result` if it succeeds.
+  | { type: 'attempted'; run: string; name: string; id: string; attempt: number; trail: string[]; result: string }
   // The finisher.
   | { type: 'drained'; queue: string; stats: QueueStats; deadIds: string[] }
-  | { type: 'run-ended'; id: string; result: unknown }
+  | { type: 'run-ended'; id: string; end: RunOutcome<string[]>; events: RunEvent[] }
+  | { type: 'runs-forgotten'; leftIds: string[] }
   // Any process.
   | { type: 'waited'; what: string; tookMs: number; boundMs: number }
   | { type: 'broken'; rule: string; detail: string }
@@ -62,7 +68,7 @@ export function witnessed(backend: Backend, note: (note: Note) => void): Backend
 }
 
 /** The checker reads none of these fields. They would only make a history long. */
-const LEFT_OUT = new Set(['bytes', 'signal', 'stack', 'headers', 'consumer', 'tick'])
+const LEFT_OUT = new Set(['bytes', 'head', 'signal', 'stack', 'headers', 'consumer', 'tick'])
 
 /** Writes an entry as one line of JSON. */
 export function lineOf(entry: Entry): string {

@@ -7,6 +7,7 @@
  *   workers.ts   the worker, and the finisher that drains the queues at the end
  *   consumer.ts  one consumer: its face, and its way to stop
  *   handler.ts   the work on one message
+ *   runs/        the runs of a workflow
  *   history.ts   the notes that all of them write
  *   checker/     the rules that a history must keep
  *
@@ -18,10 +19,33 @@ const FACES = ['consume', 'pipe', 'batch', 'rxjs', 'loop', 'receive', 'merge', '
 const DEEDS = ['rush', 'work', 'wait', 'throw', 'hang', 'ack', 'release', 'fail', 'forward', 'extend'] as const
 const STOPS = ['signal', 'stop', 'close', 'unsubscribe'] as const
 const VERBS = ['batch', 'cancel', 'retry', 'purge', 'request', 'outcome', 'publish', 'pause', 'stats'] as const
+export const ACTS = [
+  'chain',
+  'slow',
+  'parallel',
+  'race',
+  'flaky',
+  'fragile',
+  'map',
+  'fragileMap',
+  'child',
+  'sleep',
+  'receive',
+  'approval',
+  'undo',
+  'restart',
+] as const
 
+export type Act = (typeof ACTS)[number]
 export type Face = (typeof FACES)[number]
 export type Deed = (typeof DEEDS)[number]
 export type Verb = (typeof VERBS)[number] | 'enqueue'
+
+/** The input of a run. `runs/script.ts` plays it. */
+export interface Script {
+  readonly acts: readonly Act[]
+  readonly trail: readonly string[]
+}
 
 export interface Plan {
   readonly maxDeliveries: number
@@ -41,6 +65,7 @@ export interface Plan {
   /** The calls that producers make beside `enqueue`. */
   readonly verbs: readonly Verb[]
   readonly hasRuns: boolean
+  readonly acts: readonly Act[]
   readonly hasSchedule: boolean
 }
 
@@ -73,5 +98,6 @@ export const PLAN_FIELDS: { readonly [Field in keyof Plan]: fc.Arbitrary<Plan[Fi
   stops: some(STOPS),
   verbs: some(VERBS, 0),
   hasRuns: rarely(false, true),
+  acts: fc.constant(ACTS),
   hasSchedule: rarely(false, true),
 }

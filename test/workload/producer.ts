@@ -1,6 +1,7 @@
 /** The calls of a producer. It makes each call without waiting for the one before, as a busy service does. */
 import { type Actor, type Queues, sleep } from './actor.js'
 import type { Verb } from './plan.js'
+import { steerRun } from './runs/steering.js'
 
 /** A request or a wait for an outcome may take this much longer than its timeout. */
 const ANSWER_MS = 1_000
@@ -14,7 +15,7 @@ export async function runProducer(actor: Actor, queues: Queues, calls: number, p
   begin(queues.slots && queues.schedules?.set('tick', queues.slots, 'slot', { everyMs: 5_000 }))
   for (let left = calls; left > 0; left--) {
     begin(verbs[random.pick<Verb>(['enqueue', 'enqueue', 'enqueue', ...plan.verbs])]())
-    if (random.chance(0.2)) begin(startRun(actor, queues))
+    if (random.chance(0.2)) begin(queues.flow && steerRun(actor, queues.flow, pauseMs))
     if (random.chance(0.7)) await sleep(random.span(pauseMs))
   }
   await Promise.all(open)
@@ -59,10 +60,4 @@ function verbsOf(actor: Actor, { jobs, news }: Queues): Record<Verb, () => Promi
         .finally(() => jobs.resume()),
     stats: () => jobs.stats(),
   }
-}
-
-function startRun(actor: Actor, { sum }: Queues): Promise<void> | undefined {
-  const input = actor.nextNumber()
-  const id = `${actor.name}-${input}`
-  return sum?.start(input, { id }).then(() => actor.note({ type: 'run-started', id, input }))
 }

@@ -3,16 +3,14 @@ import { consume, type Queue } from 'millrace'
 import { type Actor, type Queues, sleep } from './actor.js'
 import { noteEvents, runConsumer } from './consumer.js'
 import { handlerOf, type Job } from './handler.js'
-
-/** The result of the workflow below. */
-export function resultOf(input: number): number {
-  return 4 * input + 2
-}
+import { finishRuns } from './runs/finishing.js'
+import { workOnRuns } from './runs/script.js'
 
 /** Runs consumers side by side on the same queue objects, for `lifeMs` at most. Fulfils when all have ended. */
 export async function runWorker(actor: Actor, queues: Queues, consumers: number, lifeMs: number): Promise<void> {
   const abort = new AbortController()
   const background = workInBackground(actor, queues, abort.signal)
+  actor.stopBackground = () => abort.abort()
   const lifeOf = (index: number) => (index === 0 ? lifeMs : actor.random.below(lifeMs))
   await Promise.all(Array.from({ length: consumers }, (_, index) => runConsumer(actor, queues, lifeOf(index))))
   abort.abort()
@@ -21,7 +19,7 @@ export async function runWorker(actor: Actor, queues: Queues, consumers: number,
 
 /** Works from now on. When `calm` has fulfilled, waits until all work is done, and notes what the store holds then. */
 export async function runFinisher(actor: Actor, queues: Queues, calm: Promise<void>, pollMs: number): Promise<void> {
-  const { jobs, next, news, sum } = queues
+  const { jobs, next, news, flow } = queues
   const abort = new AbortController()
   const { signal } = abort
   const working = [
@@ -33,10 +31,7 @@ export async function runFinisher(actor: Actor, queues: Queues, calm: Promise<vo
   // A producer may have died between its pause and its resume.
   if (actor.plan.verbs.includes('pause')) await jobs.resume()
   for (const queue of [jobs, next]) await awaitEmpty(actor, queue, pollMs)
-  for await (const { id } of sum?.list() ?? []) {
-    const outcome = await sum?.outcome(id)
-    actor.note({ type: 'run-ended', id, result: outcome?.state === 'done' ? outcome.result : outcome?.state })
-  }
+  if (flow) await finishRuns(actor, flow, pollMs / 5)
   abort.abort()
   await Promise.all(working)
 }
@@ -63,21 +58,8 @@ async function awaitEmpty({ note }: Actor, queue: Queue<string>, pollMs: number)
 }
 
 /** Works on the schedule, the workflow and its task, where the plan has them. */
-function workInBackground(actor: Actor, { double, sum, schedules }: Queues, signal: AbortSignal): Promise<unknown> {
+function workInBackground(actor: Actor, queues: Queues, signal: AbortSignal): Promise<unknown> {
   const options = { signal, graceMs: actor.random.pick([0, 2_000]) }
-  const working = [
-    schedules?.work(options),
-    double?.work(({ payload }) => sleep(actor.random.span(200)).then(() => 2 * payload), {
-      ...options,
-      concurrency: 8,
-    }),
-    double &&
-      sum?.work(async (run, input) => {
-        const first = await run.step('first', double, input)
-        await run.sleep('pause', 50)
-        const [left = 0, right = 0] = await run.map('both', double, [first, 1])
-        return left + right
-      }, options),
-  ]
+  const working = [queues.schedules?.work(options), ...workOnRuns(actor, queues, options)]
   return Promise.all(working.map((each) => each?.catch(actor.onConsumerError)))
 }

@@ -5,6 +5,7 @@
  *   message-rules.ts   no message is lost, doubled, or counted wrongly
  *   order-rules.ts     the order of delivery, and the limits of a queue
  *   consumer-rules.ts  handlers, their signals, and stops
+ *   run-rules.ts       the runs of a workflow: their closures, values and streams
  *
  * A rule reports only what is certain. In a campaign each process notes its own calls, so a call takes effect at some instant
  * between its two notes, and a call without a reply may have taken effect or not. In the simulator the store notes the calls, so
@@ -15,13 +16,14 @@ import { CONSUMER_RULES } from './consumer-rules.js'
 import { type Facts, Ledger } from './ledger.js'
 import { MESSAGE_RULES } from './message-rules.js'
 import { ORDER_RULES } from './order-rules.js'
+import { RUN_RULES } from './run-rules.js'
 
 export interface Violation {
   readonly rule: string
   readonly detail: string
 }
 
-const RULES = Object.entries({ ...MESSAGE_RULES, ...ORDER_RULES, ...CONSUMER_RULES })
+const RULES = Object.entries({ ...MESSAGE_RULES, ...ORDER_RULES, ...CONSUMER_RULES, ...RUN_RULES })
 
 /** Returns the first violation of each broken rule, and what the history held. */
 export function check(history: readonly Entry[], facts: Facts): { violations: Violation[]; ledger: Ledger } {

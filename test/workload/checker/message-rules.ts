@@ -3,7 +3,6 @@
 import type { QueueStats, SettleCommand, SettleResult } from 'millrace'
 import { isRequest } from '../../../src/contract/names.js'
 import { conserved } from '../../../src/testing/conserved.js'
-import { resultOf } from '../workers.js'
 import {
   argumentOf,
   type Call,
@@ -104,16 +103,11 @@ export const MESSAGE_RULES: Rules = {
     const carried = new Set<string>()
     for (const { queue, message } of ledger.calls('settle').flatMap(carriedBy)) {
       if (queue !== 'double' && queue !== 'slots') continue
-      if (carried.has(message.id)) yield `${message.id} was stored twice`
+      // The retry of a run sends the failed messages again.
+      if (carried.has(message.id) && !(queue === 'double' && message.ifExists === 'again'))
+        yield `${message.id} was stored twice`
       carried.add(message.id)
     }
-  },
-
-  *'each run ends with its result'(ledger) {
-    if (ledger.notes('broken').length > 0) return
-    const results = new Map(ledger.notes('run-ended').map(({ id, result }) => [id, result]))
-    for (const { id, input } of ledger.notes('run-started'))
-      if (results.get(id) !== resultOf(input)) yield `run ${id} ended with ${results.get(id)}, not ${resultOf(input)}`
   },
 }
 

@@ -6,7 +6,7 @@ import { partsOfStep } from '../contract/names.js'
 import type { Report } from '../engine/claims/report.js'
 import type { Records } from './records.js'
 import { MAX_VALUES } from './runs/limits.js'
-import { postedId, type RunRecord, replayMessage, retryMessage, sentId, turnMessage } from './runs/record.js'
+import { postedId, type RunRecord, replayMessage, retryMessage, sentIds, turnMessage } from './runs/record.js'
 import { retryable } from './runs/retry.js'
 import { isOver, type Step } from './steps/step.js'
 import { isFor, type SentValue } from './steps/waits.js'
@@ -34,13 +34,14 @@ async function sendTo(
   value: SentValue,
   isAwaited: boolean,
 ): Promise<'sent' | 'duplicate' | 'finished'> {
-  const message = turnMessage(run, sentId(run, value.name), value)
-  const [present] = await records.read<Report>([message.id])
-  if (present?.state === 'done') return 'duplicate'
+  const [firstId, idAfterRetry] = sentIds(run, value.name)
+  const [present, afterRetry] = await records.read<Report>([firstId, idAfterRetry])
+  if (present?.state === 'done' || afterRetry) return 'duplicate'
   // The wait has ended without a value. A retry of the run may open it again.
   if (present && !isAwaited && !record.isRetryPending) return 'finished'
   if (!isAwaited) checkRoom(record)
-  const [status] = await records.store([present ? { ...message, ifExists: 'replace' } : message])
+  // If the value replaced that end, a second sender could replace the value.
+  const [status] = await records.store([turnMessage(run, present ? idAfterRetry : firstId, value)])
   return status === 'duplicate' ? status : 'sent'
 }
 

@@ -18,7 +18,7 @@ import { Source } from '../engine/flow/source.js'
 import { type HookedQueue, Hooks } from '../engine/store/hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import { OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { CALL_BOUND_MS, type CallOptions } from '../engine/store/store-call.js'
+import { CALL_BOUND_MS, type CallOptions, type Verb } from '../engine/store/store-call.js'
 
 /** The delay of a record that no worker needs to see. */
 export const FOR_EVER_MS = 100 * 365 * 86_400_000
@@ -38,6 +38,23 @@ const LAST_COUNTED_ATTEMPT = 100
 const UNCOUNTED_RETRY_MS = 60_000
 
 export type RecordsOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
+
+/** With a `delivery`, the call belongs to its turn. The signal must then be the one of `commit`. */
+export interface WorkerCallOptions extends CallOptions {
+  readonly delivery?: DeliveryHandle<unknown>
+}
+
+/**
+ * Sends no try once the claim is over. No token fences such a call, and a worker that was frozen may get a reply before the timer of
+ * its lease fires. It would then delete what the next holder has stored.
+ */
+export function callWhileHeld<R>(queue: OpenQueue<unknown>, verb: Verb<R>, options: WorkerCallOptions): Promise<R> {
+  const held = options.delivery?.held
+  return queue.request(
+    (driver, token) => (held?.loseIfOverdue() || held?.isOver ? new Promise(() => {}) : verb(driver, token)),
+    options,
+  )
+}
 
 /** One queue of records. The constructor does no I/O. */
 export class Records implements HookedQueue {
@@ -92,13 +109,13 @@ export class Records implements HookedQueue {
   }
 
   /** As `store`, for a worker: outside the order of the program's calls, and only until the signal aborts. */
-  async insert(message: NewMessage, options: CallOptions): Promise<EnqueueStatus | undefined> {
-    return (await this.queue.request((driver, token) => driver.enqueue([message], token), options))[0]
+  async insert(message: NewMessage, options: WorkerCallOptions): Promise<EnqueueStatus | undefined> {
+    return (await callWhileHeld(this.queue, (driver, token) => driver.enqueue([message], token), options))[0]
   }
 
   /** As `delete`, for a worker. */
-  async deleteAll(ids: readonly string[], signal: AbortSignal): Promise<void> {
-    const cancel = (id: string) => this.queue.request((driver, token) => driver.cancel(id, token), { signal })
+  async deleteAll(ids: readonly string[], options: WorkerCallOptions): Promise<void> {
+    const cancel = (id: string) => callWhileHeld(this.queue, (driver, token) => driver.cancel(id, token), options)
     for (let at = 0; at < ids.length; at += PORTION) await Promise.all(ids.slice(at, at + PORTION).map(cancel))
   }
 

@@ -9,6 +9,7 @@ import { cancelled } from '../../engine/async/signals.js'
 import type { Draft } from '../runs/draft.js'
 import { applyEvent, readParts, sizeOf } from '../runs/events.js'
 import type { RunRecord } from '../runs/record.js'
+import { sweepOfPart } from '../runs/sweep.js'
 import { loseAttempt } from './updates.js'
 
 /** Fulfils only if the turn still holds its run afterwards. So each later turn will see the checkpoint. */
@@ -20,10 +21,10 @@ export async function storeCheckpoint(draft: Draft): Promise<void> {
   while (isHeld()) {
     const { message } = draft.takePart()
     try {
-      const status = await host.records.insert({ ...message, ifExists: 'keep' }, { signal: turn.signal })
+      const status = await host.records.insert({ ...message, ifExists: 'keep' }, turn)
       if (status !== 'enqueued') throw new LeaseLostError(run, 'taken')
     } finally {
-      if (!isHeld()) await deleteIfStray(draft, message.id).catch(() => {})
+      if (!isHeld()) await sweepIfStray(draft, message.id).catch(() => {})
     }
     if (!draft.hasNewEvents && isHeld()) return
   }
@@ -32,9 +33,12 @@ export async function storeCheckpoint(draft: Draft): Promise<void> {
 }
 
 /** A worker may have been frozen for so long that the history is deleted by now, and with it the fence. */
-async function deleteIfStray({ host: { records, lanes }, run, record }: Draft, id: string): Promise<void> {
+async function sweepIfStray(draft: Draft, id: string): Promise<void> {
+  const { host, run, record } = draft
+  const { records, lanes } = host
   const [present] = await records.read<RunRecord>([run], lanes.signal)
-  if (present?.tag !== record.tag) await records.deleteAll([id], lanes.signal)
+  if (present?.tag === record.tag) return
+  await records.insert(sweepOfPart(draft, id, present?.historyId === record.historyId), { signal: lanes.signal })
 }
 
 /** Begins each turn on a record that allows checkpoints. Only the first delivery of that record can be sure that there are none. */

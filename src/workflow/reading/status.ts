@@ -6,10 +6,11 @@ import { partsOfStep, WORKFLOW } from '../../contract/names.js'
 import { type End, failure, type Report } from '../../engine/claims/report.js'
 import { PORTION } from '../records.js'
 import type { Host } from '../runs/host.js'
-import { CANCELS, Ids, type RunReader, type RunRecord, type RunState, readInput, sentId } from '../runs/record.js'
+import { CANCELS, Ids, type RunReader, type RunRecord, type RunState, readInput, sentIds } from '../runs/record.js'
 import { unreported } from '../steps/checks.js'
 import { readEnds } from '../steps/results.js'
 import { hasMessages, STOPPED, type Step, stateOf } from '../steps/step.js'
+import type { SentValue } from '../steps/waits.js'
 import { showEnd, showValue } from '../values.js'
 import { readTimeline, type StepFailure, type TimedStep } from './timeline.js'
 
@@ -92,7 +93,7 @@ export async function statusOf({ records, codec }: Host, id: string, record: Run
   const waits = record.steps.filter(({ kind }) => kind === 'wait')
   const [cancel, ...values] = record.end
     ? []
-    : await records.read<Report>([CANCELS + id, ...waits.map(({ name }) => sentId(id, name))])
+    : await records.read<SentValue>([CANCELS + id, ...waits.flatMap(({ name }) => sentIds(id, name))])
   // The earlier release has deleted the results at the end of the run.
   const hasResults = record.historyId !== undefined || !record.end
   const ends = await readEnds(
@@ -106,7 +107,7 @@ export async function statusOf({ records, codec }: Host, id: string, record: Run
       ...factsOf(timed),
       end: state === 'skipped' ? SKIPPED : end,
       openId: state === 'open' && hasMessages(step) ? await oldestOpen(reader, step) : undefined,
-      isValuePending: values[waits.indexOf(step)]?.state === 'done',
+      isValuePending: values.some((value) => value?.name === step.name),
     }
   }
   return {

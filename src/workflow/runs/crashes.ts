@@ -34,9 +34,12 @@ export async function guardAgainstCrashes(
 async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promise<void> {
   const { record, run, host, turn } = draft
   const { records } = host
-  const { signal } = turn
-  const { message } = records.put(TRIALS + run, null, { ifExists: 'keep' })
-  const hasKilled = (await records.insert(message, { signal })) === 'duplicate'
+  const { id, enqueuedAt, attempt } = turn.delivery.held.claim
+  // A stop may leave the mark too. But a stop counts no attempt, so the next turn makes the same mark.
+  const mark = `${id} ${enqueuedAt} ${attempt}`
+  const { message } = records.put(TRIALS + run, mark, { ifExists: 'keep' })
+  const hasKilled =
+    (await records.insert(message, turn)) === 'duplicate' && (await draft.read([message.id]))[0] !== mark
   if (hasKilled) record.isLethal = true
   else delete record.isLethal
   try {
@@ -44,7 +47,7 @@ async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promi
       return block(draft, lethal(run), LEASES_OF_PAUSE * turn.delivery.held.claim.leaseMs, MAX_PAUSE_MS)
     await advanceAndSurvive(draft, advance)
   } finally {
-    await records.deleteAll([message.id], signal)
+    await records.deleteAll([message.id], turn)
   }
 }
 

@@ -7,6 +7,7 @@ import type { Report } from '../../engine/claims/report.js'
 import type { Verb } from '../../engine/store/store-call.js'
 import type { ClosureLanes } from '../closures/lanes.js'
 import { updateEntry } from '../reading/run-index.js'
+import { callWhileHeld } from '../records.js'
 import type { Replay, WorkflowFunction } from '../replay/replay.js'
 import type { SuspendedRuns } from '../replay/suspended.js'
 import { hasMessages, mustCancel, mustFeed, type Step } from '../steps/step.js'
@@ -95,7 +96,7 @@ export class Draft {
 
   /** Calls the queue of a step. */
   callQueueOf<R>({ queue }: Step, verb: Verb<R>): Promise<R> {
-    return this.host.queueNamed(queue).request(verb, { signal: this.turn.signal })
+    return callWhileHeld(this.host.queueNamed(queue), verb, this.turn)
   }
 
   /** Runs `work` once the store has the turn, and not at all if the turn fails. */
@@ -201,7 +202,7 @@ export class Draft {
   #nextWakeAt(): number {
     const { record, openSteps, now } = this
     const { timers } = record
-    if (record.end) return now + this.host.keepMs
+    if (record.end) return (record.endedAt ?? now) + this.host.keepMs
     if (openSteps.some(mustCancel)) return now
     if (!openSteps.some(hasMessages)) delete timers.check
     if (!openSteps.some(mustFeed)) delete timers.feed

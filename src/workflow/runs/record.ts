@@ -12,6 +12,7 @@
  *   @run/replay/<run>             lets a run try again before its timer, if it is blocked or waits for a lane
  *   @run/trial/<run>              stands while a function runs that may have killed a worker
  *   @run/sent/<run>/<name>        a value for `waitFor`. Once received, it stays
+ *   @run/sent/<run>%/<name>       the same after a retry, if the end of the earlier wait has the first id
  *   @run/posted/<run>/<name>/<id> a value for `receive`. It stays too
  *   @run/input/<tag>              a large input. It stands apart, because each turn writes the record
  *   @run/feed/<tag>/<n>/<i>       a portion of the messages of step n that are not in their queue yet
@@ -157,6 +158,11 @@ export function series(prefix: string, from: number, to: number): string[] {
 
 export function sentId(run: string, name: string): string {
   return `${SENT}${escapePart(run)}/${name}`
+}
+
+/** Both ids that the value for a wait may have. No escaped id of a run ends in `%`. */
+export function sentIds(run: string, name: string): [first: string, afterRetry: string] {
+  return [sentId(run, name), `${SENT}${escapePart(run)}%/${name}`]
 }
 
 export function postedId(run: string, name: string, id: string): string {

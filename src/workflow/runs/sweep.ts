@@ -3,7 +3,7 @@
  */
 import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
 import { entryId } from '../reading/run-index.js'
-import { PORTION, type Records } from '../records.js'
+import { PORTION, type Records, type WorkerCallOptions } from '../records.js'
 import { hasMessages } from '../steps/step.js'
 import type { Draft } from './draft.js'
 import type { History } from './history.js'
@@ -33,15 +33,31 @@ export async function forget(draft: Draft): Promise<CarriedMessage[]> {
   const { host, run, turn } = draft
   const history = await draft.history()
   // A later run with the same id uses these ids again, so they go before the record does.
-  await host.records.deleteAll([entryId(run), TRIALS + run, ...valueIds(draft, history)], turn.signal)
+  await host.records.deleteAll([entryId(run), OPEN + run, TRIALS + run], turn)
+  await host.records.deleteAll(valueIds(draft, history), turn)
   return sweepsOfHistory(draft, history, 0)
+}
+
+/** Whether a worker was lost in the middle of `forget`. The entry goes before the values, so the run is whole while it has one. */
+export async function isHalfForgotten({ record, run, read }: Draft): Promise<boolean> {
+  return record.entryDueAt !== undefined && (await read([entryId(run)]))[0] === undefined
+}
+
+/** The message that deletes a part of a history that its run has left behind. */
+export function sweepOfPart(draft: Draft, id: string, mayHaveReaders: boolean): NewMessage {
+  const delayMs = mayHaveReaders ? readersMs(draft) : 0
+  return sweepMessage(draft, `part/${draft.turn.delivery.fence}`, { ids: [id], series: [] }, { delayMs }).message
 }
 
 export function sweepBeforeRestart(draft: Draft, history: History): void {
   const taken = valueIds(draft, history).filter((id) => !history.unread.has(id))
   for (const [at, ids] of portionsOf(taken).entries())
     draft.carry(sweepMessage(draft, `values/${at}`, { ids, series: [] }, { priority: 0 }))
-  for (const sweep of sweepsOfHistory(draft, history, Math.min(READERS_MS, draft.host.keepMs))) draft.carry(sweep)
+  for (const sweep of sweepsOfHistory(draft, history, readersMs(draft))) draft.carry(sweep)
+}
+
+function readersMs({ host }: Draft): number {
+  return Math.min(READERS_MS, host.keepMs)
 }
 
 function valueIds({ run }: Draft, { values, allEnded }: History): string[] {
@@ -84,7 +100,7 @@ export async function sweepSome(
   run: string,
   id: string,
   sweep: Sweep,
-  signal: AbortSignal,
+  turn: WorkerCallOptions,
 ): Promise<CarriedMessage[]> {
   const portion = [...sweep.ids]
   const rest = sweep.series.flatMap(({ prefix, from = 0, count }) => {
@@ -93,7 +109,7 @@ export async function sweepSome(
     return left > from ? { prefix, from, count: left } : []
   })
   // If the claim ends first, the next worker repeats the whole portion.
-  await records.deleteAll(portion, signal)
+  await records.deleteAll(portion, turn)
   if (rest.length === 0) return []
   return [{ queue: records.name, message: turnMessage(run, id, { ids: [], series: rest } satisfies Sweep) }]
 }

@@ -14,7 +14,7 @@
  */
 import { json } from '../../contract/codec.js'
 import type { Delivery } from '../../contract/delivery.js'
-import type { Claim } from '../../contract/driver.js'
+import type { CarriedMessage, Claim } from '../../contract/driver.js'
 import { LimitError, MiddlewareError, QueueFullError } from '../../contract/errors.js'
 import { STEP } from '../../contract/names.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
@@ -47,15 +47,18 @@ import {
   SENT,
   SWEEPS,
 } from './record.js'
-import { mayRetry, retry } from './retry.js'
-import { forget, type Sweep, sweepSome } from './sweep.js'
+import { mayRetry, retry, retryable } from './retry.js'
+import { forget, isHalfForgotten, type Sweep, sweepSome } from './sweep.js'
 import { upgradeRecord } from './upgrade-record.js'
 
 export async function takeTurn(worker: Worker, delivery: Delivery<unknown>): Promise<void> {
   const { id, key: run = '', payload } = delivery
+  const handle = delivery as DeliveryHandle<unknown>
   if (id.startsWith(SWEEPS))
-    await commit(delivery, (_, signal) => sweepSome(worker.records, run, id, payload as Sweep, signal))
-  else await tryTurn(worker, delivery as DeliveryHandle<unknown>, [])
+    await commit(delivery, (_, signal) =>
+      sweepSome(worker.records, run, id, payload as Sweep, { delivery: handle, signal }),
+    )
+  else await tryTurn(worker, handle, [])
 }
 
 /** If the queue of a step refuses the ack, the turn is played again without that queue. A failure would hold up a cancel. */
@@ -64,7 +67,7 @@ async function tryTurn(
   delivery: DeliveryHandle<unknown>,
   fullQueues: readonly string[],
 ): Promise<void> {
-  const { id, key: run = '', payload, held } = delivery
+  const { key: run = '', held } = delivery
   let draft: Draft | undefined
   try {
     const settlement = await commit(delivery, async (stored, signal) => {
@@ -72,10 +75,8 @@ async function tryTurn(
       if (!record) return []
       const turn = { delivery: new RunDelivery(delivery, record.headers), stored, signal }
       draft = new Draft(worker, record, turn, fullQueues)
-      if (!record.end) await play(draft, delivery)
-      else if (id.startsWith(RETRIES) && mayRetry(record, payload as RetryRequest))
-        await retry(draft, payload as RetryRequest)
-      else return id === run ? forget(draft) : []
+      if (record.end) return playAfterEnd(draft, delivery)
+      await play(draft, delivery)
       return draft.toCarry()
     })
     if (settlement !== 'settled' || !draft) return
@@ -120,6 +121,20 @@ async function play(draft: Draft, delivery: Delivery<unknown>): Promise<void> {
   const isTryDue = draft.isDue(record.timers.replay) || id.startsWith(REPLAYS)
   if (isNew || isTryDue || draft.mustReplay || dueClosures(draft).length > 0)
     await guardAgainstCrashes(draft, isTryDue, () => advanceInHooks(draft))
+}
+
+async function playAfterEnd(draft: Draft, delivery: Delivery<unknown>): Promise<CarriedMessage[]> {
+  const { record, run } = draft
+  const { id } = delivery
+  const request = delivery.payload as RetryRequest
+  if (id === run) return forget(draft)
+  if (id.startsWith(RETRIES) && mayRetry(record, request) && !(await isHalfForgotten(draft)))
+    await retry(draft, request)
+  // The sender has got the answer `'sent'`, and a retry may need the value.
+  else if ((id.startsWith(SENT) || id.startsWith(POSTED)) && retryable(record) === 'steps')
+    await takeMessage(draft, delivery)
+  else return []
+  return draft.toCarry()
 }
 
 function open(draft: Draft, startedAt: number): void {

@@ -77,7 +77,7 @@ export async function clearFailures(draft: Draft, step: Step): Promise<Set<numbe
   const done = new Set(reports.flatMap((report, index) => (report?.state === 'done' && report.isCounted ? index : [])))
   await draft.host.records.deleteAll(
     ids.filter((_, index) => reports[index] && !done.has(index)),
-    draft.turn.signal,
+    draft.turn,
   )
   return done
 }

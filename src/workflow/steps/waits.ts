@@ -30,13 +30,17 @@ export function endWithoutValue(draft: Draft, step: Step, end: Report): void {
 
 /** If a `waitFor` has ended without a value, its end takes the place of the value. So `send` sees that it comes too late. */
 export function refuseLateValue(draft: Draft, { kind, name, end }: Step): void {
-  if (kind === 'wait' && end) draft.keep(sentId(draft.run, name), end)
+  if (kind !== 'wait' || !end) return
+  // A value for a stopped wait has come in time, and a retry may need it.
+  const ifExists = end.state === 'cancelled' ? 'keep' : 'replace'
+  draft.carry(draft.host.records.put(sentId(draft.run, name), end, { ifExists }))
 }
 
 export async function onValue(draft: Draft, id: string, kind: Received['kind'], value: SentValue): Promise<void> {
   const { name } = value
   const history = await draft.history()
-  if (kind === 'wait' && history.ended.get(name)?.kind === 'wait') return
+  const ended = history.ended.get(name)
+  if (kind === 'wait' && ended?.kind === 'wait' && ended.end?.state !== 'cancelled') return
   draft.keepResult(id, value)
   draft.append({ type: 'received', id, name, kind })
   const waiting = draft.openSteps.find((step) => isFor(step, { kind, name }))

@@ -39,6 +39,7 @@ export class Link implements Backend {
   readonly #openClaims = new Set<Promise<unknown>>()
   readonly #lastArrivalAt = { request: 0, reply: 0 }
   #downUntil = 0
+  #lagsUntil = 0
   #isSilent = false
   #connection = 0
 
@@ -60,6 +61,11 @@ export class Link implements Backend {
     for (const reject of this.#openCalls) this.#fail(reject)
     this.#openCalls.clear()
     for (const listener of this.listeners) listener.drop()
+  }
+
+  /** The requests of the next `ms` arrive only then. */
+  lag(ms: number): void {
+    this.#lagsUntil = world.now + ms
   }
 
   open(queue: string, owner: BackendOwner): QueueDriver {
@@ -127,6 +133,7 @@ export class Link implements Backend {
     const { random, network } = this
     let at = world.now + random.span(network.latencyMs)
     if (random.chance(network.lateness)) at += random.span(MAX_LATENESS_MS)
+    if (way === 'request') at = Math.max(at, this.#lagsUntil)
     if (network.isOrdered) at = Math.max(at, this.#lastArrivalAt[way])
     this.#lastArrivalAt[way] = at
     world.after(at - world.now, way === 'request' ? world.outside : this.process, arrive)

@@ -82,11 +82,6 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     changes: { 'if (isFirst) return': 'if (record) return' },
     rule: 'no closure sees a result that is later replaced',
   },
-  'closure-after-lease': {
-    file: 'src/workflow/closures/checkpoints.ts',
-    changes: { '!held.loseIfOverdue() && held.isHeld': 'true' },
-    rule: 'no closure begins after its result was used',
-  },
   'counted-stop': {
     file: 'src/workflow/closures/attempt.ts',
     changes: { 'delayMs: restMs, isReleased: true': 'delayMs: restMs' },

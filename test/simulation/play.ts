@@ -131,7 +131,7 @@ export class Play {
   #note(process: string, note: Note): void {
     this.history.push(Object.assign({ at: world.now, process }, note))
     if (world.elapsedMs >= 2 * this.scenario.stormMs) return
-    if (note.type === 'attempted') this.#aimAt(process, 3, (actor) => actor.stopBackground?.())
+    if (note.type === 'attempted') this.#aimAtClosure(process, note.name)
     if (note.type !== 'answered' || !(note.reply as ClaimReply | undefined)?.claims?.length) return
     const sent = this.history.findLast(
       (entry) => entry.type === 'sent' && entry.process === process && entry.call === note.call,
@@ -141,9 +141,19 @@ export class Play {
     this.#aimAt(process, 1, (actor) => actor.stoppers.get(leaseMs)?.(), claims)
   }
 
+  #aimAtClosure(process: string, name: string): void {
+    this.#aimAt(process, 3, (actor) => actor.stopBackground?.())
+    if (name === 'quick' && this.#random.chance(this.scenario.lateCheckpoints))
+      this.#strike(this.#memberNamed(process), 'lag', this.#random.below(3_000))
+  }
+
+  #memberNamed(name: string): Member {
+    return this.#members.find(({ actor }) => actor.name === name) as Member
+  }
+
   /** Strikes within so many trips of a packet: while the reply to a claim is on its way, or the checkpoint after a closure. */
   #aimAt(process: string, trips: number, stop: (actor: Actor) => void, claims?: ClaimReply['claims']): void {
-    const member = this.#members.find(({ actor }) => actor.name === process) as Member
+    const member = this.#memberNamed(process)
     const random = this.#random
     for (const { kind, share } of this.scenario.aims) {
       if (!random.chance(share)) continue
@@ -165,6 +175,7 @@ export class Play {
     this.#note('outside', { type: 'fault', kind, target: actor.name, ms })
     if (kind === 'kill') link.process.isDead = true
     else if (kind === 'freeze') link.process.frozenUntil = Math.max(link.process.frozenUntil, world.now + ms)
+    else if (kind === 'lag') link.lag(ms)
     else link.cut(ms, kind === 'silence')
   }
 

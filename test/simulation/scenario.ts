@@ -6,7 +6,7 @@
 import fc from 'fast-check'
 import { ACTS, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
 
-export type FaultKind = 'cut' | 'silence' | 'freeze' | 'kill'
+export type FaultKind = 'cut' | 'silence' | 'lag' | 'freeze' | 'kill'
 
 /** `start`, `life` and `at` are percentages of the storm. */
 export interface Scenario {
@@ -32,6 +32,8 @@ export interface Scenario {
   readonly aims: readonly { readonly kind: FaultKind | 'stop' | 'cancel'; readonly share: number }[]
   /** The share of workers whose link breaks for good before their stop. Their processes must end all the same. */
   readonly stranded: number
+  /** The share of quick closures whose checkpoint the network holds back. */
+  readonly lateCheckpoints: number
 }
 
 export interface Host {
@@ -74,6 +76,7 @@ const CALM: { readonly [Field in keyof Scenario]: fc.Arbitrary<Scenario[Field]> 
   faults: fc.constant([]),
   aims: aims('stop', 'cancel'),
   stranded: fc.constant(0),
+  lateCheckpoints: fc.constant(0),
 }
 
 /** Outages on a network that is otherwise sound. Only here can the checker say by when a cancel must reach its handler. */
@@ -112,21 +115,19 @@ export const SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
 
 /** Workers that overlap, and short leases. So a run often changes hands while its former holder still acts. */
 const RUNS = {
-  plan: fc
-    .record(PLAN_FIELDS)
-    .chain((plan) =>
-      some(ACTS).map(
-        (acts): Plan => ({
-          ...plan,
-          acts,
-          hasRuns: true,
-          hasSchedule: false,
-          leases: [600],
-          deeds: ['rush'],
-          verbs: [],
-        }),
-      ),
+  plan: fc.record(PLAN_FIELDS).chain((plan) =>
+    some(ACTS).map(
+      (acts): Plan => ({
+        ...plan,
+        acts,
+        hasRuns: true,
+        hasSchedule: false,
+        leases: [600],
+        deeds: ['rush'],
+        verbs: [],
+      }),
     ),
+  ),
   stormMs: fc.constantFrom(3_000, 10_000),
   producers: fc.tuple(fc.record({ ...host, calls: fc.integer({ min: 5, max: 25 }) })),
   workers: fc.array(fc.record({ ...host, start: fc.nat(30), life: fc.nat(200), consumers: fc.constant(1) }), {
@@ -137,5 +138,5 @@ const RUNS = {
 
 export const RUN_SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
   { arbitrary: fc.record({ ...CALM, ...RUNS }), weight: 1 },
-  { arbitrary: fc.record({ ...STORM, ...RUNS }), weight: 5 },
+  { arbitrary: fc.record({ ...STORM, ...RUNS, lateCheckpoints: fc.constantFrom(0, 0.3) }), weight: 5 },
 )

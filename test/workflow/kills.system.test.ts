@@ -20,7 +20,7 @@ const program = await bundled(new URL('children/worker.ts', import.meta.url))
 /** Longer than a lease. */
 const FREEZE_MS = 1_500
 /** A fault meets a worker after so many steps, and so many milliseconds more. */
-const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(20)), {
+const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: Math.max(60, RUNS) }), fc.nat(20)), {
   seed: 1,
   numRuns: 999,
 })
@@ -71,7 +71,7 @@ it.each(['sqlite', 'redis'] as const)(
     const strike = async (worker: Child<number>, signal: keyof typeof faults) => {
       const [steps, ms] = LIVES[lives++ % LIVES.length]
       // The first faults come early, so that few runs meet several too.
-      const count = worker.said.length + Math.min(steps, 3 * lives)
+      const count = worker.said.length + Math.min(steps, 2 + lives ** 2)
       await Promise.race([worker.hear((begun) => begun === count).then(() => sleep(ms, faults[signal]++)), ends])
       worker.process.kill(signal)
     }

@@ -1,8 +1,8 @@
 /** Each test holds one call to the store, and lets another process act meanwhile. */
 import type { Backend } from 'millrace'
 import { NonRetryableError, type Run, Workflow } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
 import type { SchedulerLike } from 'rxjs'
+import { describe, expect, it } from 'vitest'
 import { gate } from '../support/wait.js'
 import { all, inVirtualTime, until, untilStep, viewOf, wait } from './world.js'
 

@@ -14,6 +14,6 @@ export async function agent(run: Run, question: string): Promise<string> {
 }
 
 async function useIfAllowed(run: Run, call: ToolCall): Promise<string> {
-  const isAllowed = call.tool !== 'book' || (await run.waitFor<boolean>('approval', { timeoutMs: DAY }))
+  const isAllowed = call.tool !== 'book' || (await run.waitFor<boolean>(`approval of ${call.id}`, { timeoutMs: DAY }))
   return isAllowed ? run.do(call.tool, ({ signal }) => useTool(call, signal)) : 'Nothing was booked.'
 }

@@ -2,6 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 
 export interface ToolCall {
+  readonly id: string
   readonly tool: 'flights' | 'hotels' | 'book'
   readonly city: string
 }
@@ -23,7 +24,7 @@ export function useTool({ tool, city }: ToolCall, signal: AbortSignal): Promise<
 }
 
 function replyTo([city = '', , flight, room, , booking]: string[]): Reply {
-  const using = (...tools: ToolCall['tool'][]): ToolCall[] => tools.map((tool) => ({ tool, city }))
+  const using = (...tools: ToolCall['tool'][]): ToolCall[] => tools.map((tool) => ({ id: `${tool}-1`, tool, city }))
   if (booking) return { text: booking, calls: [] }
   if (flight) return { text: `I found ${flight} and ${room}.`, calls: using('book') }
   return { text: `Let me look for a trip to ${city}.`, calls: using('flights', 'hotels') }

@@ -114,6 +114,7 @@ async function describeEnd(search: Search, workflow: string, status: RunStatus, 
   const checkUndos = `Check whether the work of these undos is done: ${listOf(undoFailed)}`
   if (work === 'undos') return [reason, `${checkUndos}. If not, retry them.`, retry]
   if (undoFailed.length > 0) return [reason, checkUndos]
+  if (work === 'undone') return [reason, 'Its undos have run, so start it with a new id if you need it.']
   if (work !== 'steps') return [reason, 'Start it with a new id if you need it.']
   if (parent)
     return [

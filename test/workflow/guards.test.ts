@@ -71,6 +71,7 @@ describe('a run refuses', () => {
     ['a sleep without an end', (run) => run.sleep('a', Number.NaN), 'step(a).ms must be'],
     ['a negative timeout', (run) => run.waitFor('a', { timeoutMs: -1 }), 'step(a).timeoutMs must be'],
     ['a target that is no queue', (run) => run.step('a', bad('charge'), 1), 'step(a).to must be a Queue'],
+    ['a closure as a target', (run) => run.step('a', bad(Date.now), 1), 'call run.do'],
     ['another backend', (run) => run.step('a', new Queue('a', { backend: memoryBackend() }), 1), 'on the same backend'],
     ['a topic', (run, _, { backend }) => run.step('a', bad(new Topic('a', { backend })), 1), 'neither a topic'],
     [

@@ -80,6 +80,7 @@ async function failed(backend: Backend, workflow: Workflow, options: FailedOptio
   const isActing = count > 0 && options.retry
   // JSON output is one document, so it is printed once, with the result.
   if (!isActing || !options.json) print(found, options, () => describeGroups(workflow.name, found, options))
+  if (count === 0 && options.retry && options.error !== undefined) process.exitCode = 1
   if (!isActing) return
   if (!options.yes && !(await isConfirmed(`retry ${count} of the failed runs of ${shellWord(workflow.name)}`))) {
     process.exitCode = 1

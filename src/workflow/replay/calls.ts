@@ -50,6 +50,8 @@ export function sending(
   stopsAtFailure?: true,
 ): MakeCall {
   return (field, hasBegun) => {
+    if (typeof to === 'function')
+      throw new InvalidOptionError(`${field}.to`, to, 'a queue (for a closure, call run.do)')
     const recipient = recipientOf(to, backend, `${field}.to`)
     const { queue, codec } = recipient
     if (topicOf(queue.name)) throw new InvalidOptionError(`${field}.to`, queue.name, 'neither a topic nor a group')

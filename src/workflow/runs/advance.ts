@@ -7,10 +7,12 @@
 import { describeValue } from '../../contract/errors.js'
 import { describeReason, topOfStack } from '../../engine/reporting/describe.js'
 import { Closures } from '../closures/closures.js'
+import { StepError } from '../errors.js'
+import { ownErrorIn } from '../replay/rejections.js'
 import type { Replay } from '../replay/replay.js'
 import { resume } from '../replay/resume.js'
 import { beginStep } from '../steps/begin.js'
-import type { Draft } from './draft.js'
+import type { Draft, Worker } from './draft.js'
 import { decideEnding, windDown } from './ending.js'
 import { MAX_MAP_BYTES, MAX_OPEN_STEPS } from './limits.js'
 
@@ -77,13 +79,18 @@ function obstacleOf({ record, run, host }: Draft, replay: Replay): { readonly er
   if (unreadable) return unreadable
   const thrown = end?.state === 'thrown' ? end : undefined
   if (!record.ending) record.stack = thrown && !thrown.stepError ? topOfStack(thrown.error) || undefined : undefined
-  if (thrown && !record.ending && host.blockWhen?.(thrown.error)) return thrown
+  if (thrown && !record.ending && isBlocking(host, thrown.error)) return thrown
   const stray = replay.unreached[0] ?? record.steps.find((step) => !replay.callOf(step))?.name
   if (stray === undefined) return undefined
   const message =
     `run ${describeValue(run)} has begun step ${describeValue(stray)}, which this version of the workflow does not ` +
     'reach in the same way. The run waits for its old code, or for a cancel. run.changed() lets one function serve both'
   return { error: new Error(message, thrown && { cause: thrown.error }) }
+}
+
+/** No new code mends the stored failure of a step. So that error fails the run, which a retry can then take on. */
+function isBlocking({ blockWhen }: Worker, error: unknown): boolean {
+  return !(ownErrorIn(error) instanceof StepError) && Boolean(blockWhen?.(error))
 }
 
 async function beginSteps(draft: Draft, replay: Replay, maySend: boolean): Promise<void> {

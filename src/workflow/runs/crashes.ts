@@ -10,7 +10,7 @@ import type { Draft } from './draft.js'
 import { TRIALS } from './record.js'
 
 /** The second crash may have had another cause, so the run tries again after so many leases. The pause then doubles. */
-const LEASES_OF_PAUSE = 100
+const LEASES_OF_PAUSE = 20
 const MAX_PAUSE_MS = 86_400_000
 
 /** The last trial of each worker. */

@@ -98,6 +98,13 @@ export const deploys: Record<string, Case> = {
     expect([await order.outcome('r'), log]).toEqual([{ state: 'done', result: 'Ada' }, ['charge']])
   },
 
+  async 'blockWhen leaves the failure of a step to fail its run'({ flow, deploy }) {
+    const order = flow()
+    deploy(order, (run) => run.waitFor('never', { timeoutMs: 1 }), { blockWhen: () => true })
+    await order.start(null, { id: 'r' })
+    expect((await order.outcome('r')).state).toBe('failed')
+  },
+
   async 'a version whose map has another length holds the run'({ task, flow, deploy }) {
     const [idle, order] = [task<number, number>(), flow<null, number[]>()]
     const stop = deploy(order, (run) => run.map('m', idle, [1]))

@@ -45,6 +45,7 @@ export async function runEvents<I, O>(workflow: Workflow<I, O>, id: string, requ
   return transport.response
 }
 
+/** @internal The types of an exchange need those of Node. */
 export async function sendRunEvents(exchange: Exchange, { workflow, id, state }: WatchedRun): Promise<undefined> {
   const { transport, signal, shared } = exchange
   const after = parseEventId(transport.headers['last-event-id'])
@@ -63,6 +64,7 @@ export async function sendRunEvents(exchange: Exchange, { workflow, id, state }:
   return undefined
 }
 
+/** @internal */
 export function unknownRun(workflow: string): Refusal {
   return new Refusal('NOT_FOUND', `workflow ${describeValue(workflow)} has no such run`)
 }

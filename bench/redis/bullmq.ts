@@ -34,13 +34,12 @@ interface BullWorker {
 const JOB = 'bench'
 const HOUR_MS = 3_600_000
 
-/** With false, it keeps its completed jobs. */
-export async function bullmq(removeOnComplete = true): Promise<Product | undefined> {
+export async function bullmq(): Promise<Product | undefined> {
   const library = await importPeer<Bullmq>('bullmq')
-  return library && productOf(library, removeOnComplete)
+  return library && productOf(library)
 }
 
-function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Product {
+function productOf({ Queue, Worker }: Bullmq): Product {
   return {
     name: 'BullMQ',
     signals: true,
@@ -57,7 +56,7 @@ function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Produc
             }
           const queue = new Queue(name, {
             connection,
-            defaultJobOptions: { removeOnComplete, removeOnFail: true },
+            defaultJobOptions: { removeOnComplete: true, removeOnFail: true },
           })
           queues.push(queue)
           await queue.waitUntilReady()

@@ -76,11 +76,7 @@ export function scenario(
   return { title, baseline: PEER, contenders, goal: { contender: 'millrace', ratio } }
 }
 
-export function enqueueOneByOne(
-  { enqueue }: Pick<Store, 'enqueue'>,
-  count: number,
-  measured: Measured,
-): Promise<Sample> {
+function enqueueOneByOne({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
   return measured(async () => {
     for (let index = 0; index < count; index += 1) await enqueue(PAYLOAD)
   })
@@ -94,7 +90,7 @@ function enqueueBatches({ enqueueAll }: Store, count: number, measured: Measured
   })
 }
 
-export function enqueueAtOnce({ enqueue }: Pick<Store, 'enqueue'>, count: number, measured: Measured): Promise<Sample> {
+export function enqueueAtOnce({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
   return measured(async () => {
     for (let left = count; left > 0; left -= AT_ONCE) {
       await Promise.all(Array.from({ length: Math.min(left, AT_ONCE) }, () => enqueue(PAYLOAD)))

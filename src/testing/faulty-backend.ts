@@ -75,7 +75,6 @@ export function faultyBackend(backend: Backend, faults: readonly Fault[] = []): 
   return {
     name: backend.name,
     features: backend.features,
-    server: backend.server,
     ...(backend.scheduler && { scheduler: backend.scheduler }),
     calls,
     inject,
@@ -108,15 +107,12 @@ const VERBS: Readonly<Record<Verb, true>> = {
   retry: true,
   inspect: true,
   lastDeadLetters: true,
-  finished: true,
-  trimHistory: true,
   usedBytes: true,
   outcome: true,
   explain: true,
   read: true,
   groups: true,
   removeGroup: true,
-  remove: true,
   close: true,
 }
 

@@ -5,7 +5,6 @@ import { FOLLOW_UP_DUE_AT, type Message, NEVER } from '../lifecycle/message.js'
 import { newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
-import { MemoryHistory } from './memory-history.js'
 import { MemoryLines } from './memory-lines.js'
 import { SortedList } from './sorted-list.js'
 
@@ -44,7 +43,6 @@ export class MemoryQueue extends QueueStore {
   /** All messages with a `dueAt`. */
   readonly #due = new SortedList(byDueAt)
   readonly #lines = new MemoryLines(byPlace)
-  #history: MemoryHistory | undefined
 
   constructor(
     readonly name: string,
@@ -64,11 +62,6 @@ export class MemoryQueue extends QueueStore {
 
   override get lines(): MemoryLines | undefined {
     return hasLines(this.named) ? this.#lines : undefined
-  }
-
-  override get history(): MemoryHistory {
-    this.#history ??= new MemoryHistory()
-    return this.#history
   }
 
   /** Whether a new queue of the same name would do as well. */

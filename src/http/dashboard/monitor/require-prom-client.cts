@@ -1,0 +1,2 @@
+/** CommonJS, because bundlers follow its `require`. */
+export = (): typeof import('prom-client') => require('prom-client')

@@ -13,7 +13,7 @@ import { startPostgres } from './workflows/postgres.js'
 
 interface Load extends Flow {
   readonly atOnce: number
-  /** So many times in a row. */
+  /** How often the bench repeats these runs, one batch after the other. */
   readonly times: number
 }
 

@@ -185,7 +185,7 @@ export interface Claim {
   readonly enqueuedAt: number
   /**
    * In the queue of a workflow, a driver may add what `read([key])` answers at the instant of the claim: the record of the run.
-   * That saves the worker a call. Absent when the message is the record itself. The answer to a repeat may leave it out.
+   * The worker then saves a read. A driver omits `head` for the record itself, and may omit `head` for a repeated request.
    */
   readonly head?: Uint8Array
   /** The granted lease. A store may round it up, or grant the rest of a lease that claims share. It never ends sooner than this. */

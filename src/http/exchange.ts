@@ -52,7 +52,7 @@ export function formatEvent(type: string, data: object): Buffer {
 export class Exchange {
   /** The warnings of the request's queue, once the server knows it. */
   warnings: Warnings | undefined
-  /** The request is for an event stream. The path tells, because an error may come before the route is known. */
+  /** The request is for an event stream. The path decides, because a request may fail before the server finds its route. */
   isForEvents: boolean
   readonly #finished = deferred()
   /** Runs while the response is an event stream. */

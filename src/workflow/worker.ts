@@ -19,7 +19,7 @@ export interface WorkflowWorkOptions extends SinkOptions {
   readonly concurrency?: number
   /**
    * Chooses the errors of the function that block its run instead of failing it, such as the `TypeError` of a bad deploy. A
-   * blocked run runs no undo, and goes on when a worker has mended code. Default: none.
+   * blocked run runs no undo, and goes on when a worker has mended code. A `StepError` never blocks a run. Default: none.
    */
   readonly blockWhen?: (error: unknown) => boolean
 }

@@ -26,7 +26,7 @@ export interface Call
   readonly options?: DoOptions
 }
 
-/** Checks a call once its name is known. */
+/** Checks the arguments of a call, after the replay has numbered the name of its step. */
 export type MakeCall = (field: string, hasBegun: boolean) => Omit<Call, 'name'>
 
 const { priority, key, headers, delayMs, ttlMs } = enqueueOptions

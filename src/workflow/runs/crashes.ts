@@ -16,7 +16,7 @@ const MAX_PAUSE_MS = 86_400_000
 /** The last trial of each worker. */
 const trials = new WeakMap<object, Promise<unknown>>()
 
-/** Calls `advance`, unless the function is known to kill. A cancelled run then advances without its function. */
+/** Calls `advance`, unless the function has killed its worker twice. A cancelled run then advances without its function. */
 export async function guardAgainstCrashes(
   draft: Draft,
   isTryDue: boolean,

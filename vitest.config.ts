@@ -26,7 +26,7 @@ const isolated = 'test/**/*.isolated.test.ts'
 const system = 'test/**/*.system.test.ts'
 const conformance = 'test/sources/conformance/*.system.test.ts'
 const timed = 'test/**/*.timed.test.ts'
-const packaged = 'test/package/*.test.ts'
+const packaged = 'test/package/**/*.test.ts'
 const releases = 'test/releases/live/*.test.ts'
 
 /** Installs and builds can take minutes. */
@@ -44,8 +44,6 @@ export default defineConfig({
   plugins: [requiredSources, skippingMissingServers],
   // `millrace` and its subpaths mean src, as they do for the compiler.
   resolve: { tsconfigPaths: true },
-  // By default, Vite leaves .cts files out.
-  oxc: { include: /\.[cm]?ts$/ },
   test: {
     projects: [
       project('checks', { include: [checks], ...installing, ...computing }),

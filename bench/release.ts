@@ -25,7 +25,7 @@ function withManyLanes(store: Store): Scenario {
 await runBench({
   title: `today beside ${RELEASE}: a full queue, a no-op async handler`,
   payload: '200 bytes of JSON; a number for the heap',
-  durability: "none; SQLite with 'normal'",
+  durability: "none; SQLite with 'normal'; etcd on disk",
   packages: ['millrace', 'better-sqlite3', 'ioredis', 'rxjs'],
   notes: [
     'Goals for the CPU per operation: at most 0.6 of the release in memory, and 1 on SQLite and Redis',
@@ -39,6 +39,7 @@ await runBench({
       besideRelease(store, 10, 10_000),
       besideRelease(store, 100, 15_000),
     ]),
+    { ...besideRelease('etcd', 100, 3_000), rounds: 11 },
     besideRelease('redis', 1, 5_000, enqueueing),
     besideRelease('redis', 100, 20_000, enqueueing),
     ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),
@@ -52,3 +53,5 @@ await runBench({
   ]),
 })
 await server.stop()
+// This also ends the etcd server.
+process.exit()

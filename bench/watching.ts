@@ -1,13 +1,12 @@
 // The cost of watching: a queue without middleware beside the code before it, and OpenTelemetry beside BullMQ without.
-import { context, metrics } from '@opentelemetry/api'
-import { MeterProvider, PeriodicExportingMetricReader } from '@opentelemetry/sdk-metrics'
-import { BatchSpanProcessor, NodeTracerProvider } from '@opentelemetry/sdk-trace-node'
+import { context } from '@opentelemetry/api'
 import { openTelemetry } from 'millrace/otel'
 import { installPeers, installServers } from './peers.js'
+import { SDK_NOTE, startSdk } from './producer/telemetry.js'
 import { bullmq } from './redis/bullmq.js'
 import { millraceWith } from './redis/millrace.js'
 import { Server } from './redis/server.js'
-import { consumeFilled, enqueueAtOnce, scenario } from './redis/throughput.js'
+import { consumeFilled, scenario } from './redis/throughput.js'
 import { besideCommit, enqueueing } from './release/beside.js'
 import { runBench } from './runner.js'
 import type { Contender, Scenario } from './scenario.js'
@@ -23,14 +22,7 @@ installServers()
 const server = await Server.start()
 const besideBefore = besideCommit(BEFORE, server)
 
-const discarding = {
-  export: (_: unknown, done: (result: { code: 0 }) => void) => done({ code: 0 }),
-  forceFlush: async () => {},
-  shutdown: async () => {},
-}
-const reader = new PeriodicExportingMetricReader({ exporter: discarding, exportIntervalMillis: 1_000 })
-metrics.setGlobalMeterProvider(new MeterProvider({ readers: [reader] }))
-const provider = new NodeTracerProvider({ spanProcessors: [new BatchSpanProcessor(discarding)] })
+const provider = startSdk()
 
 /** Once it is used, the context manager slows down every promise of the process. The others must not pay for that. */
 function withOwnContext(contender: Contender): Contender {
@@ -45,9 +37,9 @@ function withOwnContext(contender: Contender): Contender {
 const peer = await bullmq()
 const products = [millraceWith(TRACED, [openTelemetry()]), ...(peer ? [peer] : [])]
 
-function traced(title: string, run: typeof enqueueAtOnce, ratio?: number): Scenario {
+function traced(title: string, run: ReturnType<typeof consumeFilled>): Scenario {
   const { contenders, ...rest } = scenario(server, `OpenTelemetry: Redis, ${title}`, products, 10_000, run, 1)
-  const goal = rest.goal && ratio ? { contender: TRACED, ratio } : undefined
+  const goal = rest.goal && { contender: TRACED, ratio: 1 }
   return {
     ...rest,
     goal,
@@ -61,18 +53,14 @@ await runBench({
   payload: '200 bytes of JSON',
   durability: 'none',
   packages: ['millrace', 'ioredis', 'bullmq', '@opentelemetry/sdk-trace-node', '@opentelemetry/sdk-metrics'],
-  notes: [
-    `Goal for the CPU per operation without middleware: that of ${BEFORE}`,
-    'The SDK samples every span, batches them, and collects the metrics each second. Its exporters discard what they get',
-  ],
+  notes: [`Goal for the CPU per operation without middleware: that of ${BEFORE}`, SDK_NOTE],
   scenarios: chosen([
     ...[
       besideBefore('memory', 10, 40_000),
       besideBefore('memory', 100, 30_000, enqueueing),
       besideBefore('redis', 10, 10_000),
     ].map((each) => ({ ...each, rounds: 2 * ROUNDS - 1 })),
-    traced('claim and ack, n = 10', consumeFilled(10), 1),
-    traced('enqueue, 100 at once', enqueueAtOnce),
+    traced('claim and ack, n = 10', consumeFilled(10)),
   ]),
 })
 await server.stop()

@@ -6,17 +6,21 @@
 # Each trouble gives a warning. One that the diagnosis calls an alarm also gives MillraceQueueAlarm, which is critical.
 # The codes `catching-up`, `limited` and `waiting` are notes, and give no alert.
 #
-# Give each store a job of its own. Several servers of one job then raise one alert.
+# Give each store a job of its own, whose name begins with `millrace`. Several servers of one job then raise one alert.
 groups:
   - name: millrace-alerts
     rules:
       - alert: MillraceMetricsMissing
-        expr: absent(millrace_store_up)
+        # `absent` alone is silent while any job has metrics.
+        expr: |
+          group by (job) (max_over_time(millrace_store_up[1d])) unless group by (job) (millrace_store_up)
+          or max by (job) (up{job=~"millrace.*"}) == 0
+          or on () absent(millrace_store_up)
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: Prometheus gets no metrics from Millrace.
+          summary: Prometheus gets no metrics from Millrace{{ with $labels.job }} in job {{ . }}{{ end }}.
           description: Check that the server runs, and that the scrape has its key.
 
       - alert: MillraceStoreDown

@@ -39,6 +39,8 @@ const SHOP: Record<string, readonly [address: string, button?: string]> = {
   'queue-delayed': ['queues/review-reminders?state=delayed'],
   'queue-stuck': ['queues/invoices?state=claimed'],
   'queue-search': ['queues/payouts?search=CHF'],
+  'queue-finished': ['queues/thumbnails?state=finished'],
+  'message-finished': ['queues/thumbnails/messages/photo-960'],
   'message-claimed': ['queues/invoices/messages/invoice-1003'],
   'message-dead': ['queues/payouts/messages/payout-1001'],
   'dead-queues': ['dead'],

@@ -2,6 +2,8 @@
  * Names and forms that earlier releases of `millrace` exported. Only `index.ts` imports this file.
  */
 import type { Observable } from 'rxjs'
+import * as driver from './contract/driver.js'
+import * as errors from './contract/errors.js'
 import type { Flow } from './contract/flow.js'
 import { checkOptions } from './contract/options.js'
 import { deadLetterOptions } from './contract/rules.js'
@@ -46,6 +48,18 @@ export function refused<T = never>(error: Error): Promise<T> {
 
 /** @deprecated Releases no longer make a message a dead letter. For a limit of your own, read `delivery.deliveryCount`. */
 export const DELIVERIES_PER_ATTEMPT = 3
+
+/** @deprecated Write `inspect(value)` of `node:util`. */
+export const describeValue: typeof errors.describeValue = errors.describeValue
+
+/** @deprecated Write `new TokenExpiredError(message)`. */
+export const tokenExpired: typeof driver.tokenExpired = driver.tokenExpired
+
+/** @deprecated Read the length of a dead letter's `errors`. A driver keeps the last 10. */
+export const ERRORS_KEPT = driver.ERRORS_KEPT
+
+/** @deprecated Leave it out. `ephemeral: true` applies these defaults. */
+export const EPHEMERAL_SETTINGS = driver.EPHEMERAL_SETTINGS
 
 type PolicyOperator = <V extends WithDeliveries>(source: Observable<V>) => Flow<V>
 

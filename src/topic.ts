@@ -67,8 +67,8 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    * ```
    */
   async publish(payload: Input<T, In>, options?: EnqueueOptions): Promise<Enqueued> {
-    checkOptions(options, 'publish', rules.enqueueOptions)
-    const [enqueued] = await enqueue(this.#queue, [{ ...options, payload }], {
+    const entry = { ...checkOptions(options, 'publish', rules.enqueueOptions), payload }
+    const [enqueued] = await enqueue(this.#queue, [entry], {
       signal: options?.signal,
       after: this.#waitForGroups(),
     })
@@ -106,9 +106,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    */
   async group(name: string, options?: GroupOptions): Promise<Queue<T, In>> {
     rules.name(name, 'group name')
-    checkOptions(options, 'group', rules.groupOptions)
-    const queue = this.#open(name, options)
-    if (options) this.#optionsOfGroups.set(name, options)
+    const checked = checkOptions(options, 'group', rules.groupOptions)
+    const queue = this.#open(name, checked)
+    if (checked) this.#optionsOfGroups.set(name, checked)
     await openQueueOf(queue)?.ready()
     return queue
   }

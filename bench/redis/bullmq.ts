@@ -34,12 +34,13 @@ interface BullWorker {
 const JOB = 'bench'
 const HOUR_MS = 3_600_000
 
-export async function bullmq(): Promise<Product | undefined> {
+/** With false, it keeps its completed jobs. */
+export async function bullmq(removeOnComplete = true): Promise<Product | undefined> {
   const library = await importPeer<Bullmq>('bullmq')
-  return library && productOf(library)
+  return library && productOf(library, removeOnComplete)
 }
 
-function productOf({ Queue, Worker }: Bullmq): Product {
+function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Product {
   return {
     name: 'BullMQ',
     signals: true,
@@ -56,7 +57,7 @@ function productOf({ Queue, Worker }: Bullmq): Product {
             }
           const queue = new Queue(name, {
             connection,
-            defaultJobOptions: { removeOnComplete: true, removeOnFail: true },
+            defaultJobOptions: { removeOnComplete, removeOnFail: true },
           })
           queues.push(queue)
           await queue.waitUntilReady()

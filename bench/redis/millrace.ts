@@ -1,4 +1,4 @@
-import { type Middleware, mergeMap, pipe, Queue, run } from 'millrace'
+import { type Middleware, mergeMap, pipe, Queue, type QueueOptions, run } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import type { Payload } from '../messages.js'
 import { storeOf } from '../millrace.js'
@@ -8,7 +8,11 @@ const HOUR_MS = 3_600_000
 
 export const millrace = millraceWith('millrace', [])
 
-export function millraceWith(name: string, middleware: readonly Middleware[]): Product {
+export function millraceWith(
+  name: string,
+  middleware: readonly Middleware[],
+  options?: Pick<QueueOptions<Payload>, 'history'>,
+): Product {
   return {
     name,
     batches: true,
@@ -18,7 +22,7 @@ export function millraceWith(name: string, middleware: readonly Middleware[]): P
       const backend = redisBackend({ ...address })
       return {
         async open(name) {
-          const queue = new Queue<Payload>(name, { backend, leaseMs: LEASE_MS, middleware })
+          const queue = new Queue<Payload>(name, { backend, leaseMs: LEASE_MS, middleware, ...options })
           // Connects, which is nothing to measure.
           await queue.size()
           return {

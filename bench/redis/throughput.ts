@@ -76,7 +76,11 @@ export function scenario(
   return { title, baseline: PEER, contenders, goal: { contender: 'millrace', ratio } }
 }
 
-function enqueueOneByOne({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
+export function enqueueOneByOne(
+  { enqueue }: Pick<Store, 'enqueue'>,
+  count: number,
+  measured: Measured,
+): Promise<Sample> {
   return measured(async () => {
     for (let index = 0; index < count; index += 1) await enqueue(PAYLOAD)
   })
@@ -90,7 +94,7 @@ function enqueueBatches({ enqueueAll }: Store, count: number, measured: Measured
   })
 }
 
-export function enqueueAtOnce({ enqueue }: Store, count: number, measured: Measured): Promise<Sample> {
+export function enqueueAtOnce({ enqueue }: Pick<Store, 'enqueue'>, count: number, measured: Measured): Promise<Sample> {
   return measured(async () => {
     for (let left = count; left > 0; left -= AT_ONCE) {
       await Promise.all(Array.from({ length: Math.min(left, AT_ONCE) }, () => enqueue(PAYLOAD)))

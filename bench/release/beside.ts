@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Backend, Queue } from 'millrace'
 import { buildRelease, ROOT } from '../../test/releases/live/build-release.js'
+import { Server as EtcdServer } from '../etcd/server.js'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
 import { type Server, timedWith } from '../redis/server.js'
 import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
@@ -18,7 +19,11 @@ function load<Module>(root: string, entry: string): Promise<Module> {
   return import(pathToFileURL(join(root, 'dist', entry, 'index.js')).href)
 }
 
+const ETCD_MAX_BATCH = 500
+
 let queues = 0
+/** Starts at its first use, and ends with this process. */
+let etcd: EtcdServer | undefined
 
 const STORES = {
   memory: async (root) => (await load<typeof import('millrace/memory')>(root, 'sources/memory')).memoryBackend(),
@@ -28,6 +33,10 @@ const STORES = {
   },
   redis: async (root, _, server) =>
     (await load<typeof import('millrace/redis')>(root, 'sources/redis')).redisBackend(server.address),
+  etcd: async (root) => {
+    etcd ??= await EtcdServer.start()
+    return (await load<typeof import('millrace/etcd')>(root, 'sources/etcd')).etcdBackend({ hosts: etcd.url })
+  },
 } satisfies Record<string, (root: string, name: string, server: Server) => Promise<Backend>>
 
 export type Store = keyof typeof STORES
@@ -40,7 +49,7 @@ type Round = (millrace: Millrace, queue: Queue<Payload>, count: number, measured
 
 export function draining(lanes: number): Round {
   return async ({ drain, mergeMap, pipe }, queue, count, measured) => {
-    await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
+    await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))), ETCD_MAX_BATCH)
     return measured(() => drain(pipe(queue.source(), mergeMap(work, lanes))))
   }
 }

@@ -78,7 +78,7 @@ export class Shop {
     const { backend } = this
     const queues = {
       emails: new Queue('emails', { backend }),
-      thumbnails: new Queue('thumbnails', { backend, consumer: 'media-1' }),
+      thumbnails: new Queue('thumbnails', { backend, consumer: 'media-1', history: { maxMessages: 1_000 } }),
     }
     const deploy = ({ queue, lanes }: Deploy) => this.#work(queues[queue], lanes, () => this.#takeAbout(600))
     const mail = (n: number) =>

@@ -3,10 +3,11 @@
  *
  * The server checks arguments by its own rules. `test/http/routes/openapi.test.ts` holds these types to them.
  */
+
 import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contract/driver.js'
 import type { Finding } from '../../src/contract/finding.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
-import type { Enqueued, EnqueueInOptions, Outcome } from '../../src/contract/queue.js'
+import type { Enqueued, EnqueueInOptions, Outcome, RemoveOptions } from '../../src/contract/queue.js'
 import type { FailedGroups, RunRetry } from '../../src/diagnosis/failed-runs.js'
 import type { StepRetry } from '../../src/diagnosis/retry-step.js'
 import type * as answers from '../../src/http/dashboard/answers.js'
@@ -25,6 +26,11 @@ type None = Record<never, never>
 
 interface ById {
   id: Name
+}
+
+interface ByIdAndNumber extends ById {
+  /** Chooses among the finished messages that had this id. Default: the newest message. @asType integer @minimum 1 */
+  number?: number
 }
 
 /** A queue with the codec for JSON shows `payload`, and any other `payloadBase64`. A server may hide all three. */
@@ -123,6 +129,8 @@ export interface Operations {
     args: {
       /** @default "ready" */
       state?: answers.MessageState
+      /** Only with the state `finished`. */
+      key?: Name
       /** The `next` of the page before. */
       after?: string
       /** @default 50 */
@@ -132,16 +140,18 @@ export interface Operations {
   }
   search: {
     args: {
-      /** A part of the id, the key, an error, the payload or a header, in any case. */
+      /** A part of the id, the key, an error, the payload, a header, the result or the log, in any case. */
       text?: string
       /** The `error` of a group of dead letters. */
       error?: string
       /** Default: all. */
       state?: answers.MessageState
+      /** Only with the state `finished`. */
+      key?: Name
     }
     answer: answers.SearchResult
   }
-  message: { args: ById; answer: answers.MessageDetail }
+  message: { args: ByIdAndNumber; answer: answers.MessageDetail }
   'dead-groups': { args: { /** A part of the error, in any case. */ text?: string }; answer: answers.DeadGroups }
   'count-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
   'requeue-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
@@ -150,6 +160,7 @@ export interface Operations {
   resume: { args: { key?: Name }; answer: { paused: false } }
   cancel: { args: ById; answer: { state: CancelReply } }
   retry: { args: ById; answer: { state: RetryReply } }
+  rerun: { args: ByIdAndNumber; answer: Enqueued }
 
   runs: {
     args: {
@@ -202,6 +213,8 @@ export interface Operations {
     }
     answer: { state: 'sent' | 'duplicate' | 'finished' | 'unknown' }
   }
+  remove: { args: RemoveOptions; answer: { /** How many messages it has deleted. */ purged: number } }
+  'remove-workflow': { args: RemoveOptions; answer: { removed: true } }
   'run-now': { args: { /** The name of the schedule. */ name: Name }; answer: Enqueued }
   'pause-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: true } }
   'resume-schedule': { args: { /** The name of the schedule. */ name: Name }; answer: { paused: false } }

@@ -2,10 +2,12 @@
  * Declares the arguments that all verbs share. Prepares the words of a command line for commander, which knows no optional
  * first argument, and takes every word that begins with a dash for an option.
  */
+
 import type { Command } from 'commander'
 import { escaped, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { MEMORY, URLS } from './store.js'
+import { readVariable } from './variables.js'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
 export const YES = ['-y, --yes', 'do not ask; needed where no terminal is'] as const
@@ -66,7 +68,7 @@ function kindOf(text: string): Word['kind'] {
 }
 
 function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
-  const url = process.env['MILLRACE_URL']
+  const url = readVariable('MILLRACE_URL')
   const first = words.find(({ kind }) => kind === 'operand')?.text ?? ''
   const isUrl = storeOf(first) || (verb.name() === 'serve' && first === MEMORY)
   if (isUrl || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words

@@ -7,3 +7,10 @@ export async function isConfirmed(action: string): Promise<boolean> {
   for await (const line of process.stdin) return /^y(es)?$/i.test(String(line).trim())
   return false
 }
+
+/** Asks unless the command has `--yes`. A no sets the exit code. */
+export async function mayGoOn(action: string, { yes }: { readonly yes?: true }): Promise<boolean> {
+  if (yes || (await isConfirmed(action))) return true
+  process.exitCode = 1
+  return false
+}

@@ -8,6 +8,7 @@
  *   upgrade.ts     converts the store of an older release
  *   arguments.ts   takes the URL from the environment, and tells ids from options
  *   values.ts      reads numbers, durations and JSON from the command line
+ *   variables.ts   reads the environment
  *   json-lines.ts  reads a file or a pipe
  *   json-array.ts  makes lines of an array
  *   store.ts       opens a backend and its queues, and closes them whatever happens
@@ -15,6 +16,8 @@
  *   output.ts      text for people, plain text for pipes, JSON
  *   remedy.ts      makes a line to copy of a remedy
  */
+import { isUtf8 } from 'node:buffer'
+import { existsSync, readFileSync } from 'node:fs'
 import { runCommand } from './program.js'
 import { fail } from './store.js'
 
@@ -22,4 +25,9 @@ import { fail } from './store.js'
 process.stdout.on('error', (error: NodeJS.ErrnoException) => error.code === 'EPIPE' || fail(error))
 process.stderr.on('error', () => {})
 
-await runCommand(process.argv.slice(2))
+// Node has put U+FFFD in the place of bytes that are no UTF-8. Only Linux shows the bytes themselves.
+const RAW_WORDS = '/proc/self/cmdline'
+const words = process.argv.slice(2)
+if (words.join().includes('\uFFFD') && existsSync(RAW_WORDS) && !isUtf8(readFileSync(RAW_WORDS)))
+  fail('the command line is no UTF-8. Set the terminal to UTF-8, or save the script as UTF-8')
+else await runCommand(words)

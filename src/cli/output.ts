@@ -6,6 +6,7 @@ import { styleText } from 'node:util'
 import { stringify } from '../contract/codec.js'
 import { escaped, MASK, printable, shellWord, withoutSecrets } from '../contract/safe-text.js'
 import { storeOf } from '../sources/backend/store-url.js'
+import { readVariable } from './variables.js'
 
 /** Moves the cursor to the start of the line, and clears the line. */
 export const CLEAR_LINE = '\r\x1b[K'
@@ -103,7 +104,7 @@ export function commandLine(
   operands: readonly string[],
   options: readonly string[] = [],
 ): string {
-  const isInVariable = url === process.env['MILLRACE_URL']
+  const isInVariable = url === readVariable('MILLRACE_URL')
   // A queue whose name looks like a URL would be taken for the store.
   const variable = storeOf(operands[0] ?? '') ? ['"$MILLRACE_URL"'] : []
   const store = isInVariable ? variable : [shellWord(url)]

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { Command } from 'commander'
 import { refuseEmpty, safeError, sorted, verb, YES } from './arguments.js'
+import { addRerun } from './history.js'
 import { onBackend } from './store.js'
 import { addConfigure } from './verbs/configure.js'
 import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
 import { addPeek } from './verbs/peek.js'
 import { addPurge } from './verbs/purge.js'
+import { addRemove } from './verbs/remove.js'
 import { addFailed, addRuns, addSendAndPost } from './verbs/runs.js'
 import { addSchedules } from './verbs/schedules.js'
 import { addServe } from './verbs/serve.js'
@@ -23,10 +25,12 @@ const VERBS = [
   addWhy,
   addDead,
   addRetry,
+  addRerun,
   addCancel,
   addPauseAndResume,
   addEnqueue,
   addPurge,
+  addRemove,
   addConfigure,
   addRuns,
   addTimeline,

@@ -1,6 +1,7 @@
 /**
  * `millrace serve`: the dashboard on a server of its own, behind one key.
  */
+
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { printable, shellWord } from '../contract/safe-text.js'
@@ -8,7 +9,9 @@ import { OutageProbe } from '../http/dashboard/monitor/outage-probe.js'
 import { type DashboardAccess, dashboard } from '../http/index.js'
 import { listen } from '../http/transport/listen.js'
 import { type Backend, MillraceError } from '../index.js'
+import { unwrapped } from '../sources/backend/store-url.js'
 import { type OutputOptions, print } from './output.js'
+import { readVariable } from './variables.js'
 
 const MIN_KEY_LENGTH = 8
 
@@ -23,7 +26,7 @@ export interface ServeOptions extends OutputOptions {
 /** Serves until the signal aborts. Fulfils when each message that had not left for a client is released. */
 export async function serveStore(backend: Backend, options: ServeOptions, signal: AbortSignal): Promise<void> {
   const { host, port, readOnly = false, hidePayloads = false, allowHost = [] } = options
-  const givenKey = process.env['MILLRACE_KEY']
+  const givenKey = readVariable('MILLRACE_KEY')
   const key = givenKey === undefined ? randomBytes(24).toString('base64url') : checkKey(givenKey)
   const allowHosts = /^[a-z][\w.-]*$/i.test(host) ? [host, ...allowHost] : allowHost
   const outages = new OutageProbe(backend, printChange)
@@ -57,9 +60,7 @@ function printChange(outage: Error | undefined): void {
   process.stderr.write(`millrace: ${new Date().toISOString()} the store is ${state}\n`)
 }
 
-function checkKey(given: string): string {
-  // A file of secrets often ends with a line break.
-  const key = given.trim()
+function checkKey(key: string): string {
   if (key === '') throw new Error('MILLRACE_KEY is empty. Give it a key, or unset it so that the command makes one')
   if (key.length < MIN_KEY_LENGTH) throw new Error(`MILLRACE_KEY must have at least ${MIN_KEY_LENGTH} characters`)
   if (!/^[!-~]+$/.test(key)) throw new Error('MILLRACE_KEY must be ASCII without spaces, because it goes into a header')
@@ -77,7 +78,8 @@ function requireKey(key: string): (access: DashboardAccess) => void {
   const expected = digestOf(key)
   return ({ action, request }) => {
     const [, given = ''] = /^Bearer +(.*)$/i.exec(request.headers.get('authorization') ?? '') ?? []
-    if (action === 'page' || timingSafeEqual(digestOf(given), expected)) return
+    // A client may have its key from the same env file, with the quotes.
+    if (action === 'page' || timingSafeEqual(digestOf(unwrapped(given)), expected)) return
     const cause = given === '' ? 'this server needs its key' : 'the key is wrong'
     throw new KeyError(`${cause}. Send the header Authorization: Bearer KEY`)
   }

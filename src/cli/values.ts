@@ -1,8 +1,10 @@
 /**
  * Reads the values of options and operands. Commander puts the name of the option before each error.
  */
+
 import { InvalidArgumentError } from 'commander'
 import { Encoded } from '../contract/codec.js'
+import { compact, parseExactly } from '../http/input/json.js'
 
 const UNITS_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 }
 
@@ -19,7 +21,8 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: 
 export function milliseconds(text: string): number {
   const [, number, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h|d)$/.exec(text === '0' ? '0s' : text) ?? []
   if (!unit) throw new InvalidArgumentError('A time is a number with ms, s, min, h or d, such as 30s.')
-  return Math.round(Number(number) * UNITS_MS[unit as keyof typeof UNITS_MS])
+  // The product for 1.1h has an error in its last digit.
+  return Number((Number(number) * UNITS_MS[unit as keyof typeof UNITS_MS]).toPrecision(15))
 }
 
 /** JSON with its value, and with its bytes, in which no number is rounded. */
@@ -46,4 +49,10 @@ export function jsonOperand(text: string): Json {
     const examples = `Write a value such as true, '"a text"' or '{"sku":"A-1"}', in the quotes of your shell`
     throw new Error(`the value was refused, because ${(error as Error).message}. ${examples}`)
   }
+}
+
+/** For a verb that stores the value and not the text. Refuses a number that would be rounded, and a name that an object has twice. */
+export function exactOperand(text: string): unknown {
+  jsonOperand(text)
+  return parseExactly(compact(text.trim(), 'the value').toString(), 'the value')
 }

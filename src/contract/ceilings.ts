@@ -1,6 +1,7 @@
 /**
  * The limits that no option changes. They hold for new values only, so stored ones still open.
  */
+import type { NewMessage } from './driver.js'
 import { LimitError } from './errors.js'
 
 export const CEILINGS = {
@@ -13,6 +14,16 @@ export const CEILINGS = {
   maxGroups: 10_000,
 } as const
 
+/** How many lines of its log a message keeps. */
+export const LOG_LINES_KEPT = 100
+
 export function checkCeiling(limit: keyof typeof CEILINGS, value: number): void {
   if (value > CEILINGS[limit]) throw new LimitError(limit, CEILINGS[limit], value)
+}
+
+/** The size of a message as `maxBytes` and `maxBatchBytes` count it: its payload and its headers. */
+export function sizeOf({ bytes, headers }: Pick<NewMessage, 'bytes' | 'headers'>): number {
+  let size = bytes.byteLength
+  for (const name in headers) size += Buffer.byteLength(name) + Buffer.byteLength(headers[name] as string)
+  return size
 }

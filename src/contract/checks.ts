@@ -22,7 +22,7 @@ export function checkSettings({ ageing, ...others }: OrderSettings): void {
   if (ageing && hasLines(others)) throw ageingWithLines(ageing)
 }
 
-/** Throws if an ephemeral queue gets a retention. */
+/** Throws if an ephemeral queue gets a retention or a history. */
 export function checkRetention(field: string, retention: unknown, ephemeral: unknown): void {
   if (retention && ephemeral) throw new InvalidOptionError(field, retention, 'left out in an ephemeral queue')
 }
@@ -45,9 +45,13 @@ interface NamedBackend {
 /** Throws if the backend cannot keep one of these settings, or if two of them exclude each other. */
 export function checkSupport(
   backend: NamedBackend,
-  settings: Partial<OrderSettings> & { readonly limits?: { readonly maxClaimed?: number | null } },
+  settings: Partial<OrderSettings> & {
+    readonly limits?: { readonly maxClaimed?: number | null }
+    readonly history?: object | null
+  },
 ): void {
   if (settings.perKey || settings.rate || settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits')
+  if (settings.history) requireFeature(backend, 'history')
   checkSettings(settings)
 }
 

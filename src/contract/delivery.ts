@@ -113,4 +113,12 @@ export interface Delivery<T> extends AsyncDisposable {
   extend(ms: number): Promise<'extended' | 'stale' | 'capped'>
   /** Shows that the handler is still at work: `maxLeaseMs` begins anew. Events show `value` at once, `peek` within a second. */
   progress(value?: unknown): void
+  /**
+   * Adds a line to the log of the message. `peek` shows the line within a second, and later with the retry, the dead letter or
+   * the finished message. A message keeps its last 100 lines, and a line its first 1,000 characters.
+   *
+   * Throws `InvalidOptionError` if `line` is no string. Stores nothing after the settlement. A backend without
+   * `features.history` stores no line, and warns.
+   */
+  log(line: string): void
 }

@@ -23,9 +23,12 @@ import type { DriverFeatures } from './features.js'
 import type { Hint } from './hints.js'
 import type {
   Explanation,
+  HistoryPage,
   InspectedMessage,
+  NewLines,
   Page,
   Paged,
+  PagedHistory,
   QueueStats,
   StoredDeadLetter,
   StoredMessage,
@@ -38,11 +41,20 @@ export type * from './hints.js'
 export * from './listings.js'
 export * from './settings.js'
 
+/** The place of a store in the network, without a user or a password. */
+export interface ServerAddress {
+  /** A host name, an IP address, or the path of a socket. */
+  readonly address: string
+  readonly port?: number | undefined
+}
+
 /** One store with many queues. It connects at first use, not when it is made. */
 export interface Backend {
   /** The kind of store, for error messages: `'memory'`, `'sqlite'`, … */
   readonly name: string
   readonly features: DriverFeatures
+  /** The server that spans name. Of several nodes or sentinels, the first that the program has given. */
+  readonly server?: ServerAddress | undefined
   /** The clock of all queues on this backend. Default: real time, which never jumps back. */
   readonly scheduler?: SchedulerLike
   /** Returns the driver of one queue. Does no I/O. */
@@ -201,8 +213,9 @@ export interface CarriedMessage {
 
 /**
  * How a claim ends. A command whose token is not that of the live claim changes nothing and is answered with `'stale'`.
+ * A live claim gets its `log` first, even if the store then refuses the command.
  */
-export type SettleCommand = { readonly id: string; readonly token: string } & (
+export type SettleCommand = { readonly id: string; readonly token: string; readonly log?: NewLines } & (
   | {
       /** The message is done. `result` is kept with its outcome. With `carry` it counts as forwarded. */
       readonly kind: 'ack'
@@ -266,6 +279,7 @@ export interface Renewal {
   readonly leaseMs: number
   /** Replaces the progress that `peek` shows. */
   readonly progress?: Uint8Array
+  readonly log?: NewLines
 }
 
 export interface RenewResult {
@@ -358,6 +372,10 @@ export interface QueueDriver {
   inspect?(id: string): Promise<InspectedMessage | undefined>
   /** Answers the newest dead letters, newest first: `limit` at most, and no more bytes than a page has. */
   lastDeadLetters?(limit: number): Promise<readonly StoredDeadLetter[]>
+  /** Answers a page of the history, newest first. The cost depends on the page, and not on the size of the history. */
+  finished?(page: HistoryPage): Promise<PagedHistory>
+  /** Deletes a bounded number of finished messages that the setting `history` keeps no longer. Answers whether more may be left. */
+  trimHistory?(): Promise<boolean>
   /** Answers the bytes that count towards `limits.maxBytes`. */
   usedBytes?(): Promise<number>
   /** Answers how a message ended, or that it has not. Never waits. With `watch`, an `outcome` hint follows its end. */
@@ -370,6 +388,11 @@ export interface QueueDriver {
   groups?(): Promise<readonly string[]>
   /** Deletes the queue of one of this topic's groups, with all that it holds. Answers whether it existed. */
   removeGroup?(queue: string, token: RequestToken): Promise<boolean>
+  /**
+   * Deletes all that the store keeps of the queue, in one atomic step. Answers false and deletes nothing if a message is ready,
+   * delayed, claimed or dead, so a repeat needs no token. Consumers that wait must still get the hints of later messages.
+   */
+  remove?(): Promise<boolean>
   /** Present if `features.ownTransactions` is true. */
   readonly ownTransaction?: OwnTransaction
   /** Disconnects this queue from the store. Its claims stay until their leases end. A second call is harmless. */

@@ -6,6 +6,7 @@
  *
  * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
  */
+import { WORKFLOW } from './names.js'
 import { describeName, escaped, printable, safeValue, withoutSecrets } from './safe-text.js'
 
 /** The base class of all errors of Millrace. */
@@ -124,6 +125,24 @@ export class QueueFullError extends MillraceError {
     super(
       `queue ${describeName(queue)} is full: ${limit} is ${maximum}. ` +
         'Enqueue again later, or raise the limit with queue.configure()',
+    )
+  }
+}
+
+/** `remove()` has found messages in a queue, or runs in a workflow. */
+export class NotEmptyError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_NOT_EMPTY'
+
+  constructor(
+    readonly queue: string,
+    isInUse = false,
+  ) {
+    const subject = queue.startsWith(WORKFLOW)
+      ? `workflow ${describeName(queue.slice(WORKFLOW.length))} holds runs`
+      : `queue ${describeName(queue)} holds messages`
+    super(
+      subject +
+        (isInUse ? ' that came during its removal. Stop its producers first' : '. The option force deletes them too'),
     )
   }
 }
@@ -362,6 +381,7 @@ const CODES = new Map<object, MillraceError['code']>([
   [DecodeError, 'ERR_MILLRACE_DECODE'],
   [LimitError, 'ERR_MILLRACE_LIMIT'],
   [QueueFullError, 'ERR_MILLRACE_QUEUE_FULL'],
+  [NotEmptyError, 'ERR_MILLRACE_NOT_EMPTY'],
   [SettingsConflictError, 'ERR_MILLRACE_SETTINGS_CONFLICT'],
   [PipelineError, 'ERR_MILLRACE_PIPELINE'],
   [MiddlewareError, 'ERR_MILLRACE_MIDDLEWARE'],

@@ -33,6 +33,11 @@ export interface DriverFeatures {
   readonly ephemeral: boolean
   /** The store obeys `ifExists: 'again'`. Without this flag the engine refuses that option. */
   readonly followUps?: boolean
+  /**
+   * The store keeps the setting `history` and the logs of messages, and the driver has `finished` and `trimHistory`. Without
+   * this flag the engine refuses the setting, and sends no log.
+   */
+  readonly history?: boolean
   /** The store grants leases that are a multiple of this, and rounds up. */
   readonly leaseStepMs: number
   /** The most messages of one `enqueue`. The driver refuses more with a `LimitError` that names `maxBatch`. */

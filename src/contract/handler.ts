@@ -13,7 +13,10 @@ export type HandlerResult<R> = Observable<R> | PromiseLike<R> | AsyncIterable<R>
 export type Handler<V, R> = (value: V, index: number) => HandlerResult<R>
 
 export interface HandlerOptions {
-  /** Stores the handler's last value as the outcome of its message. It must be a JSON value. Default false. */
+  /**
+   * Stores the handler's last value as the outcome of its message. It must be a JSON value. Default false, but true for single
+   * messages of a queue with a `history`.
+   */
   readonly storeResult?: boolean
   /**
    * How long one run of the handler may take, in milliseconds. Then the delivery's signal aborts with a

@@ -5,6 +5,21 @@
 /** How many reasons of failures a message keeps. */
 export const ERRORS_KEPT = 10
 
+/** One call of `delivery.log()`. */
+export interface LogLine {
+  /** Epoch milliseconds by the worker's clock. */
+  readonly at: number
+  readonly attempt: number
+  readonly text: string
+}
+
+/** The lines of a claim that the store has not confirmed yet. */
+export interface NewLines {
+  readonly lines: readonly LogLine[]
+  /** How many lines the claim has written, these included. By this number the store skips the lines that it has already. */
+  readonly written: number
+}
+
 export interface QueueStats {
   readonly ready: number
   readonly delayed: number
@@ -62,6 +77,8 @@ export interface StoredMessage {
   readonly progress?: Uint8Array
   /** The message is claimed, and `cancel` has answered `'cancelling'` for it. Absent otherwise. */
   readonly cancelRequested?: true
+  /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
+  readonly log?: readonly LogLine[]
 }
 
 /** A dead letter as listings show it. */
@@ -80,6 +97,45 @@ export interface StoredDeadLetter {
   readonly deadAt: number
   /** Why its attempts failed, oldest first. The last {@link ERRORS_KEPT} are kept. */
   readonly errors: readonly string[]
+  /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
+  readonly log?: readonly LogLine[]
+}
+
+/** A message in the history of its queue. Instants are epoch milliseconds by the store's clock. */
+export interface StoredFinished {
+  readonly id: string
+  /** Its place in the history, which tells apart messages that had the same id. An empty history begins with 1. */
+  readonly number: number
+  /** `'dead-elsewhere'`: it has failed, and another queue has its dead letter, or a workflow has its error. */
+  readonly state: 'done' | 'dead-elsewhere' | 'cancelled' | 'expired'
+  readonly bytes: Uint8Array
+  readonly priority: number
+  readonly key?: string
+  readonly headers?: Readonly<Record<string, string>>
+  /** The failed attempts, and the attempt that has ended the message. */
+  readonly attempts: number
+  /** Why its attempts failed, oldest first. The last ten are kept. */
+  readonly errors: readonly string[]
+  readonly enqueuedAt: number
+  /** When its last attempt began. Absent, as is `consumer`, if the message ended while it waited. */
+  readonly claimedAt?: number
+  readonly consumer?: string
+  readonly endedAt: number
+  readonly result?: Uint8Array
+  /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
+  readonly log?: readonly LogLine[]
+}
+
+/** Which finished messages to read. The cursor `after` is the `number` of the page's first message, as text. */
+export interface HistoryPage extends Pick<Page, 'after' | 'limit'> {
+  /** Only the messages with this id. The store then ignores `key`. */
+  readonly id?: string | undefined
+  readonly key?: string | undefined
+}
+
+export interface PagedHistory extends Paged<StoredFinished> {
+  /** How many messages the history stores, of all ids and keys. */
+  readonly total: number
 }
 
 /** One message or dead letter, found by its id. */

@@ -2,6 +2,7 @@
  * Middleware: code of the application around enqueues and handlers.
  */
 import type { Delivery } from './delivery.js'
+import type { ServerAddress } from './driver.js'
 import type { Enqueued, Entry } from './entry.js'
 
 /** A call that stores messages. */
@@ -11,6 +12,8 @@ export interface EnqueueCall {
   readonly entries: readonly Entry<unknown>[]
   /** Whether the queue is ephemeral. If only its stored settings say so, this is false until its first call has ended. */
   readonly ephemeral: boolean
+  /** The server of the queue's backend. Memory and SQLite have none. */
+  readonly server?: ServerAddress | undefined
   /** The delivery whose settlement stores the entries: at a `forward`, a move to another queue, or a step of a workflow. */
   readonly cause?: Delivery<unknown> | undefined
 }

@@ -18,10 +18,15 @@ export type AllFields<T extends { [F in Exclude<keyof T, K | Deprecated>]-?: nev
 type Deprecated = 'group' | 'partition'
 const DEPRECATED: readonly string[] = ['group', 'partition'] satisfies Deprecated[]
 
-/** Checks an options object. `what` is the name of the object in error messages. */
-export function checkOptions(options: unknown, what: string, rules: Readonly<Record<string, Rule>>): void {
-  if (options === undefined) return
-  record(options, what)
+/**
+ * Checks an options object. `what` is the name of the object in error messages.
+ *
+ * Returns the options as own fields. Spread the result, because a spread of `given` loses getters of a class and inherited options.
+ */
+export function checkOptions<O>(given: O, what: string, rules: Readonly<Record<string, Rule>>): O {
+  if (given === undefined) return given
+  record(given, what)
+  const options = withInherited(given, rules)
   for (const [name, value] of Object.entries(options as object)) {
     if (value === undefined && DEPRECATED.includes(name)) continue
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined
@@ -29,6 +34,16 @@ export function checkOptions(options: unknown, what: string, rules: Readonly<Rec
     if (!rule) throw unknownOption(field, value, Object.keys(rules))
     if (value !== undefined) rule(value, field)
   }
+  return options
+}
+
+/** Makes own fields of those that `known` has too. Returns a plain object as it is. */
+export function withInherited<O>(given: O, known: object): O {
+  if (Object.getPrototypeOf(given) === Object.prototype) return given
+  const fields = Object.keys(known).map((name) => [name, given[name as keyof O]])
+  // A `null` counts as absent, but it is a valid payload.
+  const present = fields.filter(([name, value]) => value !== undefined && (value !== null || name === 'payload'))
+  return { ...given, ...Object.fromEntries(present) }
 }
 
 function unknownOption(field: string, value: unknown, known: readonly string[]): InvalidOptionError {
@@ -40,6 +55,12 @@ function unknownOption(field: string, value: unknown, known: readonly string[]):
 export const record: Rule = (value, field) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new InvalidOptionError(field, value, 'an object')
+  if (Object.getPrototypeOf(value) === Object.prototype || Object.keys(value).length > 0) return
+  // These objects have no fields, so they would count as `{}`.
+  if ('then' in value) throw new InvalidOptionError(field, value, 'an object that you have awaited')
+  if ('getTime' in value) throw new InvalidOptionError(field, value, 'an object with named fields')
+  if (Symbol.iterator in value && !(value as Iterable<unknown>)[Symbol.iterator]().next().done)
+    throw new InvalidOptionError(field, value, 'a plain object, such as Object.fromEntries() makes')
 }
 
 export function integer(minimum: number, maximum = Number.MAX_SAFE_INTEGER): Rule {
@@ -127,12 +148,24 @@ export function has(kind: string, ...methods: readonly string[]): Rule {
 /** A record of strings. */
 export const headers: Rule = (value, field) => {
   record(value, field)
+  const inherited = inheritedTextOf(value as Record<string, unknown>)
+  if (inherited !== undefined)
+    throw new InvalidOptionError(field, value, `an object that has ${describeValue(inherited)} as a field of its own`)
   let bytes = 0
   for (const [key, item] of Object.entries(value as object)) {
     if (typeof item !== 'string') throw new InvalidOptionError(`${field}.${key}`, item, 'a string')
     bytes += Buffer.byteLength(key) + Buffer.byteLength(item)
   }
   checkCeiling('maxHeaderBytes', bytes)
+}
+
+/** The name of a string that a spread would lose. */
+function inheritedTextOf(value: Record<string, unknown>, from = Object.getPrototypeOf(value)): string | undefined {
+  if (from === null || from === Object.prototype) return undefined
+  const isLost = (name: string) => !Object.hasOwn(value, name) && typeof value[name] === 'string'
+  // Beside fields of its own, the getters of a class only show those fields.
+  const names = Object.keys(value).length > 0 ? Object.keys(from) : Object.getOwnPropertyNames(from)
+  return names.find(isLost) ?? inheritedTextOf(value, Object.getPrototypeOf(from))
 }
 
 /** Options inside options. */

@@ -2,7 +2,17 @@
  * The options and results of a queue's methods.
  */
 import type { AsyncCodec, Codec } from './codec.js'
-import type { Backend, Ephemeral, Limits, PerKey, Rate, Retention } from './driver.js'
+import type {
+  Backend,
+  Ephemeral,
+  HistoryLimits,
+  Limits,
+  LogLine,
+  PerKey,
+  Rate,
+  Retention,
+  StoredFinished,
+} from './driver.js'
 import type { EnqueueOptions } from './entry.js'
 import type { MillraceWarning } from './events.js'
 import type { Middleware } from './middleware.js'
@@ -79,9 +89,14 @@ export interface QueueOptions<T, In = never> {
    */
   readonly retention?: Partial<Retention>
   /**
+   * Keeps finished messages whole, for `peek({ state: 'finished' })` and `rerun`: for `keepMs` (default 7 days), and the last
+   * `maxMessages` (default 100 000), whichever is less. Default: a finished message leaves only its outcome. Shared.
+   */
+  readonly history?: Partial<HistoryLimits>
+  /**
    * Makes a queue for the moment, in memory or on Redis. It keeps no outcomes and no dead letters. It holds 10 000 messages
    * and 16 MiB at most, unless `limits` says otherwise. After `idleMs` without use (default 300 000, at least 100) the store
-   * deletes it with its messages. Excludes `retention`. Default false.
+   * deletes it with its messages. Excludes `retention` and `history`. Default false.
    *
    * Shared. A queue is ephemeral from its start or never: a change of that is refused with a `SettingsConflictError`.
    */
@@ -104,12 +119,14 @@ export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries'
   readonly perKey?: Partial<PerKey> | null
   /** `null` turns the rate off. */
   readonly rate?: QueueOptions<T>['rate'] | null
+  /** `null` turns the history off, and deletes it. */
+  readonly history?: Partial<HistoryLimits> | null
 }
 
 /** The settings in which a group can differ from its topic. */
 export type GroupOptions = Pick<
   QueueOptions<unknown>,
-  'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate'
+  'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate' | 'history'
 >
 
 /** `enqueueIn` returns at once, so it takes no signal. */
@@ -202,6 +219,35 @@ export interface QueuedMessage<T> {
   readonly progress: unknown
   /** `queue.cancel()` was called, and the claim has not ended yet. Absent otherwise. */
   readonly cancelRequested?: true
+  /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
+  readonly log?: readonly LogLine[]
+}
+
+/** Selects messages that have not ended. Default: all three states. */
+export interface WaitingFilter {
+  readonly state?: 'ready' | 'delayed' | 'claimed'
+  readonly limit?: number
+}
+
+/** Selects finished messages. A message must fit all the fields that you give. */
+export interface FinishedFilter {
+  readonly state: 'finished'
+  readonly id?: string | undefined
+  readonly key?: string | undefined
+  /** A part of the id, the key, an error, the payload, a header, the result or the log, in any case. It has no index. */
+  readonly text?: string | undefined
+  readonly limit?: number | undefined
+}
+
+/** A message in the history of its queue, as `peek` shows it. */
+export interface FinishedMessage<T> extends Omit<StoredFinished, 'key' | 'headers' | 'result'> {
+  /** Absent when the bytes do not decode. */
+  readonly payload: T | undefined
+  readonly key: string | undefined
+  readonly headers: Readonly<Record<string, string>>
+  readonly result: unknown
+  /** Why the handler's result could not be stored. */
+  readonly resultError?: string
 }
 
 /** A message that could not be handled, and the reason. */
@@ -224,7 +270,14 @@ export interface DeadLetter<T> {
   readonly deadAt: number
   /** Why its attempts failed, oldest first. The last ten are kept. */
   readonly errors: readonly string[]
+  /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
+  readonly log?: readonly LogLine[]
 }
 
 /** Selects dead letters: return `true` for those to requeue or purge. May be async. */
 export type DeadLetterFilter<T> = (letter: DeadLetter<T>) => boolean | PromiseLike<boolean>
+
+export interface RemoveOptions {
+  /** Also deletes the messages of the queue, or the runs of the workflow. Default false. */
+  readonly force?: boolean
+}

@@ -27,6 +27,7 @@ import {
 import type {
   EnqueueOptions,
   Entry,
+  FinishedFilter,
   GroupOptions,
   QueueOptions,
   ReceiveOptions,
@@ -67,6 +68,8 @@ const limitRules = {
 const limits = options(limitRules)
 
 const retention = options({ outcomesMs: duration(0), maxOutcomes: integer(0) } satisfies Rules<Options['retention']>)
+
+const history = options({ keepMs: integer(1), maxMessages: integer(1) } satisfies Rules<Options['history']>)
 
 const ageing = withGiven(
   { stepMs: duration(1), cap: integer(0, MAX_PRIORITY) } satisfies Rules<Options['ageing']>,
@@ -127,6 +130,7 @@ const queueRules = {
   ageing,
   perKey,
   rate,
+  history,
   backend,
   schema,
   leaseMs: duration(MIN_LEASE_MS),
@@ -144,6 +148,7 @@ export const queueOptions: Rule = (value, field) => {
   const given = value as Partial<Record<keyof typeof queueRules, unknown>>
   backend(given.backend, `${field}.backend`)
   checkRetention(`${field}.retention`, given.retention, given.ephemeral)
+  checkRetention(`${field}.history`, given.history, given.ephemeral)
 }
 
 export const sharedSettings = {
@@ -157,6 +162,7 @@ export const sharedSettings = {
   ageing: orNull(ageing),
   perKey: orNull(options({ ...perKeyRules, concurrency: orNull(perKeyRules.concurrency) })),
   rate: orNull(rate),
+  history: orNull(history),
 } satisfies Rules<SettingChanges<unknown>>
 
 export const enqueueOptions = {
@@ -185,15 +191,17 @@ export const groupOptions = {
   ageing,
   perKey,
   rate,
+  history,
 } satisfies Rules<GroupOptions>
 
 const entry = { ...enqueueOptions, payload: () => {} } satisfies Rules<Entry<unknown>>
 
-export const entries: Rule = (value, field) => {
+/** Returns the entries as `checkOptions` returns options. */
+export function entries<E>(value: readonly E[], field: string): E[] {
   if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
-  value.forEach((item, index) => {
+  return Array.from(value, (item, index) => {
     record(item, `${field}[${index}]`)
-    checkOptions(item, `${field}[${index}]`, entry)
+    return checkOptions(item, `${field}[${index}]`, entry)
   })
 }
 
@@ -219,7 +227,11 @@ export const handlerOptions = { storeResult: boolean, timeoutMs: duration(1) } s
 
 export const receiveOptions = { signal: abortSignal, timeoutMs: duration(0) } satisfies Rules<ReceiveOptions>
 
-export const peekOptions = { state: oneOf('ready', 'delayed', 'claimed'), limit: integer(1) }
+export const peekOptions = { state: oneOf('ready', 'delayed', 'claimed', 'finished'), limit: integer(1) }
+
+export const finishedFilter = { ...peekOptions, id: name, key: name, text: name } satisfies Rules<FinishedFilter>
+
+export const rerunOptions = { number: integer(1) }
 
 const purgeState = oneOf('ready', 'delayed', 'claimed', 'dead')
 

@@ -15,6 +15,15 @@ export interface SharedSettings {
   readonly rate: Rate | null
   /** `null`: the queue stays. Only a new queue can become ephemeral. */
   readonly ephemeral: Ephemeral | null
+  /** Absent or `null`: a finished message leaves only its outcome. */
+  readonly history?: HistoryLimits | null
+}
+
+/** How long a queue keeps its finished messages, and how many. The limit that comes first deletes the oldest message. */
+export interface HistoryLimits {
+  /** Milliseconds from the end of a message. */
+  readonly keepMs: number
+  readonly maxMessages: number
 }
 
 /** A queue that keeps no dead letters, and that the store deletes when it is not used. */

@@ -2,10 +2,11 @@
  * Says why a message is where it is, and what to do. The command and the page show the same words.
  */
 import { storedJson, stringify } from '../contract/codec.js'
-import type { Backend, Explanation, InspectedMessage, Retention } from '../contract/driver.js'
+import type { Backend, Explanation, InspectedMessage, Retention, StoredFinished } from '../contract/driver.js'
 import type { Advice, AnyAction, AnyRemedy } from '../contract/finding.js'
-import { FOLLOW_UP, followedId } from '../contract/names.js'
+import { FOLLOW_UP, followedId, wantsReport } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
+import { findFinished } from '../queue/history.js'
 import { firstLine } from './errors.js'
 import { onDriver } from './open.js'
 import { age, ago } from './words.js'
@@ -24,13 +25,15 @@ export interface MessageAdvice {
   readonly advice: Advice
   /** Absent if the message has ended, or if the driver has no `inspect`. */
   readonly message: InspectedMessage | undefined
+  /** The message has ended, and the history has it. */
+  readonly finished?: StoredFinished
 }
 
 interface Context extends AdviceOptions {
   readonly queue: string
   readonly id: string
-  readonly key: string | undefined
-  readonly blockedBy: string | undefined
+  readonly key?: string | undefined
+  readonly blockedBy?: string | undefined
   readonly isPaused: boolean
   readonly retention: Retention
 }
@@ -52,21 +55,41 @@ export function quoted(value: unknown): string {
   return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED - 1).replace(/\p{Cs}$/u, '')}…` : text
 }
 
-/** Fulfils with where a message is, and with advice. Needs no codec, and changes nothing in the store. */
+/**
+ * Fulfils with where a message is, and with advice. Needs no codec, and changes nothing in the store. `number` chooses a message
+ * in the history, although a later message may have its id.
+ */
 export async function adviseOnMessage(
   backend: Backend,
   queue: string,
   id: string,
-  options: AdviceOptions = {},
+  { number, ...options }: AdviceOptions & { readonly number?: number | undefined } = {},
 ): Promise<MessageAdvice> {
-  const [stored, message, { paused }, { retention }] = await onDriver(backend, queue, (driver) =>
+  const [stored, message, { paused }, { retention, history }] = await onDriver(backend, queue, (driver) =>
     Promise.all([driver.explain(id), driver.inspect?.(id), driver.stats(), driver.settings({})]),
   )
+  const mayBeKept = history && (number !== undefined || !message)
+  const finished = mayBeKept ? await onDriver(backend, queue, (driver) => findFinished(driver, id, number)) : undefined
+  // A worker of an earlier release may have ended a later message with this id.
+  const isLatest = stored.state === 'unknown' || ('endedAt' in stored && stored.endedAt === finished?.endedAt)
+  const known = { ...options, queue, id, isPaused: paused, retention }
+  if (number !== undefined || (finished && isLatest)) return adviseOnFinished(finished, stored, known)
   const explanation =
     stored.state === 'claimed' && stored.progress ? { ...stored, progress: storedJson(stored.progress) } : stored
   const blockedBy = message?.state === 'ready' ? message.blockedBy : undefined
-  const context = { ...options, queue, id, key: message?.key, blockedBy, isPaused: paused, retention }
+  const context = { ...known, key: message?.key, blockedBy }
   return { explanation, advice: adviceOf(describe(explanation, context), notesOn(explanation, context)), message }
+}
+
+function adviseOnFinished(finished: StoredFinished | undefined, outcome: Explanation, context: Context): MessageAdvice {
+  const unknown = { state: 'unknown' } as const
+  if (!finished) return { explanation: unknown, advice: adviceOf(describe(unknown, context)), message: undefined }
+  const { state, endedAt, errors } = finished
+  const explanation = state === 'dead-elsewhere' ? { state, endedAt, reason: errors.at(-1) ?? '' } : { state, endedAt }
+  const [reason] = describe(explanation, context)
+  const remedy = wantsReport(finished) ? 'Look at its run.' : 'The history keeps it. A rerun enqueues a copy.'
+  const notes = outcome.state === 'done' ? [idUse(outcome.endedAt, context.retention)] : []
+  return { explanation, advice: adviceOf([reason, remedy], notes), message: undefined, finished }
 }
 
 function notesOn(explanation: Explanation, { key, blockedBy }: Context): string[] {

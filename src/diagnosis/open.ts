@@ -1,9 +1,10 @@
 /**
  * Opens queues and workflows by their names alone: with any codec, and without creating them.
  */
+
 import { isUtf8 } from 'node:buffer'
 import { type Codec, storedJson } from '../contract/codec.js'
-import type { Backend, QueueDriver, SharedSettings } from '../contract/driver.js'
+import type { Backend, SharedSettings } from '../contract/driver.js'
 import { PayloadError } from '../contract/errors.js'
 import { WORKFLOW } from '../contract/names.js'
 import { Queue } from '../queue.js'
@@ -11,20 +12,9 @@ import { type RunFilter, type RunSummary, Workflow } from '../workflow/index.js'
 import { instantOf, ListReader } from '../workflow/reading/list-reader.js'
 import { mergeSorted } from '../workflow/reading/run-index.js'
 import { Records } from '../workflow/records.js'
+import { onDriver } from './store/reader.js'
 
-/** Reads a queue without its codec, and without creating it. */
-export async function onDriver<T>(
-  backend: Backend,
-  name: string,
-  read: (driver: QueueDriver) => Promise<T>,
-): Promise<T> {
-  const driver: QueueDriver = backend.open(name, { close: () => driver.close() })
-  try {
-    return await read(driver)
-  } finally {
-    await driver.close()
-  }
-}
+export { onDriver }
 
 /** Runs `work` on a workflow whose function this process does not have. */
 export async function onWorkflow<T>(

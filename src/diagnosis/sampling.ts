@@ -26,17 +26,18 @@ export interface Diagnosis {
 
 interface SamplingOptions {
   readonly clock?: Clock
+  readonly readStats?: (driver: QueueDriver, before: QueueStats | undefined) => Promise<QueueStats>
   /** Ends the sampling before its next read. */
   readonly signal?: AbortSignal | undefined
 }
 
 /** Watches a queue for two seconds. Answers at once if it is at rest, because rates then change nothing. */
 export async function diagnoseQueue(queue: string, read: ReadQueue, options: SamplingOptions = {}): Promise<Diagnosis> {
-  const { clock = clockOf(undefined), signal } = options
+  const { clock = clockOf(undefined), signal, readStats } = options
   const samples: Sample[] = []
   for (;;) {
     signal?.throwIfAborted()
-    const stats = await read((driver) => driver.stats())
+    const stats = await read((driver) => readStats?.(driver, samples.at(-1)?.stats) ?? driver.stats())
     const sample = { at: clock.now(), stats }
     const isLast = samples.push(sample) === SAMPLES || hasSeenEnough(samples[0] ?? sample, sample)
     if (isLast || (samples.length === 1 && stats.ready + stats.claimed === 0)) {

@@ -1,15 +1,15 @@
 /**
  * The actions of clients. Each names its method, its arguments and its work.
  */
-import { boolean, integer, name } from '../contract/options.js'
-import { enqueueOptions, peekOptions } from '../contract/rules.js'
+import { boolean, integer, name, oneOf } from '../contract/options.js'
+import { enqueueOptions } from '../contract/rules.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { ack, extend, fail, receive, release, requireClaimed } from './claims.js'
 import type { Context, Exchange } from './exchange.js'
 import { anyJson, base64, type Signature, text } from './input/arguments.js'
 import type { HttpAction } from './options.js'
 import { checkPush, push } from './push.js'
-import { deadLetters, explain, outcome, peek } from './reads.js'
+import { deadLetters, explain, outcome, peek, STATES } from './reads.js'
 import { openForStream, stream } from './stream.js'
 import { decodeToken } from './wire.js'
 
@@ -54,7 +54,7 @@ export const ACTIONS: Readonly<Record<HttpAction, Action>> = {
   release: { ...ON_CLAIM, rules: { token }, run: release },
   extend: { ...ON_CLAIM, rules: { token, leaseMs: integer(1, 3_600_000) }, run: extend },
   stats: { method: 'GET', rules: {}, run: ({ queue }) => queue.stats() },
-  peek: { method: 'GET', rules: { ...peekOptions, limit: count }, run: peek },
+  peek: { method: 'GET', rules: { state: oneOf(...STATES), limit: count }, run: peek },
   'dead-letters': { method: 'GET', rules: { limit: count }, run: deadLetters },
   explain: { method: 'GET', rules: { id: name }, needs: ['id'], run: explain },
   outcome: { method: 'GET', rules: { id: name, timeoutMs }, needs: ['id'], waits: true, run: outcome },

@@ -17,13 +17,13 @@ import { withoutQuotes } from './hidden-quotes.js'
 import { showMessage } from './wire.js'
 
 const DEFAULT_LIMIT = 20
-const STATES = ['ready', 'delayed', 'claimed'] as const
+export const STATES = ['ready', 'delayed', 'claimed'] as const
 /** The payloads of one page have so many bytes at most, unless a single one has more. */
 export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144
 /** The error of a result may quote it. */
-const CONTENT = new Set(['bytes', 'headers', 'progress', 'result', 'resultError'])
+const CONTENT = new Set(['bytes', 'headers', 'progress', 'log', 'result', 'resultError'])
 
 type Listed = Pick<StoredMessage, 'bytes' | 'progress'>
 type ReadPage = (driver: QueueDriver, page: Page) => Promise<Paged<Listed>>

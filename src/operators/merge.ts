@@ -9,6 +9,7 @@ import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
 import type { Scope } from '../engine/consumer/scope.js'
 import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
+import { LaneShare } from '../engine/flow/lane-share.js'
 import { Offers } from '../engine/flow/offers.js'
 import { asFlow, DerivedFlow } from '../engine/flow/rxjs.js'
 
@@ -65,15 +66,17 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
   const isHandled = entries.some(({ flow }) => flow.isHandled)
   const read = (scope: Scope) => {
     const merged = new Merged()
+    const share = new LaneShare()
+    const shared = scope.behind(share)
     try {
-      for (const { flow, options } of entries) merged.add((throttle) => flow.read(scope.behind(throttle)), options)
+      for (const { flow, options } of entries) merged.add((throttle) => flow.read(shared.behind(throttle)), options)
     } catch (error) {
       // One of the sources is closed. The others must not wait for messages.
       void merged.return()
       throw error
     }
     const sharesLanes = scope.route.outlet?.hasLanes && !merged.hasCredit && !isHandled
-    return (sharesLanes ? new Offers(merged, scope) : merged) as Reader<unknown> as Reader<DeliveryOf<E>>
+    return (sharesLanes ? new Offers(merged, scope, share) : merged) as Reader<unknown> as Reader<DeliveryOf<E>>
   }
   return new DerivedFlow(first.flow.clock, read, isHandled)
 }

@@ -2,6 +2,7 @@
  * The attributes of queues and errors. Labels are the attributes of metrics, so they have few values.
  */
 import { type Attributes, type Span, SpanStatusCode } from '@opentelemetry/api'
+import type { ServerAddress } from '../contract/driver.js'
 import type { SettledAs } from '../contract/events.js'
 import { isTopic, partsOfGroup, topicOf } from '../contract/names.js'
 import { describeReason } from '../engine/reporting/describe.js'
@@ -54,8 +55,14 @@ function makeLabels({ name, isEphemeral }: Destination, kind: Kind): Labels {
 }
 
 /** The name and the attributes of a span. Only they show the real name of an ephemeral queue. */
-export function describeSpan(queue: Destination, operation: Operation): { name: string; attributes: Attributes } {
+export function describeSpan(
+  queue: Destination,
+  operation: Operation,
+  server?: ServerAddress,
+): { name: string; attributes: Attributes } {
   const attributes = Object.assign<Attributes, Labels>({}, labelsOf(queue, operation))
+  if (server) attributes['server.address'] = server.address
+  if (server?.port) attributes['server.port'] = server.port
   const name = `${operation} ${attributes[DESTINATION]}`
   if (!queue.isEphemeral) return { name, attributes }
   const ephemeral = { 'messaging.destination.template': EPHEMERAL, 'messaging.destination.temporary': true }

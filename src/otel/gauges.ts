@@ -7,7 +7,7 @@ import { has } from '../contract/options.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import { labelsOf } from './attributes.js'
 import { SCOPE } from './instruments.js'
-import { type QueueReading, StoreReader } from './store-reader.js'
+import { type QueueReading, Readings } from './readings.js'
 
 /** How often to look for a provider of meters that was registered later. */
 const PROVIDER_CHECK_MS = 1_000
@@ -40,7 +40,7 @@ export interface QueueObserver extends Disposable {
  */
 export function observeQueues(backend: Backend): QueueObserver {
   has('a backend', 'open', 'queues')(backend, 'observeQueues.backend')
-  const reader = new StoreReader(backend)
+  const reader = new Readings(backend)
   let provider = metrics.getMeterProvider()
   let unregister = register(provider.getMeter(SCOPE), reader)
   const timer = setInterval(() => {
@@ -57,7 +57,7 @@ export function observeQueues(backend: Backend): QueueObserver {
 }
 
 /** Returns the function that undoes it. */
-function register(meter: Meter, reader: StoreReader): () => void {
+function register(meter: Meter, reader: Readings): () => void {
   const count = { unit: '{message}', valueType: ValueType.INT }
   const gauge = (name: string, description: string, more = {}) =>
     meter.createObservableGauge(`millrace.${name}`, { description, ...more })

@@ -8,8 +8,8 @@ import { traceEnqueue } from './sending.js'
 
 export interface OpenTelemetryOptions {
   /**
-   * Whether the span that processes one message is a child of the span that has sent it. With false it begins a trace of its own,
-   * and links to that span. Default true.
+   * Whether the span that processes one message is a child of the span that has sent it. With false it begins a trace of its own.
+   * It links to that span either way. Default true.
    */
   readonly parent?: boolean
 }

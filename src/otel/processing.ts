@@ -132,7 +132,7 @@ class Processing {
     this.startedAt = deliveredAt ?? now
     this.#startTime = this.isHandler ? undefined : Date.now() - (now - this.startedAt)
     this.#labels = labelsOf(queue, 'process')
-    const { name, attributes } = describeSpan(queue, 'process')
+    const { name, attributes } = describeSpan(queue, 'process', queue.backend.server)
     const [only] = deliveries.length === 1 ? deliveries : []
     if (only) {
       attributes[MESSAGE_ID] = only.id
@@ -163,17 +163,20 @@ class Processing {
   }
 }
 
-/** The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it. */
+/**
+ * The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it, and for one to
+ * the creation context of each message, also if that is the parent.
+ */
 function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
   const ambient = trace.getSpanContext(context.active())
   const links: Link[] = ambient ? [{ context: ambient }] : []
   const contexts = deliveries.map(creationContextOf)
   const [only] = contexts.length === 1 ? contexts : []
-  if (only && isChild) return { parent: only, links }
   for (const [index, each] of contexts.entries()) {
     const sent = trace.getSpanContext(each)
     if (sent) links.push({ context: sent, attributes: { [MESSAGE_ID]: deliveries[index]?.id } })
   }
+  if (only && isChild) return { parent: only, links }
   return { parent: only ? trace.deleteSpan(only) : contextWithoutTrace(), links }
 }
 

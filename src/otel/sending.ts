@@ -5,6 +5,7 @@ import { type Context, context, propagation, ROOT_CONTEXT, SpanKind, trace } fro
 import { CEILINGS } from '../contract/ceilings.js'
 import type { Enqueued, Entry } from '../contract/entry.js'
 import type { EnqueueCall } from '../contract/middleware.js'
+import { entryWith } from '../engine/store/enqueue-hooks.js'
 import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
 import { instruments, tracer } from './instruments.js'
 import { contextOf, DELAY_HEADER } from './processing.js'
@@ -20,7 +21,7 @@ export async function traceEnqueue(
   // A context that the caller has put into the headers stays. A message that moves on has only that of its last send.
   const own = entries.map(({ headers }) => (headers && !cause ? creationContextIn(headers) : undefined))
   const links = own.flatMap((each) => (each ? { context: each.spanContext } : []))
-  const { name, attributes } = describeSpan({ name: call.queue, isEphemeral: ephemeral }, 'send')
+  const { name, attributes } = describeSpan({ name: call.queue, isEphemeral: ephemeral }, 'send', call.server)
   if (entries.length > 1) attributes[BATCH_SIZE] = entries.length
   const parent = parentOf(call, own.length === 1 ? own[0]?.context : undefined)
   const kind = links.length === entries.length ? SpanKind.CLIENT : SpanKind.PRODUCER
@@ -74,6 +75,6 @@ function withHeaders(entry: Entry<unknown>, carrier: Headers): Entry<unknown> {
   // A message that moves on has the delay of its last send.
   if (delayMs > 0 || DELAY_HEADER in headers) headers[DELAY_HEADER] = String(Math.max(0, delayMs))
   let bytes = 0
-  for (const [name, value] of Object.entries(headers)) bytes += Buffer.byteLength(name) + Buffer.byteLength(value)
-  return bytes === 0 || bytes > CEILINGS.maxHeaderBytes ? entry : { ...entry, headers }
+  for (const name in headers) bytes += Buffer.byteLength(name) + Buffer.byteLength(headers[name] as string)
+  return bytes === 0 || bytes > CEILINGS.maxHeaderBytes ? entry : entryWith(entry, headers)
 }

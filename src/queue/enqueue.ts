@@ -2,7 +2,7 @@ import type { NewMessage } from '../contract/driver.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
 import { type Deferred, deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
-import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
+import { entryWith, passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
@@ -34,8 +34,8 @@ function storeThroughHooks<T>(queue: OpenQueue<T>, entries: Entries, conditions:
   const passing = passEnqueue(queue, { entries }, (passed) => {
     isPassed = true
     late?.resolve(passed)
-    const withNewHeaders = (entry: Entry<unknown>, index: number) => ({ ...entry, headers: passed[index]?.headers })
-    return inPlace ?? store(queue, entries.map(withNewHeaders) as Entries, conditions)
+    const withNewHeaders = (entry: Entry<unknown>, index: number) => entryWith(entry, passed[index]?.headers)
+    return inPlace ?? store(queue, entries.map(withNewHeaders), conditions)
   })
   if (!isPassed) {
     late = deferred()

@@ -75,6 +75,7 @@ export function faultyBackend(backend: Backend, faults: readonly Fault[] = []): 
   return {
     name: backend.name,
     features: backend.features,
+    server: backend.server,
     ...(backend.scheduler && { scheduler: backend.scheduler }),
     calls,
     inject,
@@ -107,12 +108,15 @@ const VERBS: Readonly<Record<Verb, true>> = {
   retry: true,
   inspect: true,
   lastDeadLetters: true,
+  finished: true,
+  trimHistory: true,
   usedBytes: true,
   outcome: true,
   explain: true,
   read: true,
   groups: true,
   removeGroup: true,
+  remove: true,
   close: true,
 }
 

@@ -72,7 +72,7 @@ export class Records implements HookedQueue {
     rules.name(name, 'name, with its prefix,')
     rules.queueOptions(options, what)
     this.queue = new OpenQueue(name, { ...options, ...SETTINGS, middleware: [] }, this)
-    this.hooks = new Hooks(options.middleware, this.queue.warnings)
+    this.hooks = new Hooks(options.middleware, this.queue.warnings, options.backend.server)
   }
 
   /** Makes the message that stores a record, for `store` or `commit`. It replaces a version that no worker holds. */

@@ -6,7 +6,7 @@ import type { Summary } from '../contract/events.js'
 import { record } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
-import { type ConsumeOptions, consume } from '../sinks/consume.js'
+import type { ConsumeOptions } from '../sinks/consume.js'
 
 /** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and it is missing. */
 export type TaskOutcome<O> =
@@ -26,10 +26,13 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   /** Only for the compiler. */
   declare readonly output?: O
 
-  /** As `consume(task.source(), handler, options)`, but `storeResult` is on unless you turn it off. */
-  async work(handler: (delivery: Delivery<I>) => O | PromiseLike<O>, options: ConsumeOptions = {}): Promise<Summary> {
+  /** As `queue.work`, but `storeResult` is on unless you turn it off. */
+  override async work(
+    handler: (delivery: Delivery<I>) => O | PromiseLike<O>,
+    options: ConsumeOptions = {},
+  ): Promise<Summary> {
     record(options, 'work')
-    return consume(this.source(), handler, { ...options, storeResult: options.storeResult ?? true })
+    return super.work(handler, { ...options, storeResult: options.storeResult ?? true })
   }
 
   override request(payload: Input<I, In>, options?: RequestOptions): Promise<O>

@@ -1,6 +1,7 @@
 /**
  * A workflow: an async function whose steps outlive the process. Read `runs/turn.ts` next.
  */
+
 import type { Codec } from '../contract/codec.js'
 import type { Backend, EnqueueStatus } from '../contract/driver.js'
 import { UnsupportedError } from '../contract/errors.js'
@@ -18,10 +19,12 @@ import {
   type Rules,
   record,
 } from '../contract/options.js'
-import type { ReceiveOptions } from '../contract/queue.js'
+import type { ReceiveOptions, RemoveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
+import { remove } from '../queue/remove.js'
+import { abandonRuns } from './abandon.js'
 import { postValue, requestRetry, sendValue } from './messaging.js'
 import { ListReader } from './reading/list-reader.js'
 import { Outcomes, type RunOutcome } from './reading/outcome.js'
@@ -283,6 +286,17 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
     if (!found || found.end) return found ? 'finished' : 'unknown'
     await this.#records.store([cancelMessage(id)])
     return 'cancelling'
+  }
+
+  /**
+   * Closes this object and deletes the workflow, as `queue.remove()` does. Rejects with `NotEmptyError` if a run is open or kept.
+   * With `force` it deletes the runs, and cancels the messages of their open steps. No undo runs, and child runs go on.
+   */
+  async remove(options: RemoveOptions = {}): Promise<void> {
+    await remove(this.#records.queue, options, async () => {
+      if (options.force) await abandonRuns(this.#host)
+      await this.close()
+    })
   }
 
   /** Stops the workers of this object and disconnects, as `queue.close()` does. The runs stay in the store. */

@@ -54,15 +54,20 @@ it.each([
   ])
 })
 
-it('takes MILLRACE_KEY, and does not print it', async () => {
-  vi.stubEnv('MILLRACE_KEY', 'open-sesame\n')
-  const { line, origin, statusOf } = await started()
-  expect(line).toBe(`${origin}/\n`)
-  expect(await statusOf('/about', 'open-sesame')).toBe(200)
-})
+it.each(['open-sesame\n', '"open-sesame"\r', "'open-sesame'"])(
+  'takes MILLRACE_KEY=%j, and does not print it',
+  async (key) => {
+    vi.stubEnv('MILLRACE_KEY', key)
+    const { line, origin, statusOf } = await started()
+    expect(line).toBe(`${origin}/\n`)
+    expect(await statusOf('/about', 'open-sesame')).toBe(200)
+    expect(await statusOf('/about', key.trim())).toBe(200)
+  },
+)
 
 it.each([
   ['', 'is empty'],
+  ['""', 'is empty'],
   ['sesame', 'must have at least 8 characters'],
   ['open sesame', 'must be ASCII without spaces'],
 ])('refuses the key %j', async (key, cause) => {

@@ -132,7 +132,7 @@ describe('dead', () => {
       .slice(1)
       .map((row) => row.trim().split(/ {2,}/))
     expect(rows.map(([count]) => count)).toEqual(['2', '2', '1', '1'])
-    expect(rows[0]?.[3]).toBe('timeout of order #')
+    expect(rows.slice(0, 2).map((row) => row[3])).toContain('timeout of order #')
     for (const [count, , id, text] of rows) {
       const found = JSON.parse((await millrace('dead', url, 'q', '--error', text, '--json')).out)
       expect(found).toMatchObject({ count: Number(count), groups: [{ id }] })
@@ -141,7 +141,8 @@ describe('dead', () => {
 
   it('requeues only that group, and says that other errors contain its text', async () => {
     const { url, queue } = await withDead()
-    expect((await millrace('dead', url, 'q', '--error', 'TIMEOUT')).out).toBe('No dead letters with this error.\n')
+    expect((await millrace('dead', url, 'q', '--error', 'TIMEOUT')).out).toMatch(/^Dead letters: 4\n/)
+    expect((await millrace('dead', url, 'q', '--error', 'ink')).out).toBe('No dead letters with this error.\n')
     const { out } = await millrace('dead', url, 'q', '--error', 'timeout')
     expect(out).toContain('Left out: 3 of other groups')
     await paste(out, '--yes')

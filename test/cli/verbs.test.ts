@@ -4,9 +4,11 @@
  * They use only what the conformance suite checks on each store. So SQLite stands for all, and `command.system.test.ts` takes
  * one tour on each of the others.
  */
+
 import type { QueueOptions } from 'millrace'
+import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { millrace, openStore } from './in-process.js'
+import { bury, millrace, openStore } from './in-process.js'
 
 const HOUR_MS = 3_600_000
 
@@ -81,6 +83,22 @@ describe('on sqlite', () => {
     expect(await queue.stats()).toMatchObject({ ready: 2, dead: 1 })
   })
 
+  it.each([{ maxLength: 3 }, { maxBytes: 9 }])(
+    'requeues as many letters as fit within %j, and drops no ready message',
+    async (limit) => {
+      const { url, queue } = await openOrders({ limits: { ...limit, whenFull: 'dropOldest' } })
+      await bury(queue, ['x', 'y'])
+      await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }])
+      const full = { code: 1, err: expect.stringContaining(`is full: ${Object.keys(limit)}`) }
+      expect(await millrace('dead', url, 'orders', '--requeue', '--yes')).toEqual({
+        ...full,
+        out: expect.stringMatching(/\n1 requeued\.\n$/),
+      })
+      expect(await millrace('retry', url, 'orders', 'y')).toMatchObject(full)
+      expect(await queue.stats()).toMatchObject({ ready: 3, dead: 1, droppedTotal: 0 })
+    },
+  )
+
   it('shows the payload and every error of one dead letter', async () => {
     const { url, queue } = await openOrders({ maxDeliveries: 2 })
     await queue.enqueue('brush', { id: 'a' })
@@ -118,4 +136,33 @@ describe('on sqlite', () => {
     await millrace('resume', url, 'orders', '--key', 'a')
     expect(await queue.tryTake()).toBe('a')
   })
+})
+
+it.each([
+  [['send', 'w', 'run', 'paid', '9007199254740993'], 'would become 9007199254740992'],
+  [['send', 'w', 'run', 'paid', '{"a":1,"a":2}'], 'has the name "a" twice'],
+  [['configure', 'orders', '{"limits":{"maxLength":1},"limits":{}}'], 'has the name "limits" twice'],
+  [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'has another value already'],
+  [['enqueue', 'orders', '1', '-H', 'Cookie: a=1'], 'Write NAME=VALUE'],
+])('refuses %j, which it would store as another value', async ([verb = '', ...words], cause) => {
+  const { url } = await openOrders()
+  expect(await millrace(verb, url, ...words)).toMatchObject({ code: 1, err: expect.stringContaining(cause) })
+})
+
+it('rounds no time', async () => {
+  const { out } = await millrace('configure', (await openOrders()).url, 'orders', '--rate', '1/1.5ms', '--json')
+  expect(JSON.parse(out).settings.rate.perMs).toBe(1.5)
+})
+
+it('removes a queue or a workflow after a yes, and its content only with --force', async () => {
+  const { url, backend, queue } = await openOrders()
+  await queue.enqueue(1)
+  await new Workflow('orders', { backend }).start(1)
+  for (const name of ['orders', '@workflow/orders']) {
+    expect((await millrace('remove', url, name, '--yes')).err).toMatch(/orders" holds \w+\. The option force/)
+    expect((await millrace('remove', url, name, '--force')).err).toContain('Add --yes')
+    expect((await millrace('remove', url, name, '--force', '--yes')).out).toMatch(/^Removed /)
+    expect((await millrace('remove', url, name, '--force', '--yes')).err).toContain('there is no')
+  }
+  expect(await backend.queues()).toEqual([])
 })

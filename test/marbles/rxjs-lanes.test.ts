@@ -1,6 +1,6 @@
 /** Operators of RxJS between a source and the lanes of Millrace. */
 import { batch, concatMap, type Delivery, drain, filter, merge, mergeMap, pipe } from 'millrace'
-import { marbles } from 'millrace/testing'
+import { marbles, type TestQueue } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { frames, takes } from './handlers.js'
@@ -106,5 +106,62 @@ describe('lanes behind an operator of RxJS', () => {
       const shared = pipe(testQueue('--ab|').source(), rx.share())
       expectObservable(pipe(shared, mergeMap(takes(1), 1)), '^!').toBe('')
       expectObservable(pipe(shared, mergeMap(takes(1), 1))).toBe('---a(b|)')
+    }))
+})
+
+describe('sources behind the merge of RxJS', () => {
+  const LANES = 8
+  const BACKLOG = '(abcdefghijklmnopqrst)'
+  const claimedIn = (queue: TestQueue<string>) => queue.inspect().stats.claimed
+  const sum = (counts: number[]) => counts.reduce((one, other) => one + other)
+
+  it.each<[string, (sources: rx.Observable<Delivery<string>>[]) => rx.Observable<unknown>, number]>([
+    ['alone', (sources) => rx.merge(...sources), 1],
+    ['before a delay', (sources) => rx.merge(...sources).pipe(rx.delay(1)), 1],
+    ['behind our filter', (sources) => rx.merge(...sources.map(all)), 1],
+    ['behind our merge', (sources) => rx.merge(...sources.map((source) => merge([[source]]))), 1],
+    ['as batches', (sources) => rx.merge(...sources.map(batch({ size: 2, withinMs: 50 }))), 2],
+  ])('fill the lanes, and hold one more each at most: %s', (_, join, size) =>
+    marbles(async ({ testQueue }) => {
+      const queues = Array.from({ length: 4 }, () => testQueue(BACKLOG))
+      const most = { running: 0, claimed: 0 }
+      let running = 0
+      const work = async () => {
+        most.running = Math.max(most.running, ++running)
+        await frames(5)
+        most.claimed = Math.max(most.claimed, sum(queues.map(claimedIn)))
+        running -= 1
+      }
+
+      const { acked } = await drain(pipe(join(queues.map((queue) => queue.source())), mergeMap(work, LANES)))
+
+      expect(acked).toBe(80)
+      expect(most.running).toBe(LANES)
+      expect(most.claimed).toBeLessThanOrEqual((LANES + queues.length) * size)
+    }),
+  )
+
+  it.each([false, true])(
+    'take one message of a queue that fills while the lanes are busy, with autoAck %s',
+    (autoAck) =>
+      marbles(async ({ testQueue }) => {
+        const [late, busy] = [testQueue(`---${BACKLOG}`), testQueue(BACKLOG)]
+        const joinsLater = busy.source().pipe(rx.subscribeOn(rx.asyncScheduler, 1))
+        const working = pipe(rx.merge(late.source({ autoAck }), joinsLater), mergeMap(takes(9), LANES)).subscribe()
+        await frames(5)
+        expect(claimedIn(busy)).toBe(LANES)
+        expect(late.inspect().stats.ready).toBe(19)
+        working.unsubscribe()
+      }),
+  )
+
+  it('leave all lanes to one source while the other is empty, also for wrapped deliveries', () =>
+    marbles(async ({ testQueue }) => {
+      const [empty, busy] = [testQueue('-'), testQueue(BACKLOG)]
+      const ids = rx.merge(empty.source(), busy.source({ graceMs: 0 })).pipe(rx.map(({ id }) => ({ id })))
+      const working = pipe(ids, mergeMap(takes(9), LANES)).subscribe()
+      await frames(1)
+      expect(claimedIn(busy)).toBe(LANES)
+      working.unsubscribe()
     }))
 })

@@ -37,12 +37,25 @@ describe('one message', () => {
     const names = ['checkout', 'send orders', 'process orders', 'charge']
     const chain = await Promise.all(names.map(async (name) => (await spans(name))[0]))
     expect(chain.slice(1).map(parentOf)).toEqual(chain.slice(0, -1).map(idOf))
+    expect(linksOf(chain[2])).toEqual([idOf(chain[1])])
     const shared = { 'messaging.system': 'millrace', [NAME]: 'orders', 'messaging.message.id': 'seven' }
     const operation = (name: string) => ({ 'messaging.operation.name': name, 'messaging.operation.type': name })
     expect(chain.slice(1, 3).map(({ kind, attributes }) => [kind, attributes])).toEqual([
       [SpanKind.PRODUCER, { ...shared, ...operation('send') }],
       [SpanKind.CONSUMER, { ...shared, ...operation('process'), 'messaging.millrace.attempt': 1 }],
     ])
+  })
+
+  it('has the server of its backend in both spans, as a run has', async () => {
+    const { spans } = startSdk()
+    const options = traced()
+    Object.assign(options.backend, { server: { address: 'cache', port: 6380 } })
+    const orders = new Queue('orders', options)
+    await orders.enqueue(1)
+    await drain(orders, () => {})
+    await new Workflow('trip', options).start(1)
+    for (const name of ['send orders', 'process orders', 'send @workflow/trip'])
+      expect((await spans(name))[0].attributes).toMatchObject({ 'server.address': 'cache', 'server.port': 6380 })
   })
 
   it('links to its send span with parent: false, and keeps its baggage', async () => {

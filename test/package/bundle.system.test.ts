@@ -1,10 +1,10 @@
-import { cpSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { Project } from './project.js'
-import { ROOT, run } from './run.js'
+import { BARE_ENTRIES, Project } from './project.js'
+import { ESBUILD, run } from './run.js'
 
 const node = inject('nodes')[24]
 const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
@@ -32,7 +32,7 @@ describe.each([
   async function runBundle(project: Project): Promise<string> {
     const empty = new Project({ node })
     const flags = ['--bundle', '--platform=node', `--format=${format}`, `--outfile=${join(empty.folder, file)}`]
-    await project.run(join(ROOT, 'node_modules/.bin/esbuild'), 'worker.mjs', ...flags)
+    await project.run(ESBUILD, 'worker.mjs', ...flags)
     return empty.run('node', file, ...WAYS)
   }
 
@@ -45,19 +45,48 @@ describe.each([
   })
 })
 
+it('a bundle has one copy for require and import', async () => {
+  bare.write('both.js', `import { Queue } from 'millrace'; console.log(Queue === require('millrace').Queue)`)
+  await bare.run(ESBUILD, 'both.js', '--bundle', '--platform=node', '--outfile=both.cjs')
+  expect(await bare.run('node', 'both.cjs')).toBe('true\n')
+})
+
+it('errors keep their names in a minified bundle', async () => {
+  const program = `
+    const all = Object.entries({ ${BARE_ENTRIES.map((entry) => `...require('${entry}')`)} })
+    const errors = all.filter(([, value]) => value.prototype instanceof Error)
+    console.log(JSON.stringify([errors.map(([name]) => name), errors.map(([, { name }]) => name)]))`
+  bare.write('errors.js', program)
+  await bare.run(ESBUILD, 'errors.js', '--bundle', '--minify', '--platform=node', '--outfile=errors.cjs')
+  const [exported, names] = JSON.parse(await bare.run('node', 'errors.cjs'))
+  expect(exported).toContain('StepError')
+  expect(names).toEqual(exported)
+})
+
 it('a worker that is not bundled works with the clients, and says what to install without them', async () => {
   expect(await full.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
   expect(await bare.run('node', 'worker.mjs', ...WAYS)).toBe(WITHOUT_CLIENTS)
 })
 
-it('a file tracer finds all that the worker needs', async () => {
-  const trace = `require('@vercel/nft').nodeFileTrace(['worker.mjs']).then(({ fileList }) => console.log([...fileList].join('\\n')))`
+/** Makes a project of the files that a tracer finds for a program. */
+async function traceProgram(name: string, code: string, node: string): Promise<Project> {
+  const trace = `require('@vercel/nft').nodeFileTrace(['${name}']).then(({ fileList }) => console.log([...fileList].join('\\n')))`
   // The tracer follows no link out of its folder, so it runs in the install itself.
   const folder = join(inject('projects'), 'full')
-  cpSync(WORKER, join(folder, 'worker.mjs'))
+  writeFileSync(join(folder, name), code)
   const files = (await run(folder, [node, '--eval', trace])).trim().split('\n')
   const traced = new Project({ node })
   for (const file of files) cpSync(join(folder, file), join(traced.folder, file))
+  return traced
+}
+
+it('a file tracer finds the build that Node takes for require', async () => {
+  const traced = await traceProgram('main.cjs', `console.log(require('millrace').Queue.name)`, process.execPath)
+  expect(await traced.run('node', 'main.cjs')).toBe('Queue\n')
+})
+
+it('a file tracer finds all that the worker needs', async () => {
+  const traced = await traceProgram('worker.mjs', readFileSync(WORKER, 'utf8'), node)
   expect(await traced.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
   // The worker would fall back to node:sqlite in silence.
   await expect(traced.run('node', '--eval', `new (require('better-sqlite3'))(':memory:')`)).resolves.toBe('')

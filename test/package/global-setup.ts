@@ -10,13 +10,15 @@
  *   types.system.test.ts    the published types, under each setting of the compiler
  *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
+ *   peers.system.test.ts    the lowest and the highest versions of the peer ranges
+ *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
  */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { packed } from './pack.js'
-import { CLIENTS, INSTALL, run } from './run.js'
+import { CLIENTS, INSTALL, run, TRACE_SDK } from './run.js'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -31,7 +33,7 @@ declare module 'vitest' {
   }
 }
 
-const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20']
+const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', TRACE_SDK]
 
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))

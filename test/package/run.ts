@@ -4,13 +4,17 @@ import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+export const ESBUILD = join(ROOT, 'node_modules/.bin/esbuild')
 
-export const manifest: { name: string; version: string; exports: object; peerDependenciesMeta: object } = JSON.parse(
+export const manifest: typeof import('../../package.json') = JSON.parse(
   readFileSync(join(ROOT, 'package.json'), 'utf8'),
 )
 
 /** The optional packages, without versions, as the manual names them. better-sqlite3 may need a compiler, and is left out. */
 export const CLIENTS = Object.keys(manifest.peerDependenciesMeta).filter((name) => name !== 'better-sqlite3')
+
+/** The example of traces needs it. */
+export const TRACE_SDK = `@opentelemetry/sdk-trace-node@${manifest.devDependencies['@opentelemetry/sdk-trace-node']}`
 
 export const INSTALL = ['npm', 'install', '--prefer-offline', '--no-audit']
 

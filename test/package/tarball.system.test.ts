@@ -7,8 +7,9 @@ import { CLIENTS, ROOT, run } from './run.js'
 const tarball = inject('tarball')
 const bare = Project.sharing('bare')
 const WAYS_TO_LOAD = [
-  ['module', 'await import'],
-  ['commonjs', 'require'],
+  ['--input-type=module', 'await import'],
+  ['--input-type=commonjs', 'require'],
+  ['--no-experimental-require-module', 'require'],
 ]
 
 /** From Node 22 on, npm chooses the packages of the shared install. On Node 20 it would compile an older better-sqlite3. */
@@ -27,12 +28,18 @@ describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version
     await project.expectReadmeToWork()
   })
 
-  it.each(WAYS_TO_LOAD)('loads each entry without a client, as %s', async (type, load) => {
+  it.each(WAYS_TO_LOAD)('loads each entry without a client, with %s', async (flag, load) => {
     const lines = BARE_ENTRIES.map(
       (entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`,
     )
-    const loaded = await bare.run(node, `--input-type=${type}`, '--eval', lines.join('\n'))
+    const loaded = await bare.run(node, flag, '--eval', lines.join('\n'))
     expect(loaded.trim().split('\n')).toEqual(BARE_ENTRIES)
+  })
+
+  it('gives require and import the same copy of each entry', async () => {
+    const lines = BARE_ENTRIES.map((entry) => `import('${entry}').then((all) => all === require('${entry}'))`)
+    const program = `Promise.all([${lines}]).then((same) => console.log(same.every(Boolean)))`
+    expect(await bare.run(node, '--eval', program)).toBe('true\n')
   })
 })
 
@@ -40,6 +47,8 @@ it('passes publint', async () => {
   expect(await run(ROOT, ['npx', '--no', '--', 'publint', '--strict', tarball])).toContain('All good')
 })
 
-it.each(['.', 'scripts/better-sqlite3', 'bench/peers'])('names no registry in the lock file of %s', (folder) => {
-  expect(readFileSync(join(ROOT, folder, 'package-lock.json'), 'utf8')).not.toContain('"resolved"')
+const locks = (await run(ROOT, ['git', 'ls-files', '*package-lock.json'])).trim().split('\n')
+
+it.each(locks)('names no registry in %s', (file) => {
+  expect(readFileSync(join(ROOT, file), 'utf8')).not.toContain('"resolved"')
 })

@@ -34,6 +34,7 @@ async function compileAndRun(project: Project, tsc: string, entries: string[], f
 const SETTINGS = [
   [5, 'main.cts', 'commonjs', 'node10'],
   [5, 'main.cts', 'nodenext', 'nodenext'],
+  [7, 'main.cts', 'node16', 'node16'],
   [7, 'main.cts', 'node20', 'node16'],
   [7, 'main.mts', 'nodenext', 'nodenext'],
   [7, 'main.mts', 'esnext', 'bundler'],
@@ -54,8 +55,18 @@ it('needs neither the types of Node nor a client, except for Redis, etcd and Ope
   expect(await compileAndRun(bare, COMPILERS[7], entries, 'main.mts', { module: 'nodenext', types: [] })).toBe('')
 })
 
+it('has the same types for CommonJS as for ES modules', async () => {
+  bare.write('old.cts', `import { Queue } from 'millrace'\nexport declare const queue: Queue<string>`)
+  bare.write(
+    'new.mts',
+    `import { queue } from './old.cjs'\nexport const same: import('millrace').Queue<string> = queue`,
+  )
+  const flags = ['--ignoreConfig', '--noEmit', '--skipLibCheck', '--module', 'nodenext']
+  expect(await bare.run('node', COMPILERS[7], ...flags, 'new.mts')).toBe('')
+})
+
 it('passes are-the-types-wrong', async () => {
-  const attw = ['npx', '--no', '--', 'attw', inject('tarball'), '--profile=esm-only', '--no-definitely-typed']
+  const attw = ['npx', '--no', '--', 'attw', inject('tarball'), '--profile=node16', '--no-definitely-typed']
   expect(await run(ROOT, attw)).toContain('millrace')
 })
 

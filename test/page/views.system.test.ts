@@ -3,6 +3,7 @@ import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { outage } from '../diagnosis/shop.js'
+import { sendMails } from '../history/mails.js'
 import { expectStats } from '../support/queues.js'
 import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from './stores.js'
 import { serve, useBrowser } from './tab.system.js'
@@ -412,5 +413,26 @@ describe.each([
     await network.accept()
     await tab.lists(ready, ['5'])
     expect(await tab.get('alert').count()).toBe(0)
+  })
+})
+
+describe('the history', () => {
+  it('filters finished messages by key, searches them, shows one whole, and runs it again', async () => {
+    const { backend, watched } = onSqlite()
+    const queue = new Queue('mails', { backend, history: {} })
+    await sendMails(queue)
+    const tab = await open(await serve(watched), 'queues/mails')
+    await tab.follow('Finished')
+    await tab.lists(tab.namesIn('Messages'), ['a', 'b', 'a'])
+    await tab.enter('Filter by key', 'ada')
+    await tab.lists(tab.namesIn('Messages'), ['a', 'a'])
+    await tab.enter('Search payloads and errors', 'relay')
+    await tab.sees('Searched all 2 messages, and found 1.')
+    await tab.follow('a')
+    await tab.sees(/mailbox busy.*"welcome".*"r-1".*attempt 2 <b>relay<\/b>/)
+    await tab.press('Run again')
+    await tab.confirm('Enqueue a copy')
+    await tab.sees('A copy of “a” is enqueued')
+    expect(await queue.take()).toBe('welcome')
   })
 })

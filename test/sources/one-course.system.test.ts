@@ -12,6 +12,8 @@ import { comparable, firstDifference } from '../support/course/comparable.js'
 import { Player } from '../support/course/player.system.js'
 import {
   ephemeralSettings,
+  historySettings,
+  historySteps,
   limitedSettings,
   limitedSteps,
   type Step,
@@ -36,6 +38,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('claimLimits'), fc.tuple(limitedSettings, limitedSteps)],
     [having('topics'), fc.tuple(settings, topicSteps)],
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],
+    [having('history'), fc.tuple(historySettings, historySteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, course] of fc.sample(kind, { seed: 1, numRuns: COURSES })) {

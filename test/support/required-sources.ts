@@ -4,7 +4,7 @@ import type { Plugin } from 'vitest/config'
 export const requiredSources: Plugin = {
   name: 'required-sources',
   load: (id) =>
-    id.endsWith('/require-upgrade.cts')
+    id.endsWith('/require-upgrade.cjs')
       ? "import * as tables from '../../upgrade/sqlite/tables.js'\nexport default () => tables"
       : undefined,
 }

@@ -8,7 +8,7 @@ function loadedBy(file: URL, found = new Set<string>()): Set<string> {
   if (found.has(file.href)) return found
   found.add(file.href)
   const imports = readFileSync(file, 'utf8').matchAll(/^(?:import|export|\}).* '(\.[^']*)\.(c?)js'$/gm)
-  for (const [, path, kind] of imports) loadedBy(new URL(`${path}.${kind}ts`, file), found)
+  for (const [, path, kind] of imports) loadedBy(new URL(`${path}.${kind ? 'cjs' : 'ts'}`, file), found)
   return found
 }
 

@@ -7,7 +7,7 @@ import type { SettingChanges } from '../../index.js'
 import { queueVerb } from '../arguments.js'
 import { type OutputOptions, print, table } from '../output.js'
 import { type OpenedQueue, onQueue } from '../store.js'
-import { jsonOperand, milliseconds, wholeNumber } from '../values.js'
+import { exactOperand, milliseconds, wholeNumber } from '../values.js'
 
 /** Commander cannot pass `null` on. */
 const NONE = 'none'
@@ -22,6 +22,8 @@ interface ConfigureOptions extends OutputOptions {
   readonly maxClaimed?: Limit
   readonly whenFull?: string
   readonly perKey?: Limit
+  readonly history?: Limit
+  readonly maxHistory?: number
   readonly rate?: { readonly limit: number; readonly perMs: number } | typeof NONE
 }
 
@@ -35,6 +37,10 @@ export function addConfigure(program: Command): void {
     .option('--max-claimed <number|none>', 'the most messages at work, in all processes', limit)
     .option('--per-key <number|none>', 'the most messages of one key at work', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
+    .option('--history <time|none>', 'how long it keeps finished messages; none deletes them', (text) =>
+      text === NONE ? NONE : milliseconds(text),
+    )
+    .option('--max-history <number>', 'the most finished messages that it keeps', wholeNumber(1))
     .action((url, name, json, options) => onQueue(url, name, (opened) => configure(opened, json, options)))
 }
 
@@ -53,7 +59,7 @@ function rate(text: string): ConfigureOptions['rate'] {
 
 async function configure(opened: OpenedQueue, json: string | undefined, options: ConfigureOptions): Promise<void> {
   const { backend, queue, settings: before } = opened
-  const given = json === undefined ? {} : jsonOperand(json).value
+  const given = json === undefined ? {} : exactOperand(json)
   if (!isGroup(given)) throw new Error('the changes must be a JSON object')
   if ('codec' in given) throw new Error('only a program can change the codec, because only it has the new one')
   const changes = merged(given, changesOf(options))
@@ -72,14 +78,30 @@ async function configure(opened: OpenedQueue, json: string | undefined, options:
   })
 }
 
-function changesOf({ maxDeliveries, maxLength, maxBytes, maxClaimed, whenFull, perKey, rate }: ConfigureOptions) {
+function changesOf({
+  maxDeliveries,
+  maxLength,
+  maxBytes,
+  maxClaimed,
+  whenFull,
+  perKey,
+  rate,
+  ...others
+}: ConfigureOptions) {
   const limits = { maxLength, maxBytes, maxClaimed, whenFull }
   return {
     maxDeliveries,
     limits: Object.values(limits).some((value) => value !== undefined) ? limits : undefined,
     perKey: typeof perKey === 'number' ? { concurrency: perKey } : perKey,
     rate,
+    history: historyOf(others),
   }
+}
+
+function historyOf({ history: keepMs, maxHistory: maxMessages }: ConfigureOptions): Group | typeof NONE | undefined {
+  if (keepMs !== NONE) return (keepMs ?? maxMessages) === undefined ? undefined : { keepMs, maxMessages }
+  if (maxMessages !== undefined) throw new Error('--max-history needs a history, but --history none turns it off')
+  return NONE
 }
 
 type Group = Readonly<Record<string, unknown>>

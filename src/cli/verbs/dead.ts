@@ -1,13 +1,14 @@
 import { type Command, Option } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
+import { type Choice, type Chosen, choose } from '../../diagnosis/dead/choice.js'
 import { onDriver } from '../../diagnosis/open.js'
 import { ago } from '../../diagnosis/words.js'
 import type { DeadLetter } from '../../index.js'
 import { queueVerb, YES } from '../arguments.js'
-import { isConfirmed } from '../confirm.js'
+import { mayGoOn } from '../confirm.js'
+import { linesOfLog } from '../history.js'
 import { commandLine, jsonOf, maskNotes, type OutputOptions, print, table } from '../output.js'
 import { type OpenedQueue, onQueue } from '../store.js'
-import { type Choice, type Chosen, choose } from './dead-groups.js'
 
 interface DeadOptions extends OutputOptions, Choice {
   readonly url: string
@@ -16,13 +17,16 @@ interface DeadOptions extends OutputOptions, Choice {
   readonly yes?: true
 }
 
-interface Found extends Pick<Chosen, 'count' | 'groups'> {
+interface Found {
   readonly queue: string
+  readonly count: number
+  /** `id` and `deadAt` are those of the group's newest letter. */
+  readonly groups: readonly { error: string; count: number; id: string; deadAt: number }[]
   readonly ungrouped?: number
   /** How many errors of other groups contain the text of the chosen group. */
   readonly others?: number
   /** The one that `--id` names. */
-  readonly letter?: Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'key' | 'headers'> & {
+  readonly letter?: Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'key' | 'headers' | 'log'> & {
     readonly stack: string | undefined
   }
 }
@@ -40,34 +44,52 @@ export function addDead(program: Command): void {
 /** Prints the selected dead letters by error. With `--requeue` or `--purge`, it then requeues or deletes exactly these. */
 async function dead(opened: OpenedQueue, options: DeadOptions): Promise<void> {
   const { queue } = opened
-  const { id, requeue, purge, yes } = options
+  const { id, requeue, purge } = options
   const { chosen, others } = await choose(queue, options, Boolean(requeue || purge))
-  const { count, groups, ungrouped, last } = chosen
-  const letter = id !== undefined && last && { letter: await detailsOf(opened, last) }
-  const rest = { ...(ungrouped > 0 && { ungrouped }), ...(others > 0 && { others }), ...letter }
-  const found: Found = { queue: queue.name, count, groups, ...rest }
+  const found = await describeChoice(opened, chosen, others, id)
+  const { count } = found
   const verb = requeue ? 'requeue' : 'purge'
   const isActing = count > 0 && (requeue || purge)
   if (count === 0 && id !== undefined) process.exitCode = 1
   // JSON output is one document, so it is printed once, with the result.
   if (!isActing || !options.json) print(found, options, () => textOf(found, options))
   if (!isActing) return
-  if (!yes && !(await isConfirmed(`${verb} ${count} of the dead letters of ${shellWord(queue.name)}`))) {
-    process.exitCode = 1
-    return
-  }
-  const changed = await queue.deadLetters[`${verb}All`](chosen.filter())
-  const gone = changed < count ? ` The other ${count - changed} had been requeued or purged meanwhile.` : ''
+  if (!(await mayGoOn(`${verb} ${count} of the dead letters of ${shellWord(queue.name)}`, options))) return
+  const { count: changed, error } = await chosen.change(queue, `${verb}Dead`)
+  const gone = changed < count && !error ? ` The other ${count - changed} had been requeued or purged meanwhile.` : ''
   print({ ...found, [`${verb}d`]: changed }, options, () => `\n${changed} ${verb}d.${gone}`)
+  if (error) throw error
+}
+
+async function describeChoice(opened: OpenedQueue, chosen: Chosen, others: number, id?: string): Promise<Found> {
+  const [{ last }, { count }] = [chosen, chosen.groups]
+  const { groups: largest, ...ungrouped } = chosen.groups.largest()
+  const groups = largest.map((each) => ({
+    error: each.line ?? each.error,
+    count: each.count,
+    id: each.newest,
+    deadAt: each.lastDeadAt,
+  }))
+  const letter = id !== undefined && last && { letter: await detailsOf(opened, last) }
+  const rest = { ...ungrouped, ...(others > 0 && { others }), ...letter }
+  return { queue: opened.queue.name, count, groups, ...rest }
 }
 
 /** A listing has no stacks. */
 async function detailsOf(
   { backend, queue }: OpenedQueue,
-  { id, payload, attempts, errors, key, headers }: DeadLetter<unknown>,
+  { id, payload, attempts, errors, key, headers, log }: DeadLetter<unknown>,
 ) {
   const inspected = await onDriver(backend, queue.name, async (driver) => driver.inspect?.(id))
-  return { payload, attempts, errors, key, headers, stack: inspected?.state === 'dead' ? inspected.stack : undefined }
+  return {
+    payload,
+    attempts,
+    errors,
+    key,
+    headers,
+    ...(log && { log }),
+    stack: inspected?.state === 'dead' ? inspected.stack : undefined,
+  }
 }
 
 function textOf(found: Found, options: DeadOptions): string {
@@ -88,7 +110,7 @@ function textOf(found: Found, options: DeadOptions): string {
   return parts.filter(Boolean).join('\n\n')
 }
 
-function letterOf({ key, headers, payload, errors, stack }: NonNullable<Found['letter']>): string {
+function letterOf({ key, headers, payload, errors, stack, log }: NonNullable<Found['letter']>): string {
   const block = (title: string, lines: readonly string[]) =>
     lines.length > 0 && [title, ...lines.map(printable)].join('\n  ')
   const lines = [
@@ -100,6 +122,7 @@ function letterOf({ key, headers, payload, errors, stack }: NonNullable<Found['l
     `Payload: ${jsonOf(payload)}`,
     block('Errors, oldest first:', errors),
     block('Stack of the last error:', stack?.split('\n') ?? []),
+    ...linesOfLog(log).map(printable),
   ]
   return lines.filter(Boolean).join('\n')
 }

@@ -58,7 +58,10 @@ export function addEnqueue(program: Command): void {
 
 function moreHeaders(text: string, before: Readonly<Record<string, string>> = {}): Record<string, string> {
   const [, name, value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
-  if (name === undefined) throw new InvalidArgumentError('Write NAME=VALUE.')
+  // The form of curl, `Name: value`, may have a `=` in its value.
+  if (name === undefined || name.includes(': ')) throw new InvalidArgumentError('Write NAME=VALUE.')
+  if (Object.hasOwn(before, name) && before[name] !== value)
+    throw new InvalidArgumentError('This header has another value already. Join the two.')
   return { ...before, [name]: value }
 }
 

@@ -3,6 +3,7 @@ import { shellWord } from '../../contract/safe-text.js'
 import { age, count } from '../../diagnosis/words.js'
 import type { Queue, QueuedMessage } from '../../index.js'
 import { queueVerb, STATES } from '../arguments.js'
+import { peekFinished } from '../history.js'
 import { cut, jsonOf, type OutputOptions, printListing } from '../output.js'
 import { onQueue } from '../store.js'
 import { wholeNumber } from '../values.js'
@@ -12,11 +13,12 @@ const HEAD = ['ID', 'STATE', 'PRIORITY', 'ATTEMPT', 'AGE', 'KEY', 'PAYLOAD', '']
 interface PeekOptions extends OutputOptions {
   readonly state?: (typeof STATES)[number]
   readonly key?: string
+  readonly search?: string
   readonly limit: number
 }
 
 type Notes = Partial<
-  Pick<QueuedMessage<unknown>, 'consumer' | 'claimedAt' | 'progress' | 'cancelRequested' | 'lastError'>
+  Pick<QueuedMessage<unknown>, 'consumer' | 'claimedAt' | 'progress' | 'cancelRequested' | 'lastError' | 'log'>
 >
 
 /** A message or a dead letter, as this verb shows it. */
@@ -32,14 +34,22 @@ interface Peeked extends Notes {
 
 export function addPeek(program: Command): void {
   queueVerb(program, 'peek', 'show messages with their ids and payloads, and claim none')
-    .addOption(new Option('--state <state>', 'only these').choices(STATES))
+    .addOption(new Option('--state <state>', 'only these').choices([...STATES, 'finished']))
     .option('--key <key>', 'only those with this key')
+    .addOption(
+      new Option('--search <text>', 'only finished ones that contain this text').implies({ state: 'finished' }),
+    )
     .option('--limit <number>', 'at most so many', wholeNumber(1), 20)
-    .action((url, name, options) => onQueue(url, name, ({ queue }) => peek(queue, options)))
+    .action((url, name, options) =>
+      onQueue(url, name, (opened) =>
+        options.state === 'finished' ? peekFinished(opened, options) : peek(opened.queue, options),
+      ),
+    )
 }
 
 /** Prints the first messages of a queue, without claiming them. Prints as it reads, so any limit fits in memory. */
 async function peek(queue: Queue, options: PeekOptions): Promise<void> {
+  if (options.search !== undefined) throw new Error('--search reads only finished messages, so leave --state out')
   const tally = { read: 0 }
   await printListing(messagesOf(queue, options, tally), options, { head: HEAD, rowOf, none: 'No messages.' })
   // No store has an index of keys, so the search reads all messages until it has found enough.
@@ -56,8 +66,15 @@ async function* messagesOf(queue: Queue, options: PeekOptions, tally: { read: nu
     tally.read += 1
     if (wanted !== undefined && message.key !== wanted) continue
     const { id, state, priority, attempt, enqueuedAt, key, payload } = message
-    const { consumer, claimedAt, progress, cancelRequested, lastError } = message
-    const notes = { consumer, claimedAt, progress, ...(cancelRequested && { cancelRequested }), lastError }
+    const { consumer, claimedAt, progress, cancelRequested, lastError, log } = message
+    const notes = {
+      consumer,
+      claimedAt,
+      progress,
+      ...(cancelRequested && { cancelRequested }),
+      lastError,
+      ...(log && { log }),
+    }
     yield { id, state, priority, attempt, enqueuedAt, key, payload, ...notes }
   }
 }
@@ -72,12 +89,13 @@ function rowOf({ id, state, priority, attempt, enqueuedAt, key, payload, ...note
   return [shellWord(id), state, priority, attempt, age(enqueuedAt), shownKey, cut(jsonOf(payload)), notesOf(notes)]
 }
 
-function notesOf({ consumer, claimedAt, progress, cancelRequested, lastError }: Notes): string {
+function notesOf({ consumer, claimedAt, progress, cancelRequested, lastError, log }: Notes): string {
   const notes = [
     claimedAt !== undefined && `held by ${consumer} for ${age(claimedAt)}`,
     cancelRequested && 'cancel requested',
     progress !== undefined && `progress ${cut(jsonOf(progress))}`,
     lastError !== undefined && `last error: ${cut(lastError)}`,
+    log && `last log: ${cut(log.at(-1)?.text ?? '')}`,
   ]
   return notes.filter(Boolean).join(', ')
 }

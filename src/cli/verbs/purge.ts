@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { shellWord } from '../../contract/safe-text.js'
 import type { PurgeState, Queue } from '../../index.js'
 import { queueVerb, STATES, YES } from '../arguments.js'
-import { isConfirmed } from '../confirm.js'
+import { mayGoOn } from '../confirm.js'
 import { type OutputOptions, print } from '../output.js'
 import { onQueue } from '../store.js'
 
@@ -25,16 +25,13 @@ function moreStates(text: string, before: readonly PurgeState[] = []): PurgeStat
 }
 
 async function purge(queue: Queue, options: PurgeOptions): Promise<void> {
-  const { state: states = ['ready', 'delayed'] as const, yes } = options
+  const { state: states = ['ready', 'delayed'] as const } = options
   const stats = await queue.stats()
   const count = states.reduce((sum, state) => sum + stats[state], 0)
   const found = { queue: queue.name, states, count }
   const counted = `${states.map((state) => `${stats[state]} ${state}`).join(' and ')} messages of ${shellWord(queue.name)}`
   if (count === 0) return print({ ...found, purged: 0 }, options, () => `Nothing to purge: ${counted}.`)
-  if (!yes && !(await isConfirmed(`purge ${counted}, and those that come meanwhile`))) {
-    process.exitCode = 1
-    return
-  }
+  if (!(await mayGoOn(`purge ${counted}, and those that come meanwhile`, options))) return
   const purged = await queue.purge({ state: states })
   print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
 }

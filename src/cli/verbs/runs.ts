@@ -15,7 +15,7 @@ import { verb, YES } from '../arguments.js'
 import { isConfirmed } from '../confirm.js'
 import { commandLine, cut, type OutputOptions, print, printListing, table } from '../output.js'
 import { onBackend } from '../store.js'
-import { jsonOperand, wholeNumber } from '../values.js'
+import { exactOperand, wholeNumber } from '../values.js'
 
 const HEAD = ['WORKFLOW', 'ID', 'STATE', 'STARTED', 'ENDED', '']
 const RUN_STATES: readonly RunState[] = ['running', 'stopping', 'undoing', 'done', 'failed', 'cancelled']
@@ -133,7 +133,7 @@ function valueVerb(program: Command, how: ValueAction['verb'], description: stri
     .argument('[json]', 'the value')
     .action((url, given, id, name, json, options) =>
       onBackend(url, async (backend) => {
-        const value = json === undefined ? undefined : jsonOperand(json).value
+        const value = json === undefined ? undefined : exactOperand(json)
         const workflow = new Workflow(await workflowNamed(backend, given), { backend })
         await giveValue(workflow, { verb: how, id, name }, value, options)
       }),

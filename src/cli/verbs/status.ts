@@ -4,12 +4,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import type { WorkflowFinding } from '../../contract/finding.js'
-import { holdsRecords, SCHEDULES, WORKFLOW } from '../../contract/names.js'
+import { SCHEDULES, WORKFLOW } from '../../contract/names.js'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { type Details, readDetails, type Sample } from '../../diagnosis/evidence.js'
 import { bySeverity, findingsOf } from '../../diagnosis/findings.js'
-import { onDriver } from '../../diagnosis/open.js'
 import { diagnoseQueue } from '../../diagnosis/sampling.js'
+import { onDriver, StoreReader } from '../../diagnosis/store/reader.js'
 import { duration } from '../../diagnosis/words.js'
 import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
 import {
@@ -23,7 +23,6 @@ import { verb } from '../arguments.js'
 import { type OutputOptions, print, styled, table } from '../output.js'
 import { nextLine } from '../remedy.js'
 import { onBackend } from '../store.js'
-import { type InSlot, slots } from './slots.js'
 
 const REFRESH_MS = 1_000
 /** More reads would wait for each other, and on etcd miss their deadlines. */
@@ -55,8 +54,9 @@ interface Report {
 
 /** The earlier rounds of `--watch` for one queue. */
 interface History {
-  readonly samples: readonly Sample[]
-  readonly details: Details
+  readonly queue: string
+  samples: readonly Sample[]
+  details?: Details
 }
 
 export function addStatus(program: Command): void {
@@ -67,13 +67,16 @@ export function addStatus(program: Command): void {
 }
 
 async function status(backend: Backend, options: StatusOptions): Promise<void> {
-  const histories = new Map<string, History>()
+  const store = new StoreReader<History>(backend, {
+    readsAtOnce: READS_AT_ONCE,
+    follow: (queue) => ({ queue, samples: [] }),
+  })
   let hasAnswered = false
   // A store that has never answered may have a mistyped address.
   const outlast = (error: unknown) =>
     hasAnswered && error instanceof BackendUnavailableError ? error : Promise.reject(error)
   do {
-    const report = await readStore(backend, options, histories).catch(outlast)
+    const report = await readStore(store, options).catch(outlast)
     hasAnswered = true
     if (options.watch && process.stdout.isTTY) process.stdout.write(CLEAR)
     if (report instanceof Error) process.stderr.write(`millrace: ${printable(report.message)}\n`)
@@ -83,40 +86,41 @@ async function status(backend: Backend, options: StatusOptions): Promise<void> {
 }
 
 /** Reads all queues side by side, so the time between two samples passes only once. */
-async function readStore(backend: Backend, options: StatusOptions, histories: Map<string, History>): Promise<Report> {
-  const names = await backend.queues()
-  const present = new Set(names)
-  for (const name of histories.keys()) if (!present.has(name)) histories.delete(name)
-  const inSlot = slots(READS_AT_ONCE)
-  const read = (queue: string) =>
-    options.watch ? inSlot(() => sampleAgain(backend, queue, histories)) : diagnose(backend, queue, inSlot)
+async function readStore(store: StoreReader<History>, options: StatusOptions): Promise<Report> {
+  await store.beginRound()
+  const { backend, names, inSlot } = store
+  const read = (history: History) =>
+    options.watch ? inSlot(() => sampleAgain(store, history)) : diagnose(store, history.queue)
   const readWorkflow = async (workflow: string) => ({
     workflow,
     findings: await inSlot(() => diagnoseWorkflow(backend, workflow)),
   })
   const [queues, workflows] = await Promise.all([
-    Promise.all(options.workflows ? [] : names.filter((name) => !holdsRecords(name)).map(read)),
+    Promise.all(options.workflows ? [] : [...store.queues.values()].map(read)),
     Promise.all(options.json && !options.workflows ? [] : namesWith(WORKFLOW, names).map(readWorkflow)),
   ])
   return { names, queues, workflows }
 }
 
 /** Reads from the driver, because a `Queue` would need the codec. */
-function diagnose(backend: Backend, queue: string, inSlot: InSlot): Promise<Status> {
+function diagnose(store: StoreReader<History>, queue: string): Promise<Status> {
+  const { backend, inSlot } = store
   return onDriver(backend, queue, async (driver) => {
-    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)))
+    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)), {
+      readStats: (driver, before) => store.readStats(driver, before),
+    })
     return { queue, ...stats, settings, findings }
   })
 }
 
-function sampleAgain(backend: Backend, queue: string, histories: Map<string, History>): Promise<Status> {
-  return onDriver(backend, queue, async (driver) => {
-    const before = histories.get(queue)
-    const stats = await driver.stats()
+function sampleAgain(store: StoreReader<History>, history: History): Promise<Status> {
+  const { queue } = history
+  return onDriver(store.backend, queue, async (driver) => {
+    const stats = await store.readStats(driver, history.samples.at(-1)?.stats)
     const sample = { at: Date.now(), stats }
-    const samples = [...(before?.samples.slice(1 - SAMPLES_KEPT) ?? []), sample]
-    const details = await readDetails(driver, sample, before?.details)
-    histories.set(queue, { samples, details })
+    const samples = [...history.samples.slice(1 - SAMPLES_KEPT), sample]
+    const details = await readDetails(driver, sample, history.details)
+    Object.assign(history, { samples, details })
     return { queue, ...stats, settings: details.settings, findings: findingsOf(queue, samples, details) }
   })
 }

@@ -1,15 +1,17 @@
 /**
  * The verbs that make one small change: retry, cancel, pause and resume.
  */
+
 import type { Command } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { retryFailedRun } from '../../diagnosis/failed-runs.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import { retryStep, type StepRetry } from '../../diagnosis/retry-step.js'
 import type { Backend, CancelReply, Queue, RetryReply } from '../../index.js'
+import { retryInFreeRoom } from '../../queue/dead-course.js'
 import { idVerb, queueVerb } from '../arguments.js'
 import { maskNotes, type OutputOptions, print } from '../output.js'
-import { onMessageOrRun, onQueue } from '../store.js'
+import { type OpenedQueue, onMessageOrRun, onQueue } from '../store.js'
 
 interface RetryOptions extends OutputOptions {
   readonly step?: string
@@ -44,16 +46,18 @@ export function addRetry(program: Command): void {
         url,
         name,
         id,
-        ({ queue }) => retry(queue, id, options),
+        (opened) => retry(opened, id, options),
         (backend, workflow) => retryRun(backend, workflow, id, options),
       ),
     )
 }
 
-async function retry(queue: Queue, id: string, options: RetryOptions): Promise<void> {
+async function retry({ queue, settings }: OpenedQueue, id: string, options: RetryOptions): Promise<void> {
   if (options.step !== undefined) throw new Error(`--step is for a run, but ${shellWord(queue.name)} is a queue`)
-  const state = await queue.retry(id)
-  report(id, state, `${shellWord(id)} ${RETRIED[state]}`, options)
+  const state = await retryInFreeRoom(queue, id)
+  const mayBeKept = settings.history && (state === 'finished' || state === 'unknown')
+  const hint = mayBeKept ? ' The verb rerun enqueues a copy from the history.' : ''
+  report(id, state, `${shellWord(id)} ${RETRIED[state]}${hint}`, options)
   if (state === 'finished') process.exitCode = 1
 }
 

@@ -7,9 +7,10 @@ import { adviseOnMessage } from '../../diagnosis/advice.js'
 import { adviseOnRun, type RunAdvice, titleOf, type Wait } from '../../diagnosis/run-advice.js'
 import type { Backend } from '../../index.js'
 import { idVerb } from '../arguments.js'
+import { finishedIn, linesOfFinished, linesOfLog } from '../history.js'
 import { maskNotes, type OutputOptions, print, styled } from '../output.js'
 import { nextLine } from '../remedy.js'
-import { onMessageOrRun } from '../store.js'
+import { type OpenedQueue, onMessageOrRun } from '../store.js'
 
 interface WhyOptions extends OutputOptions {
   readonly url: string
@@ -21,18 +22,26 @@ export function addWhy(program: Command): void {
       url,
       name,
       id,
-      ({ backend }) => whyMessage(backend, name, id, { ...options, url }),
+      (opened) => whyMessage(opened, id, { ...options, url }),
       (backend, workflow) => whyRun(backend, workflow, id, { ...options, url }),
     ),
   )
 }
 
-async function whyMessage(backend: Backend, queue: string, id: string, options: WhyOptions): Promise<void> {
-  const { explanation, advice, message } = await adviseOnMessage(backend, queue, id)
+async function whyMessage(opened: OpenedQueue, id: string, options: WhyOptions): Promise<void> {
+  const queue = opened.queue.name
+  const { explanation, advice, message, finished } = await adviseOnMessage(opened.backend, queue, id)
+  const decoded = finished && (await finishedIn(opened.queue, { id, limit: 1 }).next()).value
   const blockedBy = message?.state === 'ready' ? message.blockedBy : undefined
-  const notes = [...advice.notes, ...maskNotes(queue, id)]
+  const notes = [
+    ...advice.notes,
+    ...(decoded ? linesOfFinished(decoded) : linesOfLog(message?.log)),
+    ...maskNotes(queue, id),
+  ]
   const lines = [`${shellWord(id)} ${advice.reason}`, ...notes, nextLine(advice.remedy, options.url)]
-  print({ queue, id, ...explanation, key: message?.key, blockedBy }, options, () => textOf(lines))
+  print({ queue, id, ...explanation, key: message?.key, blockedBy, log: message?.log, ...decoded }, options, () =>
+    textOf(lines),
+  )
   if (explanation.state === 'unknown') process.exitCode = 1
 }
 

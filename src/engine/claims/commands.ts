@@ -5,6 +5,7 @@ import type { Claim, SettleCommand, SettleState } from '../../contract/driver.js
 import type { SettledAs } from '../../contract/events.js'
 import { wantsReport } from '../../contract/names.js'
 import type { AnyQueue } from './context.js'
+import type { Lease } from './lease.js'
 import { type WithReport, withReport } from './report.js'
 
 /** A settlement without the id and token of the claim. */
@@ -13,6 +14,12 @@ export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' 
 export const ACK: Command = { kind: 'ack' }
 /** Releases a message that user code has seen. */
 export const RELEASE: Command = { kind: 'release', delivered: true }
+
+/** Adds the lines that no renewal has stored. */
+export function withLog(command: SettleCommand, lease: Lease): SettleCommand {
+  const log = lease.log?.unconfirmed
+  return log ? { ...command, log } : command
+}
 
 export function forClaim(command: Command, claim: Claim, queue: Pick<AnyQueue, 'settings'>): SettleCommand {
   const { id, token } = claim

@@ -3,7 +3,7 @@
  */
 import { fromOtherCopy } from '../../contract/checks.js'
 import type { Delivery, RequeueOptions, Settlement } from '../../contract/delivery.js'
-import { CancelledError, PipelineError, UnsettledError } from '../../contract/errors.js'
+import { CancelledError, InvalidOptionError, PipelineError, UnsettledError } from '../../contract/errors.js'
 import { boolean, checkOptions, delay, duration } from '../../contract/options.js'
 import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
@@ -112,8 +112,8 @@ export class DeliveryHandle<T> implements Delivery<T> {
   }
 
   forward = async <U>(to: ForwardTarget<U>, payload: U, options?: EnqueueOptions): Promise<Settlement> => {
-    checkOptions(options, 'forward', enqueueOptions)
-    return this.held.settleAfter(() => forwardCommand(this, to, { ...options, payload }))
+    const entry = { ...checkOptions(options, 'forward', enqueueOptions), payload }
+    return this.held.settleAfter(() => forwardCommand(this, to, entry))
   }
 
   extend = async (ms: number): Promise<'extended' | 'stale' | 'capped'> => {
@@ -124,6 +124,15 @@ export class DeliveryHandle<T> implements Delivery<T> {
   progress = (value?: unknown): void => {
     this.renewals.heartbeat(this.held, value === undefined ? undefined : encodeResult(value, 'progress'))
     this.held.reporter.onProgress(this.id, value)
+  }
+
+  log = (line: string): void => {
+    if (typeof line !== 'string') throw new InvalidOptionError('log.line', line, 'a string')
+    const { backend, warnings } = this.held.queue
+    if (backend.features.history) return this.renewals.log(this.held, line)
+    // An error would fail work that has no fault.
+    const message = `the ${backend.name} backend keeps no logs, so delivery.log() stores nothing`
+    warnings.warn({ type: 'backend-warning', code: 'MILLRACE_NO_LOGS', message })
   }
 
   /** User code has left the delivery unsettled. The attempt has failed, unless the consumer was cancelled. */

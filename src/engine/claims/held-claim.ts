@@ -18,7 +18,7 @@ import type { SettledAs } from '../../contract/events.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
-import { ACK, type Command, endOf, forClaim } from './commands.js'
+import { ACK, type Command, endOf, forClaim, withLog } from './commands.js'
 import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
 import { isEndedWithClaim } from './end-signal.js'
 import { Lease } from './lease.js'
@@ -321,7 +321,7 @@ export class HeldClaim {
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(
-        forClaim(command, this.claim, this.queue),
+        withLog(forClaim(command, this.claim, this.queue), this.lease),
         this.#workload.settleBoundMs?.(),
       )
       // User code has left the message, and will not settle it again.

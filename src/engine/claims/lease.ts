@@ -3,9 +3,10 @@
  *
  * A lease only keeps times. `renewals.ts` talks to the store. Instants are by the clock of this process, except `expiresAt`.
  */
-import type { Renewal } from '../../contract/driver.js'
+import type { LogLine, Renewal } from '../../contract/driver.js'
+import { LogBuffer } from './log-buffer.js'
 
-/** How long a value of `progress()` waits for newer ones before it is stored. `peek` shows it within a second. */
+/** How long a value of `progress()` or a line of the log waits for newer ones before it is stored. `peek` shows it within a second. */
 const PROGRESS_MS = 500
 const NEVER = Number.POSITIVE_INFINITY
 
@@ -30,6 +31,7 @@ export class Lease {
   #keptUntil = 0
   #progress: Uint8Array | undefined
   #progressDueAt = NEVER
+  #log: LogBuffer | undefined
   #isBehindWork: (() => boolean) | undefined
 
   constructor(terms: Terms, grant: Grant, sentAt: number) {
@@ -64,6 +66,18 @@ export class Lease {
   get dueAt(): number {
     if (this.#isCapped) return this.deadline
     return Math.min(this.#progressDueAt, this.#grantedAt + this.#grant.leaseMs - (2 / 3) * this.#terms.leaseMs)
+  }
+
+  /** `undefined` until the handler logs a line. */
+  get log(): LogBuffer | undefined {
+    return this.#log
+  }
+
+  /** A line is no heartbeat, because a handler that loops on an error logs too. */
+  addLine(now: number, line: LogLine): void {
+    this.#log ??= new LogBuffer()
+    this.#log.add(line)
+    this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
   }
 
   onRenewed(grant: Grant, sentAt: number): void {
@@ -108,10 +122,11 @@ export class Lease {
     this.#keptUntil = at
   }
 
-  /** Returns the terms of a renewal. It takes the progress along, so that is not due any more. */
+  /** Returns the terms of a renewal. It takes the progress and the log along, so they are not due any more. */
   beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
     this.#progressDueAt = NEVER
     const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)
-    return this.#progress ? { leaseMs, progress: this.#progress } : { leaseMs }
+    const log = this.#log?.unconfirmed
+    return { leaseMs, ...(this.#progress && { progress: this.#progress }), ...(log && { log }) }
   }
 }

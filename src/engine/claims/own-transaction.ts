@@ -8,7 +8,7 @@ import type { Enqueued, Entry } from '../../contract/queue.js'
 import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
 import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
-import { forClaim } from './commands.js'
+import { forClaim, withLog } from './commands.js'
 import type { HeldClaim } from './held-claim.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
@@ -31,7 +31,7 @@ export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | 
   const { claim, queue } = held
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim, queue)
-  return held.settleInTransaction(() => verbs.settle(connection, command))
+  return held.settleInTransaction(() => verbs.settle(connection, withLog(command, held.lease)))
 }
 
 function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly codec?: unknown }): InvalidOptionError {

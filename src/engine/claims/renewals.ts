@@ -44,6 +44,13 @@ export class Renewals {
     this.watch(claim)
   }
 
+  log(held: HeldClaim, text: string): void {
+    if (held.isOver) return
+    const now = this.#now
+    held.lease.addLine(now, { at: Math.floor(now), attempt: held.claim.attempt, text })
+    this.watch(held)
+  }
+
   async extend(claim: HeldClaim, ms: number): Promise<'extended' | 'stale' | 'capped'> {
     const { lease } = claim
     const until = this.#now + ms
@@ -136,7 +143,11 @@ export class Renewals {
     this.#calls.add(call)
     try {
       const results = await call.answer
-      for (const [index, claim] of claims.entries()) this.#onRenewed(claim, results[index], sentAt)
+      for (const [index, claim] of claims.entries()) {
+        const log = results[index] && renewals[index]?.log
+        if (log) claim.lease.log?.confirm(log)
+        this.#onRenewed(claim, results[index], sentAt)
+      }
       return results
     } finally {
       this.#calls.delete(call)

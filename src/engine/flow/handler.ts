@@ -16,7 +16,7 @@ import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../c
 import { backoffMs, decide, fail, report } from '../claims/failure.js'
 import type { GiveUp } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
-import { encodeResultError } from '../store/stored-result.js'
+import { encodeResultError, encodeResultOrError } from '../store/stored-result.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { TimeLimit } from './time-limit.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
@@ -216,8 +216,12 @@ export class Work<V, R> {
 
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
     const ack: Settle = (delivery) => {
-      const isStored = value !== undefined && (this.options.storeResult || (!this.#isBatch && isAwaited(delivery)))
-      return isStored ? ackWithResult(delivery, value) : delivery.held.settle(ACK)
+      const { held } = delivery
+      if (value === undefined) return held.settle(ACK)
+      const { storeResult } = this.options
+      if (storeResult || (!this.#isBatch && isAwaited(delivery))) return ackWithResult(delivery, value)
+      const isForHistory = storeResult === undefined && !this.#isBatch && held.queue.settings?.history
+      return held.settle(isForHistory ? { kind: 'ack', result: encodeResultOrError(value) } : ACK)
     }
     return this.#settle(deliveries, ack, value)
   }

@@ -5,7 +5,7 @@
  *        └──────────────────────all its deliveries are settled─────────────────────────────────▶ over
  *
  * With `credit`, so many offers are open at a time. Without it, as many as the readers behind the operator have ever requested at
- * once, and one more whenever all have begun.
+ * once, and one more whenever all have begun. Several sources before the same readers share them (`lane-share.ts`).
  */
 import { deferred } from '../async/deferred.js'
 import type { Reader, Result } from '../async/reader.js'
@@ -13,6 +13,7 @@ import { type DeliveryHandle, deliveriesOf } from '../claims/delivery.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { MAX_UNSETTLED } from '../consumer/loop-credit.js'
 import type { Outlet, Scope } from '../consumer/scope.js'
+import { LaneShare } from './lane-share.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 
@@ -47,6 +48,7 @@ export class Offers<T> implements Reader<T> {
   readonly #open = new Set<Offer>()
   /** The open offers that have not begun. */
   readonly #waiting = new Set<Offer>()
+  readonly #share: LaneShare
   readonly #ended = deferred()
   readonly #returned = deferred<unknown>()
   #state: 'idle' | 'offering' | 'left' | 'returned' = 'idle'
@@ -65,11 +67,15 @@ export class Offers<T> implements Reader<T> {
   #wasJustCancelled = false
   #isSwitched = false
 
+  /** `throttle` stands before the consumers of `source`. It counts messages, so a reader of batches has none. */
   constructor(
     readonly source: Reader<T>,
     readonly scope: Scope,
+    readonly throttle?: LaneShare,
     readonly credit?: number,
-  ) {}
+  ) {
+    this.#share = throttle ?? new LaneShare()
+  }
 
   get hasCredit(): boolean {
     return this.credit !== undefined
@@ -82,6 +88,7 @@ export class Offers<T> implements Reader<T> {
   each(observer: (value: T) => void): Promise<void> {
     this.#observer = observer
     this.#state = 'offering'
+    if (this.#outlet && !this.hasCredit) this.#share.join(this.#outlet)
     this.#stopWatching = this.#outlet?.watch(() => this.#update())
     this.#update()
     return this.#ended.promise
@@ -104,6 +111,7 @@ export class Offers<T> implements Reader<T> {
 
   onBegan(offer: Offer): void {
     this.#hasBegun = true
+    this.#share.onBegan(offer.claims)
     this.#waiting.delete(offer)
     if (!this.#isEmitting) for (const { lease, queue } of offer.claims) lease.endWait(queue.clock.now())
     this.#update()
@@ -140,6 +148,7 @@ export class Offers<T> implements Reader<T> {
     if (this.#state === 'left' && !this.#isInUse) this.#returnSource()
     if (this.#state !== 'offering' || this.#hasEnded || this.#isEmitting) return
     this.#width = Math.max(this.#width, this.#outlet?.demand ?? 0)
+    this.#share.update()
     while (this.#mayRequest) void this.#request()
   }
 
@@ -150,7 +159,10 @@ export class Offers<T> implements Reader<T> {
     // A settlement does not show that a reader is free: with `autoAck` it comes before the work.
     if (this.credit !== undefined) return count < this.credit && !outlet?.hasValues
     if (outlet && this.#requests >= outlet.demand) return false
-    return count < this.#width || (this.#waiting.size + this.#requests === 0 && count < MAX_UNSETTLED)
+    // Without a throttle, each request may be answered after other sources have taken the lanes.
+    const sources = this.throttle ? 1 : this.#share.sources
+    if (sources > 1 && this.#requests > 0) return false
+    return count < this.#width / sources || (this.#waiting.size + this.#requests === 0 && count < MAX_UNSETTLED)
   }
 
   get #isInUse(): boolean {
@@ -167,6 +179,7 @@ export class Offers<T> implements Reader<T> {
   #returnSource(): void {
     this.#state = 'returned'
     this.#stopWatching?.()
+    this.#share.leave()
     this.#returned.resolve(this.source.return())
     // They wait in a buffer, where no handler would settle them during the grace.
     if (this.#hasBegun) for (const { claims } of [...this.#waiting].toReversed()) release(claims)

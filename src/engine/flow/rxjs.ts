@@ -2,6 +2,7 @@
  * Connects flows with RxJS: a flow is an Observable, and any Observable can be read as a flow.
  *
  *   offers.ts          decides when an operator of RxJS gets the next delivery
+ *   lane-share.ts      shares the lanes behind such an operator among several sources
  *   pushed-reader.ts   lets lanes and loops read what such an operator emits
  *   subscribers.ts     finds the sink behind such an operator
  */

@@ -14,6 +14,7 @@ import type { Scope } from '../consumer/scope.js'
 import { EventStream } from '../reporting/events.js'
 import { addUp } from '../reporting/reporter.js'
 import type { OpenQueue } from '../store/open-queue.js'
+import { LaneShare } from './lane-share.js'
 import { Offers } from './offers.js'
 import { BaseFlow } from './rxjs.js'
 
@@ -55,13 +56,14 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     if (this.#isStopped) throw new ClosedError('the source')
     this.queue.assertOpen()
     if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
-    const consumer = scope.start(this.queue, this.options, this.events)
+    const share = scope.route.outlet && new LaneShare()
+    const consumer = (share ? scope.behind(share) : scope).start(this.queue, this.options, this.events)
     this.#consumers.add(consumer)
     void consumer.closed.then((released) => {
       this.#consumers.delete(consumer)
       this.#released = addUp(this.#released, [released])
     })
-    const offers = new Offers(consumer, scope, credit)
+    const offers = new Offers(consumer, scope, share, credit)
     const ended = consumer.closed.then(() => offers.readEnd())
     this.#ending.add(ended)
     void ended.then(() => this.#ending.delete(ended))

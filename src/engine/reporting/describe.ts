@@ -3,7 +3,7 @@
  *
  * It reads only known fields of an error. The others may hold a whole request, with its credentials.
  */
-import { inspect } from 'node:util'
+import { inspect, types } from 'node:util'
 import { MillraceError } from '../../contract/errors.js'
 
 /** The most errors in one text, and the most members of one list. */
@@ -86,7 +86,8 @@ function isQuoted(inner: unknown, text: string, outer: unknown): boolean {
 
 function describeData(data: object, seen: Set<unknown>): string {
   const readable = (_: string, value: unknown): unknown => {
-    if (value instanceof Error) return mayEnter(value, seen) ? describe(value, seen) : value.name
+    if (value instanceof Error || types.isNativeError(value))
+      return mayEnter(value, seen) ? describe(value, seen) : value.name
     return typeof value === 'bigint' ? String(value) : value
   }
   try {

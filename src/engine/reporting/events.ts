@@ -1,6 +1,7 @@
 /**
  * The events of a source. An observer that throws does not break the source: its error becomes a warning of the process.
  */
+import { isPromise } from 'node:util/types'
 import { Observable, type Observer, Subscriber } from 'rxjs'
 import type { SourceEvent } from '../../contract/events.js'
 
@@ -39,13 +40,23 @@ export class EventStream<E = SourceEvent> extends Observable<E> {
   }
 }
 
+/** Node refuses an error of another realm, such as the sandbox of Jest. Then Node gets its text. */
+export function emitWarning(warning: Error & { readonly code?: unknown }): void {
+  try {
+    process.emitWarning(warning)
+  } catch {
+    const { message, name, code } = warning
+    process.emitWarning(String(message), { type: String(name), ...(typeof code === 'string' && { code }) })
+  }
+}
+
 /** Calls user code. If it throws or rejects, the process warns, and the stream goes on. */
 export function callObserver(work: () => unknown): void {
   const warn = (error: unknown) =>
-    process.emitWarning(error instanceof Error ? error : String(error), 'MillraceObserverWarning')
+    error instanceof Error ? emitWarning(error) : process.emitWarning(String(error), 'MillraceObserverWarning')
   try {
     const result = work()
-    if (result instanceof Promise) result.catch(warn)
+    if (isPromise(result)) result.catch(warn)
   } catch (error) {
     warn(error)
   }

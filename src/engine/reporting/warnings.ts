@@ -7,7 +7,7 @@ import { describeValue, LeaseLostError } from '../../contract/errors.js'
 import type { MillraceWarning, SourceEvent } from '../../contract/events.js'
 import { describeName, printable } from '../../contract/safe-text.js'
 import { describeReason } from './describe.js'
-import { callObserver } from './events.js'
+import { callObserver, emitWarning } from './events.js'
 
 const WARN_EVERY_MS = 60_000
 
@@ -17,7 +17,7 @@ export class Warnings {
   constructor(
     readonly queue: string,
     readonly clock: Clock,
-    readonly onWarning: (warning: MillraceWarning) => unknown = (warning) => process.emitWarning(warning),
+    readonly onWarning: (warning: MillraceWarning) => unknown = emitWarning,
   ) {}
 
   /** Warns once a minute at most for each code and `subject`. */

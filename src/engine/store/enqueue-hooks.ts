@@ -44,6 +44,10 @@ class HookCall implements EnqueueCall {
   get ephemeral(): boolean {
     return this.#target.isEphemeral
   }
+
+  get server(): EnqueueCall['server'] {
+    return this.#target.hooks.server
+  }
 }
 
 /**
@@ -149,8 +153,18 @@ export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (pa
 export function withHeaders(messages: readonly NewMessage[], passed: Entries): NewMessage[] {
   return messages.map(({ headers: _, ...message }, index) => {
     const headers = passed[index]?.headers
-    return headers === undefined ? message : { ...message, headers: Object.freeze({ ...headers }) }
+    return headers === undefined ? message : { ...message, headers: frozenCopyOf(headers) }
   })
+}
+
+/** No spread: on Node 20 such a copy gets a layout of its own when it is frozen or extended, and each later use of it is slow. */
+export function frozenCopyOf(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  return Object.freeze(Object.fromEntries(Object.entries(headers)))
+}
+
+/** Copies an entry, with other headers. No spread, as in `frozenCopyOf`. */
+export function entryWith(entry: Entry<unknown>, headers: Entry<unknown>['headers']): Entry<unknown> {
+  return Object.assign({}, entry, { headers })
 }
 
 function withValue(entry: Entry<unknown>): Entry<unknown> {

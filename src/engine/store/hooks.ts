@@ -8,6 +8,7 @@
  * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
  */
 import type { Delivery } from '../../contract/delivery.js'
+import type { ServerAddress } from '../../contract/driver.js'
 import type { Middleware } from '../../contract/middleware.js'
 import type { Warnings } from '../reporting/warnings.js'
 
@@ -50,7 +51,11 @@ export class Hooks {
   /** Takes the errors that no caller can get any more. */
   readonly warn: (error: unknown) => void
 
-  constructor(middleware: readonly (Middleware & { readonly [WATCHER]?: Watcher })[] | undefined, warnings: Warnings) {
+  constructor(
+    middleware: readonly (Middleware & { readonly [WATCHER]?: Watcher })[] | undefined,
+    warnings: Warnings,
+    readonly server: ServerAddress | undefined,
+  ) {
     const all = middleware ?? []
     this.enqueue = hooksOf(all, 'enqueue')
     this.work = hooksOf(all, 'work')

@@ -2,15 +2,17 @@
  * Makes messages of payloads, and payloads of messages.
  */
 
+import { isAnyArrayBuffer } from 'node:util/types'
 import { requireFeature } from '../../contract/checks.js'
 import { bytes, type Codec, Encoded, json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
-import { LimitError, SchemaError } from '../../contract/errors.js'
+import { describeValue, LimitError, PayloadError, SchemaError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import type { AllFields } from '../../contract/options.js'
 import type { Entry } from '../../contract/queue.js'
 import type { StandardSchemaV1 } from '../../contract/schema.js'
 import { isThenable } from '../async/deferred.js'
+import { frozenCopyOf } from './enqueue-hooks.js'
 import type { OpenQueue } from './open-queue.js'
 
 /** Checks and encodes an entry at once, before the caller can change the payload. Only an async schema or codec makes it a promise. */
@@ -18,8 +20,21 @@ export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessa
   const payload = entry.payload as T
   if (payload instanceof Encoded) return prepareEncoded(queue, entry, payload.bytes)
   const codec = queue.codec ?? likelyCodec(payload)
-  const encode = () => andThen(codec.encode(payload), (encoded) => messageOf(queue, entry, encoded))
+  const encode = () => andThen(codec.encode(payload), (encoded) => messageOf(queue, entry, bytesOf(queue, encoded)))
   return queue.options.schema ? andThen(validate(queue.options.schema, payload), encode) : encode()
+}
+
+/** Web Crypto returns an `ArrayBuffer`. The client of Redis would store any object as its `toString()`. */
+function bytesOf<T>({ backend }: OpenQueue<T>, encoded: unknown): Uint8Array {
+  if (encoded instanceof Uint8Array || typeof encoded === 'string' || !backend.features.durable)
+    return encoded as Uint8Array
+  if (isAnyArrayBuffer(encoded)) return new Uint8Array(encoded)
+  if (ArrayBuffer.isView(encoded)) return new Uint8Array(encoded.buffer, encoded.byteOffset, encoded.byteLength)
+  throw new PayloadError(
+    'payload',
+    encoded,
+    `has become ${describeValue(encoded)}, but its codec must return a Uint8Array`,
+  )
 }
 
 /** The schema checks the decoded payload, and the store gets the bytes as they are. */
@@ -67,7 +82,7 @@ function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Arra
     delayMs: Math.max(delayMs, 0),
     ...(ifExists && { ifExists }),
     ...(key !== undefined && { key }),
-    ...(headers !== undefined && { headers: Object.freeze({ ...headers }) }),
+    ...(headers !== undefined && { headers: frozenCopyOf(headers) }),
     ...(ttlMs !== undefined && !isRequest(id) && { ttlMs, whenExpired: options.whenExpired ?? 'drop' }),
   }
 }

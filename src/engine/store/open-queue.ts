@@ -85,7 +85,7 @@ export class OpenQueue<T> implements Closable {
     this.codec = options.codec
     this.clock = clockOf(this.backend.scheduler)
     this.warnings = new Warnings(name, this.clock, options.onWarning)
-    this.hooks = new Hooks(options.middleware, this.warnings)
+    this.hooks = new Hooks(options.middleware, this.warnings, this.backend.server)
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     const { backend, driver, clock, session } = this
@@ -182,6 +182,7 @@ export class OpenQueue<T> implements Closable {
   /** Takes over the stored settings. Throws if the stored `codec` or `ephemeral` differs from the one of this process. */
   adoptSettings(stored: SharedSettings): void {
     checkEphemeral(this.name, this.options, stored)
+    checkRetention('history', this.options.history, stored.ephemeral)
     this.codec = storedCodec(this.name, this.options.codec, stored)
     this.#keepSettings(stored)
     this.#settingsReadAt = this.clock.now()
@@ -203,6 +204,7 @@ export class OpenQueue<T> implements Closable {
     checkSupport(this.backend, changes)
     return this.calls.alone(async (send) => {
       checkRetention('retention', changes.retention, this.settings?.ephemeral)
+      checkRetention('history', changes.history, this.settings?.ephemeral)
       // `{}` reads the settings. Another process may have changed the parts of a group that `changes` leaves out.
       const stored = await send((driver) => driver.settings({}))
       this.#keepSettings(await send((driver) => driver.configure(settingsOf(changes, stored))))

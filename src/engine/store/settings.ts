@@ -1,11 +1,23 @@
 /**
  * Compares the options of this process with the settings that are stored with the queue.
  */
+
 import { type AsyncCodec, bytes, json } from '../../contract/codec.js'
 import { SettingsConflictError } from '../../contract/errors.js'
 import type { SourceEvent } from '../../contract/events.js'
+import { withInherited } from '../../contract/options.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
-import { DEFAULT_SETTINGS, EPHEMERAL_SETTINGS, MAX_PRIORITY, type SharedSettings } from '../../contract/settings.js'
+import {
+  DEFAULT_SETTINGS,
+  EPHEMERAL_SETTINGS,
+  type HistoryLimits,
+  MAX_PRIORITY,
+  type SharedSettings,
+} from '../../contract/settings.js'
+
+const DEFAULT_HISTORY: HistoryLimits = { keepMs: 7 * 86_400_000, maxMessages: 100_000 }
+
+const PER_KEY = { concurrency: null, whenFailed: 'wait' } as const
 
 /** Makes settings of options. `limits: { maxLength: 5 }` sets one field of a group, and the other fields come from `others`. */
 export function settingsOf<T>(
@@ -18,6 +30,7 @@ export function settingsOf<T>(
     perKey,
     rate,
     ephemeral,
+    history,
   }: SettingChanges<T> & Pick<QueueOptions<T>, 'ephemeral'>,
   others: SharedSettings = DEFAULT_SETTINGS,
 ): Partial<SharedSettings> {
@@ -31,19 +44,24 @@ export function settingsOf<T>(
         cap: ageing.cap ?? others.ageing?.cap ?? MAX_PRIORITY,
       },
     }),
-    ...(limits && { limits: { ...others.limits, ...given(limits) } }),
-    ...(retention && { retention: { ...others.retention, ...given(retention) } }),
+    ...(limits && { limits: { ...others.limits, ...given(limits, others.limits) } }),
+    ...(retention && { retention: { ...others.retention, ...given(retention, others.retention) } }),
     ...(perKey !== undefined && {
-      perKey: perKey && { concurrency: null, whenFailed: 'wait', ...others.perKey, ...given(perKey) },
+      perKey: perKey && { ...PER_KEY, ...others.perKey, ...given(perKey, PER_KEY) },
     }),
-    ...(rate !== undefined && { rate: rate && { perKey: false, ...others.rate, ...given(rate) } }),
-    ...(typeof ephemeral === 'object' && { ephemeral: { ...others.ephemeral, ...ephemeral } }),
+    ...(rate !== undefined && {
+      rate: rate && { perKey: false, ...others.rate, ...given(rate, { limit: 0, perMs: 0, perKey: false }) },
+    }),
+    ...(typeof ephemeral === 'object' && { ephemeral: { ...others.ephemeral, idleMs: ephemeral.idleMs } }),
+    ...(history !== undefined && {
+      history: history && { ...DEFAULT_HISTORY, ...others.history, ...given(history, DEFAULT_HISTORY) },
+    }),
   }
 }
 
 /** Leaves out the fields that are `undefined`, which would otherwise replace a default. */
-function given<G extends object>(group: G): G {
-  return Object.fromEntries(Object.entries(group).filter(([, value]) => value !== undefined)) as G
+function given<G extends object>(group: G, known: object): G {
+  return Object.fromEntries(Object.entries(withInherited(group, known)).filter(([, value]) => value !== undefined)) as G
 }
 
 /** The settings for a new queue. Always names a codec. Otherwise the first messages would be stored before it has one. */
@@ -65,9 +83,11 @@ export function differences<T>(options: QueueOptions<T>, stored: SharedSettings)
     if (to !== undefined && to !== from) found.push({ type: 'setting-changed', field, from, to })
   }
   compare('maxDeliveries', options.maxDeliveries, stored.maxDeliveries)
-  for (const group of ['ageing', 'limits', 'retention', 'perKey', 'rate', 'ephemeral'] as const) {
+  // `history: {}` names no field, but turns on a history that is off.
+  const wanted = { ...withInherited(options, stored), history: settingsOf(options, stored).history }
+  for (const group of ['ageing', 'limits', 'retention', 'perKey', 'rate', 'ephemeral', 'history'] as const) {
     const kept = stored[group] as Readonly<Record<string, unknown>> | null
-    for (const [field, value] of Object.entries(options[group] ?? {}))
+    for (const [field, value] of Object.entries(withInherited(wanted[group] ?? {}, kept ?? {})))
       compare(`${group}.${field}`, value, kept?.[field] ?? null)
   }
   return found

@@ -28,9 +28,23 @@ export function encodeResultError(error: unknown): Uint8Array {
   return Buffer.concat([Buffer.of(ERROR_MARK), Buffer.from(describeReason(error))])
 }
 
+/** For a result that no caller has asked to store. So its fault is no failure. */
+export function encodeResultOrError(result: unknown): Uint8Array {
+  try {
+    return encodeResult(result)
+  } catch (error) {
+    return encodeResultError(error)
+  }
+}
+
 export function decodeResult(stored: Uint8Array): { readonly result: unknown; readonly resultError?: string } {
-  if (stored[0] !== ERROR_MARK) return { result: json().decode(stored) }
-  return { result: undefined, resultError: Buffer.from(stored.subarray(1)).toString('utf8') }
+  const resultError = resultErrorIn(stored)
+  return resultError === undefined ? { result: json().decode(stored) } : { result: undefined, resultError }
+}
+
+/** Why a result could not be stored. `undefined` if the bytes are the result. */
+export function resultErrorIn(stored: Uint8Array): string | undefined {
+  return stored[0] === ERROR_MARK ? Buffer.from(stored.subarray(1)).toString('utf8') : undefined
 }
 
 /** A value inside JSON. With `isEncoded`, `result` is an `EncodedValue`. */

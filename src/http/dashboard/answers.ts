@@ -4,7 +4,7 @@
  * Instants are epoch milliseconds. Rates are messages a second. A queue has its name in the store, so that of a group begins
  * with `@topic/`.
  */
-import type { Explanation, QueueStats, SharedSettings } from '../../contract/driver.js'
+import type { Explanation, LogLine, QueueStats, SharedSettings, StoredFinished } from '../../contract/driver.js'
 import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
 import type { RetryCounts } from '../../diagnosis/failed-runs.js'
 import type { StepPage } from '../../diagnosis/steps.js'
@@ -61,7 +61,8 @@ export interface QueueHistory {
   readonly claims: readonly Pick<Message, 'id' | 'key' | 'attempt' | 'consumer' | 'claimedAt' | 'progress'>[]
 }
 
-export type MessageState = 'ready' | 'delayed' | 'claimed' | 'dead'
+/** `'finished'` stands for all messages in the history. */
+export type MessageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'
 
 /** Stored bytes as text, so that no number is rounded. `isCut`: `text` is only the beginning of `bytes` bytes. */
 export interface Content {
@@ -71,10 +72,12 @@ export interface Content {
   readonly isCut: boolean
 }
 
-/** With `hidePayloads` it has no `payload`, `headers` and `progress`. In a listing it has no `headers`. */
+/** With `hidePayloads` it has no `payload`, `headers`, `progress`, `log` and `result`. In a listing it has no `headers` and no `log`. */
 export interface Message {
   readonly id: string
-  readonly state: MessageState
+  readonly state: Exclude<MessageState, 'finished'> | StoredFinished['state']
+  /** The place of a finished message in the history. */
+  readonly number?: number
   readonly attempt: number
   readonly priority: number
   readonly key?: string
@@ -82,6 +85,7 @@ export interface Message {
   readonly dueAt?: number
   readonly claimedAt?: number
   readonly deadAt?: number
+  readonly endedAt?: number
   readonly consumer?: string
   /** Oldest first. In a listing only the first line of the last one. */
   readonly errors: readonly string[]
@@ -90,16 +94,19 @@ export interface Message {
   readonly payload?: Content
   readonly headers?: Readonly<Record<string, string>>
   readonly progress?: Content
+  readonly log?: readonly LogLine[]
+  /** JSON, or a text that says why the result could not be stored. */
+  readonly result?: Content
 }
 
-/** `GET /queues/NAME/messages?state=&after=&limit=` */
+/** `GET /queues/NAME/messages?state=&key=&after=&limit=` */
 export interface MessagePage {
   readonly messages: readonly Message[]
   /** The `after` of the next page. Absent on the last. */
   readonly next?: string
 }
 
-/** `GET /queues/NAME/search?text=&state=&error=` */
+/** `GET /queues/NAME/search?text=&state=&key=&error=` */
 export interface SearchResult {
   readonly messages: readonly Message[]
   /** The search has read so many of `total` messages. */
@@ -107,7 +114,7 @@ export interface SearchResult {
   readonly total: number
 }
 
-/** `GET /queues/NAME/message?id=`. A message that has ended has no `message`. */
+/** `GET /queues/NAME/message?id=&number=`. A message that has ended has no `message`, unless the history keeps it. */
 export interface MessageDetail {
   /** It has no `progress`, because `message` shows that. */
   readonly explanation: Explanation

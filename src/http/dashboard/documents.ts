@@ -22,7 +22,8 @@ export async function beginDocument(exchange: Exchange, type: string, bytes: Buf
     transport.begin(304, headers)
     return undefined
   }
-  if (bytes.length < MIN_COMPRESSED_BYTES || !/\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(codings))
+  const acceptsGzip = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(codings)
+  if (!transport.mayCompress || !acceptsGzip || bytes.length < MIN_COMPRESSED_BYTES)
     return exchange.begin(200, bytes, { ...headers, 'content-type': type })
   const compressed = await promisify(gzip)(bytes)
   return exchange.begin(200, compressed, { ...headers, 'content-type': type, 'content-encoding': 'gzip' })

@@ -26,7 +26,7 @@ export interface Route extends Signature {
 
 export interface RouteContext {
   readonly backend: Backend
-  readonly monitor: Pick<Monitor, 'overview' | 'history' | 'invalidate'>
+  readonly monitor: Pick<Monitor, 'overview' | 'history' | 'invalidate' | 'forget'>
   /**
    * The decoded `:name`, or `''` if the path has none. Below `/queues` it is the name in the store, such as `orders` or
    * `@topic/news/mail`, and never that of the records of a workflow or of schedules. The store may not have it.
@@ -34,7 +34,7 @@ export interface RouteContext {
   readonly name: string
   readonly exchange: Exchange
   readonly readOnly: boolean
-  /** No payload, header, progress or result may leave, and no search may read one. */
+  /** No payload, header, progress, log or result may leave, and no search may read one. */
   readonly hidePayloads: boolean
   /** Aborts when the client goes away, or the dashboard closes. */
   readonly signal: AbortSignal

@@ -78,6 +78,9 @@ export class StoreQueues {
   /** Fulfils with the queue or the topic, which stays open until the request has its answer. */
   async find(target: Target, action: DashboardAction, exchange: Exchange): Promise<Queue | Topic> {
     const creates = action === 'push' || action === 'receive' || action === 'stream'
+    // A removal closes the object of its queue.
+    const last = this.#entries.get(target.name)
+    if (last && insideOf(last.opened).isClosed) this.#entries.delete(target.name)
     const kept = this.#findOpen(target, action === 'push', creates)
     const { name, codec } = kept === undefined ? await this.#findStored(target, creates) : { name: kept, codec: '' }
     const entry = this.#entries.get(name) ?? this.#open(name, codec)

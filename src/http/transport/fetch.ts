@@ -15,6 +15,8 @@ interface Chunk {
 }
 
 export class FetchTransport implements Transport {
+  /** A server may take the body of a `Response` for decoded, as after `fetch()`. Next.js drops the header and sends the bytes. */
+  readonly mayCompress = false
   readonly method: string
   readonly url: string
   readonly headers: Head['headers']

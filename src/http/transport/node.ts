@@ -45,6 +45,7 @@ function signalOf(socket: Socket): AbortSignal {
 }
 
 export class NodeTransport implements Transport {
+  readonly mayCompress = true
   readonly method: string
   readonly url: string
   readonly headers: Head['headers']

@@ -16,6 +16,8 @@ export interface Transport extends Head {
   readonly signal: AbortSignal
   /** Set if the application has read the body before us. `value` is all that its parser has left. */
   readonly takenBody: { readonly value: unknown } | undefined
+  /** A compressed body reaches the client together with its `Content-Encoding`. */
+  readonly mayCompress: boolean
   /** The status is set. */
   readonly hasBegun: boolean
   /** Bytes of the response wait for the client. */

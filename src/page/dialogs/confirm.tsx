@@ -1,10 +1,11 @@
 /** The questions before a step that cannot be undone. */
+import { type ComponentChildren, createRef } from 'preact'
 import { Button } from '../parts/controls.js'
 import { Text } from '../parts/text.js'
-import { cancel, cancelRun, purge, retryRun } from '../state/actions.js'
+import { cancel, cancelRun, purge, remove, rerun, retryRun } from '../state/actions.js'
 import { forgetKey } from '../state/navigation.js'
 import { closeDialog, dialog } from '../state/overlays.js'
-import { quoted } from '../text/names.js'
+import { queueTitle, quoted } from '../text/names.js'
 import { Dialog } from './dialog.js'
 
 const FINAL = 'This cannot be undone.'
@@ -19,9 +20,40 @@ export function confirmPurge(queue: string, id: string): void {
   confirm({ title: 'Purge 1 dead letter?', text, verb: 'Purge dead letter', act: () => purge(queue, id) })
 }
 
+export function confirmRerun(queue: string, id: string, number: number): void {
+  const text = `A worker gets a copy of ${quoted(id)} under a new id, and does its work once more.`
+  confirm({
+    title: 'Run 1 message again?',
+    text,
+    verb: 'Enqueue a copy',
+    no: 'Leave it',
+    act: () => rerun(queue, id, number),
+  })
+}
+
 export function confirmCancelRun(workflow: string, id: string): void {
   const text = `A worker cancels the open steps of ${quoted(id)}, and then runs its undos. ${FINAL}`
   confirm({ title: 'Cancel 1 run?', text, verb: 'Cancel run', act: () => cancelRun(workflow, id) })
+}
+
+export function confirmRemove(kind: 'queue' | 'workflow', name: string): void {
+  const text = `The store deletes ${quoted(queueTitle(name))}, with its settings, numbers and history. A running worker or producer makes it again. ${FINAL}`
+  const force = createRef<HTMLInputElement>()
+  const choice = (
+    <label>
+      <input type="checkbox" ref={force} /> Force: also delete{' '}
+      {kind === 'queue' ? 'its messages and dead letters' : 'all its runs, without their undos'}
+    </label>
+  )
+  confirm(
+    {
+      title: `Remove 1 ${kind}?`,
+      text,
+      verb: `Remove ${kind}`,
+      act: () => remove(kind, name, force.current?.checked === true),
+    },
+    choice,
+  )
 }
 
 export function confirmRetryRun(workflow: string, id: string): void {
@@ -35,14 +67,18 @@ export function confirmForgetKey(): void {
 }
 
 interface Question extends Record<'title' | 'text' | 'verb', string> {
+  no?: string
   isHarmful?: boolean
   act: () => unknown
 }
 
-function confirm({ title, text, verb, isHarmful = true, act }: Question): void {
+function confirm(
+  { title, text, verb, isHarmful = true, no = isHarmful ? 'Keep it' : 'Close', act }: Question,
+  choice?: ComponentChildren,
+): void {
   const buttons = (
     <>
-      <Button onClick={closeDialog}>{isHarmful ? 'Keep it' : 'Close'}</Button>
+      <Button onClick={closeDialog}>{no}</Button>
       <button type="submit" class={isHarmful ? 'button danger' : 'button primary'}>
         {verb}
       </button>
@@ -57,6 +93,7 @@ function confirm({ title, text, verb, isHarmful = true, act }: Question): void {
       <p>
         <Text>{text}</Text>
       </p>
+      {choice}
     </Dialog>
   )
 }

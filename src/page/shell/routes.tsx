@@ -24,7 +24,7 @@ export function viewAt({ path, query }: Address): { section?: Section; view: Com
     case 'queues/*':
       return { section: 'queues', view: <QueueView queue={name} query={query} /> }
     case 'queues/*/messages/*':
-      return { section: 'queues', view: <MessageView queue={name} id={id} /> }
+      return { section: 'queues', view: <MessageView queue={name} id={id} number={query['number']} /> }
     case 'queues/*/dead':
       return { section: 'dead', view: <DeadLettersView queue={name} query={query} /> }
     case 'dead':

@@ -1,15 +1,17 @@
 /** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
+
 import type { ValueAction } from '../../contract/finding.js'
 import type { RunRetry } from '../../diagnosis/failed-runs.js'
 import { describeRetries } from '../../diagnosis/words.js'
 import type { DeadStep, RetryRunsStep } from '../../http/dashboard/answers.js'
-import { urlOf } from '../text/address.js'
+import { links, urlOf } from '../text/address.js'
 import { sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'
 import { queueTitle, quoted } from '../text/names.js'
 import * as results from '../text/results.js'
 import { post, type RequestError } from './api.js'
 import { readAgain } from './live.js'
+import { goTo } from './navigation.js'
 import { notify } from './overlays.js'
 
 export function pause(queue: string): Promise<void> {
@@ -25,6 +27,13 @@ export function retry(queue: string, id: string): Promise<void> {
   return change(['queues', queue, 'retry'], { id }, byState(results.retried(`Message ${quoted(id)}`)))
 }
 
+export function rerun(queue: string, id: string, number: number): Promise<void> {
+  return change<{ id: string }>(['queues', queue, 'rerun'], { id, number }, (copy) => [
+    `A copy of ${quoted(id)} is enqueued as ${quoted(copy.id)}.`,
+    'good',
+  ])
+}
+
 export function cancel(queue: string, id: string): Promise<void> {
   return change(['queues', queue, 'cancel'], { id }, byState(results.cancelled(`Message ${quoted(id)}`)))
 }
@@ -35,6 +44,18 @@ export function purge(queue: string, id: string): Promise<void> {
       ? [`Dead letter ${quoted(id)} is purged.`, 'good']
       : [`Message ${quoted(id)} is no dead letter any more. Nothing changed.`, 'warning'],
   )
+}
+
+export async function remove(kind: 'queue' | 'workflow', name: string, force: boolean): Promise<void> {
+  try {
+    await post(urlOf([`${kind}s`, name, kind === 'queue' ? 'remove' : 'remove-workflow']), { force })
+    goTo(links[`${kind}s`]())
+    notify([`The ${kind} ${quoted(queueTitle(name))} is removed.`, 'good'])
+  } catch (error) {
+    // A forced removal may fail after it has deleted messages.
+    notify(force ? [sentence((error as RequestError).message), 'alarm'] : describeFailure(error as RequestError))
+  }
+  readAgain()
 }
 
 export function cancelRun(workflow: string, id: string): Promise<void> {

@@ -14,7 +14,8 @@ export interface Address {
 export const links = {
   queues: (query?: Query) => hrefOf([], query),
   queue: (queue: string, query?: Query) => hrefOf(['queues', queue], query),
-  message: (queue: string, id: string) => hrefOf(['queues', queue, 'messages', id]),
+  message: (queue: string, id: string, number?: number) =>
+    hrefOf(['queues', queue, 'messages', id], { number: number?.toString() }),
   deadLetters: (queue: string, query?: Query) => hrefOf(['queues', queue, 'dead'], query),
   deadQueues: () => hrefOf(['dead']),
   workflows: () => hrefOf(['workflows']),

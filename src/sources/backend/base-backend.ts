@@ -10,12 +10,13 @@
  *   client-package.ts  loads the optional package of a backend
  *   store-url.ts       splits the URL of a store into its parts
  */
+
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'
+import { sizeOf } from '../../contract/ceilings.js'
 import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriver } from '../../contract/driver.js'
 import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
 import { printable } from '../../contract/safe-text.js'
-import { sizeOf } from '../lifecycle/message.js'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string

@@ -16,7 +16,8 @@ function explainMissing(entry: string, name: string): (cause: unknown) => never 
 }
 
 /**
- * Loads a CommonJS package at once, by the function of a `.cts` file.
+ * Loads a CommonJS package at once, by the function of a `.cjs` file. It must not be a `.cts` file: Node 20 gives a file that
+ * tsx has compiled a `require` that cannot load the clients.
  *
  * In a bundle that is an ES module, the package has no `require` for Node's modules and no `__dirname`. So both are globals while
  * it loads. Everywhere else the package sees its own.

@@ -5,8 +5,10 @@ import { isTransient } from '../../contract/checks.js'
 import type {
   ClaimReply,
   ClaimRequest,
+  HistoryPage,
   NewMessage,
   Page,
+  PagedHistory,
   PurgeState,
   QueueDriver,
   Renewal,
@@ -21,6 +23,7 @@ import { isRequest } from '../../contract/names.js'
 import * as administration from '../lifecycle/administration.js'
 import { claim, renew } from '../lifecycle/claiming.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
+import { listFinished, trimHistory } from '../lifecycle/history.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import { retry } from '../lifecycle/retrying.js'
 import { settle, settleAll } from '../lifecycle/settling.js'
@@ -132,6 +135,14 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#read((queue) => administration.lastDeadLetters(queue, limit))
   }
 
+  finished(page: HistoryPage): Promise<PagedHistory> {
+    return this.#read((queue) => listFinished(queue, page))
+  }
+
+  trimHistory(): Promise<boolean> {
+    return this.#step((queue) => trimHistory(queue, UPKEEP_LIMIT))
+  }
+
   requeueDead(ids: readonly string[], token: RequestToken) {
     return this.#once(token, (queue) => administration.requeueDead(queue, ids))
   }
@@ -196,6 +207,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   removeGroup(name: string, token: RequestToken) {
     return this.#once(token, (topic) => administration.removeGroup(topic, name))
+  }
+
+  remove(): Promise<boolean> {
+    return this.#step(administration.removeIfEmpty)
   }
 
   #once<T>(token: RequestToken, work: (queue: QueueStore) => T, part = 0): Promise<T> {

@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
+import type { ServerAddress } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { HIDDEN } from '../../contract/safe-text.js'
 
@@ -102,6 +103,13 @@ export function hostOf(text: string, field?: string): Host {
   const host = address !== undefined && isIPv6(address) ? address : name
   if (host === undefined) throw badTarget('has a host that is empty, or neither a name nor an address', field)
   return port === '' ? { host } : { host, port: portOf(port, field) }
+}
+
+/** The server in `HOST:PORT` or in a URL. `undefined` for any other form of address. */
+export function serverAddressIn(text: string): ServerAddress | undefined {
+  const [, ipv6, name, port] = /^(?:\w+:\/\/)?(?:.*@)?(?:\[(.+)\]|([\w.-]+))(?::(\d+))?(?:$|[/?])/s.exec(text) ?? []
+  const address = ipv6 ?? name
+  return address === undefined ? undefined : { address, port: Number(port) || undefined }
 }
 
 export function portOf(port: unknown, field?: string): number {

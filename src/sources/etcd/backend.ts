@@ -1,5 +1,5 @@
 import { type Clock, REAL_CLOCK } from '../../contract/clock.js'
-import type { DriverFeatures, QueueDriver } from '../../contract/driver.js'
+import type { DriverFeatures, QueueDriver, ServerAddress } from '../../contract/driver.js'
 import { BackendError } from '../../contract/errors.js'
 import { BaseBackend, type BaseDriver } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
@@ -60,6 +60,7 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
   constructor(
     readonly connect: (clock: Clock) => EtcdClient,
     clock: Clock = REAL_CLOCK,
+    readonly server?: ServerAddress,
   ) {
     super()
     this.#clock = clock

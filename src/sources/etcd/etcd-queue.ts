@@ -25,7 +25,7 @@ import { Outcomes } from './keyspace/outcomes.js'
 import { Replies } from './keyspace/replies.js'
 import { grantable } from './leases.js'
 import type { Plan } from './plan.js'
-import { decodeHead, encodeHead, type Head, type Keys, OLD_VERSION, VERSION, versionError } from './records.js'
+import { decodeHead, encodeHead, endOf, type Head, type Keys, OLD_VERSION, VERSION, versionError } from './records.js'
 
 /** Upkeep stops when the plan has this size. */
 const FULL_BYTES = 500_000
@@ -124,6 +124,12 @@ export class EtcdQueue extends QueueStore {
       Object.assign(message, placeOf(message.priority, message.arrivedAt, ageing))
       this.attach(message)
     }
+  }
+
+  remove(): void {
+    // The keys of the old format may hold messages.
+    if (this.#hasOldFormat) throw versionError(this.keys, OLD_VERSION)
+    this.plan.removal = { delete: this.keys.root, end: endOf(this.keys.root) }
   }
 
   read(id: string): Message | undefined {

@@ -25,6 +25,8 @@ export class Hints {
   readonly board = new HintBoard()
   readonly stream: Observable<Hint>
   #listeners = 0
+  /** The revision of the last removal. It deletes the head and then the markers, whose leases may have new claims by now. */
+  #removalRevision: number | undefined
   /** `undefined` until the watch has started or failed. */
   #isWatching: boolean | undefined
   readonly #order: ClaimOrder
@@ -102,8 +104,10 @@ export class Hints {
   #onChange({ key, value, revision }: KeyValue, isPut: boolean): void {
     const { head, markers, line } = this.store.keys
     if (key === head && isPut) this.#publish({ key, value, revision })
+    else if (key === head) this.#removalRevision = revision
     else if (key.startsWith(line)) this.store.line.onChange(key, revision)
-    else if (key.startsWith(markers) && !isPut) this.store.onLeaseGone(key.slice(markers.length))
+    else if (key.startsWith(markers) && !isPut && revision !== this.#removalRevision)
+      this.store.onLeaseGone(key.slice(markers.length))
   }
 
   #publish(head: KeyValue): void {

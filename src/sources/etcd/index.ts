@@ -3,9 +3,10 @@
  *
  * Read `store.ts` first. It shows how a request becomes a transaction, and names the other files.
  */
+import { REAL_CLOCK } from '../../contract/clock.js'
 import type { Backend } from '../../contract/driver.js'
 import { EtcdBackend } from './backend.js'
-import { clientFactory, type EtcdTarget } from './target.js'
+import { clientFactory, type EtcdTarget, firstAddressOf } from './target.js'
 
 export type { EtcdOptions, EtcdTarget } from './target.js'
 
@@ -32,5 +33,5 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * await using orders = new Queue<Order>('orders', { backend })
  */
 export function etcdBackend(target: EtcdTarget): Backend {
-  return new EtcdBackend(clientFactory(target))
+  return new EtcdBackend(clientFactory(target), REAL_CLOCK, firstAddressOf(target))
 }

@@ -135,6 +135,8 @@ export class Plan {
   readonly #assumedAbsent = new Set<string>()
   /** The keys that the plan has put without deleting them first. Such a row is new to etcd. */
   readonly #created = new Set<string>()
+  /** Deletes all keys of a queue. Such a plan has no other change, because etcd refuses a put into a deleted range. */
+  removal: Op | undefined
   /** The approximate size of the transaction. */
   bytes = 0
 
@@ -172,6 +174,7 @@ export class Plan {
   }
 
   get changes(): Op[] {
+    if (this.removal) return [this.removal]
     return [...this.writes].map(([key, value]): Op => {
       const lease = this.leased.get(key)
       return value ? { put: key, value, ...(lease && { lease }) } : { delete: key }

@@ -43,15 +43,11 @@ export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: ()
   const queue = open(keys.queue)
   const answers: (() => void)[] = []
   if (steps.length === 0) doWhatIsDue(queue)
-  for (const { step, resolve, reject } of steps) {
-    try {
-      const value = step(queue)
-      answers.push(() => resolve(value as never))
-    } catch (error) {
-      answers.push(() => reject(error))
-    }
-    if (queue.isFull) break
+  for (const pending of steps) {
+    answers.push(runStep(pending, queue))
+    if (queue.isFull || plan.removal) break
   }
+  if (plan.removal && answers.length > 1) return planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
   if (plan.bytes > MOST_TXN_BYTES && answers.length > 0) {
     const shorter = planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
@@ -60,4 +56,14 @@ export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: ()
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
   return { plan, queue, hasArrivals: [...queues.values()].some(({ hasArrivals }) => hasArrivals), answers }
+}
+
+/** Returns the function that settles the promise of the step. */
+function runStep({ step, resolve, reject }: PendingStep, queue: EtcdQueue): () => void {
+  try {
+    const value = step(queue)
+    return () => resolve(value as never)
+  } catch (error) {
+    return () => reject(error)
+  }
 }

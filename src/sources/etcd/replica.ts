@@ -47,7 +47,8 @@ export class Replica {
     for (const [index, get] of gets.entries()) this.known.update(get, found[index] ?? [])
   }
 
-  onCommit({ heads, writes }: Plan, revision: number): void {
+  onCommit({ heads, writes, removal }: Plan, revision: number): void {
+    if (removal) return this.forget()
     if (this.#heads.size > MOST_HEADS) this.#heads.clear()
     for (const head of heads) this.#heads.add(head)
     this.#applyWrites(writes, revision)

@@ -191,7 +191,7 @@ export class Store {
       await plan.prepareLease().catch((error) => this.#onRefusal(error, planned))
       return false
     }
-    if (!plan.isComplete || plan.writes.size === 0) return this.#read(plan, tries)
+    if (!plan.isComplete || (plan.writes.size === 0 && !plan.removal)) return this.#read(plan, tries)
     if (!(await this.#commit(planned, tries))) return false
     // The claims of a dead process may not have fitted into one transaction.
     if (queue.claims.hasExpired) this.#recover()
@@ -212,7 +212,7 @@ export class Store {
     const { changes } = plan
     const prefetches = [...plan.prefetches.values()]
     const rereads = [{ get: this.#replica.ownRecord }, ...tries.reads.values()]
-    const onCommit = [...changes, ...prefetches, ...line.opsOnCommit, line.readOp]
+    const onCommit = [...changes, ...prefetches, ...(plan.removal ? [] : line.opsOnCommit), line.readOp]
     const onConflict = [...rereads, ...line.opsOnConflict, line.readOp]
     const reply = await this.#send(plan, onCommit, onConflict).catch((error) => this.#onRefusal(error, planned))
     if (!reply) return false

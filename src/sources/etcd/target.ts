@@ -3,6 +3,7 @@
  */
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
 import type { Clock } from '../../contract/clock.js'
+import type { ServerAddress } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { clientPackage } from '../backend/client-package.js'
 import {
@@ -12,6 +13,7 @@ import {
   parametersOf,
   RAW_PASSWORD,
   schemeOf,
+  serverAddressIn,
   splitUrl,
   storeOf,
   tlsFilesOf,
@@ -20,7 +22,7 @@ import {
 } from '../backend/store-url.js'
 import { EtcdClient } from './client/client.js'
 import { withProtoFiles } from './client/proto-files.js'
-// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requireEtcd3 from './client/require-etcd3.cjs'
 
 /** A URL, hosts with commas between them, the options of an etcd3 client, or a client or a namespace, whose options are copied. */
@@ -47,6 +49,10 @@ export function clientFactory(target: EtcdTarget): (clock: Clock) => EtcdClient 
   const { options, prefix } = readTarget(target)
   const { Etcd3 } = withProtoFiles(() => clientPackage('etcd', 'etcd3', requireEtcd3))
   return (clock) => new EtcdClient((own) => new Etcd3(own), options, prefix, clock)
+}
+
+export function firstAddressOf(target: EtcdTarget): ServerAddress | undefined {
+  return serverAddressIn([readTarget(target).options.hosts].flat()[0] ?? '')
 }
 
 export function readTarget(target: EtcdTarget): Address {

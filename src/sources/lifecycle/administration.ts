@@ -25,13 +25,11 @@ import { checkRoom, dropOldest } from './enqueueing.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue } from './gate.js'
 import { changeLine, holdOnLine, roleOf } from './lines.js'
-import { type ClaimRecord, type Ending, type Message, NEVER } from './message.js'
+import { type ClaimRecord, type Ending, type Message, NEVER, PAGE_BYTES, sizeOfLog } from './message.js'
 import { TOTALS } from './numbers.js'
 import { type Listed, positionIn } from './order.js'
 import type { QueueStore } from './queue-store.js'
 
-/** A page ends before this size, but has at least one message. */
-const PAGE_BYTES = 8 * 1024 * 1024
 /** No store finds claimed and delayed messages by their key. So the search for one that blocks a key ends after so many. */
 export const MAX_SEARCHED = 1_000
 
@@ -57,10 +55,21 @@ export function configure(queue: QueueStore, changes: Partial<SharedSettings>): 
 export function removeGroup(topic: QueueStore, name: string): boolean {
   const group = topic.other(name)
   const existed = group.exists
-  group.remove?.()
-  // Consumers that still wait must claim, or they would never notice.
-  group.news.isReady = true
+  remove(group)
   return existed
+}
+
+/** Returns whether the queue is gone. */
+export function removeIfEmpty(queue: QueueStore): boolean {
+  const isEmpty = queue.length + queue.numbers.dead === 0
+  if (isEmpty) remove(queue)
+  return isEmpty
+}
+
+function remove(queue: QueueStore): void {
+  queue.remove()
+  // Consumers that still wait must claim, or they would never notice.
+  queue.news.isReady = true
 }
 
 /** Pauses or resumes the queue, or one key. To resume also ends a rest. */
@@ -254,8 +263,8 @@ function holderOf({ dueAt: leaseExpiresAt }: Message, claim: ClaimRecord) {
   return { consumer, claimedAt, leaseExpiresAt, ...optional }
 }
 
-function shown({ id, bytes, deliveryCount, priority, key, headers, enqueuedAt }: Message) {
-  const optional = { ...(key !== undefined && { key }), ...(headers && { headers }) }
+function shown({ id, bytes, deliveryCount, priority, key, headers, enqueuedAt, log }: Message) {
+  const optional = { ...(key !== undefined && { key }), ...(headers && { headers }), ...(log && { log: log.lines }) }
   return { id, bytes, deliveryCount, priority, enqueuedAt, ...optional }
 }
 
@@ -273,7 +282,7 @@ function pageOf<T>(queue: QueueStore, state: Listed, page: Page, show: (message:
 function firstPage(messages: readonly Message[], limit: number): readonly Message[] {
   let bytes = 0
   const tooMuch = messages.findIndex((message, index) => {
-    bytes += message.size
+    bytes += message.size + sizeOfLog(message.log?.lines)
     return index === limit || (index > 0 && bytes > PAGE_BYTES)
   })
   return tooMuch === -1 ? messages : messages.slice(0, tooMuch)

@@ -1,5 +1,6 @@
+import { LOG_LINES_KEPT } from '../../contract/ceilings.js'
 import { isTransient } from '../../contract/checks.js'
-import type { Claim, ClaimReply, ClaimRequest, Losses, Renewal, RenewResult } from '../../contract/driver.js'
+import type { Claim, ClaimReply, ClaimRequest, Losses, NewLines, Renewal, RenewResult } from '../../contract/driver.js'
 import { WORKFLOW } from '../../contract/names.js'
 import { newSecret } from '../../contract/secret.js'
 import { readPayload } from './administration.js'
@@ -104,10 +105,20 @@ function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest):
 }
 
 /** Extends a claim's lease, from now. */
-export function renew(queue: QueueStore, { id, token, leaseMs, progress }: Renewal): RenewResult {
+export function renew(queue: QueueStore, { id, token, leaseMs, progress, log }: Renewal): RenewResult {
   const message = queue.findClaim(id, token)
   if (!message) return { state: 'stale', leaseMs: 0, leaseExpiresAt: 0 }
+  if (log) addLines(message, log)
   queue.updateClaim(message, progress ? { progress } : {}, queue.instantIn(queue.leaseFor(leaseMs)))
   const state = message.claim?.isCancelRequested ? 'cancelled' : 'renewed'
   return { state, leaseMs: message.dueAt - queue.nowRoundedUp, leaseExpiresAt: message.dueAt }
+}
+
+/** Adds to the log of a claimed message. A renewal may come twice or late, so this skips the lines that the log has seen. */
+export function addLines(message: Message, { lines, written }: NewLines): void {
+  const { log } = message
+  const { fence } = message.claim as ClaimRecord
+  const unseen = written - (log?.fence === fence ? log.written : 0)
+  if (unseen <= 0) return
+  message.log = { lines: [...(log?.lines ?? []), ...lines.slice(-unseen)].slice(-LOG_LINES_KEPT), fence, written }
 }

@@ -1,11 +1,12 @@
 /**
  * Stores new messages, if there is room for them. A topic stores a copy in each of its groups.
  */
+import { sizeOf } from '../../contract/ceilings.js'
 import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
 import { LimitError, QueueFullError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
 import { divertIfClaimed, planFollowUpCheck, promoteFollowUp } from './follow-ups.js'
-import { isFollowUp, type Message, sizeOf } from './message.js'
+import { isFollowUp, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 import { doWhatIsDue, expireIfDue } from './upkeep.js'
 

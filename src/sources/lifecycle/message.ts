@@ -8,7 +8,8 @@
  *
  * `cancelled` and `expired` are the other two ends; `dead-elsewhere` is a dead letter that another queue keeps.
  */
-import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
+import { sizeOf } from '../../contract/ceilings.js'
+import type { CarriedMessage, LogLine, NewMessage } from '../../contract/driver.js'
 import { FOLLOW_UP, isRequest, timeoutOf } from '../../contract/names.js'
 import type { AllFields } from '../../contract/options.js'
 
@@ -23,6 +24,8 @@ export const NEVER = Number.POSITIVE_INFINITY
 /** The `dueAt` of each follow-up. No release makes it ready by time, and each can show it as a date. */
 export const FOLLOW_UP_DUE_AT = Date.UTC(9999, 11, 31)
 
+/** A page of a listing ends before this size, but has at least one message. */
+export const PAGE_BYTES = 8 * 1024 * 1024
 /** A longer reason is cut. */
 const REASON_CHARACTERS = 2_000
 export const NO_ERRORS: readonly string[] = []
@@ -63,6 +66,15 @@ export interface Message {
   claim: ClaimRecord | undefined
   /** Only when the message is dead or has ended. */
   ending: Ending | undefined
+  /** Only after a handler has logged a line. */
+  log?: Log | undefined
+}
+
+export interface Log {
+  readonly lines: readonly LogLine[]
+  /** The last claim that has logged, and how many lines of that claim the store has seen. */
+  readonly fence: number
+  readonly written: number
 }
 
 export interface ClaimRecord {
@@ -88,11 +100,9 @@ export interface Ending {
   readonly result?: Uint8Array | undefined
 }
 
-/** The size of a message as `maxBytes` and `maxBatchBytes` count it: its payload and its headers. */
-export function sizeOf({ bytes, headers }: Pick<NewMessage, 'bytes' | 'headers'>): number {
-  let size = bytes.byteLength
-  for (const name in headers) size += Buffer.byteLength(name) + Buffer.byteLength(headers[name] as string)
-  return size
+/** The size of a log, as a page counts it. */
+export function sizeOfLog(lines: readonly LogLine[] | undefined): number {
+  return lines?.reduce((sum, { text }) => sum + text.length, 0) ?? 0
 }
 
 export function isFollowUp({ id, ifExists }: NewMessage): boolean {

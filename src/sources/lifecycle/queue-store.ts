@@ -15,6 +15,7 @@
  *   lines.ts           lets the keys of a queue take turns
  *   settling.ts        acks, requeues, dead-letters and releases claimed messages
  *   upkeep.ts          ends delays, leases and times to live
+ *   history.ts         keeps finished messages
  *   administration.ts  answers questions about a queue, cancels, purges, and handles dead letters
  *   retrying.ts        makes a delayed, claimed or dead message ready now
  */
@@ -23,6 +24,7 @@ import type { NewMessage, SettleCommand, SharedSettings } from '../../contract/d
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { addStart, newGate, type QueueGate } from './gate.js'
+import { type HistoryStore, keepFinished } from './history.js'
 import { type LineStore, moveInLine, type Role, rearrangeLines, roleOf } from './lines.js'
 import {
   type ClaimRecord,
@@ -115,11 +117,16 @@ export abstract class QueueStore {
     return undefined
   }
 
-  /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next two. */
+  /** The finished messages. Only stores with the feature `history` have them. */
+  get history(): HistoryStore | undefined {
+    return undefined
+  }
+
+  /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
   groups?(): Iterable<string>
   countGroups?(topic: string): number
   /** Deletes the queue with all that it holds. */
-  remove?(): void
+  abstract remove(): void
   /** Whether this process holds as many claims as the store keeps for one. The store sends a hint when there is room again. */
   isAtClaimLimit?(): boolean
   /** Called when a process opens the queue. */
@@ -269,7 +276,9 @@ export abstract class QueueStore {
     countEnd(this.numbers, total)
     this.numbers.ends += 1
     const reason = details?.reason && cutReason(details.reason)
-    this.#end(message, state, { number: this.numbers.ends, at: this.now, reason, result: details?.result })
+    const ending = { number: this.numbers.ends, at: this.now, reason, result: details?.result }
+    if (this.settings.history) keepFinished(this, message, state, ending)
+    this.#end(message, state, ending)
   }
 
   /** Acks a claim. Returns `false` if the claim is not live. A store may override this with one statement. */
@@ -352,6 +361,7 @@ export abstract class QueueStore {
       message.key = undefined
       message.headers = undefined
       message.errors = NO_ERRORS
+      message.log &&= undefined
     }
     this.#endMove(message)
     this.news.ended.push(message.id)

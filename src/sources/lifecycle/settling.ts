@@ -1,5 +1,6 @@
 import type { CarriedMessage, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
 import { BackendUnavailableError, MillraceError } from '../../contract/errors.js'
+import { addLines } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { removeStartOf, rest } from './lines.js'
@@ -9,6 +10,7 @@ import { addError, doWhatIsDue, failAttempt, returnUncounted } from './upkeep.js
 
 /** Ends a claim. Changes nothing if the claim is not live, or if a forwarded message does not fit into its queue. */
 export function settle(queue: QueueStore, command: SettleCommand): SettleResult {
+  storeLog(queue, command)
   const result = carryOut(queue, command)
   promoteFollowUp(queue, command.id)
   return result
@@ -17,6 +19,13 @@ export function settle(queue: QueueStore, command: SettleCommand): SettleResult 
 export function settleAll(queue: QueueStore, commands: readonly SettleCommand[]): SettleResult[] {
   if (queue.numbers.followUpsDueAt === 0 && queue.ackAll?.(commands)) return commands.map(() => ({ state: 'acked' }))
   return commands.map((command) => settle(queue, command))
+}
+
+function storeLog(queue: QueueStore, { id, token, log }: SettleCommand): void {
+  const message = log && queue.findClaim(id, token)
+  if (!message) return
+  addLines(message, log)
+  queue.updateClaim(message, {})
 }
 
 function carryOut(queue: QueueStore, command: SettleCommand): SettleResult {

@@ -4,6 +4,7 @@
 import { ERRORS_KEPT, type SettleState } from '../../contract/driver.js'
 import { checkFollowUps, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue, isHeldBack } from './gate.js'
+import { trimHistory } from './history.js'
 import { doWhatIsDueInLines } from './lines.js'
 import { cutReason, type Message, NEVER } from './message.js'
 import type { QueueStore } from './queue-store.js'
@@ -47,6 +48,7 @@ export function doWhatIsDue(queue: QueueStore, limit = UPKEEP_LIMIT): number {
   checkFollowUps(queue)
   moved += doWhatIsDueInLines(queue, limit - moved)
   queue.forgetOutcomes(limit)
+  trimHistory(queue, limit)
   return moved
 }
 

@@ -28,6 +28,7 @@ const FEATURES: DriverFeatures = {
   topics: true,
   ephemeral: true,
   followUps: true,
+  history: true,
   leaseStepMs: 1,
   maxBatch: 100_000,
   maxBatchBytes: 512 * 1024 * 1024,

@@ -5,6 +5,7 @@ import { FOLLOW_UP_DUE_AT, type Message, NEVER } from '../lifecycle/message.js'
 import { newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
+import { MemoryHistory } from './memory-history.js'
 import { MemoryLines } from './memory-lines.js'
 import { SortedList } from './sorted-list.js'
 
@@ -43,6 +44,7 @@ export class MemoryQueue extends QueueStore {
   /** All messages with a `dueAt`. */
   readonly #due = new SortedList(byDueAt)
   readonly #lines = new MemoryLines(byPlace)
+  #history: MemoryHistory | undefined
 
   constructor(
     readonly name: string,
@@ -62,6 +64,11 @@ export class MemoryQueue extends QueueStore {
 
   override get lines(): MemoryLines | undefined {
     return hasLines(this.named) ? this.#lines : undefined
+  }
+
+  override get history(): MemoryHistory {
+    this.#history ??= new MemoryHistory()
+    return this.#history
   }
 
   /** Whether a new queue of the same name would do as well. */

@@ -6,8 +6,10 @@ import type {
   ClaimRequest,
   EnqueueStatus,
   Hint,
+  HistoryPage,
   NewMessage,
   Page,
+  PagedHistory,
   PurgeState,
   QueueDriver,
   Renewal,
@@ -143,6 +145,14 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...named('last_dead_letters', { limit: whole(limit) }), decode, messages: limit })
   }
 
+  async finished(page: HistoryPage): Promise<PagedHistory> {
+    return this.#request({ ...requests.listFinished(page), decode: listings.historyIn, messages: page.limit })
+  }
+
+  trimHistory(): Promise<boolean> {
+    return this.#request({ ...named('trim_history'), decode: (reply) => fieldIn(reply, 'hasMore') === 1 })
+  }
+
   requeueDead(ids: readonly string[], token: RequestToken) {
     return this.#changeDead('requeue_dead', ids, token)
   }
@@ -197,6 +207,10 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   removeGroup(queue: string, token: RequestToken) {
     const decode = (reply: Reply) => fieldIn(reply, 'existed') === 1
     return this.#request({ ...named('remove_group', { prefix: this.#host.prefixOf(queue) }), decode, token })
+  }
+
+  remove(): Promise<boolean> {
+    return this.#request({ ...named('remove'), decode: (reply) => fieldIn(reply, 'isRemoved') === 1 })
   }
 
   /** Lets the server delete the queue later if it has no messages. Waits a moment for the replies that are on their way. */

@@ -66,6 +66,7 @@ function featuresOf(target: Target): DriverFeatures {
     topics: true,
     ephemeral: false,
     followUps: true,
+    history: true,
     leaseStepMs: 1,
     // One transaction stores this much without blocking the process for long.
     maxBatch: 10_000,

@@ -120,8 +120,8 @@ export class Hints {
     for (const [queue, board] of [...this.#boards]) {
       const row = statements.of(SELECT_QUEUE).get(queue) as QueueRow | undefined
       if (row) this.#publishOthers(board, row, statements)
-      // Another process has removed the group.
-      else if (board.seen) board.hints.next({ kind: 'ready' })
+      // Another process has removed the queue.
+      else if (board.seen) board.publish({ isReady: true, dueAt: NEVER, cancelled: [], ended: [...board.watched] }, 0)
     }
   }
 
@@ -131,7 +131,7 @@ export class Hints {
     board.seen = row
     const isCancelled = row.cancels !== seen?.cancels
     const cancelled = isCancelled ? statements.rows(CANCELLED_CLAIMS, row.id, row.id, seen?.cancels ?? 0) : []
-    if (!seen || endingsIn(row) !== endingsIn(seen)) board.unchecked = board.watched.size
+    if (row.generation !== seen?.generation || endingsIn(row) !== endingsIn(seen)) board.unchecked = board.watched.size
     const isReady = row.wakes !== seen?.wakes || row.generation !== seen.generation
     const news = { isReady, cancelled: cancelled.map(([id]) => id as string) }
     board.publish({ ...news, dueAt: NEVER, ended: [] }, 0)

@@ -6,7 +6,7 @@ import { oldFormatError } from '../backend/old-format.js'
 import { NUMBERS } from '../lifecycle/numbers.js'
 import { inTransaction, pathOf, prepare, type SqliteDatabase } from './database.js'
 import { textOf } from './errors.js'
-// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requireUpgrade from './require-upgrade.cjs'
 
 export const VERSION = 3
@@ -125,6 +125,23 @@ export const ADDITIONS: readonly string[] = [
   PRIMARY KEY (queue, cancels, id)
 ) STRICT, WITHOUT ROWID`,
   'ALTER TABLE millrace_messages ADD COLUMN stack TEXT',
+  // Earlier releases run the trigger too. Otherwise a new queue could get the id of a removed group, and its history.
+  `ALTER TABLE millrace_messages ADD COLUMN log TEXT;
+CREATE TABLE millrace_history (
+  queue INTEGER NOT NULL,
+  number INTEGER NOT NULL,
+  endedAt INTEGER NOT NULL,
+  id TEXT NOT NULL,
+  key TEXT,
+  details TEXT NOT NULL,
+  result BLOB,
+  bytes BLOB,
+  PRIMARY KEY (queue, number)
+) STRICT;
+CREATE INDEX millrace_history_by_id ON millrace_history (queue, id, number);
+CREATE INDEX millrace_history_by_key ON millrace_history (queue, key, number) WHERE key IS NOT NULL;
+CREATE TRIGGER millrace_history_removal AFTER DELETE ON millrace_queues
+  BEGIN DELETE FROM millrace_history WHERE queue = old.id; END`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

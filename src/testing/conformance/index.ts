@@ -3,12 +3,14 @@ import { deadLetterChanges } from './administration/dead-letter-changes.js'
 import { deadLetters } from './administration/dead-letters.js'
 import { depths } from './administration/depths.js'
 import { explaining } from './administration/explaining.js'
+import { history } from './administration/history.js'
 import { inspecting } from './administration/inspecting.js'
 import { listing } from './administration/listing.js'
 import { messageCancel } from './administration/message-cancel.js'
 import { outcomes } from './administration/outcomes.js'
 import { pausing } from './administration/pausing.js'
 import { purging } from './administration/purging.js'
+import { removing } from './administration/removing.js'
 import { retrying } from './administration/retrying.js'
 import { settings } from './administration/settings.js'
 import { atMostOnce } from './consumers/at-most-once.js'
@@ -17,6 +19,7 @@ import { composedFlows } from './consumers/composed-flows.js'
 import { concurrency } from './consumers/concurrency.js'
 import { handOvers } from './consumers/hand-overs.js'
 import { limitedFlows } from './consumers/limited-flows.js'
+import { logs } from './consumers/logs.js'
 import { settling } from './consumers/settling.js'
 import { waiting } from './consumers/waiting.js'
 import { claimLimits } from './driver/claim-limits.js'
@@ -93,7 +96,7 @@ const PARTS: Readonly<Record<string, readonly Concern[]>> = {
     ephemeralQueues,
     replies,
   ],
-  consumers: [waiting, settling, concurrency, batches, limitedFlows, atMostOnce, composedFlows, handOvers],
+  consumers: [waiting, settling, concurrency, batches, limitedFlows, atMostOnce, composedFlows, handOvers, logs],
   failures: [
     requeueing,
     whatCountsAsAFailure,
@@ -116,11 +119,13 @@ const PARTS: Readonly<Record<string, readonly Concern[]>> = {
     retrying,
     outcomes,
     purging,
+    removing,
     depths,
     settings,
     changedSettings,
     listing,
     explaining,
     inspecting,
+    history,
   ],
 }

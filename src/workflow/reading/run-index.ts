@@ -17,7 +17,7 @@ import type { RunRecord, RunState } from '../runs/record.js'
 import { type Candidate, instantOf, type ListedRun, ListReader } from './list-reader.js'
 import { findNotBegun, findUnindexed } from './unindexed.js'
 
-const OPEN_STATES = ['running', 'stopping', 'undoing'] as const
+export const OPEN_STATES = ['running', 'stopping', 'undoing'] as const
 export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as const satisfies RunState[]
 
 /** Stored entries depend on this order, and on the three numbers below. */

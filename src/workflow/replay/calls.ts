@@ -37,8 +37,7 @@ const WAIT_RULES = { timeoutMs: duration(0) } satisfies Rules<WaitOptions>
 export function doing(closure: Closure, options: DoOptions | undefined): MakeCall {
   return (field) => {
     callable(closure, `${field}.closure`)
-    checkOptions(options, field, DO_RULES)
-    return { kind: 'do', total: 1, closure, options: { ...options } }
+    return { kind: 'do', total: 1, closure, options: { ...checkOptions(options, field, DO_RULES) } }
   }
 }
 
@@ -57,8 +56,8 @@ export function sending(
     if (topicOf(queue.name)) throw new InvalidOptionError(`${field}.to`, queue.name, 'neither a topic nor a group')
     if (!Array.isArray(payloads)) throw new InvalidOptionError(`${field}.inputs`, payloads, 'an array')
     const kind = recipients.has(to) ? 'workflow' : 'queue'
-    checkOptions(options, field, kind === 'workflow' ? { delayMs } : STEP_RULES)
-    const inputs = hasBegun ? undefined : new Inputs(recipient, kind, payloads, options)
+    const checked = checkOptions(options, field, kind === 'workflow' ? { delayMs } : STEP_RULES)
+    const inputs = hasBegun ? undefined : new Inputs(recipient, kind, payloads, checked)
     return { kind, total: payloads.length, stopsAtFailure, codec, inputs }
   }
 }

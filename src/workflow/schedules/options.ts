@@ -1,9 +1,19 @@
 /**
  * The options of a schedule, and the rules for them and for names.
  */
+
 import { InvalidOptionError } from '../../contract/errors.js'
 import { escapePart, isGroup, isTopic, WORKFLOW } from '../../contract/names.js'
-import { duration, integer, name, oneOf, options, type Rule, type Rules } from '../../contract/options.js'
+import {
+  duration,
+  integer,
+  name,
+  oneOf,
+  options,
+  type Rule,
+  type Rules,
+  withInherited,
+} from '../../contract/options.js'
 import type { EnqueueOptions } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
 import { FOR_EVER_MS } from '../records.js'
@@ -93,8 +103,8 @@ export function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Sc
   return cron === undefined ? { everyMs, ...bounds } : { cron, timeZone, ...bounds }
 }
 
-/** Checks the options of a schedule that sends to `queue`. */
-export function checkScheduleOptions(given: ScheduleOptions, queue: string, now: number): void {
+/** Checks the options of a schedule that sends to `queue`. Returns them as own fields. */
+export function checkScheduleOptions(given: ScheduleOptions, queue: string, now: number): ScheduleOptions {
   options(RULES)(given, 'set')
   const refuse = (option: string, expected: string) => {
     const value = given[option as keyof ScheduleOptions]
@@ -106,6 +116,7 @@ export function checkScheduleOptions(given: ScheduleOptions, queue: string, now:
   if (isGroup(queue)) throw new InvalidOptionError('set.to', queue, 'the topic, and not one of its groups')
   if (isTopic(queue) && given.overlap === 'skip') refuse('overlap', "'allow' for a topic, whose copies end one by one")
   if (queue.startsWith(WORKFLOW)) for (const option in MESSAGE_RULES) refuse(option, 'left out for a workflow')
+  return withInherited(given, RULES)
 }
 
 function checkTiming(given: Timing, now: number, refuse: (option: string, expected: string) => void): void {

@@ -257,10 +257,10 @@ export class Schedules implements AsyncDisposable {
     records.assertSupported()
     const recipient = recipientOf(to, backend, 'set.to')
     const { queue } = recipient
-    checkScheduleOptions(options, queue.name, clock.now())
+    const checked = checkScheduleOptions(options, queue.name, clock.now())
     if (queue.name.startsWith(WORKFLOW)) checkNamesOfRun(this.name, name)
-    const message = await recipient.messageFor({ ...options, id: slotId(this.name, name, 0), payload })
-    const text = JSON.stringify({ queue: queue.name, message: pack(message), options })
+    const message = await recipient.messageFor({ ...checked, id: slotId(this.name, name, 0), payload })
+    const text = JSON.stringify({ queue: queue.name, message: pack(message), options: checked })
     // One ack carries the definition and a message.
     const bytes = 2 * Buffer.byteLength(text) + RESERVE_BYTES
     const { maxBatchBytes } = backend.features

@@ -97,6 +97,22 @@ it('raises each alert once when its trouble has lasted, and not before or withou
   ])
 })
 
+it('names the job whose metrics are missing, while another job has its own', () => {
+  const missing = 'count by (job) (ALERTS{alertname="MillraceMetricsMissing", alertstate="firing"})'
+  const besideLiving = (name: string, series: string, values: string, jobs: string[]) => {
+    const alerts = jobs.map((job) => ({ labels: `{job="${job}"}`, value: 1 }))
+    const living = caseOf(name, { [STORE_UP]: '1+0x10' }, [[8, missing, alerts]])
+    return { ...living, input_series: [...living.input_series, { series, values }] }
+  }
+  expectToHold(ALERTS, [
+    besideLiving('its server dies', 'millrace_store_up{job="k"}', '1 1 stale', ['k']),
+    besideLiving('its server has never answered', 'up{job="millrace-eu"}', '0+0x10', ['millrace-eu']),
+    besideLiving('one of several servers dies', 'millrace_store_up{job="j", instance="c"}', '1 1 stale', []),
+    besideLiving('another program is down', 'up{job="web"}', '0+0x10', []),
+    caseOf('the only job dies', { [STORE_UP]: '1 1 stale' }, [[8, missing, [{ labels: '{job="j"}', value: 1 }]]]),
+  ])
+})
+
 /** Rates are messages a second. */
 const IDLE = { arrivals: 0, finishes: 0, claimed: 0, ready: 0, oldestSeconds: 0, limited: 0, paused: 0 }
 /** Each message takes half a second. */

@@ -1,4 +1,3 @@
-import { gunzipSync } from 'node:zlib'
 import { InvalidOptionError, Queue, Topic } from 'millrace'
 import { type DashboardAccess, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
@@ -6,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { ACTIONS } from '../../../src/http/actions.js'
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
 import { refusal, served } from '../client.js'
-import { opened } from './mounts.js'
+import { listening, opened } from './mounts.js'
 
 const FORBIDDEN = refusal(403, 'FORBIDDEN')
 const ALL = [
@@ -19,7 +18,7 @@ const ALL = [
 const CHANGES = [
   ...['push', 'receive', 'stream', 'ack', 'fail', 'release', 'extend', 'pause', 'resume', 'cancel', 'retry'],
   ...['requeue-dead', 'purge-dead', 'cancel-run', 'retry-step', 'retry-runs', 'send', 'run-now'],
-  ...['pause-schedule', 'resume-schedule', 'retry-run', 'post'],
+  ...['pause-schedule', 'resume-schedule', 'retry-run', 'post', 'rerun', 'remove', 'remove-workflow'],
 ]
 
 function recording() {
@@ -135,16 +134,21 @@ it('each answer has the security headers, and data is never stored', async () =>
   }
 })
 
-it("the page's files and a large overview are compressed and tagged", async () => {
-  const { send, backend } = opened()
+it("the page's files and a large overview are tagged, and only the listener compresses them", async () => {
+  const { ops, send, backend } = opened()
+  const url = await listening(ops.listener)
   const topic = new Topic('news', { backend })
   for (let n = 0; n < 10; n += 1) await topic.group(`group-${n}`)
   for (const path of ['/page.js', '/queues']) {
-    const packed = await send(path, undefined, { headers: { 'accept-encoding': 'br, gzip' } })
-    expect(gunzipSync(await packed.arrayBuffer()).length).toBeGreaterThan(1_400)
-    expect(packed.headers.get('etag')).toMatch(/^W\/".+"$/)
+    const init = { headers: { 'accept-encoding': 'br, gzip' } }
+    const responses = [await fetch(url + path, init), await send(path, undefined, init)]
+    expect(responses.map(({ headers }) => headers.get('content-encoding'))).toEqual(['gzip', null])
+    for (const response of responses) {
+      expect((await response.text()).length).toBeGreaterThan(1_400)
+      expect(response.headers.get('etag')).toMatch(/^W\/".+"$/)
+    }
   }
-  const plain = await send('/page.js', undefined, { headers: { 'accept-encoding': 'gzip;q=0' } })
+  const plain = await fetch(`${url}/page.js`, { headers: { 'accept-encoding': 'gzip;q=0' } })
   expect(plain.headers.has('content-encoding')).toBe(false)
   const headers = { 'if-none-match': plain.headers.get('etag') ?? '' }
   expect((await send('/page.js', undefined, { headers })).status).toBe(304)

@@ -9,7 +9,7 @@ import { until } from '../../support/wait.js'
 import { argumentsOf, faultsOf, OPERATIONS } from './described.js'
 import { bury, operatorOf } from './operator.js'
 
-/** Stands in each payload, header, progress, input and result. */
+/** Stands in each payload, header, progress, log, input and result. */
 const SECRET = 'sesame'
 const IN_BASE64 = Buffer.from(`"${SECRET}`).toString('base64').slice(0, 8)
 const NAMES: Readonly<Record<string, string>> = { queues: 'q', workflows: 'order', schedules: 'shop' }
@@ -45,13 +45,15 @@ type Use = ReturnType<typeof clientOf>['use']
 
 /** Makes a message in each state. */
 async function fill(backend: FaultyBackend): Promise<void> {
-  const queue = queueOn(backend, {}, 'q')
+  const queue = queueOn(backend, { history: {} }, 'q')
   const extras = { key: 'k', headers: { [SECRET]: SECRET } }
   await bury(queue, ['first', 'second'])
   for (const id of ['done', 'dead', 'claimed']) await queue.enqueue(SECRET, { id, ...extras })
-  await (await queue.receive())?.ack(SECRET)
-  await (await queue.receive())?.deadLetter(new Error('broken'))
-  ;(await queue.receive())?.progress(SECRET)
+  const [done, dead, claimed] = [await queue.receive(), await queue.receive(), await queue.receive()]
+  for (const delivery of [done, dead, claimed]) delivery?.log(SECRET)
+  await done?.ack(SECRET)
+  await dead?.deadLetter(new Error('broken'))
+  claimed?.progress(SECRET)
   await until('the progress is stored', async () => 'progress' in (await queue.explain('claimed')))
   await queue.enqueue(SECRET, { id: 'ready', ...extras })
   await queue.enqueue(SECRET, { id: 'delayed', delayMs: 3_600_000, ...extras })
@@ -90,7 +92,8 @@ async function readAll(use: Use): Promise<void> {
     expect((await use('message', { id })).explanation).toMatchObject({ state: id })
     await Promise.all([use('explain', { id }), use('outcome', { id })])
   }
-  expect(await use('search', { text: 'BROKEN' })).toMatchObject({ messages: [{ id: 'dead' }], searched: 6, total: 6 })
+  expect(await use('search', { text: 'BROKEN' })).toMatchObject({ messages: [{ id: 'dead' }], searched: 7, total: 7 })
+  expect((await use('messages', { state: 'finished', key: 'k' })).messages).toMatchObject([{ id: 'done', number: 1 }])
   expect((await use('dead-groups')).groups).toHaveLength(3)
   expect(await use('count-dead', { all: true })).toMatchObject({ count: 3 })
   expect((await use('schedules')).schedules).toMatchObject([{ name: 'daily' }])
@@ -114,6 +117,8 @@ async function steer(use: Use): Promise<void> {
   await use('run-now', { name: 'daily' })
   await use('push', { payload: 'a', id: 'pushed', priority: 1 })
   expect(await use('stats')).toMatchObject({ ready: 5, delayed: 0, claimed: 0, dead: 0 })
+  expect(await use('rerun', { id: 'done', number: 1 })).toMatchObject({ status: 'enqueued' })
+  await use('rerun', { id: 'ready' }, 404)
   for (const action of ['release', 'fail', 'ack']) {
     const { token } = await use('receive')
     await use('extend', { token })
@@ -148,7 +153,11 @@ export async function takeCourse(backend: FaultyBackend): Promise<void> {
   expect((await hiding.use('search', { text: SECRET })).messages).toEqual([])
   expect(hiding.texts.filter((text) => text.includes(SECRET) || text.includes(IN_BASE64))).toEqual([])
 
-  expect((await use('search', { text: SECRET })).messages).toHaveLength(4)
+  expect((await use('search', { text: SECRET })).messages).toHaveLength(5)
   await steer(use)
+  await use('remove', {}, 409)
+  await use('remove-workflow', {}, 409)
+  expect(await use('remove', { force: true })).toEqual({ purged: expect.any(Number) })
+  await use('remove-workflow', { force: true })
   expect([...unused]).toEqual([])
 }

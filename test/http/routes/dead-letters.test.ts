@@ -91,6 +91,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
       const { count, after } = await ask('/queues/q/requeue-dead', { all: true })
       expect(count).toBe(7)
       expect(await call('/queues/q/requeue-dead', { all: true, after })).toMatchObject(refusal(429, 'QUEUE_FULL'))
+      expect(await call('/queues/q/retry', { id: 'd9' })).toMatchObject(refusal(429, 'QUEUE_FULL'))
       await expectStats(queue, { ready: 7, dead: 3, droppedTotal: 0 })
       await queue.purge()
       expect(await ask('/queues/q/requeue-dead', { all: true, after })).toMatchObject({ count: 3, isDone: true })

@@ -55,7 +55,10 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
         const { type, minimum, maximum, enum: choices } = resolved(schema)
         // The error of a rule says what it takes.
         const error = errorOf(() => rules[name]?.(Number.NaN, name))
-        const range = /whole number from (\d+) to (\d+)/.exec(error)?.slice(1).map(Number)
+        const range = /whole number (?:from|of) (\d+) (?:to (\d+)|or more)/
+          .exec(error)
+          ?.slice(1)
+          .map((end) => end && Number(end))
         const field = `${operation.operationId}.${name}`
         expect(type === 'integer' ? [minimum, maximum] : undefined, field).toEqual(range)
         expect(choices?.toSorted(), field).toEqual(error.match(/(?<=')\w+(?=')/g)?.sort())

@@ -1,6 +1,12 @@
-import { describe, expect, it } from 'vitest'
+import { Queue, Topic } from 'millrace'
+import { afterAll, describe, expect, it } from 'vitest'
 import type { NewMessage, SettleCommand } from '../../../src/contract/driver.js'
 import * as requests from '../../../src/sources/redis/calls/requests.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import { backendOn } from './harness.js'
+
+const server = await startRedis()
+afterAll(() => server.stop())
 
 const PLAIN: NewMessage = { id: 'a', bytes: Buffer.from('1'), priority: 0, delayMs: 0 }
 const ACK: SettleCommand = { kind: 'ack', id: 'a', token: `1:${'0'.repeat(14)}-session\tconsumer\n` }
@@ -9,6 +15,34 @@ describe('the fast path', () => {
   it('takes messages with only a payload, and acks without a result', () => {
     expect(requests.enqueue([PLAIN, { ...PLAIN, id: 'b', ifExists: 'keep' }]).verb).toBe('fast_enqueue')
     expect(requests.plainAcks([ACK], 'session')?.verb).toBe('fast_ack')
+  })
+
+  it.each([
+    [{ trace: '1' }, { trace: '1' }, 'fast_enqueue'],
+    [{ trace: '1' }, { trace: '2' }, 'enqueue'],
+    [undefined, { trace: '1' }, 'enqueue'],
+    [{ trace: '1' }, undefined, 'enqueue'],
+  ])('takes headers only if all messages have the same: %j and %j', (one, other, verb) => {
+    const batch = [one, other].map((headers, index) => ({ ...PLAIN, id: String(index), headers }))
+    expect(requests.enqueue(batch as NewMessage[]).verb).toBe(verb)
+  })
+
+  it('stores and counts headers as the general path does, which a bounded queue takes', async () => {
+    const backend = backendOn(server.url)
+    const headers = { trace: 'é"' }
+    const topic = new Topic('news', { backend })
+    const queues = [new Queue('fast', { backend }), new Queue('general', { backend, limits: { maxLength: 9 } })]
+    const groups = [await topic.group('fast'), await topic.group('general', { limits: { maxLength: 9 } })]
+    for (const queue of queues) await queue.enqueueAll([1, 2].map((payload) => ({ payload, headers })))
+    for (const payload of [1, 2]) await topic.publish(payload, { headers })
+
+    for (const queue of [...queues, ...groups]) {
+      const delivery = await queue.tryReceive()
+      expect([delivery?.payload, delivery?.headers]).toEqual([1, headers])
+      await delivery?.ack()
+      const driver = backend.open(queue.name, { close: () => driver.close() })
+      expect(await driver.usedBytes?.()).toBe(Buffer.byteLength('2traceé"'))
+    }
   })
 
   it.each([{ colour: 'red' }, { colour: 0 }, { ifExists: 'later' }])(

@@ -25,6 +25,7 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   retry: async ({ driver }, token) => driver.retry?.('new', token),
   inspect: async ({ driver }) => driver.inspect?.('new'),
   lastDeadLetters: async ({ driver }) => driver.lastDeadLetters?.(1),
+  finished: async ({ driver }) => driver.finished?.({ limit: 1 }),
   usedBytes: async ({ driver }) => driver.usedBytes?.(),
   outcome: ({ driver }) => driver.outcome('new', true),
 }

@@ -5,7 +5,7 @@ import { type Client, clientOn, connect, freshPath } from './rig.js'
 
 const prepared = new Set<string>()
 /** The tables that grow with the messages or with their keys. */
-const TABLES = /millrace_(messages|lines|places)/
+const TABLES = /millrace_(messages|lines|places|history)/
 
 /** Records the statements of a connection, and of those that the backend opens with the same class. */
 class Listening extends Database {
@@ -57,7 +57,9 @@ async function useEverything(path: string): Promise<void> {
   await client.enqueue('g', 'h', 'i')
   await client.enqueue('j')
   await client.stats()
+  await driver.configure({ history: { keepMs: 3_600_000, maxMessages: 1 } })
   await useLines(client)
+  for (const filter of [{}, { id: 'k1' }, { key: 'k' }]) await driver.finished?.({ ...filter, limit: 1 })
 }
 
 /** Lets keys take turns. */
@@ -112,6 +114,8 @@ describe('the statements', () => {
     ['millrace_ready', /isOpen = 1/],
     ['millrace_open_lines', /isOpen = 1/],
     ['millrace_due_lines', /millrace_lines.* ORDER BY dueAt/],
+    ['millrace_history_by_id', /millrace_history.* id = \?/],
+    ['millrace_history_by_key', /millrace_history.* key = \?/],
     ['millrace_ended', /state > 3\s+ORDER BY endNumber LIMIT 1/],
   ])('read the index %s, which has only that state', async (index, shape) => {
     const database = connect(freshPath())

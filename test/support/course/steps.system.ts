@@ -265,3 +265,25 @@ const publish = step('publish', sketch, (player, message) => {
 export const topicSteps = ofSteps(...COMMON, { weight: 10, arbitrary: publish })
 
 export const ephemeralSettings = settings.map((others) => ({ ...others, ephemeral: { idleMs: HOUR_MS } }))
+
+const historyLimits = fc.record({ keepMs: fc.constant(HOUR_MS), maxMessages: fc.constantFrom(100, 3, 1) })
+/** The numbers repeat and go back, as those of late renewals do. */
+const newLines = fc.integer({ min: 2, max: 5 }).map((written) => ({
+  written,
+  lines: [written - 1, written].map((at) => ({ at, attempt: 1, text: `line ${at}` })),
+}))
+const renewWithLog = step('log', fc.record({ back, log: newLines }), (player, { back: from, log }, by) =>
+  player.driver(by).renew([{ ...player.claim(from), leaseMs: HOUR_MS * 2, log }]),
+)
+const changeHistory = step('configure', fc.record({ history: fc.option(historyLimits) }), (player, chosen, by) =>
+  player.driver(by).configure(chosen),
+)
+
+export const historySettings = fc.record({ maxDeliveries, retention, history: historyLimits })
+
+export const historySteps = ofSteps(
+  ...COMMON,
+  { weight: 3, arbitrary: renewWithLog },
+  { weight: 6, arbitrary: settleBy(fc.tuple(end, newLines).map(([chosen, log]) => ({ ...chosen, log }))) },
+  { weight: 1, arbitrary: changeHistory },
+)

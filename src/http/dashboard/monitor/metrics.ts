@@ -8,7 +8,7 @@ import type { QueueStats } from '../../../contract/driver.js'
 import { escaped } from '../../../contract/safe-text.js'
 import { clientPackage } from '../../../sources/backend/client-package.js'
 import type { Monitor, Scrape } from './monitor.js'
-// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requirePromClient from './require-prom-client.cjs'
 import { OUTCOMES, type Totals } from './totals.js'
 

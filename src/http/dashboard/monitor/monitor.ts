@@ -4,7 +4,6 @@
  *
  *   monitor.ts           decides when to read, and makes the answers
  *   sampler.ts           one round over all queues and workflows
- *   queue-list.ts        their names
  *   watched-queue.ts     the sample and the findings of one queue
  *   watched-workflow.ts  the findings of one workflow
  *   run-counts.ts        the number of its runs in each state
@@ -108,6 +107,12 @@ export class Monitor {
   invalidate(name: string): void {
     // Changes pile up while no tab is open. The next round reads the counts of the others too.
     if (this.#changed.size < MAX_CHANGED) this.#changed.add(name)
+  }
+
+  /** Makes the next answer list the names anew, because this one was removed. */
+  forget(name: string): void {
+    this.#sampler.store.expire()
+    this.invalidate(name)
   }
 
   /** Closes the monitor's drivers. The backend stays open. */

@@ -8,14 +8,14 @@
 import type { Clock } from '../../../contract/clock.js'
 import type { Backend, QueueDriver } from '../../../contract/driver.js'
 import { BackendUnavailableError } from '../../../contract/errors.js'
-import { holdsRecords, WORKFLOW } from '../../../contract/names.js'
-import { QueueList } from './queue-list.js'
+import { WORKFLOW } from '../../../contract/names.js'
+import { StoreReader } from '../../../diagnosis/store/reader.js'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
 import { type Watchdog, withWatchdog } from './watchdog.js'
 import { WatchedQueue } from './watched-queue.js'
 import { WatchedWorkflow } from './watched-workflow.js'
 
-/** The requests of workers wait behind those of the monitor. */
+const LIST_AGE_MS = 5_000
 const READS_AT_ONCE = 50
 /** After this time, and after the first `READS_AT_ONCE` queues, a round begins to read no more details. */
 const DETAILS_BUDGET_MS = 250
@@ -32,13 +32,12 @@ export interface Scope {
 
 export class Sampler {
   /** Sorted by name. */
-  queues: ReadonlyMap<string, WatchedQueue> = new Map()
   workflows: ReadonlyMap<string, WatchedWorkflow> = new Map()
   /** The sum of all ephemeral queues since the first round, also of those that are gone. */
   ephemeralTotals: Totals = NO_TOTALS
   readonly #backend: Backend
   readonly #clock: Clock
-  readonly #list: QueueList
+  readonly store: StoreReader<WatchedQueue>
   /** Without an open driver, the backend would disconnect after each list of an empty store. */
   #connection: QueueDriver | undefined
   #hasSampled = false
@@ -46,7 +45,16 @@ export class Sampler {
   constructor(backend: Backend, clock: Clock) {
     this.#backend = backend
     this.#clock = clock
-    this.#list = new QueueList(backend, clock)
+    this.store = new StoreReader(backend, {
+      readsAtOnce: READS_AT_ONCE,
+      listAgeMs: LIST_AGE_MS,
+      follow: (name) => new WatchedQueue(name, backend, this.now),
+      forget: (queue) => void queue.close().catch(() => {}),
+    })
+  }
+
+  get queues(): ReadonlyMap<string, WatchedQueue> {
+    return this.store.queues
   }
 
   /** Epoch milliseconds. The monotonic clock would lag behind the store's instants after a sleep of the host. */
@@ -57,13 +65,12 @@ export class Sampler {
     this.#connection ??= this.#backend.open('', { close: () => this.close() })
     try {
       const hasUnknown = [...scope.changed].some((name) => !this.queues.has(name) && !this.workflows.has(name))
-      // Without a queue, only the list shows whether the store is up.
-      if (hasUnknown || this.queues.size === 0) this.#list.expire()
-      this.#follow(await this.#list.read())
+      if (hasUnknown) this.store.expire()
+      await this.#follow()
       await this.#read(scope)
       this.#hasSampled = true
     } catch (error) {
-      this.#list.expire()
+      this.store.expire()
       for (const { history } of this.queues.values()) history.addGap()
       throw error
     }
@@ -77,9 +84,8 @@ export class Sampler {
     const queues = [...this.queues.values()]
     const due = queues.filter(({ name, isNew }) => scope.isWhole || scope.changed.has(name) || isNew)
     let hasLostQueue = false
-    const beganAt = this.now()
     await this.#forEach(due, async (queue, watchdog) => {
-      if (await queue.sample(watchdog, beganAt)) hasLostQueue = true
+      if (await queue.sample(watchdog, this.store)) hasLostQueue = true
     })
     await this.#check(scope.isThorough ? queues : due, scope)
     const isAllFailed = queues.length > 0 && queues.every(({ error }) => error)
@@ -92,8 +98,8 @@ export class Sampler {
     })
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
-    this.#list.expire()
-    this.#follow(await this.#list.read())
+    this.store.expire()
+    await this.#follow()
   }
 
   /** Reads the details of the changed queues, and then the oldest of the others. */
@@ -120,25 +126,19 @@ export class Sampler {
   }
 
   /** Begins to watch the new names, and forgets those that are gone. */
-  #follow(names: readonly string[]): void {
-    const { queues, workflows } = this
-    const queueOf = (name: string) => queues.get(name) ?? new WatchedQueue(name, this.#backend, this.now)
+  async #follow(): Promise<void> {
+    await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.store.beginRound()))
+    const [{ names }, { workflows }] = [this.store, this]
     const workflowOf = (name: string) => workflows.get(name) ?? new WatchedWorkflow(name, this.#backend)
-    this.queues = new Map(names.filter((name) => !holdsRecords(name)).map((name) => [name, queueOf(name)]))
     this.workflows = new Map(names.filter((name) => name.startsWith(WORKFLOW)).map((name) => [name, workflowOf(name)]))
-    for (const [name, queue] of queues) if (!this.queues.has(name)) queue.close().catch(() => {})
   }
 
   async #forEach<T>(
     items: readonly T[],
     read: (item: T, watchdog: Watchdog, index: number) => Promise<void>,
   ): Promise<void> {
-    const rest = items.entries()
-    const runLane = async (watchdog: Watchdog) => {
-      for (const [index, item] of rest) await read(item, watchdog, index)
-    }
     await withWatchdog(this.#clock, (watchdog) =>
-      Promise.all(Array.from({ length: READS_AT_ONCE }, () => runLane(watchdog))),
+      Promise.all(items.map((item, index) => this.store.inSlot(() => read(item, watchdog, index)))),
     )
   }
 }

@@ -4,10 +4,12 @@
  * Each round reads the counts, which is one request. The details read up to a hundred messages, so later rounds use them
  * again. But old details only confirm findings. If the findings would change, the queue is undiagnosed until it has new details.
  */
+
 import type { Backend, QueueDriver, QueueStats } from '../../../contract/driver.js'
 import type { Finding } from '../../../contract/finding.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
+import type { StoreReader } from '../../../diagnosis/store/reader.js'
 import { trendOf } from '../../../diagnosis/trend.js'
 import { History } from './history.js'
 import { hasRestarted, isSameTotals, type Totals } from './totals.js'
@@ -16,9 +18,6 @@ import type { Watchdog } from './watchdog.js'
 const DETAILS_MS = 10_000
 /** Without a claim and without a change of the counts, only the settings can differ. */
 const QUIET_DETAILS_MS = 30_000
-const CATCH_UP_MS = 1_000
-/** Each store moves more due messages than this in one request, if it has them. */
-const MANY_MOVED = 100
 
 export interface Reading extends Sample {
   readonly findings: readonly Finding[]
@@ -55,13 +54,13 @@ export class WatchedQueue {
     return !this.reading && !this.error
   }
 
-  /**
-   * Reads the counts, for a round that began at `beganAt`. Fulfils with true if the totals have begun again. Never rejects: a
-   * failure becomes `error`.
-   */
-  async sample(watchdog: Watchdog, beganAt: number): Promise<boolean> {
+  /** Reads the counts. Fulfils with true if the totals have begun again. Never rejects: a failure becomes `error`. */
+  async sample(watchdog: Watchdog, store: StoreReader<WatchedQueue>): Promise<boolean> {
     try {
-      const stats = await this.#readStats(watchdog, beganAt + CATCH_UP_MS)
+      const stats = await store.readStats(
+        { stats: () => watchdog.guard(() => this.#driver.stats()) },
+        this.reading?.stats,
+      )
       const isRestarted = this.reading !== undefined && hasRestarted(this.reading.stats, stats)
       if (isRestarted) this.history.addGap()
       const sample = { at: this.now(), stats }
@@ -96,18 +95,6 @@ export class WatchedQueue {
     return this.#driver.close()
   }
 
-  /**
-   * Each read first ends the delays, leases and times to live that are over, but only of some hundred messages. Without a
-   * worker, the others would count in their old state. A `sweep` would keep an ephemeral queue alive, so this reads again.
-   */
-  async #readStats(watchdog: Watchdog, endsAt: number): Promise<QueueStats> {
-    for (let before = this.reading?.stats; ; ) {
-      const stats = await watchdog.guard(() => this.#driver.stats())
-      if (!mayHaveMoreDue(before, stats) || this.now() >= endsAt) return stats
-      before = stats
-    }
-  }
-
   /** Makes the findings of the old details, and decides whether they need new ones. */
   #diagnose(sample: Sample): void {
     const { checked, history } = this
@@ -138,13 +125,6 @@ export class WatchedQueue {
     this.needsDetails = false
     this.history.addGap()
   }
-}
-
-function mayHaveMoreDue(before: QueueStats | undefined, stats: QueueStats): boolean {
-  const rise = (name: 'ready' | 'dead' | 'expiredTotal' | 'droppedTotal') => stats[name] - (before?.[name] ?? 0)
-  const returned = stats.delayed + stats.claimed > 0 ? Math.max(0, rise('ready')) : 0
-  const ended = rise('dead') + rise('expiredTotal') + rise('droppedTotal')
-  return stats.ready + stats.delayed + stats.claimed > 0 && returned + ended >= MANY_MOVED
 }
 
 function isSameCounts(one: QueueStats, other: QueueStats): boolean {

@@ -1,20 +1,15 @@
 /**
  * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a course.
- *
- * New dead letters come last, also requeued ones that die again. So a course reads only as many letters as there were at its
- * start, and never meets a letter twice.
  */
-import type { Paged } from '../../../contract/driver.js'
-import { InvalidOptionError, QueueFullError } from '../../../contract/errors.js'
+import type { Page, Paged } from '../../../contract/driver.js'
+import { InvalidOptionError } from '../../../contract/errors.js'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
-import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { changeLetters, type DeadLetterVerb } from '../../../queue/dead-letters.js'
-import { PAGE_SIZE } from '../../../queue/paging.js'
+import { fitsError } from '../../../diagnosis/matching.js'
+import { DeadCourse, type DeadLetterVerb, type Place } from '../../../queue/dead-course.js'
 import { insideOf } from '../../queues.js'
 import type { DeadSelection, DeadStep } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
-import { filledText, fitsError } from './matching.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
 
@@ -24,6 +19,11 @@ const ids: Rule = (value, field) => {
   if (!Array.isArray(value) || value.length === 0 || value.length > MAX_STEP_LETTERS)
     throw new InvalidOptionError(field, value, `an array of 1 to ${MAX_STEP_LETTERS} ids`)
   for (const [index, id] of value.entries()) name(id, `${field}[${index}]`)
+}
+
+/** An empty text is a part of every error. So a form that was left empty would purge all dead letters. */
+export const filledText: Rule = (value, field) => {
+  if (typeof value !== 'string' || value === '') throw new InvalidOptionError(field, value, 'a non-empty string')
 }
 
 const all: Rule = (value, field) => {
@@ -43,12 +43,6 @@ export const SELECTION = {
   } satisfies Rules<DeadSelection>,
 }
 
-/** The driver's cursor, and how many letters the course may still read. */
-interface Place {
-  readonly after?: string | undefined
-  readonly unread: number
-}
-
 /** An id that names no dead letter has no `deadAt`. */
 interface Candidate {
   readonly id: string
@@ -62,15 +56,20 @@ export function takeStep(context: RouteContext, selection: DeadSelection, verb?:
 }
 
 async function runStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
-  const { ids, error, text, after, limit = verb ? MAX_STEP_LETTERS : Number.POSITIVE_INFINITY } = selection
+  const { ids, error, text, after, diedUntil = Infinity, limit = verb ? MAX_STEP_LETTERS : Infinity } = selection
   // The cursor of a count stands behind letters that a change must still meet.
   const listing = [context.name, verb, ids, error, text]
   const given = after === undefined ? undefined : decodeCursor<Place>(listing, after)
   const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
-  const course = new Course(scan, selection, verb, given ?? (await startOf(scan.open, ids)))
+  const unique = ids && [...new Set(ids)]
+  const read = (page: Page, unread: number): Promise<Paged<Candidate>> =>
+    unique ? readByIds(scan, unique.slice(-unread).slice(0, page.limit)) : scan.read('dead', page)
+  const isChosen = ({ reason, deadAt }: Candidate) =>
+    deadAt !== undefined && deadAt <= diedUntil && fitsError(reason, selection)
+  const start = given ?? { unread: unique?.length ?? (await scan.open.request((driver) => driver.stats())).dead }
+  const course = new DeadCourse(scan.open, { verb, read, isChosen, fillsFreeRoom: true }, start)
   try {
-    do await course.takePage(limit - course.count)
-    while (course.place.unread > 0 && course.count < limit && !scan.isSpent)
+    await course.run(limit, () => scan.isSpent)
   } catch (error) {
     // The client must learn of the letters that have changed. Its next step meets the error again.
     if (course.count === 0 || context.signal.aborted) throw error
@@ -81,68 +80,14 @@ async function runStep(context: RouteContext, selection: DeadSelection, verb?: D
   return { count, ...(lastDeadAt !== undefined && { lastDeadAt }), ...rest, isDone }
 }
 
-async function startOf(open: OpenQueue<unknown>, ids: DeadSelection['ids']): Promise<Place> {
-  return { unread: ids ? new Set(ids).size : (await open.request((driver) => driver.stats())).dead }
-}
-
-class Course {
-  count = 0
-  lastDeadAt: number | undefined
-
-  constructor(
-    readonly scan: Scan,
-    readonly selection: DeadSelection,
-    readonly verb: DeadLetterVerb | undefined,
-    public place: Place,
-  ) {}
-
-  /** Takes a page with `room` chosen letters at most. A driver has cursors only between pages, so this reads a fuller page again, shorter. */
-  async takePage(room: number, size = Math.min(PAGE_SIZE, this.place.unread)): Promise<void> {
-    if (size <= 0) return
-    const { items, next } = await this.#read(size)
-    const chosen = items.filter((letter) => this.#isChosen(letter))
-    const excess = chosen[room]
-    if (excess) return this.takePage(room, items.indexOf(excess))
-    try {
-      if (chosen.length > 0) this.count += await this.#change(chosen.map(({ id }) => id))
-    } catch (error) {
-      // A page of more letters than the queue ever has room for would never pass.
-      if (!(error instanceof QueueFullError) || chosen.length === 1) throw error
-      return this.takePage(Math.ceil(chosen.length / 2), size)
-    }
-    for (const { deadAt = 0 } of chosen) this.lastDeadAt = Math.max(this.lastDeadAt ?? 0, deadAt)
-    this.place = { after: next, unread: next === undefined ? 0 : this.place.unread - items.length }
+/** A page ends with an id that names no dead letter. So a course that stops within a page has passed only letters that it has changed. */
+async function readByIds(scan: Scan, ids: readonly string[]): Promise<Paged<Candidate>> {
+  const items: Candidate[] = []
+  for (const id of ids) {
+    const found = await scan.open.request((driver) => driver.explain(id))
+    items.push({ id, ...(found.state === 'dead' && { deadAt: found.endedAt }) })
+    await scan.spend([{}])
+    if (scan.isSpent || found.state !== 'dead') break
   }
-
-  #isChosen({ reason, deadAt }: Candidate): boolean {
-    const { diedUntil = Number.POSITIVE_INFINITY } = this.selection
-    return deadAt !== undefined && deadAt <= diedUntil && fitsError(reason, this.selection)
-  }
-
-  async #read(size: number): Promise<Paged<Candidate>> {
-    const { scan, place, selection } = this
-    if (!selection.ids) return scan.read('dead', { after: place.after, limit: size })
-    const items: Candidate[] = []
-    for (const id of [...new Set(selection.ids)].slice(-place.unread).slice(0, size)) {
-      const found = await scan.open.request((driver) => driver.explain(id))
-      items.push({ id, ...(found.state === 'dead' && { deadAt: found.endedAt }) })
-      await scan.spend([{}])
-      if (scan.isSpent) break
-    }
-    return { items, next: '' }
-  }
-
-  async #change(ids: readonly string[]): Promise<number> {
-    const { scan, verb } = this
-    if (verb === 'requeueDead') await refuseToDrop(scan.open, ids.length)
-    return verb ? changeLetters(scan.open, verb, ids) : ids.length
-  }
-}
-
-/** With `whenFull: 'dropOldest'` the store would make room by deleting messages, among them the letters of the last page. */
-async function refuseToDrop(open: OpenQueue<unknown>, count: number): Promise<void> {
-  const { whenFull, maxLength } = (await open.request((driver) => driver.settings({}))).limits
-  if (whenFull === 'reject' || maxLength === null) return
-  const { ready, delayed, claimed } = await open.request((driver) => driver.stats())
-  if (ready + delayed + claimed + count > maxLength) throw new QueueFullError(open.name, 'maxLength', maxLength)
+  return { items, next: '' }
 }

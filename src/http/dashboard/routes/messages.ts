@@ -2,44 +2,52 @@
  * Shows the messages of a queue: a page of them, those that a search finds, the dead ones by their error, and one by its id.
  */
 import type { QueueStats } from '../../../contract/driver.js'
+import { describeValue } from '../../../contract/errors.js'
+import type { Enqueued } from '../../../contract/queue.js'
 import { adviseOnMessage } from '../../../diagnosis/advice.js'
-import { groupOf } from '../../../diagnosis/errors.js'
+import { LetterGroups } from '../../../diagnosis/dead/groups.js'
+import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
+import { readHistory } from '../../../queue/history.js'
+import { mentions } from '../../../queue/mentions.js'
+import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
-import type {
-  DeadGroup,
-  DeadGroups,
-  Message,
-  MessageDetail,
-  MessagePage,
-  MessageState,
-  SearchResult,
-} from '../answers.js'
+import type { DeadGroups, Message, MessageDetail, MessagePage, MessageState, SearchResult } from '../answers.js'
 import type { RouteContext } from '../route.js'
 import { decodeCursor, encodeCursor } from './cursor.js'
-import { type ErrorFilter, fitsError, mentions } from './matching.js'
 import { Scan } from './scan.js'
 import { readsOf } from './shared-reads.js'
 import { lastErrorOf, showListed, showWhole, type View } from './show.js'
 
-export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const satisfies MessageState[]
+export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
 export const DEFAULT_ROWS = 50
 export const MAX_ROWS = 100
 
-interface PageQuery {
+interface Listing {
   readonly state?: MessageState
+  readonly key?: string
+}
+
+/** A message, or with `number` one of several in the history that had this id. */
+interface MessageQuery {
+  readonly id: string
+  readonly number?: number
+}
+
+interface PageQuery extends Listing {
   readonly after?: string
   readonly limit?: number
 }
 
-export function listMessages(context: RouteContext, query: PageQuery): Promise<MessagePage> {
+export async function listMessages(context: RouteContext, query: PageQuery): Promise<MessagePage> {
   const { state = 'ready', after, limit = DEFAULT_ROWS } = query
-  const listing = [context.name, state]
+  const key = keyOf(query)
+  const listing = [context.name, state, ...(key === undefined ? [] : [key])]
   let next = after === undefined ? undefined : decodeCursor<string>(listing, after)
-  return shareScan(context, ['messages', state, after, limit], async (scan, view) => {
+  return shareScan(context, ['messages', state, key, after, limit], async (scan, view) => {
     const messages: Message[] = []
     do {
-      const page = await scan.read(state, { after: next, limit: limit - messages.length })
+      const page = await scan.read(state, { after: next, key, limit: limit - messages.length })
       messages.push(...page.items.map((stored) => showListed(stored, view)))
       next = page.next
     } while (next !== undefined && messages.length < limit && !scan.isSpent)
@@ -48,61 +56,82 @@ export function listMessages(context: RouteContext, query: PageQuery): Promise<M
 }
 
 /** Reads the smallest state first. Otherwise a long backlog would use up the scan before the few dead letters. */
-export function search(context: RouteContext, query: ErrorFilter & { state?: MessageState }): Promise<SearchResult> {
+export async function search(context: RouteContext, query: ErrorFilter & Listing): Promise<SearchResult> {
   const { state, text } = query
+  const key = keyOf(query)
   // An empty field of a form filters nothing.
   const error = query.error || undefined
-  return shareScan(context, ['search', state, text, error], async (scan, view) => {
-    const stats = await statsOf(scan)
+  return shareScan(context, ['search', state, key, text, error], async (scan, view) => {
+    const stats = await countsOf(scan)
     const states = state ? [state] : STATES.toSorted((one, other) => stats[one] - stats[other])
     const total = states.reduce((sum, each) => sum + stats[each], 0)
     const messages: Message[] = []
     let searched = 0
-    for await (const stored of messagesIn(scan, states, stats)) {
+    for await (const stored of messagesIn(scan, states, stats, key)) {
       searched += 1
       const fits = fitsError(lastErrorOf(stored), { error }) && (!text || mentions(stored, text, view.hidePayloads))
       if (fits && messages.push(showListed(stored, view)) === MAX_ROWS) break
     }
-    return { messages, searched, total: Math.max(total, searched) }
+    // No store counts the messages of one key.
+    const hasReadKey = key !== undefined && messages.length < MAX_ROWS && !scan.isSpent
+    return { messages, searched, total: hasReadKey ? searched : Math.max(total, searched) }
   })
 }
 
-async function* messagesIn(scan: Scan, states: readonly MessageState[], stats: QueueStats) {
-  for (const state of states) yield* scan.messagesIn(state, stats[state])
+async function* messagesIn(scan: Scan, states: readonly MessageState[], stats: Counts, key?: string) {
+  for (const state of states) yield* scan.messagesIn(state, stats[state], key)
+}
+
+type Counts = Readonly<Record<MessageState, number>>
+
+async function countsOf(scan: Scan): Promise<Counts> {
+  const [stats, { total }] = await Promise.all([
+    statsOf(scan),
+    scan.open.request((driver) => readHistory(driver, { limit: 1 })),
+  ])
+  return { ...stats, finished: total }
+}
+
+function keyOf({ state, key }: Listing): string | undefined {
+  if (key === undefined || state === 'finished') return key
+  throw new Refusal('INVALID_OPTION', 'key needs state=finished, because only the history has an index of keys')
 }
 
 export function groupDeadLetters(context: RouteContext, { text }: ErrorFilter): Promise<DeadGroups> {
   return shareScan(context, ['dead-groups', text], async (scan, view) => {
     const { dead } = await statsOf(scan)
-    const groups = new Map<string, DeadGroup>()
+    const letters = new LetterGroups<Message>()
     let searched = 0
     for await (const stored of scan.messagesIn('dead', dead)) {
       searched += 1
-      if (!('deadAt' in stored) || !fitsError(stored.reason, { text })) continue
-      const [error, { deadAt }] = [groupOf(stored.reason), stored]
-      const { count = 0, firstDeadAt = deadAt, lastDeadAt = deadAt } = groups.get(error) ?? {}
-      const times = { firstDeadAt: Math.min(firstDeadAt, deadAt), lastDeadAt: Math.max(lastDeadAt, deadAt) }
-      groups.set(error, { error, count: count + 1, ...times, newest: showListed(stored, view) })
+      if ('deadAt' in stored && fitsError(stored.reason, { text })) letters.add(stored, showListed(stored, view))
     }
-    const sorted = [...groups.values()].sort(
-      (one, other) => other.count - one.count || other.lastDeadAt - one.lastDeadAt,
-    )
-    const ungrouped = sorted.slice(MAX_ROWS).reduce((sum, { count }) => sum + count, 0)
-    const total = Math.max(dead, searched)
-    return { groups: sorted.slice(0, MAX_ROWS), ...(ungrouped > 0 && { ungrouped }), searched, total }
+    const { groups, ...rest } = letters.largest(MAX_ROWS)
+    return { groups: groups.map(({ line: _, ...group }) => group), ...rest, searched, total: Math.max(dead, searched) }
   })
 }
 
-export async function describeMessage(context: RouteContext, { id }: { id: string }): Promise<MessageDetail> {
+export async function describeMessage(context: RouteContext, { id, number }: MessageQuery): Promise<MessageDetail> {
   const { backend, name, hidePayloads } = context
   const view = viewOf(insideOf(await context.queue()), context)
-  const { explanation, advice, message } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads })
+  const {
+    explanation,
+    advice,
+    finished,
+    message = finished,
+  } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, number })
   const { progress: _, ...shown } = { progress: undefined, ...explanation }
   return {
     explanation: shown,
     advice,
     ...(message && { message: showWhole(message, view) }),
   }
+}
+
+export async function rerun(context: RouteContext, { id, number }: MessageQuery): Promise<Enqueued> {
+  const copy = await (await context.queue()).rerun(id, { number })
+  if (!copy) throw new Refusal('NOT_FOUND', `the history has no message ${describeValue(id)}`)
+  return copy
 }
 
 async function shareScan<R>(context: RouteContext, key: unknown, read: (scan: Scan, view: View) => Promise<R>) {

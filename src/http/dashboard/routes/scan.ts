@@ -2,8 +2,17 @@
  * Reads listings for one request, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from '../../../contract/driver.js'
+import type {
+  HistoryPage,
+  Page,
+  Paged,
+  QueueDriver,
+  StoredDeadLetter,
+  StoredFinished,
+  StoredMessage,
+} from '../../../contract/driver.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
+import { readHistory } from '../../../queue/history.js'
 import { PAGE_SIZE } from '../../../queue/paging.js'
 import { withoutQuotes } from '../../hidden-quotes.js'
 import { PAGE_BYTES, safePageSize } from '../../reads.js'
@@ -15,9 +24,10 @@ const MAX_SCAN_MS = 2_000
 /** A scan that cannot read all dead letters also reads so many of the newest. They show the trouble of the moment. */
 const NEWEST_LETTERS = 100
 
-export type Stored = StoredMessage | StoredDeadLetter
+export type Stored = StoredMessage | StoredDeadLetter | StoredFinished
 
-type Wanted = { readonly [Field in 'after' | 'limit']?: Page[Field] | undefined }
+/** Only the history has an index of keys. */
+type Wanted = { readonly [Field in 'after' | 'limit' | 'key']?: HistoryPage[Field] | undefined }
 
 export class Scan {
   /** How many messages it has read. */
@@ -47,9 +57,12 @@ export class Scan {
   }
 
   /** Reads one page, which may be shorter than `limit`. */
-  async read<S extends Stored>(state: MessageState, { after, limit = PAGE_SIZE }: Wanted): Promise<Paged<S>> {
+  async read<S extends Stored>(state: MessageState, { after, key, limit = PAGE_SIZE }: Wanted): Promise<Paged<S>> {
     const page: Page = { limit: Math.min(limit, this.#pageSize), ...(after !== undefined && { after }) }
-    const list = (driver: QueueDriver) => (state === 'dead' ? driver.deadLetters(page) : driver.list(state, page))
+    const list = (driver: QueueDriver) => {
+      if (state === 'finished') return readHistory(driver, { ...page, key })
+      return state === 'dead' ? driver.deadLetters(page) : driver.list(state, page)
+    }
     const paged = await this.open.request<Paged<Stored>>(list)
     this.#largestPayload = Math.max(this.#largestPayload ?? 1, ...paged.items.map(({ bytes }) => bytes.byteLength))
     await this.spend(paged.items)
@@ -57,11 +70,11 @@ export class Scan {
   }
 
   /** Yields the messages of one state until the scan is spent. The queue has `count` of them. */
-  async *messagesIn(state: MessageState, count: number): AsyncGenerator<Stored, undefined> {
+  async *messagesIn(state: MessageState, count: number, key?: string): AsyncGenerator<Stored, undefined> {
     let after: string | undefined
     let unread = count
     while (!this.isSpent) {
-      const { items, next } = await this.read(state, { after })
+      const { items, next } = await this.read(state, { after, key })
       yield* items
       if (next === undefined) return
       after = next

@@ -5,6 +5,7 @@ import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
 import { asBuffer, storedJson } from '../../../contract/codec.js'
 import { firstLine } from '../../../diagnosis/errors.js'
+import { resultErrorIn } from '../../../engine/store/stored-result.js'
 import type { Content, Message } from '../answers.js'
 import type { Stored } from './scan.js'
 
@@ -25,23 +26,24 @@ export function showListed(stored: Stored, view: View): Message {
 }
 
 export function showWhole(stored: Stored & { readonly stack?: string }, view: View): Message {
-  const headers = !view.hidePayloads && { headers: stored.headers ?? {} }
+  const extras = !view.hidePayloads && { headers: stored.headers ?? {}, ...(stored.log && { log: stored.log }) }
   const stack = stored.stack !== undefined && { stack: stored.stack }
   return {
     ...factsOf(stored),
     errors: errorsOf(stored),
     ...stack,
-    ...headers,
+    ...extras,
     ...contentsOf(stored, view, MAX_SHOWN_BYTES),
   }
 }
 
 export function lastErrorOf(stored: Stored): string | undefined {
+  if ('endedAt' in stored) return stored.errors.at(-1)
   return 'reason' in stored ? stored.reason : stored.lastError
 }
 
 /** Oldest first. A letter may die of another reason than its last attempt: its time to live has ended, say. */
-export function errorsOf(stored: Stored): readonly string[] {
+function errorsOf(stored: Stored): readonly string[] {
   const errors = 'errors' in stored ? stored.errors : []
   const last = lastErrorOf(stored)
   return last === undefined || last === errors.at(-1) ? errors : [...errors, last]
@@ -51,15 +53,26 @@ function factsOf(stored: Stored): Omit<Message, 'errors'> {
   const { id, priority, key, enqueuedAt } = stored
   const facts = { id, priority, enqueuedAt, ...(key !== undefined && { key }) }
   if ('deadAt' in stored) return { ...facts, state: 'dead', attempt: stored.attempts, deadAt: stored.deadAt }
-  const { state, attempt, dueAt, claimedAt, consumer = '' } = stored
+  const { state, claimedAt, consumer = '' } = stored
   const holder = claimedAt !== undefined && { claimedAt, consumer }
+  if ('endedAt' in stored)
+    return { ...facts, state, attempt: stored.attempts, number: stored.number, endedAt: stored.endedAt, ...holder }
+  const { attempt, dueAt } = stored
   return { ...facts, state, attempt, ...(dueAt !== undefined && { dueAt }), ...holder }
 }
 
-function contentsOf(stored: Stored, view: View, maxBytes: number): Pick<Message, 'payload' | 'progress'> {
+function contentsOf(stored: Stored, view: View, maxBytes: number): Pick<Message, 'payload' | 'progress' | 'result'> {
   if (view.hidePayloads) return {}
   const progress = 'progress' in stored && stored.progress && { progress: contentOf(stored.progress, true, maxBytes) }
-  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress }
+  const result = 'result' in stored && stored.result && { result: resultOf(stored.result, maxBytes) }
+  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress, ...result }
+}
+
+function resultOf(stored: Uint8Array, maxBytes: number): Content {
+  const error = resultErrorIn(stored)
+  return error === undefined
+    ? contentOf(stored, true, maxBytes)
+    : contentOf(Buffer.from(`Not stored: ${error}`), false, maxBytes)
 }
 
 export function contentOf(stored: Uint8Array, isJson: boolean, maxBytes = MAX_LISTED_BYTES): Content {

@@ -9,17 +9,19 @@
  *   schedules.ts     the schedules
  *   scan.ts          bounds the reads of one request
  *   shared-reads.ts  lets requests share a scan
- *   matching.ts      the filters
  *   show.ts          a stored message as an answer
  *   cursor.ts        the `after` of a listing
  */
+import type { CancelReply, RetryReply } from '../../../contract/driver.js'
 import { describeValue } from '../../../contract/errors.js'
 import { WORKFLOW } from '../../../contract/names.js'
-import { integer, name, oneOf } from '../../../contract/options.js'
+import { boolean, integer, name, oneOf } from '../../../contract/options.js'
+import type { RemoveOptions } from '../../../contract/queue.js'
 import { retryFailedRun } from '../../../diagnosis/failed-runs.js'
 import { exists, onWorkflow } from '../../../diagnosis/open.js'
 import { retryStep } from '../../../diagnosis/retry-step.js'
 import { WATCH_MS } from '../../../diagnosis/sampling.js'
+import { retryInFreeRoom } from '../../../queue/dead-course.js'
 import { RUN_STATES } from '../../../workflow/reading/run-index.js'
 import { MAX_STEPS, MAX_UNDOS, valueId } from '../../../workflow/runs/limits.js'
 import { Refusal } from '../../errors.js'
@@ -27,9 +29,8 @@ import { anyJson, text } from '../../input/arguments.js'
 import type { About, QueueHistory } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'
 import { VERSION } from '../version.js'
-import { SELECTION, takeStep } from './dead-steps.js'
-import { filledText } from './matching.js'
-import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, STATES, search } from './messages.js'
+import { filledText, SELECTION, takeStep } from './dead-steps.js'
+import { describeMessage, groupDeadLetters, listMessages, MAX_ROWS, rerun, STATES, search } from './messages.js'
 import { describeRun, giveValue, MAX_SHOWN_STEPS, streamRun } from './run.js'
 import { retryRuns, showFailedGroups, showRuns } from './runs.js'
 import { listSchedules, runNow, setSchedulePaused } from './schedules.js'
@@ -40,6 +41,7 @@ type Definitions = Partial<Record<Route['action'], Definition>>
 
 const CHANGE = { method: 'POST', changes: true } as const
 const BY_ID = { rules: { id: name }, needs: ['id'] }
+const BY_ID_AND_NUMBER = { ...BY_ID, rules: { id: name, number: integer(1) } }
 const state = oneOf(...STATES)
 const limit = integer(1, MAX_ROWS)
 
@@ -62,9 +64,17 @@ const OF_STORE: Definitions = {
 const OF_QUEUE: Definitions = {
   diagnose: { summary: 'Watches the queue for two seconds, and says what is wrong', run: diagnose },
   history: { summary: 'Shows the last hour, the settings and the oldest claims', run: history },
-  messages: { summary: 'Lists the messages in one state', rules: { state, after: text, limit }, run: listMessages },
-  search: { summary: 'Searches a bounded number of messages', rules: { text, error: text, state }, run: search },
-  message: { summary: 'Shows one message, and says why it is where it is', ...BY_ID, run: describeMessage },
+  messages: {
+    summary: 'Lists the messages in one state',
+    rules: { state, key: name, after: text, limit },
+    run: listMessages,
+  },
+  search: {
+    summary: 'Searches a bounded number of messages',
+    rules: { text, error: text, state, key: name },
+    run: search,
+  },
+  message: { summary: 'Shows one message, and says why it is where it is', ...BY_ID_AND_NUMBER, run: describeMessage },
   'dead-groups': { summary: 'Groups the dead letters by their error', rules: { text }, run: groupDeadLetters },
   'count-dead': { summary: 'Counts dead letters, in steps', method: 'POST', ...SELECTION, run: takeStep },
   'requeue-dead': {
@@ -81,8 +91,10 @@ const OF_QUEUE: Definitions = {
   },
   pause: { summary: 'Pauses the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('pause') },
   resume: { summary: 'Resumes the queue, or one key', ...CHANGE, rules: { key: name }, run: setPaused('resume') },
-  cancel: { summary: 'Cancels a message', ...CHANGE, ...BY_ID, run: changeMessage('cancel') },
-  retry: { summary: 'Makes a message ready now', ...CHANGE, ...BY_ID, run: changeMessage('retry') },
+  cancel: { summary: 'Cancels a message', ...CHANGE, ...BY_ID, run: cancel },
+  retry: { summary: 'Makes a message ready now', ...CHANGE, ...BY_ID, run: retry },
+  rerun: { summary: 'Enqueues a copy of a finished message', ...CHANGE, ...BY_ID_AND_NUMBER, run: rerun },
+  remove: { summary: 'Deletes the queue', ...CHANGE, rules: { force: boolean }, run: removeQueue },
 }
 
 const OF_WORKFLOW: Definitions = {
@@ -139,6 +151,7 @@ const OF_WORKFLOW: Definitions = {
     rules: { id: name, name, value: anyJson, valueId },
     run: giveValue('post'),
   },
+  'remove-workflow': { summary: 'Deletes the workflow', ...CHANGE, rules: { force: boolean }, run: removeWorkflow },
 }
 
 const SCHEDULE_CHANGE = { ...CHANGE, rules: { name }, needs: ['name'] }
@@ -206,6 +219,28 @@ function setPaused(verb: 'pause' | 'resume'): Route['run'] {
   }
 }
 
-function changeMessage(verb: 'cancel' | 'retry'): Route['run'] {
-  return async (context, { id }) => ({ state: await (await context.queue())[verb](id) })
+async function removeQueue(
+  { queue, monitor, name }: RouteContext,
+  options: RemoveOptions,
+): Promise<{ purged: number }> {
+  const purged = await (await queue()).remove(options)
+  monitor.forget(name)
+  return { purged }
+}
+
+async function removeWorkflow(
+  { backend, monitor, name }: RouteContext,
+  options: RemoveOptions,
+): Promise<{ removed: true }> {
+  await onWorkflow(backend, name, (workflow) => workflow.remove(options))
+  monitor.forget(WORKFLOW + name)
+  return { removed: true }
+}
+
+async function cancel(context: RouteContext, { id }: { id: string }): Promise<{ state: CancelReply }> {
+  return { state: await (await context.queue()).cancel(id) }
+}
+
+async function retry(context: RouteContext, { id }: { id: string }): Promise<{ state: RetryReply }> {
+  return { state: await retryInFreeRoom(await context.queue(), id) }
 }

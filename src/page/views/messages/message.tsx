@@ -1,23 +1,25 @@
-/** One message: why it is where it is, its errors, its payload and its headers. */
+/** One message: why it is where it is, its errors, its payload, its result, its log and its headers. */
+import type { LogLine } from '../../../contract/driver.js'
 import type { Advice } from '../../../contract/finding.js'
+import { STEP } from '../../../contract/names.js'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.js'
-import { confirmCancel, confirmPurge } from '../../dialogs/confirm.js'
+import { confirmCancel, confirmPurge, confirmRerun } from '../../dialogs/confirm.js'
 import { Code, describeContent, Stored } from '../../parts/code.js'
 import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { Badge, Instant, Text } from '../../parts/text.js'
+import { Badge, Instant, Text, withLines } from '../../parts/text.js'
 import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { trailTo, urlOf } from '../../text/address.js'
-import { count } from '../../text/format.js'
+import { count, dateAndTime, duration, timeOfDay } from '../../text/format.js'
 import { MESSAGE_STATES } from '../../text/labels.js'
 
-const RETRY_VERBS = { ready: undefined, delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
+const RETRY_VERBS: Partial<Record<Message['state'], string>> = { delayed: 'Run now', claimed: 'Retry', dead: 'Requeue' }
 
-export function MessageView({ queue, id }: { queue: string; id: string }) {
-  const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id }))
+export function MessageView({ queue, id, number }: { queue: string; id: string; number: string | undefined }) {
+  const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id, number }))
   const fresh = answer.error ? undefined : answer.steady
   return (
     <>
@@ -53,7 +55,13 @@ function withoutKeyNote(advice: Advice): Advice {
   }
 }
 
-function Actions({ queue, message: { id, state } }: { queue: string; message: Message }) {
+function Actions({ queue, message: { id, state, number } }: { queue: string; message: Message }) {
+  if (number !== undefined)
+    return id.startsWith(STEP) ? null : (
+      <Action icon="retry" onClick={() => confirmRerun(queue, id, number)}>
+        Run again
+      </Action>
+    )
   return (
     <>
       {state === 'dead' ? (
@@ -75,7 +83,7 @@ function Actions({ queue, message: { id, state } }: { queue: string; message: Me
 }
 
 function Body({ message }: { message: Message }) {
-  const { errors, payload, progress, headers = {} } = message
+  const { errors, payload, progress, result, log, headers = {} } = message
   const headerFacts = Object.entries(headers).map(([name, value]): Fact => [name, <Text key={name}>{value}</Text>])
   return (
     <div class="columns top">
@@ -88,6 +96,12 @@ function Body({ message }: { message: Message }) {
             <Empty icon="lock" title="This server hides payloads and headers" />
           )}
         </Card>
+        {result && (
+          <Card title="Result" hint={describeContent(result)}>
+            <Stored content={result} />
+          </Card>
+        )}
+        {log && <Log lines={log} />}
         {progress && (
           <Card title="Progress">
             <Stored content={progress} />
@@ -115,16 +129,38 @@ function Body({ message }: { message: Message }) {
 function factsOf({ state, attempt, priority, key, consumer, ...instants }: Message): Fact[] {
   const text = (value: string | undefined) => (value === undefined ? undefined : <Text>{value}</Text>)
   const instant = (at: number | undefined) => (at === undefined ? undefined : <Instant at={at} />)
+  const { claimedAt, endedAt } = instants
   return [
-    [state === 'dead' ? 'Attempts' : 'Attempt', count(attempt)],
+    [state === 'dead' || endedAt ? 'Attempts' : 'Attempt', count(attempt)],
     ['Priority', count(priority)],
     ['Key', text(key)],
     ['Consumer', text(consumer)],
     ['Enqueued', instant(instants.enqueuedAt)],
     ['Due', instant(instants.dueAt)],
-    ['Claimed', instant(instants.claimedAt)],
+    ['Claimed', instant(claimedAt)],
+    ['Ended', instant(endedAt)],
+    ['Took', claimedAt && endedAt && took(endedAt - claimedAt)],
     ['Died', instant(instants.deadAt)],
   ]
+}
+
+function took(ms: number): string {
+  return ms < 1000 ? `${count(Math.max(0, ms))} ms` : duration(ms)
+}
+
+function Log({ lines }: { lines: readonly LogLine[] }) {
+  return (
+    <Card title="Log" hint={lines.length > 1 && 'The oldest first'}>
+      <ol class="code log">
+        {lines.map(({ at, attempt, text }, index) => (
+          <li key={index}>
+            <span title={dateAndTime(at)}>{`${timeOfDay(at)}  attempt ${attempt}`}</span>
+            <div>{withLines(text)}</div>
+          </li>
+        ))}
+      </ol>
+    </Card>
+  )
 }
 
 function Errors({ errors, stack }: Message) {

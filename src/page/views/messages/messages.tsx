@@ -18,44 +18,68 @@ const NO_MESSAGES: Record<MessageState, string> = {
   claimed: 'No message is at work',
   delayed: 'No message is delayed',
   dead: 'No message is dead',
+  finished: 'The history has no such message',
 }
 const STATES = Object.keys(NO_MESSAGES) as MessageState[]
 
-export function QueueMessages({ queue, stats, query }: { queue: string; stats: QueueStats; query: Query }) {
+interface QueueMessagesProps {
+  queue: string
+  stats: QueueStats
+  hasHistory: boolean
+  query: Query
+}
+
+export function QueueMessages({ queue, stats, hasHistory, query }: QueueMessagesProps) {
   const { search, after } = query
-  const chosen = STATES.find((state) => state === query['state'])
+  const states = STATES.filter((state) => hasHistory || state !== 'finished')
+  const chosen = states.find((state) => state === query['state'])
   const state = chosen ?? (search ? undefined : 'ready')
+  const inHistory = state === 'finished' ? { state, key: query['key'] } : undefined
   const label = useAbout().hidesPayloads ? 'Search ids and errors' : 'Search payloads and errors'
-  const tabs = STATES.map((each) => ({
+  const tabs = states.map((each) => ({
     href: links.queue(queue, { state: each, search }),
     isCurrent: each === state,
-    title: (
-      <>
-        {MESSAGE_STATES[each][0]} {!search && <span class="tally">{count(stats[each])}</span>}
-      </>
-    ),
+    title:
+      each === 'finished' ? (
+        'Finished'
+      ) : (
+        <>
+          {MESSAGE_STATES[each][0]} {!search && <span class="tally">{count(stats[each])}</span>}
+        </>
+      ),
   }))
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
-  const onSearch = (text: string) => goTo(links.queue(queue, { search: text }))
+  const onSearch = (text: string) => goTo(links.queue(queue, { ...inHistory, search: text }))
+  const onKey = (key: string) => goTo(links.queue(queue, { state, key, search }))
+  const tools = (
+    <>
+      {inHistory && <SearchField label="Filter by key" button="Filter" value={inHistory.key} onSearch={onKey} />}
+      <SearchField label={label} button="Search" value={search} onSearch={onSearch} />
+    </>
+  )
   return (
-    <Card
-      title="Messages"
-      class="messages"
-      tools={<SearchField label={label} button="Search" value={search} onSearch={onSearch} />}
-    >
+    <Card title="Messages" class="messages" tools={tools}>
       <Tabs label="States" tabs={search ? [all, ...tabs] : tabs} />
       {search ? (
-        <Found queue={queue} state={state} text={search} />
+        <Found queue={queue} state={state} text={search} ofKey={inHistory?.key} />
       ) : (
-        <Page queue={queue} state={state ?? 'ready'} after={after} />
+        <Page queue={queue} state={state ?? 'ready'} after={after} ofKey={inHistory?.key} />
       )}
     </Card>
   )
 }
 
-function Page({ queue, state, after }: { queue: string; state: MessageState; after: string | undefined }) {
+interface PageProps {
+  queue: string
+  state: MessageState
+  after: string | undefined
+  /** Preact takes the name `key` for itself. */
+  ofKey: string | undefined
+}
+
+function Page({ queue, state, after, ofKey: key }: PageProps) {
   const answer = useAnswer<MessagePage>(
-    urlOf(['queues', queue, 'messages'], { state, after, limit: String(PAGE_SIZE) }),
+    urlOf(['queues', queue, 'messages'], { state, key, after, limit: String(PAGE_SIZE) }),
   )
   const { messages = [], next } = answer.steady ?? {}
   const showsGroups = state === 'dead' && messages.length > 0
@@ -74,11 +98,11 @@ function Page({ queue, state, after }: { queue: string; state: MessageState; aft
         <div class="card-foot">
           {showsGroups && <a href={links.deadLetters(queue)}>Group by error, requeue or purge</a>}
           {after && (
-            <a class="button" href={links.queue(queue, { state })}>
+            <a class="button" href={links.queue(queue, { state, key })}>
               First page
             </a>
           )}
-          {next && <LinkButton href={links.queue(queue, { state, after: next })}>Next page</LinkButton>}
+          {next && <LinkButton href={links.queue(queue, { state, key, after: next })}>Next page</LinkButton>}
         </div>
       )}
     </>
@@ -89,12 +113,13 @@ interface FoundProps {
   queue: string
   state: MessageState | undefined
   text?: string
+  ofKey?: string | undefined
   /** The text of a group of dead letters. */
   error?: string
 }
 
-export function Found({ queue, state, text, error }: FoundProps) {
-  const answer = useAnswer<SearchResult>(urlOf(['queues', queue, 'search'], { state, text, error }), 'once')
+export function Found({ queue, state, text, error, ofKey: key }: FoundProps) {
+  const answer = useAnswer<SearchResult>(urlOf(['queues', queue, 'search'], { state, key, text, error }), 'once')
   return (
     <Loaded answer={answer} isPart>
       {(result) => (

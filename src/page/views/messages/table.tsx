@@ -13,6 +13,7 @@ const INSTANTS = {
   delayed: ['Due', 'dueAt'],
   claimed: ['Since', 'claimedAt'],
   dead: ['Died', 'deadAt'],
+  finished: ['Ended', 'endedAt'],
 } as const
 
 interface MessageTableProps {
@@ -27,16 +28,22 @@ export function MessageTable({ queue, messages, state }: MessageTableProps) {
   const [title, instant] = INSTANTS[state ?? 'ready']
   const hasKeys = useEver(messages.some(({ key }) => key !== undefined))
   const hasErrors = useEver(hidesPayloads || messages.some(({ errors }) => errors.length > 0))
+  const hasResults = useEver(messages.some(({ result }) => result !== undefined))
   return (
     <Table
       label="Messages"
       rows={messages}
-      keyOf={({ id, state }) => `${state} ${id}`}
+      keyOf={({ id, state, number }) => `${number ?? state} ${id}`}
       columns={[
-        { title: 'Id', width: 'wide', cell: ({ id }) => <MessageLink queue={queue} id={id} /> },
-        !state && { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} /> },
+        { title: 'Id', width: 'wide', cell: ({ id, number }) => <MessageLink queue={queue} id={id} number={number} /> },
+        (!state || state === 'finished') && {
+          title: 'State',
+          width: 'medium',
+          cell: ({ state }) => <Badge label={MESSAGE_STATES[state]} />,
+        },
         hasKeys && { title: 'Key', width: 'medium', cell: ({ key }) => <Snippet text={key} /> },
         !hidesPayloads && { title: 'Payload', cell: ({ payload }) => <Snippet text={payload?.text} /> },
+        hasResults && { title: 'Result', cell: ({ result }) => <Snippet text={result?.text} /> },
         state === 'claimed' && {
           title: 'Consumer',
           width: 'wide',
@@ -57,8 +64,8 @@ function useEver(isTrue: boolean): boolean {
   return was.current
 }
 
-export function MessageLink({ queue, id }: { queue: string; id: string }) {
-  return <NameLink href={links.message(queue, id)} name={id} isId />
+export function MessageLink({ queue, id, number }: { queue: string; id: string; number?: number | undefined }) {
+  return <NameLink href={links.message(queue, id, number)} name={id} isId />
 }
 
 /** A search is bounded, so it says how far it has read. */

@@ -1,5 +1,7 @@
 /** One queue: its findings, numbers, charts, claims, settings and messages. */
+
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
+import { confirmRemove } from '../../dialogs/confirm.js'
 import { Action, SearchField } from '../../parts/controls.js'
 import { AllClear, Findings, labelOf } from '../../parts/findings.js'
 import { Heading } from '../../parts/layout.js'
@@ -36,6 +38,11 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             {isPaused ? 'Resume queue' : 'Pause queue'}
           </Action>
         )}
+        {fresh && (
+          <Action icon="trash" onClick={() => confirmRemove('queue', queue)}>
+            Remove queue
+          </Action>
+        )}
       </Heading>
       <Loaded answer={answer}>
         {(history, steady) => (
@@ -47,7 +54,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
               <Settings settings={history.settings} />
             </div>
-            <QueueMessages queue={queue} stats={history.stats} query={query} />
+            <QueueMessages queue={queue} stats={history.stats} hasHistory={!!history.settings.history} query={query} />
           </>
         )}
       </Loaded>

@@ -5,7 +5,7 @@ import { count, counted, exactDuration, size } from '../../text/format.js'
 
 /** The settings that all processes of a queue share. The rare ones show only if they are set. */
 export function Settings({ settings }: { settings: SharedSettings }) {
-  const { codec, maxDeliveries, ageing, limits, retention, perKey, rate, ephemeral } = settings
+  const { codec, maxDeliveries, ageing, limits, retention, perKey, rate, ephemeral, history } = settings
   const { maxLength, maxBytes, maxClaimed, maxPayloadBytes, whenFull } = limits
   const room = [maxLength !== null && counted(maxLength, 'message'), maxBytes !== null && size(maxBytes)].filter(
     Boolean,
@@ -24,6 +24,7 @@ export function Settings({ settings }: { settings: SharedSettings }) {
           ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
           ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
           ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
+          ['History', history ? `${count(history.maxMessages)}, for ${exactDuration(history.keepMs)}` : undefined],
           ['Ephemeral', ephemeral ? `Deleted after ${exactDuration(ephemeral.idleMs)} without use` : undefined],
         ]}
       />

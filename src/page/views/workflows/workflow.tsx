@@ -1,8 +1,10 @@
 /** One workflow: its findings, its failed runs by error, and its runs by state. */
+
 import { timeTaken } from '../../../diagnosis/steps.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
-import { LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
+import { confirmRemove } from '../../dialogs/confirm.js'
+import { Action, LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
 import { Findings } from '../../parts/findings.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded, Problem } from '../../parts/states.js'
@@ -37,6 +39,11 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
           button="Find"
           onSearch={(text) => goTo(links.workflow(workflow, { idPrefix: text || undefined }))}
         />
+        {answer.data?.workflows.some(({ name }) => name === workflow) && (
+          <Action icon="trash" onClick={() => confirmRemove('workflow', workflow)}>
+            Remove workflow
+          </Action>
+        )}
       </Heading>
       <Loaded answer={answer}>
         {(_, { workflows }) => {

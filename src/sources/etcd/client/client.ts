@@ -37,7 +37,7 @@ export interface Get {
 export type Op =
   | Get
   | { readonly put: string; readonly value: Buffer; readonly lease?: string }
-  | { readonly delete: string }
+  | { readonly delete: string; readonly end?: string }
 
 export function isGet(op: Op): op is Get {
   return 'get' in op
@@ -163,7 +163,8 @@ export class EtcdClient {
     if ('put' in op) {
       return { request_put: { key: this.#key(op.put), value: op.value, ...(op.lease && { lease: op.lease }) } }
     }
-    if ('delete' in op) return { request_delete_range: { key: this.#key(op.delete) } }
+    if ('delete' in op)
+      return { request_delete_range: { key: this.#key(op.delete), ...(op.end && { range_end: this.#key(op.end) }) } }
     const { get, from = get, until: end = op.end, limit = 0, keysOnly = false, countTo } = op
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }

@@ -11,7 +11,7 @@ import type { RedisOptions } from 'ioredis'
 import { clientPackage } from '../../backend/client-package.js'
 import { badTarget, portOf, UNSET, wrongKind } from '../../backend/store-url.js'
 import type { RedisClient } from '../client.js'
-// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requireIoredis from '../require-ioredis.cjs'
 import { readUrl } from './url.js'
 

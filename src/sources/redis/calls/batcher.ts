@@ -189,6 +189,8 @@ class Bundle {
   hasRoomFor({ verb, token, others, consumer, messages = 1, bytes = 0 }: ScriptStep<unknown>): boolean {
     const first = this.steps[0]?.step
     if (first === undefined) return true
+    // The script stores nothing after a removal.
+    if (verb === 'remove' || first.verb === 'remove') return false
     if (consumer && consumer === this.steps.at(-1)?.step.consumer) return false
     if (isEnqueue(verb) !== isEnqueue(first.verb) || others?.length || first.others?.length) return false
     if (token && (token.seq <= this.#seq || token.session !== (this.session ?? token.session))) return false

@@ -1,12 +1,15 @@
 /**
- * Decodes the replies of `lua/store/listings.lua`.
+ * Decodes the replies of `lua/store/listings.lua` and `lua/lifecycle/history.lua`.
  */
 import type {
   ClaimLimit,
   Explanation,
   InspectedMessage,
+  LogLine,
   Paged,
+  PagedHistory,
   StoredDeadLetter,
+  StoredFinished,
   StoredMessage,
 } from '../../../contract/driver.js'
 import { recordIn } from './records.js'
@@ -25,9 +28,10 @@ export function pageIn<T>(reply: Reply, show: (item: Fields) => T): Paged<T> {
   }
 }
 
-function shown({ id, record }: Fields) {
+function shown({ id, record, log }: Fields) {
   const { attempt: _, size: __, deliveries, ...fields } = recordIn(bytesIn(record))
-  return { id: textIn(id), ...fields, deliveryCount: deliveries }
+  const lines = log && { log: arrayIn(log).map((line): LogLine => JSON.parse(textIn(line))) }
+  return { id: textIn(id), ...fields, deliveryCount: deliveries, ...lines }
 }
 
 function triesIn(reply: Reply | undefined) {
@@ -62,6 +66,26 @@ export function storedDeadLetter(item: Fields): StoredDeadLetter {
     attempts: numberIn(attempts),
     deadAt: numberIn(deadAt),
     errors: arrayIn(errors).map(textIn),
+  }
+}
+
+export function historyIn(reply: Reply): PagedHistory {
+  const { total, next } = fieldsIn(reply)
+  return { ...pageIn(reply, storedFinished), total: numberIn(total), ...(next && { next: String(numberIn(next)) }) }
+}
+
+function storedFinished(item: Fields): StoredFinished {
+  const { number, state, attempts, errors, claimedAt, consumer, endedAt, result } = item
+  const { deliveryCount: _, ...message } = shown(item)
+  return {
+    number: numberIn(number),
+    ...message,
+    state: textIn(state) as StoredFinished['state'],
+    attempts: numberIn(attempts),
+    errors: arrayIn(errors).map(textIn),
+    endedAt: numberIn(endedAt),
+    ...(claimedAt && { claimedAt: numberIn(claimedAt), consumer: textIn(consumer) }),
+    ...(result && { result: bytesIn(result) }),
   }
 }
 

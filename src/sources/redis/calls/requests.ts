@@ -2,11 +2,15 @@
  * Encodes requests as steps of the script. The fast steps have their arguments by position (`lua/fast-path.lua`). All
  * others have them by name (`lua/store/wire.lua`).
  */
+
 import { isAscii } from 'node:buffer'
+import { sizeOf } from '../../../contract/ceilings.js'
 import { asBuffer } from '../../../contract/codec.js'
 import type {
   CarriedMessage,
   ClaimRequest,
+  HistoryPage,
+  NewLines,
   NewMessage,
   Page,
   Renewal,
@@ -16,7 +20,8 @@ import type {
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { isRequest, WORKFLOW } from '../../../contract/names.js'
 import type { AllFields } from '../../../contract/options.js'
-import { byQueue, cutReason, sizeOf } from '../../lifecycle/message.js'
+import { firstNumberOf } from '../../lifecycle/history.js'
+import { byQueue, cutReason } from '../../lifecycle/message.js'
 import type { Argument } from '../client.js'
 import { claimNameOf, randomLabelsOf, trustedSizeIn } from './tokens.js'
 
@@ -64,7 +69,7 @@ function areDistinct(items: readonly { readonly id: string }[]): boolean {
   return items.length < 2 || new Set(items.map(({ id }) => id)).size === items.length
 }
 
-const PLAIN_MESSAGE = new Set<keyof NewMessage>(['id', 'bytes', 'priority', 'delayMs', 'ifExists'])
+const PLAIN_MESSAGE = new Set<keyof NewMessage>(['id', 'bytes', 'priority', 'delayMs', 'ifExists', 'headers'])
 
 function isPlainMessage(message: NewMessage, usualPriority: number): boolean {
   const { id, priority, delayMs, ifExists = 'keep' } = message
@@ -73,13 +78,22 @@ function isPlainMessage(message: NewMessage, usualPriority: number): boolean {
 }
 
 export function enqueue(batch: readonly NewMessage[]): Encoded {
-  const priority = batch[0]?.priority ?? 0
-  if (!batch.every((message) => isPlainMessage(message, priority)) || !areDistinct(batch))
+  const [first] = batch
+  const priority = first?.priority ?? 0
+  const isPlain = batch.every((message) => isPlainMessage(message, priority)) && areDistinct(batch)
+  const meta = isPlain && first ? metaOf(first) : undefined
+  if (!isPlain || batch.some((message) => message !== first && metaOf(message) !== meta))
     return named('enqueue', (attach) => ({ batch: batch.map((message) => sourceOf(message, attach)) }))
   const args: Argument[] = [priority]
   for (const { id } of batch) args.push(id)
   for (const { bytes } of batch) args.push(argumentOf(bytes))
+  if (first && meta) args.push('headers', sizeOf(first) - first.bytes.byteLength, meta)
   return { verb: 'fast_enqueue', args }
+}
+
+/** The key and the headers as one text, which the script stores as it is. */
+function metaOf({ key, headers }: NewMessage): string | undefined {
+  return (key ?? headers) ? JSON.stringify({ key, headers }) : undefined
 }
 
 /** The compiler names a new field here. Name it when `lua/lifecycle` acts on it. */
@@ -95,14 +109,14 @@ type Sent =
   | 'ifExists'
   | 'isCopy'
 
-/** A message for the script. Its key and headers are one text, which the script stores as it is. */
+/** A message for the script. */
 function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object {
-  const { bytes, key, headers, delayMs, ttlMs, ...others } = message
+  const { bytes, key: _, headers, delayMs, ttlMs, ...others } = message
   return Object.assign(others, {
     payload: attach(bytes),
     delayMs: delayMs > 0 ? whole(delayMs) : undefined,
     ttlMs: ttlMs ? whole(ttlMs) : undefined,
-    meta: (key ?? headers) ? JSON.stringify({ key, headers }) : undefined,
+    meta: metaOf(message),
     headerSize: headers && sizeOf(message) - bytes.byteLength,
   })
 }
@@ -145,6 +159,7 @@ export function settle(commands: readonly SettleCommand[], keysAt: (queue: strin
 function commandOf(command: SettleCommand, keysAt: (queue: string) => number, attach: Attach): object {
   const { kind } = command
   const claim = claimNameOf(command)
+  const log = command.log && logOf(command.log)
   const carriedOf = ([queue, batch]: [string, NewMessage[]]) => ({
     keysAt: keysAt(queue),
     batch: batch.map((message) => sourceOf(message, attach)),
@@ -152,17 +167,28 @@ function commandOf(command: SettleCommand, keysAt: (queue: string) => number, at
   const carry = carriedBy(command).length > 0 ? [...byQueue(carriedBy(command))].map(carriedOf) : undefined
   switch (kind) {
     case 'ack':
-      return { kind, claim, result: command.result && attach(command.result), carry }
+      return { kind, claim, log, result: command.result && attach(command.result), carry }
     case 'release':
-      return { kind, claim, delivered: command.delivered, restMs: command.restMs ? whole(command.restMs) : undefined }
+      return {
+        kind,
+        claim,
+        log,
+        delivered: command.delivered,
+        restMs: command.restMs ? whole(command.restMs) : undefined,
+      }
     case 'requeue': {
       const { countAttempt, delayMs, reason, stack } = command
       const cause = { reason: reason && cutReason(reason), stack }
-      return { kind, claim, countAttempt, delayMs: whole(Math.max(0, delayMs)), ...cause }
+      return { kind, claim, log, countAttempt, delayMs: whole(Math.max(0, delayMs)), ...cause }
     }
     case 'dead-letter':
-      return { kind, claim, reason: cutReason(command.reason), stack: command.stack, carry }
+      return { kind, claim, log, reason: cutReason(command.reason), stack: command.stack, carry }
   }
+}
+
+/** Each line as JSON. The escape keeps `countLostLeases`, also that of earlier releases, from taking a line for a reason. */
+function logOf({ lines, written }: NewLines): object {
+  return { written, lines: lines.map((line) => JSON.stringify(line).replaceAll('the lease', 'the\\u0020lease')) }
 }
 
 export function renew(renewals: readonly Renewal[]): Encoded {
@@ -171,6 +197,7 @@ export function renew(renewals: readonly Renewal[]): Encoded {
       claim: claimNameOf(renewal),
       leaseMs: whole(renewal.leaseMs),
       progress: renewal.progress && attach(renewal.progress),
+      log: renewal.log && logOf(renewal.log),
     })),
   }))
 }
@@ -198,4 +225,13 @@ export function list(verb: string, { after = '', limit, dueFrom }: Page, state?:
       member: member === undefined ? undefined : attach(Buffer.from(member, 'latin1')),
     },
   }))
+}
+
+export function listFinished(page: HistoryPage): Encoded {
+  const { id, key, limit } = page
+  return named('list_finished', {
+    ...(id === undefined ? { key } : { id }),
+    limit: whole(limit),
+    from: firstNumberOf(page),
+  })
 }

@@ -3,14 +3,16 @@
  *
  * Each is a fresh copy. So a password that the caller has changed in the options counts from the next connection on.
  */
-import type { RedisOptions } from 'ioredis'
+import type { ClusterNode, RedisOptions } from 'ioredis'
 import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
+import type { ServerAddress } from '../../../contract/driver.js'
 import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors.js'
 import { HIDDEN } from '../../../contract/safe-text.js'
 import { clientPackage } from '../../backend/client-package.js'
+import { serverAddressIn } from '../../backend/store-url.js'
 import type { Address } from '../address/address.js'
 import type { RedisClient } from '../client.js'
-// biome-ignore lint/correctness/useImportExtensions: a .cts file becomes .cjs
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requireIoredis from '../require-ioredis.cjs'
 import { clusterOptions, serverOptions, type Timeouts } from './client-options.js'
 import { Sentinels } from './sentinels.js'
@@ -23,6 +25,7 @@ export interface Target {
   readonly keyPrefix: string
   /** The name of the server in error messages. */
   readonly server: string
+  readonly firstAddress: ServerAddress | undefined
   /** Only if Sentinel names the master. */
   readonly sentinels?: Sentinels | undefined
   commands(timeouts: Timeouts): RedisClient
@@ -38,7 +41,8 @@ export function targetOf(address: Address, clock: Clock = REAL_CLOCK): Target {
 
 /** Returns a function that makes a client which never connects. ioredis fills in its defaults. */
 function templateOf(options: RedisOptions): () => RedisClient {
-  const { Redis } = clientPackage('redis', 'ioredis', requireIoredis)
+  // Before 5.2.5, ioredis has no export named `Redis`.
+  const { default: Redis } = clientPackage('redis', 'ioredis', requireIoredis)
   return () => {
     try {
       return new Redis({ ...options, lazyConnect: true })
@@ -60,6 +64,7 @@ function serverTarget(template: () => RedisClient, clock: Clock): Target {
     isCluster: false,
     keyPrefix: prefixIn(options),
     server: serverIn(options),
+    firstAddress: addressOfNode(options.sentinels?.[0] ?? options),
     sentinels,
     commands: connect,
     subscriber: connect,
@@ -72,6 +77,7 @@ function clusterTarget(given: RedisClient, clock: Clock): Target {
     isCluster: true,
     keyPrefix: prefixIn(given.options),
     server: 'the Redis cluster',
+    firstAddress: addressOfNode((given as { readonly startupNodes?: ClusterNode[] }).startupNodes?.[0] ?? ''),
     commands(timeouts) {
       const { redisOptions } = given.options as { readonly redisOptions?: RedisOptions }
       return given.duplicate([] as never, clusterOptions(timeouts, redisOptions) as never)
@@ -92,6 +98,12 @@ function clusterTarget(given: RedisClient, clock: Clock): Target {
 function serverIn({ host, port, path, sentinels, name }: RedisOptions): string {
   if (sentinels) return `the Redis master ${describeValue(name)}`
   return `the Redis server at ${path ?? `${host}:${port}`}`
+}
+
+function addressOfNode(node: ClusterNode): ServerAddress | undefined {
+  if (typeof node === 'string') return serverAddressIn(node)
+  const { host = 'localhost', port, path } = (typeof node === 'number' ? { port: node } : node) as RedisOptions
+  return path ? { address: path } : { address: host, port: Number(port) || undefined }
 }
 
 function prefixIn({ keyPrefix }: { readonly keyPrefix?: unknown }): string {

@@ -2,13 +2,13 @@
  * The words in capitals that the Lua may use. `assemble.ts` writes the value in the place of each. So a constant costs
  * nothing at run time, and each use of a list or an object makes a new table.
  */
-import { CEILINGS } from '../../../contract/ceilings.js'
+import { CEILINGS, LOG_LINES_KEPT } from '../../../contract/ceilings.js'
 import { ERRORS_KEPT } from '../../../contract/driver.js'
 import { FOLLOW_UP, REQUEST } from '../../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
-import { FOLLOW_UP_DUE_AT } from '../../lifecycle/message.js'
+import { FOLLOW_UP_DUE_AT, PAGE_BYTES } from '../../lifecycle/message.js'
 import { AS_USUAL, FENCE_DIGITS, MAX_PER_STEP } from '../calls/protocol.js'
 import { SUFFIXES, VERSION } from '../keys.js'
 
@@ -43,6 +43,8 @@ const FIELDS = [
   // The changes of this call: a message became ready; all consumers need a hint; `NEXT_DUE_AT` became earlier.
   ...['MADE_READY', 'WAKES_ALL', 'EARLIER_DUE_AT'],
   'STORED_STATE',
+  // The setting `history` as JSON, or false. `FLAGS` has no bit left for it.
+  'HISTORY',
   ...Object.keys(COUNTERS),
 ]
 
@@ -121,12 +123,15 @@ export const CONSTANTS = {
   /** The totals that have fields of their own, because few messages count in them. */
   RARE_TOTALS: ['forwarded', 'purged', 'expired', 'cancelled', 'dropped'],
   DEFAULT_SETTINGS,
-  SETTING_NAMES: Object.keys(DEFAULT_SETTINGS),
+  SETTING_NAMES: [...Object.keys(DEFAULT_SETTINGS), 'history'],
   KEY_SUFFIXES: SUFFIXES,
   /** The keys that only a queue with limits on claims has. */
   LIMIT_SUFFIXES: ['lines', 'keyed', 'open', 'opening', 'starts'],
+  /** The key in which a long listing of claims keeps their order, and for how long. */
+  CLAIM_INDEX_SUFFIX: 'listed',
+  CLAIM_INDEX_KEPT_MS: 60_000,
   /** The command that counts the members of a key that is no sorted set. */
-  LENGTH_COMMANDS: { queue: 'HLEN', messages: 'HLEN', notes: 'HLEN', lines: 'HLEN', ended: 'LLEN' },
+  LENGTH_COMMANDS: { queue: 'HLEN', messages: 'HLEN', notes: 'HLEN', lines: 'HLEN', history: 'HLEN', ended: 'LLEN' },
   REQUEST_PREFIX: REQUEST,
   REQUEST_PATTERN: `^${REQUEST}(%d+)`,
   FOLLOW_UP_PREFIX: FOLLOW_UP,
@@ -150,7 +155,7 @@ export const CONSTANTS = {
   MAX_SEARCHED,
   /** Each process that waits on a queue gets all its hints. So they carry only short results. */
   MAX_HINTED_BYTES: 1_024,
-  MAX_PAGE_BYTES: 8 * 1024 * 1024,
+  MAX_PAGE_BYTES: PAGE_BYTES,
   /** Redis accepts no expiry that is much longer. */
   MAX_EXPIRY_MS: 1e13,
   ANSWERS_KEPT_MS: 7_200_000,
@@ -158,6 +163,9 @@ export const CONSTANTS = {
   /** Lines that only remember a cooldown or a start are deleted together, so that consumers do not wake for each of them. */
   FORGET_LINES_EVERY_MS: 10_000,
   ERRORS_KEPT,
+  LOG_LINES_KEPT,
+  /** Redis deletes a history so long after the time of its newest message. A live worker comes first, and does not block the server. */
+  HISTORY_EXPIRY_MARGIN_MS: 60_000,
   /** A message that came back uncounted this many times in a row has to wait before it comes back again. */
   FREE_RETURNS: 10,
   FIRST_PAUSE_MS: 10,

@@ -1,4 +1,4 @@
--- The three most common steps: an enqueue of messages with only a payload, a claim, and an ack without a result.
+-- The three most common steps: an enqueue of messages with a payload and headers, a claim, and an ack without a result.
 --
 -- This file is tight on purpose, because Lua's own work costs more than the commands of these steps:
 --   * Arguments and replies go by position. To decode JSON and to fill tables with names would take longer than the step.
@@ -13,10 +13,14 @@
 -- An enqueue and a claim first write the key that they have not read. If it has the wrong type, they change nothing.
 
 -- Arguments: the priority, all ids, all payloads. The ids are distinct.
+-- If the messages have headers, all have the same, as those of a trace. Then 'headers', their size and the `meta` follow.
 local function fast_enqueue(queue, at, argumentCount)
   local flags = queue[FLAGS]
   if flags ~= 0 and bit.band(flags, bit.bnot(HAS_NOTES + HAS_TTLS + IS_PAUSED + TRANSIENT + HAS_GATE)) ~= 0 then return end
-  local priority, count = ARGV[at], (argumentCount - 1) / 2
+  local priority, count, headerSize, meta = ARGV[at], (argumentCount - 1) / 2, 0, ''
+  if argumentCount % 2 == 0 then
+    count, headerSize, meta = (argumentCount - 4) / 2, tonumber(ARGV[at + argumentCount - 2]), ARGV[at + argumentCount - 1]
+  end
   for from = 1, count, MAX_PER_STEP do
     local to = math.min(count, from + MAX_PER_STEP - 1)
     local present = call('HMGET', queue[MESSAGES_KEY], unpack(ARGV, at + from, at + to))
@@ -24,8 +28,8 @@ local function fast_enqueue(queue, at, argumentCount)
       if present[i - from + 1] or #ARGV[at + count + i] > queue[MAX_PAYLOAD_BYTES] then return end
     end
   end
-  local arrivedAt, bytes = queue[LAST_ARRIVAL], 0
-  local head = pack_struct(MESSAGE_LAYOUT, LIVE, 0, priority, 1, 0, now, 0, 0, 0)
+  local arrivedAt, bytes = queue[LAST_ARRIVAL], count * headerSize
+  local head = pack_struct(MESSAGE_LAYOUT, LIVE, 0, priority, 1, 0, now, headerSize, #meta, 0) .. meta
   for from = 1, count, MAX_PER_STEP do
     local records, places, last = { '', '' }, { '', '' }, 0
     for i = from, math.min(count, from + MAX_PER_STEP - 1) do
@@ -98,11 +102,13 @@ local function fast_ack(queue, at, argumentCount)
     local id = sub(claim, find(claim, '\n', 1, true) + 1)
     ids[i], outcomes[2 * i - 1], outcomes[2 * i] = id, id, outcome
   end
+  local records = queue[HISTORY] and call('HMGET', queue[MESSAGES_KEY], unpack(ids))
   call('HSET', queue[MESSAGES_KEY], unpack(outcomes))
   queue[ACKED], queue[BYTES] = queue[ACKED] + count, queue[BYTES] - ARGV[at]
   call('RPUSH', queue[ENDED_KEY], unpack(ids))
   queue[OUTCOME_ROOM] = queue[OUTCOME_ROOM] - count
   trim_outcomes(queue)
+  for i = 1, records and count or 0 do History.keep_finished(queue, ids[i], records[i], DONE, ARGV[at + i]) end
   if flags ~= 0 and bit.band(flags, HAS_NOTES) ~= 0 then
     for i = 1, count do
       Notes.forget(queue, ids[i])

@@ -18,10 +18,11 @@ local nowRoundedUp = math.ceil(nowMicros / 1000)
 
 -- Reads the queue whose first key has the index `at` in `keys`, and the stored answers of a session.
 local function open_queue(keys, at, session)
-  local found = call('HMGET', keys[at], 'state', session)
+  local found = call('HMGET', keys[at], 'state', session, 'history')
   local state = found[1] or pack_struct(STATE_LAYOUT, unpack(NEW_COUNTERS))
   return { keys[at], keys[at + 1], keys[at + 2], keys[at + 3], keys[at + 4], keys[at + 5], keys[at + 6], keys[at + 7],
-    keys[at + 8], keys[at + 9], false, false, false, found[1], unpack_struct(STATE_LAYOUT, state) }, found[2]
+    keys[at + 8], keys[at + 9], false, false, false, found[1], found[3] ~= 'null' and found[3],
+    unpack_struct(STATE_LAYOUT, state) }, found[2]
 end
 
 -- The queue of this call. `ownQueue.remarks` go to the client behind the replies, and `ownQueue.others` are the other
@@ -40,6 +41,7 @@ end
 local function save_queue(queue, session, answers)
   local flags = queue[FLAGS]
   if flags ~= 0 and bit.band(flags, CLAIM_LIMITS) ~= 0 then Gate.save(queue) end
+  if queue[HISTORY] and queue.history then History.save(queue) end
   local areWaiting = queue[WAS_SEEN_EMPTY] ~= 0
   if queue[WAKES_ALL] or areWaiting and queue[MADE_READY] then
     queue[WAS_SEEN_EMPTY] = 0

@@ -78,7 +78,7 @@ while at < #ARGV do
   at = at + 3 + count
 end
 
-if isShowing then return replies end
+if isShowing or queue.isRemoved then return replies end
 
 -- An enqueue that has made no message ready may not have written yet. After this delete, a full server stores its answer.
 if isEnqueue and not queue[MADE_READY] then call('HDEL', queue[QUEUE_KEY], '') end

@@ -36,10 +36,12 @@ const WAIT = `UPDATE millrace_messages SET state = ?, dueAt = ?, arrivedAt = ?, 
   ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, progress = NULL, stack = NULL WHERE seq = ?`
 const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount = ?, token = ?, fence = ?, claimedAt = ?,
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
+/** Apart from `CLAIM`, because a new claim has not read the log. */
+const SET_LOG = 'UPDATE millrace_messages SET log = ? WHERE seq = ?'
 const DIE = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
-  headers = NULL, bytes = NULL`
+  headers = NULL, bytes = NULL, log = NULL`
 const SET_OUTCOME = `UPDATE millrace_messages SET state = ?, endNumber = ?, endedAt = ?, reason = ?, result = ?,
   ${CLEAR_FOR_OUTCOME}`
 const END = `${SET_OUTCOME} WHERE seq = ?`
@@ -52,6 +54,7 @@ export function update(statements: Statements, message: StoredRow): void {
     const { token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress = null } = claim
     const flags = [Number(isAtMostOnce), Number(isCancelRequested)] as const
     statements.of(CLAIM).run(instant(dueAt), deliveryCount, token, fence, claimedAt, consumer, ...flags, progress, seq)
+    if (message.log) statements.of(SET_LOG).run(JSON.stringify(message.log), seq)
   } else if (ending) {
     const { number, at, reason = null, attempts = 0, result = null } = ending
     if (state === 'dead') statements.of(DIE).run(number, at, reason, attempts, errorsOf(message), stackOf(ending), seq)
@@ -63,7 +66,7 @@ export function update(statements: Statements, message: StoredRow): void {
 
 type Fixed = 'id' | 'priority' | 'enqueuedAt' | 'size' | 'whenExpired' | 'key' | 'headers' | 'bytes'
 type Position = 'state' | 'dueAt' | 'arrivedAt' | 'arrival' | 'rank' | 'place' | 'ttlMs'
-type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending'
+type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending' | 'log'
 /** A new field needs a column, in `schema.ts` and in the statements here. */
 type KnownMessage = AllFields<Message, Fixed | Position | History>
 
@@ -97,7 +100,7 @@ function stackOf({ number, stack }: Ending): string | null {
 const WAITING = `json_array(seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt,
   arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors)`
 const OTHERS = `token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress,
-  endNumber, endedAt, reason, attempts, result, stack`
+  endNumber, endedAt, reason, attempts, result, stack, log`
 export const READ_WAITING = `SELECT ${WAITING}, bytes FROM millrace_messages`
 export const READ_ANY = `SELECT ${WAITING}, bytes, ${OTHERS} FROM millrace_messages`
 /** Without the payload, which only claims and listings need. */
@@ -118,10 +121,12 @@ type Others = [
   ...[isAtMostOnce: number, isCancelRequested: number, progress: Uint8Array | null],
   ...[endNumber: number, endedAt: number, reason: Text, attempts: number | null, result: Uint8Array | null],
   stack: Text,
+  log: Text,
 ]
 
 export function messageOf(row: readonly unknown[]): StoredRow {
   const [text, bytes] = row as Row
+  const log = row.length > 2 ? (row.at(-1) as Text) : null
   // biome-ignore format: one line for each group of columns
   const [
     seq, id, priority, enqueuedAt, size, whenExpired, key, headers,
@@ -151,6 +156,7 @@ export function messageOf(row: readonly unknown[]): StoredRow {
     errors: errors === null ? NO_ERRORS : JSON.parse(errors),
     claim: state === 2 ? claimOf(row.slice(2) as Others) : undefined,
     ending: state > 2 ? endingOf(row.slice(2) as Others) : undefined,
+    log: log ? JSON.parse(log) : undefined,
   }
 }
 

@@ -4,7 +4,7 @@ import { isGroup, isRequest, REQUEST } from '../../../contract/names.js'
 import type { SharedSettings } from '../../../contract/settings.js'
 import { isNewGate, newGate } from '../../lifecycle/gate.js'
 import type { Role } from '../../lifecycle/lines.js'
-import { type ClaimRecord, type Message, NEVER } from '../../lifecycle/message.js'
+import { type ClaimRecord, type Message, NEVER, NO_BYTES } from '../../lifecycle/message.js'
 import { NUMBERS, type Numbers, newNumbers } from '../../lifecycle/numbers.js'
 import { AGEING_RANK, byArrival, type Listed, stepOf } from '../../lifecycle/order.js'
 import { QueueStore } from '../../lifecycle/queue-store.js'
@@ -22,6 +22,7 @@ import {
   update,
 } from './row.js'
 import { ackRun, ClaimRun } from './runs.js'
+import { SqliteHistory } from './sqlite-history.js'
 import { SqliteLines } from './sqlite-lines.js'
 
 /** The row of a queue. */
@@ -41,11 +42,12 @@ export interface QueueRow extends Numbers {
 
 const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', ...NUMBERS] as const
 export const SELECT_QUEUE = `SELECT ${STORED}, id FROM millrace_queues WHERE name = ?`
-const INSERT_QUEUE = 'INSERT INTO millrace_queues (name) VALUES (?)'
+/** The generation tells other processes a new row from that of a removed queue, whose numbers may be the same. */
+const INSERT_QUEUE = 'INSERT INTO millrace_queues (name, generation) VALUES (?, abs(random() >> 17))'
 /** Takes the values in the order of `SELECT_QUEUE`. */
 const UPDATE_QUEUE = `UPDATE millrace_queues SET ${STORED.map((name) => `${name} = ?`)} WHERE id = ?`
 const DELETE_QUEUE = 'DELETE FROM millrace_queues WHERE id = ?'
-const DELETE_CONTENT = ['messages', 'lines', 'places', 'reclaims'].map(
+const DELETE_CONTENT = ['messages', 'lines', 'places', 'reclaims', 'history'].map(
   (table) => `DELETE FROM millrace_${table} WHERE queue = ?`,
 )
 /** The names that begin with that of a topic and a slash. `0` is the character after the slash. */
@@ -53,7 +55,7 @@ const GROUPS = `SELECT name FROM millrace_queues WHERE name > ? || '/' AND name 
 const COUNT_GROUPS = `SELECT count(*) FROM (${GROUPS} AND settings <> '{}')`
 
 const READ = `${READ_RECORD} WHERE queue = ? AND id = ?`
-const READ_WHOLE = `${READ_ANY} WHERE queue = ? AND id = ?`
+const READ_PAYLOAD = 'SELECT bytes FROM millrace_messages WHERE queue = ? AND id = ?'
 /** The oldest ready message is the first of one of two indexes. */
 const OLDEST_READY = [
   `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank = 0 ORDER BY place, arrival LIMIT 1`,
@@ -126,12 +128,14 @@ export class SqliteQueue extends QueueStore {
   readonly loaded: Readonly<QueueRow>
   #hasForgotten = false
   #lines: SqliteLines | undefined
+  #history: SqliteHistory | undefined
   readonly #statements: Statements
   readonly #claims: ClaimRun
   /** The secret in the token of the claim that is being granted. */
   #secret: string | undefined
   /** Whether this transaction has made the row of the queue. */
   #isNew = false
+  #isRemoved = false
   /** Whether `save` has deleted the row. */
   #isBlank = false
 
@@ -176,6 +180,11 @@ export class SqliteQueue extends QueueStore {
     return this.#lines
   }
 
+  override get history(): SqliteHistory {
+    this.#history ??= new SqliteHistory(this.#statements, this.numbers.id)
+    return this.#history
+  }
+
   configure(changes: Partial<SharedSettings>): void {
     const before = this.lines
     this.useSettings({ ...this.named, ...changes })
@@ -200,13 +209,16 @@ export class SqliteQueue extends QueueStore {
     return this.statements.rows(COUNT_GROUPS, topic, topic)[0]?.[0] as number
   }
 
-  /** Leaves the row of the queue to `save`, because a later step of this transaction may make the group again. */
+  /** Leaves the row of the queue to `save`, because a later step of this transaction may make the queue again. */
   override remove(): void {
     for (const sql of DELETE_CONTENT) this.statements.of(sql).run(this.numbers.id)
-    Object.assign(this.numbers, newNumbers(), { settings: '{}', isPaused: 0, fence: this.numbers.fence })
+    const { fence, generation } = this.numbers
+    Object.assign(this.numbers, newNumbers(), { settings: '{}', isPaused: 0, fence, generation: generation + 1 })
+    this.#isRemoved = true
     Object.assign(this.gate, newGate())
     this.useSettings({})
     this.#lines = undefined
+    this.#history = undefined
   }
 
   override countInLines(): [key: string | undefined, role: Role, count: number][] {
@@ -219,7 +231,7 @@ export class SqliteQueue extends QueueStore {
   }
 
   override payloadOf({ id }: Message): Uint8Array {
-    return (this.#get(READ_WHOLE, this.numbers.id, id) as Message).bytes
+    return (this.statements.row(READ_PAYLOAD, this.numbers.id, id)?.[0] as Uint8Array | null) ?? NO_BYTES
   }
 
   list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[] {
@@ -270,7 +282,7 @@ export class SqliteQueue extends QueueStore {
 
   /** Does the same as `end` with one statement. Nearly all claims end here. */
   override ack(command: { readonly id: string; readonly token: string; readonly result?: Uint8Array }): boolean {
-    if (this.lines || isRequest(command.id)) return super.ack(command)
+    if (this.lines || this.settings.history || isRequest(command.id)) return super.ack(command)
     const { id, token, result = null } = command
     const { numbers, now, statements } = this
     const outcome = [DONE, numbers.ends + 1, now, null, result]
@@ -281,7 +293,8 @@ export class SqliteQueue extends QueueStore {
   }
 
   override ackAll(commands: readonly SettleCommand[]): boolean {
-    const bytes = this.lines ? undefined : ackRun(this.statements, this.numbers, commands, this.now)
+    const bytes =
+      this.lines || this.settings.history ? undefined : ackRun(this.statements, this.numbers, commands, this.now)
     if (bytes === undefined) return false
     for (const { id } of commands) this.#countAck(id)
     this.numbers.bytes -= bytes
@@ -314,8 +327,9 @@ export class SqliteQueue extends QueueStore {
     if (news.cancelled.length > 0) this.#saveCancels()
     const values = Object.values(numbers)
     const isChanged = Object.values(loaded).some((value, index) => value !== values[index])
-    // A read makes no queue, and a removed group leaves none.
-    this.#isBlank = (this.#isNew && !isChanged) || (!this.exists && numbers.enqueued === 0 && isGroup(this.name))
+    // A read makes no queue, and a removal leaves none.
+    this.#isBlank =
+      (this.#isNew && !isChanged) || (!this.exists && numbers.enqueued === 0 && (this.#isRemoved || isGroup(this.name)))
     if (this.#isBlank) statements.of(DELETE_QUEUE).run(numbers.id)
     else if (isChanged) statements.of(UPDATE_QUEUE).run(...values)
   }

@@ -7,6 +7,7 @@ import type { DriverFeatures } from '../../../contract/driver.js'
 import { RetryAfter, UnsupportedError } from '../../../contract/errors.js'
 import { type Bench, type Concern, lacking, scenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
+import { all } from '../wait.js'
 
 type Flag = keyof DriverFeatures
 
@@ -38,9 +39,25 @@ async function noClaimLimits(bench: Bench): Promise<void> {
   assert.equal((await nextNow(queue)).payload, 'b')
 }
 
+/** A line of a log fails no handler. */
+async function noHistory(bench: Bench): Promise<void> {
+  assert.throws(() => bench.queue({ history: {} }), unsupported('history'))
+  const warnings: string[] = []
+  const queue = bench.queue({ onWarning: ({ code }) => warnings.push(code) })
+  await assert.rejects(queue.configure({ history: {} }), unsupported('history'))
+  await assert.rejects(all(queue.peek({ state: 'finished' })), unsupported('history'))
+  await assert.rejects(queue.rerun('a'), unsupported('history'))
+  await queue.enqueue('a')
+  const delivery = await nextNow(queue)
+  delivery.log('lost')
+  assert.equal(await delivery.ack(), 'settled')
+  assert.ok(warnings.includes('MILLRACE_NO_LOGS'))
+}
+
 export const featureFlags: Concern = {
   name: 'feature flags',
   scenarios: [
+    scenario('a backend without a history refuses the setting, and warns of a log', noHistory, lacking('history')),
     scenario(
       'a backend without own transactions refuses them with an error that names the feature',
       noOwnTransactions,

@@ -200,6 +200,11 @@ const tasks = {
   /** Makes the next message a dead letter, by an error with a stack. */
   bury: async (name) => (await queue(name).tryReceive()).deadLetter(new Error('broken')),
 
+  log: async (line) => held[0].log(line),
+
+  /** Calls a method of a topic, and returns nothing. */
+  callTopic: async (name, method, ...args) => void (await new millrace.Topic(name, { backend })[method](...args)),
+
   settle: (method) => held.shift()[method](),
 
   /** Works until `stop`. The first attempt of each tenth message fails, and each hundredth is a dead letter. */

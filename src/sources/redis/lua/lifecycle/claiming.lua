@@ -89,6 +89,16 @@ function Claiming.claim(queue, request)
   }
 end
 
+-- Adds to the log of a claimed message, and writes its record. Skips the lines that the log has seen.
+function Claiming.add_lines(queue, message, claim, new)
+  local log, fence = message.more.log or { lines = {} }, sub(claim, 1, FENCE_DIGITS)
+  local lines, unseen = log.lines, new.written - (log.fence == fence and log.written or 0)
+  if unseen <= 0 then return end
+  for i = math.max(1, #new.lines - unseen + 1), #new.lines do lines[#lines + 1] = new.lines[i] end
+  message.more.log = { lines = { unpack(lines, math.max(1, #lines - LOG_LINES_KEPT + 1)) }, fence = fence, written = new.written }
+  QueueStore.write(queue, message)
+end
+
 -- Extends a claim's lease, from now.
 local function renew(queue, renewal)
   local claim = renewal.claim
@@ -97,6 +107,8 @@ local function renew(queue, renewal)
   call('ZADD', queue[CLAIMED_KEY], leaseEnd, claim)
   QueueStore.update_next_due_at(queue, leaseEnd)
   queue[MAX_LEASE_MS] = math.max(queue[MAX_LEASE_MS], renewal.leaseMs)
+  local message = renewal.log and QueueStore.message_of(queue, CLAIMED_KEY, claim)
+  if message then Claiming.add_lines(queue, message, claim, renewal.log) end
   if renewal.progress then Notes.write(queue, id, 'progress', { claim, Wire.attachment(renewal.progress) }) end
   return { state = Notes.read(queue, id).isCancelled and 'cancelled' or 'renewed', leaseExpiresAt = leaseEnd }
 end

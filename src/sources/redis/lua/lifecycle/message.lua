@@ -5,8 +5,9 @@
 --   diesOnExpiry   whether it becomes a dead letter when its time to live ends
 --   arrival        its position among the messages of its priority, packed so that Redis sorts it
 --   meta           its key and headers as JSON, or empty
---   more           the fields that few messages have: ttl, errors, returns, and of a dead letter reason, stack, attempts, at
+--   more           the fields that few messages have: ttl, errors, returns, log, and of a dead letter reason, stack, attempts, at
 --   leftSet        the set that it has just left; not stored
+--   claim          the name of the claim that has just ended; not stored
 --
 -- The outcome of a message has only its id, its kind, `endedAt`, and the `detail`: a result or a reason.
 
@@ -79,6 +80,9 @@ function Message.end_state_of(outcome)
   return states[outcome.kind]
 end
 
+-- The lines of its log, each as JSON, or nil.
+function Message.log_of(message) return message.more.log and message.more.log.lines end
+
 -- A waiting message in its sets.
 function Message.member_of(message) return message.arrival .. message.id end
 
@@ -91,6 +95,12 @@ function Message.key_of(message)
   local meta = message.meta
   message.key = message.key or cjson.decode(meta:match('^{"key":(.-"),"headers":') or meta:match('^{"key":(.*)}$') or '""')
   return message.key
+end
+
+-- The key in the record of a message. Does not copy the payload.
+function Message.key_in(record)
+  local _, _, _, _, _, _, _, metaSize, _, metaAt = unpack_struct(MESSAGE_LAYOUT, record)
+  return metaSize == 0 and '' or Message.key_of({ meta = sub(record, metaAt, metaAt + metaSize - 1) })
 end
 
 -- How long the requester of a request waits. nil for any other message.

@@ -165,7 +165,7 @@ end
 
 function QueueStore.detach_claim(queue, message, claim)
   call('ZREM', queue[CLAIMED_KEY], claim)
-  message.leftSet = CLAIMED_KEY
+  message.leftSet, message.claim = CLAIMED_KEY, claim
 end
 
 -- Makes a message ready, in the position of its arrival. Does not write its record.
@@ -256,6 +256,7 @@ function QueueStore.finish(queue, message, kind, total, detail)
   update_line(queue, message)
   Notes.forget(queue, message.id)
   trim_outcomes(queue)
+  if queue[HISTORY] then History.keep_finished(queue, message.id, Message.encode(message), kind, message.claim, detail) end
 end
 
 -- Deletes a detached message without an outcome, and counts it in a total.
@@ -280,7 +281,7 @@ end
 function QueueStore.revive_dead_letter(queue, message)
   call('ZREM', queue[DEAD_KEY], message.id)
   message.kind, message.attempt, message.deliveries = LIVE, 1, 0
-  -- Other keys belong to a later release, and stay.
+  -- The log stays, and so do the keys of a later release.
   for _, name in ipairs({ 'ttl', 'errors', 'returns', 'reason', 'stack', 'attempts', 'at' }) do message.more[name] = nil end
   QueueStore.add(queue, message, 0)
 end

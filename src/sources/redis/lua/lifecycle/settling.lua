@@ -70,6 +70,7 @@ local function settle(queue, command)
   local leaseEnd = QueueStore.find_claim(queue, command.claim)
   local message = leaseEnd and QueueStore.message_of(queue, CLAIMED_KEY, command.claim)
   if not message then return 'stale' end
+  if command.log then Claiming.add_lines(queue, message, command.claim, command.log) end
   local isCancelled = command.kind ~= 'ack' and Notes.read(queue, message.id).isCancelled
   if command.carry and not isCancelled then return forward(queue, message, command, leaseEnd) end
   QueueStore.detach_claim(queue, message, command.claim)

@@ -125,10 +125,11 @@ function Upkeep.sweep(queue, args)
   return { moved = moved, nextDueMs = Upkeep.next_due_of(queue) }
 end
 
--- Deletes old answers and outcomes, once a second at most.
+-- Deletes old answers, outcomes and finished messages, once a second at most.
 function Upkeep.tidy(queue)
   -- Release 57a0385 leaves the check out of `NEXT_DUE_AT`.
   if QueueStore.has(queue, HAS_NOTES) then FollowUps.check_follow_ups(queue) end
   Answers.forget_sessions(queue)
   queue[TIDY_AT] = Outcomes.delete_forgotten(queue, MAX_PER_STEP) and now or now + 1000
+  if queue[HISTORY] and History.trim_history(queue).hasMore then queue[TIDY_AT] = now end
 end

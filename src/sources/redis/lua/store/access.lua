@@ -47,6 +47,11 @@ local function check_undeclared_keys(prefix)
   end
 end
 
+function Access.check_history(queue)
+  local key = QueueStore.key_for(queue, 'history')
+  return Access.check_key(key) or check_type(key, 'history')
+end
+
 local function check_topic(queue, topic)
   local refusal = Access.check_key(topic .. ':queue') or Access.check_key(topic .. ':groups') or
     Access.check_types(topic, { 'queue', 'groups' })
@@ -63,5 +68,5 @@ function Access.verify(queue, topic)
   local prefix = QueueStore.prefix_of(queue)
   return check_commands(queue) or check_undeclared_keys(prefix) or Access.check_types(prefix) or
     QueueStore.has(queue, CLAIM_LIMITS) and Access.check_types(prefix, LIMIT_SUFFIXES) or
-    topic ~= '' and check_topic(queue, topic)
+    queue[HISTORY] and Access.check_history(queue) or topic ~= '' and check_topic(queue, topic)
 end

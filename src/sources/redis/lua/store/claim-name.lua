@@ -12,6 +12,8 @@ function ClaimName.id_of(claim) return sub(claim, string.find(claim, '\n', 1, tr
 -- A fence is the instant of the claim in microseconds.
 function ClaimName.fence_of(claim) return tonumber(sub(claim, 1, FENCE_DIGITS), 16) end
 
+function ClaimName.claimed_at(claim) return math.floor(ClaimName.fence_of(claim) / 1000) end
+
 function ClaimName.is_at_most_once(claim) return sub(claim, FENCE_DIGITS + 1, FENCE_DIGITS + 1) == '!' end
 
 function ClaimName.consumer_of(claim) return string.match(claim, '\t([^\n]*)') end

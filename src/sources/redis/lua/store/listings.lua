@@ -10,7 +10,7 @@ local function holder_of(queue, claim, leaseEnd)
   local notes = Notes.read(queue, ClaimName.id_of(claim))
   return {
     consumer = ClaimName.consumer_of(claim),
-    claimedAt = math.floor(ClaimName.fence_of(claim) / 1000),
+    claimedAt = ClaimName.claimed_at(claim),
     leaseExpiresAt = tonumber(leaseEnd),
     progress = notes.progress and notes.progress[1] == claim and notes.progress[2],
     cancelRequested = notes.isCancelled,
@@ -68,12 +68,36 @@ local function entries_in(set, from, to)
   return entries
 end
 
--- The claims after a fence, in the order of their grants. The set has them in the order of their leases, which change.
-local function claims_after(queue, fence)
-  local entries = {}
-  for _, entry in ipairs(entries_in(queue[CLAIMED_KEY], 0, -1)) do
+-- The next `count` live claims of the index, or nil if it has fewer. Fences rise, so the index lacks only later claims.
+local function indexed_claims(queue, index, fence, count)
+  local entries, from = {}, '[' .. format(FENCE_FORMAT, fence + 1)
+  while #entries < count do
+    local claims = call('ZRANGEBYLEX', index, from, '+', 'LIMIT', 0, math.min(count, MAX_PER_STEP))
+    if not claims[1] then return nil end
+    for i, leaseEnd in ipairs(call('ZMSCORE', queue[CLAIMED_KEY], unpack(claims))) do
+      if leaseEnd then entries[#entries + 1] = { member = claims[i], score = leaseEnd, fence = ClaimName.fence_of(claims[i]) } end
+    end
+    from = '(' .. claims[#claims]
+  end
+  return entries
+end
+
+-- The claims after a fence, in the order of their grants. The set has them in the order of their leases, which change. So the
+-- second page of a long listing leaves their names in an index for a while. Otherwise each page would read and sort them all.
+local function claims_after(queue, fence, limit)
+  local index = QueueStore.key_for(queue, CLAIM_INDEX_SUFFIX)
+  local usesIndex = fence > 0 and not Access.check_key(index)
+  local indexed = usesIndex and indexed_claims(queue, index, fence, limit + 1)
+  if indexed then return indexed end
+  local all, entries = entries_in(queue[CLAIMED_KEY], 0, -1), {}
+  for _, entry in ipairs(all) do
     entry.fence = ClaimName.fence_of(entry.member)
     if entry.fence > fence then entries[#entries + 1] = entry end
+  end
+  if usesIndex and #entries > 2 * limit then
+    call('UNLINK', index)
+    for _, entry in ipairs(all) do call('ZADD', index, 0, entry.member) end
+    call('PEXPIRE', index, CLAIM_INDEX_KEPT_MS)
   end
   table.sort(entries, function(one, other) return one.fence < other.fence end)
   return entries
@@ -82,7 +106,7 @@ end
 -- The entries of a page, and at least one more if there is another page.
 local function entries_of(queue, set, page)
   local after = page.after or {}
-  if set == CLAIMED_KEY then return claims_after(queue, after.fence or 0) end
+  if set == CLAIMED_KEY then return claims_after(queue, after.fence or 0, page.limit) end
   local from = after.member and rank_after(queue[set], after.score, Wire.attachment(after.member)) or 0
   return entries_in(queue[set], from, math.min(from + page.limit, NEVER))
 end
@@ -102,7 +126,7 @@ local function page_of(queue, set, entries, limit, show)
     local message = record and Message.decode(id, record)
     if message and message.kind < DONE then
       local item = show(message, entry)
-      item.id, item.record = id, record
+      item.id, item.record, item.log = id, record, Message.log_of(message)
       items[#items + 1] = item
     end
   end
@@ -168,5 +192,6 @@ function Listings.inspect(queue, args)
   local item = message and (message.kind == DEAD and death_of(message) or message.kind == LIVE and inspect_live(queue, message))
   if not item then return { state = 'unknown' } end
   item.state, item.id, item.record, item.stack = item.state or 'dead', args.id, record, message.more.stack
+  item.log = Message.log_of(message)
   return item
 end

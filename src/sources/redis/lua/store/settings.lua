@@ -55,6 +55,7 @@ function Settings.change_settings(queue, args, isReplacing)
   if (changes.ephemeral or 'null') ~= 'null' and not isNew and not QueueStore.has(queue, IS_EPHEMERAL) then changes = {} end
   local before, refusal = QueueStore.settings(queue), check_changes(queue, changes)
   refusal = refusal or isNew and changes.codec and args.topic and Transient.check_new_group(queue, args.topic)
+  refusal = refusal or changes.history and Access.check_history(queue)
   if refusal then return refusal end
   -- A longer retention must not bring back forgotten outcomes.
   if changes.retention then Outcomes.delete_forgotten(queue, NEVER) end
@@ -68,6 +69,7 @@ function Settings.change_settings(queue, args, isReplacing)
   trim_outcomes(queue)
   apply_claim_limits(queue, before, changes)
   if changes.ageing then place_anew(queue) end
+  if changes.history then History.change_limits(queue, changes.history) end
   Format.apply_additions(queue)
 end
 

@@ -43,6 +43,8 @@ function Transient.begin(queue, topic)
     QueueStore.set_flag(queue, IS_GROUP, true)
     call('HSET', queue[QUEUE_KEY], 'topic', topic)
     keep_group(queue, topic, NEVER)
+    -- An earlier release removes a group without its history.
+    History.delete(QueueStore.prefix_of(queue))
   end
   if QueueStore.has(queue, TRANSIENT) then call('HSET', queue[QUEUE_KEY], 'generation', nowMicros) end
 end
@@ -57,16 +59,36 @@ function Transient.keys_of(prefix)
   return keys
 end
 
-function Transient.remove_group(topic, args)
+-- Deletes all keys with `args.prefix`. `topic` is the key prefix of the queue's topic, if it has one.
+local function remove_keys(topic, args)
   local keys = Transient.keys_of(args.prefix)
   local refusal = Access.check_key(keys[QUEUE_KEY])
   if refusal then return nil, refusal end
-  call('ZREM', QueueStore.key_for(topic, 'groups'), args.prefix)
-  tidy_groups(QueueStore.key_for(topic, 'groups'))
+  if topic then
+    call('ZREM', topic .. ':groups', args.prefix)
+    tidy_groups(topic .. ':groups')
+  end
+  redis.pcall('UNLINK', args.prefix .. ':' .. CLAIM_INDEX_SUFFIX)
   for _, suffix in ipairs(LIMIT_SUFFIXES) do call('UNLINK', args.prefix .. ':' .. suffix) end
+  History.delete(args.prefix)
   -- Consumers that still wait must claim, or they would never notice.
   send_hint(keys[QUEUE_KEY], 'ready')
   return { existed = call('UNLINK', unpack(keys)) > 0 }
+end
+
+local function holds_messages(queue)
+  return call('EXISTS', queue[READY_KEY], queue[DELAYED_KEY], queue[CLAIMED_KEY], queue[DEAD_KEY]) > 0
+end
+
+function Transient.remove_group(topic, args) return remove_keys(QueueStore.prefix_of(topic), args) end
+
+-- Deletes the queue, unless it holds a message. The keys of the old format may hold some.
+function Transient.remove(queue)
+  if Format.has_old_format(queue) then return nil, { kind = 'format', version = 1, key = queue[QUEUE_KEY] } end
+  if holds_messages(queue) then return { isRemoved = 0 } end
+  remove_keys(call('HGET', queue[QUEUE_KEY], 'topic'), { prefix = QueueStore.prefix_of(queue) })
+  queue.isRemoved = true
+  return { isRemoved = 1 }
 end
 
 -- Makes a lost queue again from the settings behind the last step. Without settings, returns the refusal that makes the
@@ -115,14 +137,14 @@ local function lasting_keys(queue)
 end
 
 -- Called when a client closes the queue. If the queue has no messages, Redis deletes its outcomes after their
--- retention, and its settings after a month.
+-- retention, and its settings after a month, or with its history if that stays longer.
 function Transient.begin_idle(queue)
-  local usedSets = call('EXISTS', queue[READY_KEY], queue[DELAYED_KEY], queue[CLAIMED_KEY], queue[DEAD_KEY])
-  if usedSets > 0 or QueueStore.has(queue, IS_PAUSED) then return end
+  if holds_messages(queue) or QueueStore.has(queue, IS_PAUSED) then return end
   FollowUps.drop_check(queue)
   local outcomesMs = math.min(math.ceil(QueueStore.settings(queue).retention.outcomesMs), MAX_EXPIRY_MS) + 1000
   for _, key in ipairs({ queue[MESSAGES_KEY], queue[ENDED_KEY] }) do call('PEXPIRE', key, outcomesMs) end
-  for _, key in ipairs(lasting_keys(queue)) do call('PEXPIRE', key, math.max(outcomesMs, IDLE_SETTINGS_KEPT_MS)) end
+  local historyMs = queue[HISTORY] and math.min(QueueStore.settings(queue).history.keepMs, MAX_EXPIRY_MS) or 0
+  for _, key in ipairs(lasting_keys(queue)) do call('PEXPIRE', key, math.max(outcomesMs, historyMs, IDLE_SETTINGS_KEPT_MS)) end
   QueueStore.set_flag(queue, IS_IDLE, true)
 end
 

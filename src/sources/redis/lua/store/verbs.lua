@@ -7,10 +7,11 @@ local function module_of(verb)
   if verb == 'settle' then return Settling end
   if verb == 'retry' then return Retrying end
   if verb == 'sweep' then return Upkeep end
-  if verb == 'groups' or verb == 'remove_group' or verb == 'begin_idle' then return Transient end
+  if verb == 'groups' or verb == 'remove_group' or verb == 'remove' or verb == 'begin_idle' then return Transient end
   if verb == 'read_settings' or verb == 'propose_settings' or verb == 'configure' then return Settings end
   if verb == 'explain' or verb == 'inspect' then return Listings end
   if verb == 'list_messages' or verb == 'list_dead_letters' or verb == 'last_dead_letters' then return Listings end
+  if verb == 'list_finished' or verb == 'trim_history' then return History end
   return Administration
 end
 
@@ -25,8 +26,11 @@ local function read_step(verb, at, count)
     return 'settle', { commands = commands }
   end
   if verb == 'fast_enqueue' then
-    local batch, priority, length = {}, tonumber(ARGV[at]), (count - 1) / 2
-    for i = 1, length do batch[i] = { id = ARGV[at + i], payload = length + i, priority = priority } end
+    local batch, priority, length, headerSize, meta = {}, tonumber(ARGV[at]), (count - 1) / 2, nil, nil
+    if count % 2 == 0 then length, headerSize, meta = (count - 4) / 2, tonumber(ARGV[at + count - 2]), ARGV[at + count - 1] end
+    for i = 1, length do
+      batch[i] = { id = ARGV[at + i], payload = length + i, priority = priority, headerSize = headerSize, meta = meta }
+    end
     return 'enqueue', { batch = batch, try_fast = function(queue) return fast_enqueue(queue, at, count) end }
   end
   return verb, cjson.decode(ARGV[at])
@@ -49,11 +53,12 @@ function Verbs.of_call()
   return verbs, ARGV[at]
 end
 
--- Whether all steps of this call only show the queue. If that counted as a use, monitoring would keep it alive.
+-- Whether all steps of this call only show, close or remove the queue. If that counted as a use, monitoring would keep the
+-- queue alive, and a close would make a removed queue again.
 function Verbs.only_show()
   for _, verb in ipairs((Verbs.of_call())) do
     local shows = module_of(verb) == Listings or verb == 'stats_of' or verb == 'read_payloads' or verb == 'groups' or
-      verb == 'read_settings' or verb == 'used_bytes'
+      verb == 'read_settings' or verb == 'used_bytes' or verb == 'list_finished' or verb == 'begin_idle' or verb == 'remove'
     if not shows then return false end
   end
   return true

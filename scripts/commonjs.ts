@@ -1,0 +1,48 @@
+/**
+ * The last step of a build. Copies the library to `dist/commonjs`, for loaders that cannot `require` an ES module, such as Jest.
+ *
+ * Node and bundlers do not load the copy: docs/decisions/0022-commonjs.md.
+ */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join, posix } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { transform } from 'esbuild'
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url))
+
+function append(path: string, text: string): void {
+  mkdirSync(dirname(join(ROOT, path)), { recursive: true })
+  writeFileSync(join(ROOT, path), text, { flag: 'a' })
+}
+
+async function toCommonJs(text: string): Promise<string> {
+  const { code } = await transform(text, {
+    format: 'cjs',
+    banner: '"use strict";',
+    // Jest refuses `import()` without a flag of Node.
+    supported: { 'dynamic-import': false, 'import-attributes': false },
+    // The library only passes it to `createRequire`, which also takes a path.
+    define: { 'import.meta.url': '__filename' },
+  })
+  return code
+}
+
+async function copy(file: string): Promise<void> {
+  const text = readFileSync(join(ROOT, 'dist', file), 'utf8')
+  append(join('dist/commonjs', file), file.endsWith('.js') ? await toCommonJs(text) : text)
+}
+
+const files = readdirSync(join(ROOT, 'dist'), { recursive: true, encoding: 'utf8' })
+await Promise.all(files.filter((file) => /\.(c?js|json)$/.test(file) && !/^cli\b/.test(file)).map(copy))
+append('dist/commonjs/package.json', '{ "type": "commonjs", "sideEffects": false }\n')
+
+const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+for (const entry of Object.values<string | Record<'require' | 'default', string>>(manifest.exports)) {
+  if (typeof entry === 'string') continue
+  const original = posix.relative(posix.dirname(entry.require), entry.default)
+  // With a second set of declarations, a `Queue` of one build would not be assignable to a `Queue` of the other.
+  const types = `// @ts-ignore: with "module": "node16", CommonJS may not import an ES module.\nexport * from '${original}'\n`
+  append(entry.require.replace(/js$/, 'd.ts'), types)
+  const why = '// Never called. On Node 20, file tracers find this file, while Node loads the ES module.'
+  append(entry.require, `${why}\n;() => require('${original}')\n`)
+}

@@ -1,0 +1,115 @@
+/**
+ * Prints finished messages and logs, for `peek` and `why`, and has the verb `rerun`.
+ */
+import type { Command } from 'commander'
+import { shellWord } from '../contract/safe-text.js'
+import { ago } from '../diagnosis/words.js'
+import type { FinishedFilter, FinishedMessage, LogLine, Queue } from '../index.js'
+import { queueVerb } from './arguments.js'
+import { cut, jsonOf, type OutputOptions, print, printListing } from './output.js'
+import { type OpenedQueue, onQueue } from './store.js'
+import { wholeNumber } from './values.js'
+
+const HEAD = ['NUMBER', 'ID', 'STATE', 'ATTEMPTS', 'ENDED', 'KEY', 'PAYLOAD', 'RESULT']
+
+type Finished = Omit<FinishedMessage<unknown>, 'bytes'>
+
+interface FinishedOptions extends OutputOptions {
+  readonly key?: string
+  readonly search?: string
+  readonly limit: number
+}
+
+export function peekFinished(opened: OpenedQueue, options: FinishedOptions): Promise<void> {
+  checkHistory(opened)
+  const { key, search: text, limit } = options
+  return printListing(finishedIn(opened.queue, { key, text, limit }), options, {
+    head: HEAD,
+    rowOf,
+    none: 'No finished messages.',
+  })
+}
+
+export async function* finishedIn(
+  queue: Queue,
+  filter: Omit<FinishedFilter, 'state'>,
+): AsyncGenerator<Finished, undefined> {
+  for await (const { bytes: _, ...message } of queue.peek({ state: 'finished', ...filter })) yield message
+}
+
+function rowOf(message: Finished): (string | number)[] {
+  const { number, id, state, attempts, endedAt, key, payload } = message
+  return [
+    number,
+    shellWord(id),
+    state,
+    attempts,
+    ago(endedAt),
+    key ? shellWord(key) : '',
+    cut(jsonOf(payload)),
+    cut(resultOf(message)),
+  ]
+}
+
+function resultOf({ result, resultError }: Finished): string {
+  if (resultError !== undefined) return `not stored: ${resultError}`
+  return result === undefined ? '' : jsonOf(result)
+}
+
+/** The caller makes the lines printable. */
+export function linesOfFinished(message: Finished): string[] {
+  const { key, headers, payload, attempts, errors, enqueuedAt, claimedAt, consumer, endedAt } = message
+  const facts = {
+    Key: key && shellWord(key),
+    Headers: Object.keys(headers).length > 0 && jsonOf(headers),
+    Payload: jsonOf(payload),
+    Result: resultOf(message),
+    Enqueued: dateOf(enqueuedAt),
+    Started: claimedAt !== undefined && `${dateOf(claimedAt)} by ${consumer}, attempt ${attempts}`,
+    Ended: dateOf(endedAt),
+  }
+  const lines = Object.entries(facts).flatMap(([name, value]) => (value ? [`${name}: ${value}`] : []))
+  return [...lines, ...block('Errors, oldest first:', errors), ...linesOfLog(message.log)]
+}
+
+export function linesOfLog(log: readonly LogLine[] = []): string[] {
+  return block(
+    'Log:',
+    log.map(({ at, attempt, text }) => `${dateOf(at)}  attempt ${attempt}  ${text}`),
+  )
+}
+
+function block(title: string, lines: readonly string[]): string[] {
+  return lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : []
+}
+
+function dateOf(at: number): string {
+  return new Date(at).toISOString()
+}
+
+export function addRerun(program: Command): void {
+  queueVerb(program, 'rerun', 'enqueue a copy of a finished message')
+    .argument('<id>')
+    .option('--number <number>', 'the NUMBER from peek, if several messages had this id', wholeNumber(1))
+    .action((url, name, id, options) => onQueue(url, name, (opened) => rerun(opened, id, options)))
+}
+
+async function rerun(
+  opened: OpenedQueue,
+  id: string,
+  options: OutputOptions & { readonly number?: number },
+): Promise<void> {
+  checkHistory(opened)
+  const { number } = options
+  const copy = await opened.queue.rerun(id, { number })
+  if (!copy) throw new Error(`the history has no message ${shellWord(id)}${number ? ` with the number ${number}` : ''}`)
+  print(copy, options, () => `A copy of ${shellWord(id)} is enqueued as ${shellWord(copy.id)}.`)
+}
+
+/** An empty listing would say that nothing has finished. The library names a backend that has no history. */
+function checkHistory({ backend, queue, settings }: OpenedQueue): void {
+  if (backend.features.history && !settings.history)
+    throw new Error(
+      `${shellWord(queue.name)} keeps no finished messages. The verb configure turns that on: --history 7d`,
+    )
+}

@@ -1,0 +1,78 @@
+/**
+ * Remembers which dead letters the user has seen, so that a verb acts on no other.
+ *
+ * A time cannot tell them from later ones, because the clocks of etcd's clients differ. Nor can an id, because a requeued
+ * letter may die again. So this keeps a digest of each death: the last megabyte in memory, and the rest in a file.
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { openSync, readSync, unlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { DeadLetter } from '../../contract/queue.js'
+
+const DIGEST_BYTES = 16
+
+type Death = Pick<DeadLetter<unknown>, 'id' | 'enqueuedAt' | 'deadAt' | 'deliveryCount'>
+
+export class Selection {
+  readonly #block: Buffer
+  #length = 0
+  /** The full blocks. The file has no name, so it goes with the process. */
+  #file: number | undefined
+
+  constructor(lettersInMemory = 65_536) {
+    this.#block = Buffer.alloc(lettersInMemory * DIGEST_BYTES)
+  }
+
+  add(letter: Death): void {
+    if (this.#length === this.#block.length) {
+      this.#file ??= namelessFile()
+      writeFileSync(this.#file, this.#block)
+      this.#length = 0
+    }
+    this.#length += digestOf(letter).copy(this.#block, this.#length)
+  }
+
+  /**
+   * Tests the letters of a second listing. A queue lists its dead letters in the order of their deaths. So the selected ones
+   * come in the same order as before, with gaps, and all new ones come last.
+   */
+  filter(): (letter: Death) => boolean {
+    const digests = this.#digests()
+    return (letter) => {
+      const wanted = digestOf(letter)
+      for (let next = digests.next(); !next.done; next = digests.next()) if (next.value.equals(wanted)) return true
+      return false
+    }
+  }
+
+  *#digests(): Generator<Buffer> {
+    for (const block of this.#blocks())
+      for (let at = 0; at < block.length; at += DIGEST_BYTES) yield block.subarray(at, at + DIGEST_BYTES)
+  }
+
+  *#blocks(): Generator<Buffer> {
+    const block = Buffer.alloc(this.#block.length)
+    for (
+      let at = 0;
+      this.#file !== undefined && readSync(this.#file, block, 0, block.length, at) > 0;
+      at += block.length
+    )
+      yield block
+    yield this.#block.subarray(0, this.#length)
+  }
+}
+
+function digestOf({ id, enqueuedAt, deadAt, deliveryCount }: Death): Buffer {
+  return createHash('sha256')
+    .update(`${enqueuedAt} ${deadAt} ${deliveryCount} ${id}`)
+    .digest()
+    .subarray(0, DIGEST_BYTES)
+}
+
+function namelessFile(): number {
+  const path = join(tmpdir(), `millrace-${randomUUID()}`)
+  const file = openSync(path, 'wx+', 0o600)
+  unlinkSync(path)
+  return file
+}

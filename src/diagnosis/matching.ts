@@ -1,0 +1,35 @@
+/**
+ * Decides which messages a filter chooses. The command and the routes share it, so a change meets the messages that either has shown.
+ */
+import { MASK, printable } from '../contract/safe-text.js'
+import { contains } from '../queue/mentions.js'
+import { groupOf } from './errors.js'
+
+export interface ErrorFilter {
+  /** The text of a group, or the whole first line of an error. */
+  readonly error?: string | undefined
+  /** A part of the error, in any case. */
+  readonly text?: string | undefined
+}
+
+export function fitsError(given: string | undefined, { error, text }: ErrorFilter): boolean {
+  if (given === undefined) return error === undefined && text === undefined
+  if (error !== undefined && !isOfGroup(given, error)) return false
+  return text === undefined || contains(given, text) || (mayBePrinted(text) && contains(printable(given), text))
+}
+
+export function lineOf(error: string): string {
+  return /[^\r\n]+/.exec(error)?.[0] ?? ''
+}
+
+/** The text may come from a table, from JSON or from a finding. A copy from a table loses the blanks at its ends. */
+function isOfGroup(error: string, text: string): boolean {
+  const [line, group] = [lineOf(error), groupOf(error)]
+  const printed = mayBePrinted(text) ? [printable(line), printable(group), groupOf(printable(line))] : []
+  return [line, group, ...printed].some((form) => form.trim() === text.trim())
+}
+
+/** Only a text with an escape or a mask may come from a terminal. Otherwise `001` would match each ESC. */
+function mayBePrinted(text: string): boolean {
+  return text.includes('\\') || text.includes(MASK)
+}

@@ -1,0 +1,32 @@
+/**
+ * The lines that a handler has logged, until the store has confirmed them. Each renewal and the settlement take all of them along.
+ */
+import { LOG_LINES_KEPT } from '../../contract/ceilings.js'
+import type { LogLine, NewLines } from '../../contract/driver.js'
+
+const MAX_LINE_LENGTH = 1_000
+
+export class LogBuffer {
+  #lines: LogLine[] = []
+  #written = 0
+
+  get unconfirmed(): NewLines | undefined {
+    return this.#lines.length > 0 ? { lines: [...this.#lines], written: this.#written } : undefined
+  }
+
+  add(line: LogLine): void {
+    this.#written += 1
+    this.#lines.push(line.text.length > MAX_LINE_LENGTH ? { ...line, text: cut(line.text) } : line)
+    if (this.#lines.length > LOG_LINES_KEPT) this.#lines.shift()
+  }
+
+  confirm({ written }: NewLines): void {
+    const newer = this.#written - written
+    this.#lines = newer > 0 ? this.#lines.slice(-newer) : []
+  }
+}
+
+/** Copies the piece. Otherwise the piece would keep the whole text in memory. */
+function cut(text: string): string {
+  return structuredClone(`${text.slice(0, MAX_LINE_LENGTH).replace(/\p{Cs}$/u, '')}…`)
+}

@@ -1,0 +1,6 @@
+/**
+ * CommonJS, because bundlers follow its `require`.
+ *
+ * @type {() => typeof import('prom-client')}
+ */
+module.exports = () => require('prom-client')

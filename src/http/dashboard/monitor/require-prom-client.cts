@@ -1,2 +1,0 @@
-/** CommonJS, because bundlers follow its `require`. */
-export = (): typeof import('prom-client') => require('prom-client')

@@ -1,0 +1,104 @@
+/**
+ * Takes the readings for one collection of the SDK, within a bound of time.
+ */
+
+import { waitAtMost } from '../contract/clock.js'
+import type { Backend, QueueStats } from '../contract/driver.js'
+import { BackendUnavailableError } from '../contract/errors.js'
+import { onDriver, StoreReader } from '../diagnosis/store/reader.js'
+import type { Destination } from './attributes.js'
+
+const AT_ONCE = 16
+/** The SDK waits 10 s for an export by default, and Prometheus as long for a scrape. */
+const READ_BOUND_MS = 5_000
+
+export interface QueueReading extends Destination {
+  readonly stats: QueueStats
+}
+
+interface Reading {
+  /** The queues that have answered. All ephemeral ones are one entry. */
+  readonly queues: readonly QueueReading[]
+  readonly errors: readonly unknown[]
+}
+
+/** The answers so far. */
+interface Round {
+  readonly queues: QueueReading[]
+  readonly errors: unknown[]
+  isOver: boolean
+}
+
+interface Followed {
+  readonly name: string
+  readAt: number
+  last?: QueueReading
+}
+
+export class Readings {
+  readonly #store: StoreReader<Followed>
+  #reading: Promise<Reading> | undefined
+  #hasHadEphemeral = false
+
+  constructor(readonly backend: Backend) {
+    this.#store = new StoreReader(backend, { readsAtOnce: AT_ONCE, follow: (name) => ({ name, readAt: 0 }) })
+  }
+
+  /** Never rejects. Calls at the same time share one round. */
+  read(): Promise<Reading> {
+    this.#reading ??= this.#read().finally(() => {
+      this.#reading = undefined
+    })
+    return this.#reading
+  }
+
+  async #read(): Promise<Reading> {
+    const round: Round = { queues: [], errors: [], isOver: false }
+    // An open driver keeps the connection for the whole round.
+    const reading = onDriver(this.backend, '', () => this.#readAll(round))
+      .catch((error) => round.errors.push(error))
+      .then(() => {
+        round.isOver = true
+      })
+    await waitAtMost(this.#store.clock, READ_BOUND_MS, reading)
+    if (!round.isOver) round.errors.push(new BackendUnavailableError(`no answer within ${READ_BOUND_MS} ms`))
+    round.isOver = true
+    const queues = round.queues.filter(({ isEphemeral }) => !isEphemeral)
+    const ephemeral = round.queues.filter(({ isEphemeral }) => isEphemeral)
+    this.#hasHadEphemeral ||= ephemeral.length > 0
+    // A part of the sum would be a wrong number.
+    if (this.#hasHadEphemeral && round.errors.length === 0) queues.push(sumOf(ephemeral))
+    return { queues, errors: round.errors }
+  }
+
+  async #readAll(round: Round): Promise<void> {
+    await this.#store.beginRound()
+    // The oldest reading comes first. Otherwise a slow store would never show its last queues.
+    const queues = [...this.#store.queues.values()].sort((one, other) => one.readAt - other.readAt)
+    const read = async (queue: Followed) => round.isOver || round.queues.push(await this.#readOne(queue))
+    await Promise.all(
+      queues.map((queue) => this.#store.inSlot(() => read(queue)).catch((error) => round.errors.push(error))),
+    )
+  }
+
+  #readOne(queue: Followed): Promise<QueueReading> {
+    const { name, last } = queue
+    queue.readAt = this.#store.clock.now()
+    return onDriver(this.backend, name, async (driver) => {
+      // A queue is ephemeral from its start or never. `{}` reads the settings, and stores none.
+      const isEphemeral = last?.isEphemeral ?? Boolean((await driver.settings({})).ephemeral)
+      queue.last = { name, isEphemeral, stats: await this.#store.readStats(driver, last?.stats) }
+      return queue.last
+    })
+  }
+}
+
+function sumOf(queues: readonly QueueReading[]): QueueReading {
+  const stats = { ready: 0, delayed: 0, claimed: 0, dead: 0, limited: 0, oldestReadyAgeMs: 0, paused: false }
+  for (const { stats: each } of queues) {
+    for (const state of ['ready', 'delayed', 'claimed', 'limited'] as const) stats[state] += each[state]
+    stats.oldestReadyAgeMs = Math.max(stats.oldestReadyAgeMs, each.oldestReadyAgeMs)
+    stats.paused ||= each.paused
+  }
+  return { name: '', isEphemeral: true, stats: stats as QueueStats }
+}

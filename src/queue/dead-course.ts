@@ -1,0 +1,122 @@
+/**
+ * Counts, requeues or purges dead letters page by page, for the library, the command and the routes.
+ *
+ * New dead letters come last, also requeued ones that die again. So a course reads only as many letters as there were at its
+ * start, and never meets a letter twice.
+ */
+import { sizeOf } from '../contract/ceilings.js'
+import type { Page, Paged, RetryReply, StoredDeadLetter, StoredFinished } from '../contract/driver.js'
+import { LimitError, QueueFullError } from '../contract/errors.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
+import { PAGE_SIZE } from './paging.js'
+
+export type DeadLetterVerb = 'requeueDead' | 'purgeDead'
+
+/** The driver's cursor, and how many letters the course may still read. */
+export interface Place {
+  readonly after?: string | undefined
+  readonly unread: number
+}
+
+interface Plan<Letter> {
+  /** Without a verb the course only counts. */
+  readonly verb: DeadLetterVerb | undefined
+  /** A requeue fills the queue up to its limit, and drops no message. Otherwise each page arrives as an `enqueueAll` would. */
+  readonly fillsFreeRoom: boolean
+  read(page: Page, unread: number): Promise<Paged<Letter>>
+  isChosen(letter: Letter): unknown
+}
+
+export class DeadCourse<T, Letter extends { readonly id: string; readonly deadAt?: number }> {
+  count = 0
+  lastDeadAt: number | undefined
+
+  constructor(
+    readonly queue: OpenQueue<T>,
+    readonly plan: Plan<Letter>,
+    public place: Place,
+  ) {}
+
+  /** Fulfils with `count`. After a rejection, `count` and `place` say how far the course has come. */
+  async run(limit = Number.POSITIVE_INFINITY, isSpent = () => false): Promise<number> {
+    do await this.#takePage(limit - this.count, Math.min(PAGE_SIZE, this.place.unread))
+    while (this.place.unread > 0 && this.count < limit && !isSpent())
+    return this.count
+  }
+
+  /** Takes a page with `room` chosen letters at most. A driver has cursors only between pages, so this reads a fuller page again, shorter. */
+  async #takePage(room: number, limit: number): Promise<void> {
+    if (limit <= 0) return
+    const { after, unread } = this.place
+    const { items, next } = await this.plan.read({ limit, ...(after !== undefined && { after }) }, unread)
+    const chosen: Letter[] = []
+    for (const letter of items) if (await this.plan.isChosen(letter)) chosen.push(letter)
+    const excess = chosen[room]
+    if (excess) return this.#takePage(room, items.indexOf(excess))
+    if (chosen.length > 0) await this.#change(chosen)
+    this.place = { after: next, unread: next === undefined ? 0 : unread - items.length }
+  }
+
+  async #change(letters: readonly Letter[]): Promise<void> {
+    const { verb, fillsFreeRoom } = this.plan
+    const ids = letters.map(({ id }) => id)
+    try {
+      if (fillsFreeRoom && verb === 'requeueDead') await refuseToDrop(this.queue, ids)
+      this.count += verb ? await changeLetters(this.queue, verb, ids) : ids.length
+    } catch (error) {
+      // So many letters are too large for one step of the store, or for the queue. None has changed.
+      const isTooMuch = error instanceof LimitError || (fillsFreeRoom && error instanceof QueueFullError)
+      if (!isTooMuch || ids.length === 1) throw error
+      const half = Math.ceil(ids.length / 2)
+      await this.#change(letters.slice(0, half))
+      return this.#change(letters.slice(half))
+    }
+    this.lastDeadAt = Math.max(this.lastDeadAt ?? 0, ...letters.map(({ deadAt = 0 }) => deadAt))
+    this.place = { ...this.place, unread: this.place.unread - ids.length }
+  }
+}
+
+/** Prepares a course over all present dead letters. */
+export async function courseOverAll<T>(
+  queue: OpenQueue<T>,
+  plan: Omit<Plan<StoredDeadLetter>, 'read'>,
+): Promise<DeadCourse<T, StoredDeadLetter>> {
+  const { dead } = await queue.call((driver) => driver.stats())
+  const read = (page: Page) => queue.call((driver) => driver.deadLetters(page))
+  return new DeadCourse(queue, { ...plan, read }, { unread: dead })
+}
+
+/** Fulfils with how many of the ids were dead letters. */
+export async function changeLetters<T>(
+  queue: OpenQueue<T>,
+  verb: DeadLetterVerb,
+  ids: readonly string[],
+): Promise<number> {
+  return (await queue.calls.change((driver, token) => driver[verb](ids, token))).filter(Boolean).length
+}
+
+/** As `queue.retry(id)`, but rejects with `QueueFullError` where a dead letter would push out a ready message. */
+export async function retryInFreeRoom(
+  queue: { retry(id: string): Promise<RetryReply> },
+  id: string,
+): Promise<RetryReply> {
+  const open = openQueueOf(queue) as OpenQueue<unknown>
+  if ((await open.call((driver) => driver.explain(id))).state === 'dead') await refuseToDrop(open, [id])
+  return queue.retry(id)
+}
+
+/** With `whenFull: 'dropOldest'` the store would make room by deleting ready messages. A string is the id of a dead letter. */
+export function refuseToDrop<T>(queue: OpenQueue<T>, coming: readonly (string | StoredFinished)[]): Promise<void> {
+  return queue.call(async (driver) => {
+    const { whenFull, maxLength, maxBytes } = (await driver.settings({})).limits
+    if (whenFull === 'reject') return
+    const { ready, delayed, claimed } = await driver.stats()
+    if (maxLength !== null && ready + delayed + claimed + coming.length > maxLength)
+      throw new QueueFullError(queue.name, 'maxLength', maxLength)
+    if (maxBytes === null) return
+    const letters = await Promise.all(coming.map((each) => (typeof each === 'string' ? driver.inspect?.(each) : each)))
+    const bytes = letters.reduce((sum, letter) => sum + (letter ? sizeOf(letter) : 0), 0)
+    if (((await driver.usedBytes?.()) ?? 0) + bytes > maxBytes)
+      throw new QueueFullError(queue.name, 'maxBytes', maxBytes)
+  })
+}

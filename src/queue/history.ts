@@ -1,0 +1,77 @@
+/**
+ * Lists the finished messages of a queue, and runs one again.
+ */
+import { requireFeature } from '../contract/checks.js'
+import { Encoded } from '../contract/codec.js'
+import type { HistoryPage, PagedHistory, QueueDriver, StoredFinished } from '../contract/driver.js'
+import { InvalidOptionError } from '../contract/errors.js'
+import { wantsReport } from '../contract/names.js'
+import type { Enqueued, FinishedFilter, FinishedMessage } from '../contract/queue.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { decodeResult } from '../engine/store/stored-result.js'
+import { refuseToDrop } from './dead-course.js'
+import { enqueue } from './enqueue.js'
+import { tryDecode } from './listing.js'
+import { mentions } from './mentions.js'
+import { pages } from './paging.js'
+
+/** A driver without the verb has an empty history. */
+export async function readHistory(driver: QueueDriver, page: HistoryPage): Promise<PagedHistory> {
+  return (await driver.finished?.(page)) ?? { items: [], total: 0 }
+}
+
+/** The newest finished message with this id, or the one that also has this number. */
+export async function findFinished(
+  driver: QueueDriver,
+  id: string,
+  number?: number,
+): Promise<StoredFinished | undefined> {
+  const { items } = await readHistory(driver, { id, limit: 1, ...(number !== undefined && { after: String(number) }) })
+  return items.find((message) => number === undefined || message.number === number)
+}
+
+export async function* listFinished<T>(
+  queue: OpenQueue<T>,
+  filter: FinishedFilter,
+): AsyncGenerator<FinishedMessage<T>, undefined> {
+  requireFeature(queue.backend, 'history')
+  const { id, key, text, limit } = filter
+  const fits = (stored: StoredFinished) =>
+    (key === undefined || stored.key === key) && (!text || mentions(stored, text))
+  // The store finds an id or a key. With any further filter, this may have to read more messages than it yields.
+  const toRead = text || (id && key) ? undefined : limit
+  let count = 0
+  for await (const page of pages((page) => queue.call((driver) => readHistory(driver, { ...page, id, key })), toRead)) {
+    for (const stored of page.filter(fits)) {
+      yield await toFinishedMessage(queue, stored)
+      if (++count === limit) return
+    }
+  }
+}
+
+async function toFinishedMessage<T>(queue: OpenQueue<T>, stored: StoredFinished): Promise<FinishedMessage<T>> {
+  const { key, headers = {}, result, ...rest } = stored
+  const payload = await tryDecode(queue, stored.bytes)
+  return { ...rest, payload, key, headers, ...(result ? decodeResult(result) : { result }) }
+}
+
+/** The copy gets a new id. Under the old id it would be a duplicate, or would replace a newer message. */
+export async function rerun<T>(queue: OpenQueue<T>, id: string, number?: number): Promise<Enqueued | undefined> {
+  requireFeature(queue.backend, 'history')
+  const message = await queue.call((driver) => findFinished(driver, id, number))
+  if (!message) return undefined
+  if (wantsReport(message)) {
+    const why = 'this message is a step of a workflow, and its run would never learn of a copy. Retry the run instead'
+    throw new InvalidOptionError('id', id, 'the id of a message that is no step', why)
+  }
+  await refuseToDrop(queue, [message])
+  const { bytes, priority, key, headers } = message
+  const copy = { payload: new Encoded(bytes), priority, ...(key !== undefined && { key }), ...(headers && { headers }) }
+  return (await enqueue(queue, [copy]))[0]
+}
+
+/** Deletes the messages that a changed setting keeps no longer. Small steps let claims and other processes pass in between. */
+export async function trimHistory<T>(queue: OpenQueue<T>): Promise<void> {
+  let hasMore: boolean | undefined = true
+  while (hasMore) hasMore = await queue.call(async (driver) => driver.trimHistory?.())
+}

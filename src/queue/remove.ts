@@ -1,0 +1,54 @@
+/**
+ * Deletes the messages of a queue, or the queue itself.
+ *
+ * A driver removes only an empty queue, and checks that in the same atomic step. So neither a race with a producer nor a repeated
+ * request can lose a message. A forced removal purges first.
+ */
+import type { PurgeState } from '../contract/driver.js'
+import { NotEmptyError, UnsupportedError } from '../contract/errors.js'
+import { boolean, checkOptions } from '../contract/options.js'
+import type { RemoveOptions } from '../contract/queue.js'
+import type { Send } from '../engine/store/call-order.js'
+import { OpenQueue } from '../engine/store/open-queue.js'
+
+/** How many messages one step of a purge deletes. Small steps let claims and other processes pass in between. */
+const PURGE_STEP = 1_000
+/** Claims come first, so that their settlements store no new messages. */
+const ALL_STATES = ['claimed', 'ready', 'delayed', 'dead'] as const
+/** A forced removal gives up if new messages arrive after so many purges. */
+const MAX_PURGES = 10
+
+export async function purge(send: Send, states: readonly PurgeState[]): Promise<number> {
+  let count = 0
+  for (;;) {
+    const purged = await send((driver, token) => driver.purge(states, PURGE_STEP, token))
+    count += purged
+    if (purged < PURGE_STEP) return count
+  }
+}
+
+/** Calls `close`, and then deletes the queue. Fulfils with the number of purged messages. */
+export async function remove<T>(
+  queue: OpenQueue<T>,
+  options: RemoveOptions,
+  close: () => Promise<unknown>,
+): Promise<number> {
+  const { force } = checkOptions(options, 'remove', { force: boolean })
+  const { name, backend } = queue
+  if (!queue.driver.remove) throw new UnsupportedError(backend.name, 'remove')
+  const stats = await queue.calls.alone((send) => send((driver) => driver.stats()))
+  if (!force && ALL_STATES.some((state) => stats[state] > 0)) throw new NotEmptyError(name)
+  // The consumers and the waiting calls of `queue` would make the queue again. This object stores no settings.
+  const bare = new OpenQueue(name, { backend }, {})
+  try {
+    await close()
+    let count = 0
+    for (let purges = 0; !(await bare.request(async (driver) => driver.remove?.())); purges += 1) {
+      if (!force || purges === MAX_PURGES) throw new NotEmptyError(name, true)
+      count += await purge((verb) => bare.request(verb), ALL_STATES)
+    }
+    return count
+  } finally {
+    await bare.close()
+  }
+}

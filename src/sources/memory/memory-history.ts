@@ -1,0 +1,53 @@
+/**
+ * The history of one queue in memory. Each message links to the one before it with the same id, and with the same key.
+ */
+import type { StoredFinished } from '../../contract/driver.js'
+import type { HistoryFilter, HistoryStore } from '../lifecycle/history.js'
+
+interface Entry {
+  readonly message: StoredFinished
+  /** Numbers and not references, which would keep deleted messages in memory. */
+  readonly previousOfId: number | undefined
+  readonly previousOfKey: number | undefined
+}
+
+export class MemoryHistory implements HistoryStore {
+  lastNumber = 0
+  readonly #entries = new Map<number | undefined, Entry>()
+  readonly #lastOfId = new Map<string, number>()
+  readonly #lastOfKey = new Map<string | undefined, number>()
+
+  get oldest(): StoredFinished | undefined {
+    return this.#entries.get(this.lastNumber - this.#entries.size + 1)?.message
+  }
+
+  add(message: Omit<StoredFinished, 'number'>): void {
+    const { id, key } = message
+    const number = ++this.lastNumber
+    this.#entries.set(number, {
+      message: { number, ...message },
+      previousOfId: this.#lastOfId.get(id),
+      previousOfKey: this.#lastOfKey.get(key),
+    })
+    this.#lastOfId.set(id, number)
+    this.#lastOfKey.set(key, number)
+  }
+
+  *list({ id, key }: HistoryFilter, from?: number): Generator<StoredFinished> {
+    if (id !== undefined) yield* this.#follow(from ?? this.#lastOfId.get(id), (entry) => entry.previousOfId)
+    else if (key !== undefined) yield* this.#follow(from ?? this.#lastOfKey.get(key), (entry) => entry.previousOfKey)
+    else yield* this.#follow(from ?? this.lastNumber, ({ message }) => message.number - 1)
+  }
+
+  deleteOldest(): void {
+    const { number, id, key } = this.oldest as StoredFinished
+    this.#entries.delete(number)
+    if (this.#lastOfId.get(id) === number) this.#lastOfId.delete(id)
+    if (this.#lastOfKey.get(key) === number) this.#lastOfKey.delete(key)
+    if (this.#entries.size === 0) this.lastNumber = 0
+  }
+
+  *#follow(from: number | undefined, previousOf: (entry: Entry) => number | undefined): Generator<StoredFinished> {
+    for (let entry = this.#entries.get(from); entry; entry = this.#entries.get(previousOf(entry))) yield entry.message
+  }
+}

@@ -1,0 +1,73 @@
+/**
+ * The history of one queue during one transaction. Each statement takes one seek in an index.
+ */
+import type { StoredFinished } from '../../../contract/driver.js'
+import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
+import { NO_BYTES } from '../../lifecycle/message.js'
+import type { Statements } from '../database.js'
+
+const COLUMNS = 'number, endedAt, id, key, details, result, bytes'
+const INSERT = `INSERT INTO millrace_history (queue, ${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`
+const LAST_NUMBER = 'SELECT coalesce(max(number), 0) FROM millrace_history WHERE queue = ?'
+const OLDEST = 'SELECT number, endedAt FROM millrace_history WHERE queue = ? ORDER BY number LIMIT 1'
+const DELETE = 'DELETE FROM millrace_history WHERE queue = ? AND number = ?'
+
+type Bytes = Uint8Array | null
+type Row = [
+  number: number,
+  endedAt: number,
+  id: string,
+  key: string | null,
+  details: string,
+  result: Bytes,
+  bytes: Bytes,
+]
+
+/** Reads one row, because payloads may be large and the caller knows when its page is full. */
+function newestBy(column?: 'id' | 'key'): string {
+  const filter = column ? `INDEXED BY millrace_history_by_${column} WHERE ${column} = ? AND` : 'WHERE'
+  return `SELECT ${COLUMNS} FROM millrace_history ${filter} queue = ? AND number <= ? ORDER BY number DESC LIMIT 1`
+}
+
+export class SqliteHistory implements HistoryStore {
+  lastNumber: number
+  oldest: Stamp | undefined
+
+  constructor(
+    readonly statements: Statements,
+    readonly queue: number,
+  ) {
+    this.lastNumber = statements.row(LAST_NUMBER, queue)?.[0] as number
+    this.#readOldest()
+  }
+
+  add({ endedAt, id, key, result, bytes, ...details }: Omit<StoredFinished, 'number'>): void {
+    const number = ++this.lastNumber
+    this.statements
+      .of(INSERT)
+      .run(this.queue, number, endedAt, id, key ?? null, JSON.stringify(details), result ?? null, bytes)
+    this.oldest ??= { number, endedAt }
+  }
+
+  *list(filter: HistoryFilter, from = this.lastNumber): Generator<StoredFinished> {
+    const column = (['id', 'key'] as const).find((name) => filter[name] !== undefined)
+    const [sql, values] = [newestBy(column), column ? [filter[column]] : []]
+    const read = (upTo: number) => this.statements.row(sql, ...values, this.queue, upTo) as Row | undefined
+    for (let row = read(from); row; row = read(row[0] - 1)) yield finishedOf(row)
+  }
+
+  deleteOldest(): void {
+    this.statements.of(DELETE).run(this.queue, this.oldest?.number)
+    this.#readOldest()
+    if (!this.oldest) this.lastNumber = 0
+  }
+
+  #readOldest(): void {
+    this.oldest = this.statements.of(OLDEST).get(this.queue) as Stamp | undefined
+  }
+}
+
+function finishedOf([number, endedAt, id, key, details, result, bytes]: Row): StoredFinished {
+  const optional = { ...(key !== null && { key }), ...(result && { result }) }
+  return { number, id, endedAt, bytes: bytes ?? NO_BYTES, ...JSON.parse(details), ...optional }
+}

@@ -1,0 +1,35 @@
+/**
+ * Prepares the forced removal of a workflow.
+ */
+import { ListReader } from './reading/list-reader.js'
+import { listRuns, OPEN_STATES } from './reading/run-index.js'
+import { PORTION } from './records.js'
+import type { Host } from './runs/host.js'
+import { Ids, type RunRecord } from './runs/record.js'
+import { unreported } from './steps/checks.js'
+import { isOver } from './steps/step.js'
+
+/** Stops all runs where they are, and cancels their messages in other queues, whose reports would make the workflow again. */
+export async function abandonRuns(host: Host): Promise<void> {
+  // Otherwise a worker could replay a run whose history is half deleted.
+  await host.records.queue.setPaused('pause', undefined)
+  for (const state of OPEN_STATES)
+    for await (const { id, record } of listRuns(new ListReader(host.records), { state }))
+      await cancelSteps(host, id, record)
+}
+
+async function cancelSteps({ records, queueNamed }: Host, run: string, record: RunRecord): Promise<void> {
+  const reader = { ids: new Ids(records.name, run, record), read: records.read.bind(records) }
+  for (const step of record.steps.filter((step) => step.kind === 'queue' && !isOver(step))) {
+    for (let from = step.checked ?? 0; from < step.sent; from += PORTION) {
+      const open = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+      await Promise.all(open.map(({ id }) => cancelIfOpen(queueNamed(step.queue), id)))
+    }
+  }
+}
+
+/** Reads first, because a cancel would make a removed queue again. */
+async function cancelIfOpen(queue: ReturnType<Host['queueNamed']>, id: string): Promise<void> {
+  const payloads = await queue.request(async (driver) => driver.read?.([id]))
+  if (payloads?.[0]) await queue.request((driver, token) => driver.cancel(id, token))
+}

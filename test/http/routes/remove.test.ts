@@ -1,0 +1,37 @@
+import { Workflow } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { expectStats, queueOn } from '../../support/queues.js'
+import { until } from '../../support/wait.js'
+import { refusal } from '../client.js'
+import { LOCAL_STORES, operatorOf, storeOf } from './operator.js'
+
+describe.each(LOCAL_STORES)('on %s', (kind) => {
+  it('takes a removed queue out of the next scrape, and lets a push make it again', async () => {
+    const { ask, call, send } = operatorOf(storeOf(kind))
+    const scrape = async () => (await send('/metrics')).text()
+    await ask('/queues/acme/push', { payload: 1, delayMs: 3_600_000 })
+    expect(await call('/queues/acme/remove', {})).toMatchObject(refusal(409, 'NOT_EMPTY'))
+    expect(await scrape()).toContain('acme')
+    expect(await ask('/queues/acme/remove', { force: true })).toEqual({ purged: 1 })
+    expect(await scrape()).not.toContain('acme')
+    expect(await call('/queues/acme/stats')).toMatchObject(refusal(404, 'NOT_FOUND'))
+    await ask('/queues/acme/push', { payload: 2 })
+    expect(await ask('/queues/acme/stats')).toMatchObject({ enqueuedTotal: 1 })
+  })
+
+  it('cancels the open steps of a removed workflow, and no other message of their queue', async () => {
+    const backend = storeOf(kind)
+    const { ask } = operatorOf(backend)
+    const ship = queueOn(backend, {}, 'ship')
+    const order = new Workflow('order', { backend })
+    const working = order.work((run) => run.map('ship', ship, ['a', 'b']))
+    await Promise.all([order.start(null), ship.enqueue('other')])
+    await until('the steps are sent', async () => (await ship.size()) === 3)
+    await Promise.all([order.close(), expect(working).rejects.toThrow('is closed')])
+    expect((await ask('/workflows')).workflows).toHaveLength(1)
+    await ask('/workflows/order/remove-workflow', { force: true })
+    expect((await ask('/workflows')).workflows).toEqual([])
+    expect(await backend.queues()).toEqual(['ship'])
+    await expectStats(ship, { ready: 1, cancelledTotal: 2 })
+  })
+})

@@ -1,0 +1,44 @@
+import { cpSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, expect, it, onTestFinished } from 'vitest'
+import { useBrowser } from '../../page/tab.system.js'
+import { HANG_MS } from '../../support/real-time.js'
+import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startRedis } from '../../support/servers/redis-server.js'
+import type { Project } from '../project.js'
+import { ROOT } from '../run.js'
+import { Application, installCopy, TERMINATED } from './application.system.js'
+
+const { newTab } = useBrowser()
+const JEST = ['node_modules/.bin/jest', '--json', '--runInBand', `--testTimeout=${HANG_MS}`]
+
+let project: Project
+
+beforeAll(async () => {
+  project = await installCopy('examples/nestjs')
+})
+
+it('builds, enqueues, shows the page, and drains at SIGTERM', async () => {
+  await project.run('npm', 'run', 'build')
+  const app = await Application.of(project)
+  const server = await app.serve(process.execPath, 'dist/main.js')
+  await app.postMail('ada@example.com')
+  await app.expectPageToWork(await newTab(app.url))
+  await app.postMail('bob@example.com')
+  await app.expectStopToDrain(server, 'bob@example.com', TERMINATED)
+})
+
+it("passes its own tests with Nest's set-up of Jest", async () => {
+  expect(JSON.parse(await project.run(...JEST))).toMatchObject({ success: true, numPassedTests: 2 })
+})
+
+it('each part of Millrace works in Jest without a configuration', async () => {
+  const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
+  onTestFinished(async () => void (await Promise.all([redis.stop(), etcd.stop()])))
+  for (const path of ['node_modules/etcd3', 'node_modules/better-sqlite3'])
+    symlinkSync(join(ROOT, path), join(project.folder, path), 'junction')
+  cpSync(new URL('in-jest.cjs', import.meta.url), join(project.folder, 'library.test.js'))
+  const variables = [`REDIS_URL=${redis.url}`, `ETCD_URL=${etcd.url}`]
+  const report = await project.run('env', ...variables, ...JEST, '--config={}', 'library.test.js')
+  expect(JSON.parse(report)).toMatchObject({ success: true, numPendingTests: 0 })
+})

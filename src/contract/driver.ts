@@ -322,6 +322,37 @@ export interface OwnTransaction {
   settle(connection: object, command: SettleCommand): SettleResult
 }
 
+/** A transaction that the caller has begun on its own connection to a SQL server: a client of `pg`, or the adapter of an ORM. */
+export interface SqlTransaction {
+  /** Runs one statement, in which `$1` stands for the first value. */
+  query(text: string, values: string[]): PromiseLike<{ readonly rows: readonly unknown[] }>
+}
+
+/**
+ * As {@link OwnTransaction}, for a store that answers later. No method may wait for a connection of a pool, because the caller may
+ * hold the last one. The engine never repeats these calls, and passes their errors on to the caller.
+ */
+export interface AsyncTransactions {
+  /** Answers what `QueueDriver.settings` would answer. Need not store the proposal, because `enqueue` gets it too. */
+  settings(transaction: SqlTransaction, proposed: Partial<SharedSettings>): Promise<SharedSettings>
+  /**
+   * The commit stores the batch in its order, and each proposed setting that has no stored value. The store then drops a
+   * duplicate, and makes a dead letter of a message without room.
+   */
+  enqueue(transaction: SqlTransaction, batch: readonly NewMessage[], proposed: Partial<SharedSettings>): Promise<void>
+  /** Answers `undefined` if the claim is not live. Otherwise no other consumer gets the message while the transaction is open. */
+  ack(transaction: SqlTransaction, command: SettleCommand & { readonly kind: 'ack' }): Promise<PendingAck | undefined>
+}
+
+/** An ack in a caller's transaction. The engine renews the claim, and sends no settlement, until the transaction has ended. */
+export interface PendingAck {
+  /**
+   * Never waits for the transaction. A rollback to an earlier savepoint counts as `'rolled-back'`. Reads through `via` if that is
+   * given. Otherwise uses a connection of the backend, and rejects as a method of the driver does.
+   */
+  state(via?: SqlTransaction): Promise<'open' | 'committed' | 'rolled-back'>
+}
+
 /** One queue of a backend. The head of this file has the rules that every method keeps. */
 export interface QueueDriver {
   /**
@@ -395,6 +426,8 @@ export interface QueueDriver {
   remove?(): Promise<boolean>
   /** Present if `features.ownTransactions` is true. */
   readonly ownTransaction?: OwnTransaction
+  /** Present if `features.asyncTransactions` is true. */
+  readonly asyncTransactions?: AsyncTransactions
   /** Disconnects this queue from the store. Its claims stay until their leases end. A second call is harmless. */
   close(): Promise<void>
 }

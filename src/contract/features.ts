@@ -22,6 +22,8 @@ export interface DriverFeatures {
   readonly pipelined: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */
   readonly ownTransactions: boolean
+  /** The driver has {@link AsyncTransactions}, which `enqueueWithin`, `ackWithin` and `startWithin` need. */
+  readonly asyncTransactions?: boolean
   /**
    * The store limits claims: by `perKey`, `rate` and `limits.maxClaimed`, by a pause of one key, and by a `release` with
    * `restMs`. Without this flag the engine refuses the settings and the pause, and never sends `restMs`.

@@ -5,7 +5,7 @@ import type { Backend, BackendOwner, QueueDriver } from '../contract/driver.js'
 import { BackendUnavailableError } from '../contract/errors.js'
 
 /** A method of the driver that returns a promise. */
-export type Verb = Exclude<keyof QueueDriver, 'arrivals' | 'ownTransaction'>
+export type Verb = Exclude<keyof QueueDriver, 'arrivals' | 'ownTransaction' | 'asyncTransactions'>
 
 /**
  * What happens to a call.
@@ -128,8 +128,13 @@ export function wrappedDriver(driver: QueueDriver, call: Call): QueueDriver {
       const run = driver[verb]?.bind(driver) as (...request: unknown[]) => Promise<unknown>
       return [verb, (...request: unknown[]) => call(verb, () => run(...request), request)]
     })
-  const { ownTransaction } = driver
-  return { ...Object.fromEntries(verbs), arrivals: () => driver.arrivals(), ...(ownTransaction && { ownTransaction }) }
+  const { ownTransaction, asyncTransactions } = driver
+  return {
+    ...Object.fromEntries(verbs),
+    arrivals: () => driver.arrivals(),
+    ...(ownTransaction && { ownTransaction }),
+    ...(asyncTransactions && { asyncTransactions }),
+  }
 }
 
 class ActiveFault implements InjectedFault {

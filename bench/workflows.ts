@@ -1,4 +1,6 @@
 // Workflows beside the flows of BullMQ, DBOS and OpenWorkflow, and the bytes that an agent moves.
+
+import { startPostgres } from '../test/support/servers/postgres/server.js'
 import { installPeers, installServers } from './peers.js'
 import { runBench } from './runner.js'
 import { type Sample, type Scenario, timed } from './scenario.js'
@@ -9,7 +11,6 @@ import { openDbos } from './workflows/dbos.js'
 import { type Flow, LANES, numbers, type Product, runChecked } from './workflows/flows.js'
 import { openMillrace } from './workflows/millrace.js'
 import { openOpenWorkflow } from './workflows/open-workflow.js'
-import { startPostgres } from './workflows/postgres.js'
 
 interface Load extends Flow {
   readonly atOnce: number
@@ -21,14 +22,14 @@ const CHAIN: Load = { shape: 'chain', size: 20, workMs: 0, atOnce: 1, times: 1 }
 
 installPeers()
 installServers()
-const postgres = await startPostgres()
-if (!postgres) console.log('going on without DBOS and OpenWorkflow. They need PostgreSQL: "apt-get install postgresql"')
+// A commit waits for no write, because the benches' Redis has no persistence either.
+const postgres = await startPostgres({ settings: { synchronous_commit: 'off' } })
 const products = [
   await openMillrace('run.do'),
   await openMillrace('run.step'),
   await openBullmq(),
-  postgres && (await openDbos(postgres.url)),
-  postgres && (await openOpenWorkflow(postgres.url)),
+  await openDbos(postgres.url),
+  await openOpenWorkflow(postgres.url),
 ].filter((product) => product !== undefined)
 
 async function measure(product: Product, { atOnce, times, ...flow }: Load): Promise<Sample> {
@@ -83,9 +84,9 @@ await runBench({
   packages: ['millrace', 'bullmq', 'ioredis', '@dbos-inc/dbos-sdk', 'openworkflow'],
   notes: [
     `An operation is a step. An empty step does nothing, and a slow one takes 100 ms. ${LANES} steps work at once.`,
-    `PostgreSQL ${postgres?.version ?? 'is missing'}.`,
+    `PostgreSQL ${await postgres.version()}.`,
   ],
   scenarios: chosen([...scenariosWith('empty', 0), ...scenariosWith('slow', 100)]),
 })
 await Promise.all(products.map((product) => product.close()))
-await postgres?.stop()
+await postgres.stop()

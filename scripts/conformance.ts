@@ -1,9 +1,9 @@
 /**
- * Runs the whole conformance suite on given binaries of Redis, Valkey or etcd, one after the other.
+ * Runs the whole conformance suite on given binaries of Redis, Valkey, etcd or PostgreSQL, one after the other.
  *
  *     npm run conformance -- /opt/valkey/bin/valkey-server /opt/etcd/bin/etcd
  *
- * Without arguments it takes the binaries that `MILLRACE_REDIS_SERVER` and `MILLRACE_ETCD_SERVER` name.
+ * Without arguments it takes the binaries that the variables below name.
  */
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
@@ -11,6 +11,11 @@ import { resolve } from 'node:path'
 const KINDS = [
   { says: /^(Redis|Valkey) server v=\S+/, variable: 'MILLRACE_REDIS_SERVER', tests: 'test/sources/conformance/redis' },
   { says: /^etcd Version: \S+/, variable: 'MILLRACE_ETCD_SERVER', tests: 'test/sources/conformance/etcd' },
+  {
+    says: /^postgres \(PostgreSQL\) \S+/,
+    variable: 'MILLRACE_POSTGRES_SERVER',
+    tests: 'test/sources/conformance/postgres',
+  },
 ]
 
 function refuse(message: string): never {
@@ -25,7 +30,7 @@ function serverAt(given: string) {
   const { error, stdout } = spawnSync(binary, ['--version'], { encoding: 'utf8', timeout: 10_000 })
   if (error) refuse(`${binary} is no program that can be run (${(error as NodeJS.ErrnoException).code})`)
   const kind = KINDS.find(({ says }) => says.test(stdout))
-  if (!kind) refuse(`${binary} is no server of Redis, Valkey or etcd, by its answer to --version`)
+  if (!kind) refuse(`${binary} is no server of Redis, Valkey, etcd or PostgreSQL, by its answer to --version`)
   return { ...kind, binary, version: kind.says.exec(stdout)?.[0] }
 }
 

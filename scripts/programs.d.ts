@@ -5,6 +5,8 @@ export interface Program {
 
 export const REDIS: Program
 export const ETCD: Program
+export const POSTGRES: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean
+export function pathOf(program: Program): string
 export function adviceFor(programs: readonly Program[]): string

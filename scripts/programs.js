@@ -1,8 +1,11 @@
 /** The programs that tests and benches need beside Node. This file uses only Node, because the set-up reads it first. */
-import { accessSync, constants, statSync } from 'node:fs'
+import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-/** `variable` is an environment variable that may name another binary for the tests. */
+/**
+ * `variable` is an environment variable that may name another binary for the tests. `folders` are the places outside the
+ * PATH where a package puts the binary.
+ */
 export const REDIS = {
   binary: 'redis-server',
   packages: ['redis-server'],
@@ -16,12 +19,25 @@ export const ETCD = {
   brew: 'etcd',
   variable: 'MILLRACE_ETCD_SERVER',
 }
+export const POSTGRES = {
+  binary: 'postgres',
+  packages: ['postgresql'],
+  brew: 'postgresql',
+  variable: 'MILLRACE_POSTGRES_SERVER',
+  folders: [
+    ...versionsIn('/usr/lib/postgresql', ''),
+    ...versionsIn('/opt/homebrew/opt', 'postgresql'),
+    ...versionsIn('/usr/local/opt', 'postgresql'),
+  ],
+}
+const PGBOUNCER = { binary: 'pgbouncer', packages: ['pgbouncer'], brew: 'pgbouncer', folders: ['/usr/sbin'] }
 
 /** Only the system tests need these. */
 export const CLIENTS = [
   { binary: 'chromium', packages: ['chromium'], brew: 'chromium', variable: 'MILLRACE_CHROMIUM' },
   { binary: 'curl', packages: ['curl'], brew: 'curl' },
   { binary: 'openssl', packages: ['openssl'], brew: 'openssl' },
+  PGBOUNCER,
   { binary: 'promtool', packages: ['prometheus'], brew: 'prometheus' },
   { binary: 'python3', packages: ['python3'], brew: 'python' },
 ]
@@ -29,8 +45,15 @@ export const CLIENTS = [
 /** In CI a missing server fails the tests. Otherwise a run could be green that has not tested a backend. */
 export const IS_CI = !['', '0', 'false'].includes(process.env.CI ?? '')
 
-export function isMissing({ binary, variable }) {
-  return !isThere(process.env[variable] || binary)
+export function isMissing({ binary, variable, folders }) {
+  return find(process.env[variable] || binary, folders) === undefined
+}
+
+/** Throws if the program is missing. */
+export function pathOf(program) {
+  const path = find(process.env[program.variable] || program.binary, program.folders)
+  if (path === undefined) throw new Error(`${program.binary} is missing. ${adviceFor([program])}`)
+  return path
 }
 
 /** Says how to install the programs by hand. */
@@ -41,10 +64,23 @@ export function adviceFor(programs) {
   return `On macOS run "brew install ${macos}", on Debian "apt-get install ${debian}"${variables && `, or set ${variables}`}.`
 }
 
-/** Finds a program by its path or its name. */
 export function isThere(program) {
-  const folders = program.includes('/') ? [''] : (process.env.PATH ?? '').split(delimiter)
-  return folders.some((folder) => isExecutable(join(folder, program)))
+  return find(program) !== undefined
+}
+
+/** Finds a program by its path or its name. */
+function find(program, moreFolders = []) {
+  const folders = program.includes('/') ? [''] : [...(process.env.PATH ?? '').split(delimiter), ...moreFolders]
+  return folders.map((folder) => join(folder, program)).find(isExecutable)
+}
+
+/** Lists the `bin` folder of each installed version, the newest first. */
+function versionsIn(parent, prefix) {
+  const versions = existsSync(parent) ? readdirSync(parent).filter((name) => name.startsWith(prefix)) : []
+  return versions
+    .sort()
+    .reverse()
+    .map((version) => join(parent, version, 'bin'))
 }
 
 function isExecutable(path) {

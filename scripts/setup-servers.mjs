@@ -9,9 +9,9 @@
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, REDIS } from './programs.js'
+import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, POSTGRES, REDIS } from './programs.js'
 
-const NEEDED = [REDIS, ETCD, ...(process.argv.includes('--system') ? CLIENTS : [])]
+const NEEDED = [REDIS, ETCD, POSTGRES, ...(process.argv.includes('--system') ? CLIENTS : [])]
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI
 const INSTALLER = fileURLToPath(new URL('install-packages.sh', import.meta.url))
 

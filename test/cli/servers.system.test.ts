@@ -1,5 +1,4 @@
 /** The command reaches servers as production has them, by a URL in `MILLRACE_URL`. */
-import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,6 +8,7 @@ import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { writeCertificate } from '../support/servers/certificate.js'
 import { ROOT, startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
@@ -18,16 +18,8 @@ import { bundleCommand, start } from './running.js'
 
 const { program } = await bundleCommand()
 const folder = mkdtempSync(join(tmpdir(), 'millrace-servers-'))
-const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
+const { key, cert } = writeCertificate(folder, 'DNS:localhost,IP:127.0.0.1')
 const FILES = `ca=${cert}&cert=${cert}&key=${key}`
-execFileSync(
-  'openssl',
-  [
-    ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2'],
-    ...['-keyout', key, '-out', cert, '-subj', '/O=millrace', '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1'],
-  ],
-  { stdio: 'ignore' },
-)
 
 function millrace(url: string, ...args: readonly string[]) {
   return start(process.execPath, [program, ...args], { MILLRACE_URL: url }).ended

@@ -1,9 +1,9 @@
-/** Where Redis or etcd is not installed, each test file that needs that server counts as one skipped test. In CI the run fails. */
+/** Where a server is not installed, each test file that needs that server counts as one skipped test. In CI the run fails. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vitest/config'
-import { adviceFor, ETCD, IS_CI, isMissing, REDIS } from '../../scripts/programs.js'
+import { adviceFor, ETCD, IS_CI, isMissing, POSTGRES, REDIS } from '../../scripts/programs.js'
 
 const TESTS = fileURLToPath(new URL('..', import.meta.url))
 
@@ -11,6 +11,7 @@ const TESTS = fileURLToPath(new URL('..', import.meta.url))
 export const MISSING_SERVERS = [
   { program: REDIS, starter: join(TESTS, 'support/servers/redis-server.ts') },
   { program: ETCD, starter: join(TESTS, 'support/servers/etcd-server.ts') },
+  { program: POSTGRES, starter: join(TESTS, 'support/servers/postgres/server.ts') },
 ]
   .filter(({ program }) => isMissing(program))
   .map(({ program, starter }) => ({ starter, reason: `${program.binary} is missing. ${adviceFor([program])}` }))

@@ -1,23 +1,15 @@
-import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
+import { writeCertificate } from '../../support/servers/certificate.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { backendOn, Client, failureOf, queueOn } from './harness.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-tls-'))
-const [keyFile, certFile] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
-execFileSync(
-  'openssl',
-  [
-    ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2'],
-    ...['-keyout', keyFile, '-out', certFile, '-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'],
-  ],
-  { stdio: 'ignore' },
-)
+const { key: keyFile, cert: certFile } = writeCertificate(folder)
 const { port, release } = await reservePort()
 const files = ['--tls-cert-file', certFile, '--tls-key-file', keyFile, '--tls-ca-cert-file', certFile]
 const server = await startRedis({ args: ['--tls-port', String(port), '--tls-auth-clients', 'no', ...files] })

@@ -81,6 +81,7 @@ export default defineConfig({
     // These limits only end a test that hangs.
     testTimeout: 2 * HANG_MS,
     hookTimeout: 2 * HANG_MS,
+    teardownTimeout: HANG_MS,
     expect: { poll: { timeout: HANG_MS } },
     // A file's imports cost as much as many of its tests.
     isolate: false,

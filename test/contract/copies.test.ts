@@ -36,7 +36,7 @@ describe('two copies of Millrace in one process', () => {
     const ours = classesOf(one)
     expect(ours).toContain(one.RetryAfter)
     for (const Class of classesOf(other)) {
-      const error = Class.name === 'RequestFailedError' ? new Class('no') : new Class(1, 'taken', [])
+      const error = /^(RequestFailed|NotEmpty)Error$/.test(Class.name) ? new Class('no') : new Class(1, 'taken', [])
       expect(ours).not.toContain(Class)
       expect(error).toBeInstanceOf(one.MillraceError)
       expect(ours.filter((each) => error instanceof each).map(({ name }) => name)).toEqual([Class.name])

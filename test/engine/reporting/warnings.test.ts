@@ -10,7 +10,7 @@ const fail = () => Promise.reject(new Error('out of paper'))
 function processWarnings(): string[] {
   const codes: string[] = []
   vi.spyOn(process, 'emitWarning').mockImplementation((warning, options) => {
-    codes.push(options?.code ?? warning.code ?? options)
+    codes.push(options?.code ?? warning.code)
   })
   return codes
 }
@@ -78,9 +78,9 @@ describe('onWarning', () => {
   })
 
   it('may throw, and the process warns of that', async () => {
-    const codes = processWarnings()
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
     await warningsOf({}, vi.fn(fail))
-    expect(codes).toEqual(['MillraceObserverWarning'])
+    expect(warn.mock.calls).toEqual([[new Error('out of paper')]])
   })
 
   it('of a topic takes the warnings of its groups', async () => {

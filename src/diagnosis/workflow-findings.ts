@@ -9,8 +9,9 @@ import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/read
 import { markedRuns, runsIn } from '../workflow/reading/unindexed.js'
 import type { Records } from '../workflow/records.js'
 import { readParts } from '../workflow/runs/events.js'
-import { CANCELS, Ids, INDEXED_MARK_MS, POSTED, SWEEPS, sentId, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
+import { CANCELS, Ids, INDEXED_MARK_MS, POSTED, SWEEPS, sentIds, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
 import { isOver } from '../workflow/steps/step.js'
+import type { SentValue } from '../workflow/steps/waits.js'
 import { firstLine } from './errors.js'
 import { onRecords } from './open.js'
 import { valueActionOf } from './steps.js'
@@ -145,10 +146,14 @@ async function findWaiting(records: Records, workflow: string): Promise<Workflow
   })
   if (waits.length === 0) return undefined
   // A run whose value or cancel is stored waits for a worker instead. A posted value may have any id, so only a listing finds it.
-  const stored = (await driver.read?.(waits.flatMap(({ id, step }) => [sentId(id, step), CANCELS + id]))) ?? []
+  const stored = await records.read<SentValue>(waits.flatMap(({ id, step }) => [CANCELS + id, ...sentIds(id, step)]))
   const { items } = await driver.list('ready', { limit: READY_SAMPLE })
   const posted = new Set(items.filter(({ id }) => id.startsWith(POSTED)).map(({ key }) => key))
-  const waiting = waits.filter(({ id }, at) => !stored[2 * at] && !stored[2 * at + 1] && !posted.has(id))
+  const waiting = waits.filter(({ id }, at) => {
+    const [cancel, ...values] = stored.slice(3 * at, 3 * at + 3)
+    // After a retry, the failure of the earlier wait stands in the place of a value.
+    return cancel === undefined && !values.some((value) => value?.state === 'done') && !posted.has(id)
+  })
   if (!waiting[0]) return undefined
   const { id, step, action } = waiting[0]
   const time = await describeWaitTime(records, waiting[0], step)

@@ -55,6 +55,22 @@ it('names a run that waits for a post, until a value is stored', async () => {
   expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
 })
 
+it('names a run whose wait a retry has opened again, until a value is stored', async () => {
+  const backend = memoryBackend()
+  const order = new Workflow('order', { backend })
+  const stopped = new AbortController()
+  const working = order.work((run) => run.waitFor('approval', { timeoutMs: 5_000 }), { signal: stopped.signal })
+  await order.start(null, { id: 'r' })
+  expect(await order.outcome('r')).toMatchObject({ state: 'failed' })
+  expect(await order.retry('r')).toBe('retrying')
+  await pass(1_000)
+  stopped.abort()
+  await working
+  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ code: 'waiting' }])
+  await order.send('r', 'approval')
+  expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
+})
+
 it('counts more failed runs than it reads', async () => {
   const backend = memoryBackend()
   await startAll(shop(backend).order, 'fail', 60)

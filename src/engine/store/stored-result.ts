@@ -20,7 +20,9 @@ export function encodeResult(result: unknown, field: 'result' | 'progress' | 'in
   } catch (error) {
     if (!(error instanceof PayloadError)) throw error
     const problem = error.message.slice(printable(error.field).length + 1)
-    throw new PayloadError(error.field.replace(/^payload/, field), error.value, problem, { cause: error })
+    // With `error` as its cause, a stored reason would name the problem twice.
+    const options = 'cause' in error ? { cause: error.cause } : undefined
+    throw new PayloadError(error.field.replace(/^payload/, field), error.value, problem, options)
   }
 }
 

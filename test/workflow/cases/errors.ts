@@ -40,7 +40,7 @@ export const errors: Record<string, Case> = {
       return run.do('pay', () => results.shift())
     })
     await order.start(null, { id: 'r' })
-    const end = { hasTakenEffect: true, reason: expect.stringMatching(/step "pay" of run "r".*result\.at/) }
+    const end = { hasTakenEffect: true, reason: expect.stringMatching(/step "pay" of run "r".*result\.at(?!.*\.at)/) }
     expect([await order.outcome('r'), await order.status('r'), log]).toMatchObject([end, { steps: [{ end }] }, []])
     await order.retry('r')
     expect(await order.outcome('r')).toMatchObject({ result: 'mended' })

@@ -1,4 +1,4 @@
-import type { Run } from 'millrace/workflow'
+import { type Run, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
 import { aborted, type Case, range, until, wait } from '../world.js'
 
@@ -21,6 +21,26 @@ export const stopping: Record<string, Case> = {
     })
     expect(end).toEqual({ state: 'failed', reason: 'StepError: step "d" failed: Error: broken' })
     expect([log, undoFailed]).toEqual([['a', 'b', 'c', 'undo b', 'undo a'], ['undo that fails']])
+  },
+
+  async 'a removal needs force while a run is open, and then cancels its steps and undoes nothing'(world) {
+    const [idle, order] = [world.task<string, null>(), world.flow()]
+    const stop = world.deploy(order, (run) => {
+      run.undo('u', world.note('undo'))
+      return run.map('idle', idle, ['a', 'b'])
+    })
+    await Promise.all([order.start(null, { id: 'r' }), idle.enqueue('other')])
+    await until(async () => (await idle.size()) === 3)
+    await stop()
+    await expect(order.remove()).rejects.toThrow(`workflow "${order.name}" holds runs`)
+    await order.remove({ force: true })
+    expect(await world.backend.queues()).not.toContain(`@workflow/${order.name}`)
+    expect([await idle.stats(), world.log]).toMatchObject([{ ready: 1, cancelledTotal: 2 }, []])
+
+    const again = new Workflow(order.name, { backend: world.backend })
+    world.deploy(again, async () => 'new')
+    await again.start(null, { id: 'r' })
+    expect(await again.outcome('r')).toEqual({ state: 'done', result: 'new' })
   },
 
   async 'a function that ends cancels its open steps, and undoes nothing'({ task, noting, play, log }) {

@@ -87,9 +87,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    * ```
    */
   source(options: TopicSourceOptions): QueueSource<T> {
-    checkOptions(options, 'source', { ...rules.sourceOptions, group: rules.name })
+    const checked = checkOptions(options, 'source', { ...rules.sourceOptions, group: rules.name })
     rules.name(options?.group, 'source.group')
-    const { group, ...rest } = options
+    const { group, ...rest } = checked
     return this.#open(group).source(rest)
   }
 

@@ -3,10 +3,10 @@
  */
 import type { Delivery } from '../contract/delivery.js'
 import type { Summary } from '../contract/events.js'
-import { record } from '../contract/options.js'
+import { checkOptions } from '../contract/options.js'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/queue.js'
 import { Queue } from '../queue.js'
-import type { ConsumeOptions } from '../sinks/consume.js'
+import { type ConsumeOptions, consumeOptions } from '../sinks/consume.js'
 
 /** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and it is missing. */
 export type TaskOutcome<O> =
@@ -31,8 +31,8 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
     handler: (delivery: Delivery<I>) => O | PromiseLike<O>,
     options: ConsumeOptions = {},
   ): Promise<Summary> {
-    record(options, 'work')
-    return super.work(handler, { ...options, storeResult: options.storeResult ?? true })
+    const checked = checkOptions(options, 'work', consumeOptions)
+    return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }
 
   override request(payload: Input<I, In>, options?: RequestOptions): Promise<O>

@@ -124,8 +124,8 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
   constructor(name: string, options: WorkflowOptions) {
     workflowName(name, 'workflow name')
     record(options, 'WorkflowOptions')
-    checkOptions(options, 'WorkflowOptions', RULES)
-    const { keepMs = DEFAULT_KEEP_MS, checkMs = 60_000, codec, ...shared } = options
+    const checked = checkOptions(options, 'WorkflowOptions', RULES)
+    const { keepMs = DEFAULT_KEEP_MS, checkMs = 60_000, codec, ...shared } = checked
     checkBackend(options.backend, WORKFLOW + name)
     const records = new Records(WORKFLOW + name, { ...shared, perKey: { concurrency: 1 } }, 'WorkflowOptions')
     records.assertSupported()
@@ -173,8 +173,8 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
    */
   async work(work: (run: JsonRun, input: I) => O | PromiseLike<O>, options?: WorkflowWorkOptions): Promise<Summary> {
     callable(work, 'work.function')
-    checkOptions(options, 'work', WORK_RULES)
-    return runWorker(this.#host, work as WorkflowFunction, options)
+    const checked = checkOptions(options, 'work', WORK_RULES)
+    return runWorker(this.#host, work as WorkflowFunction, checked)
   }
 
   /**

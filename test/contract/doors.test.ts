@@ -2,7 +2,7 @@
 
 import { type EnqueueOptions, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { Schedules } from 'millrace/workflow'
+import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { openStore } from '../cli/in-process.js'
 
@@ -82,6 +82,16 @@ it('stores a limit that its object inherits', async () => {
   const { queue } = open()
   await queue.configure({ limits: Object.create({ maxLength: 1 }) })
   await expect(queue.enqueueAll([{ payload: 1 }, { payload: 2 }])).rejects.toThrow('maxLength is 1')
+})
+
+it('obeys a signal that the options inherit', async () => {
+  const { backend, queue } = open()
+  const options = Object.create({ signal: AbortSignal.abort() })
+  for (const verb of ['tryReceive', 'receive', 'take'] as const)
+    await expect(queue[verb](options)).rejects.toMatchObject({ name: 'AbortError' })
+  for (const worker of [queue, new Task('t', { backend }), new Workflow('w', { backend })])
+    expect(await worker.work(async () => {}, options)).toMatchObject({ acked: 0 })
+  expect(await new Schedules('s', { backend }).work(options)).toMatchObject({ acked: 0 })
 })
 
 it('stores the ArrayBuffer of a codec as its bytes, and refuses a result that a file cannot hold', async () => {

@@ -25,9 +25,9 @@ export async function sink<T>(
   { untilEmpty = false, each }: { readonly untilEmpty?: boolean; readonly each?: Each<T> } = {},
 ): Promise<Summary> {
   has('a flow', 'subscribe')(observable, `${name}.flow`)
-  checkOptions(options, name, sinkOptions)
+  const checked = checkOptions(options, name, sinkOptions)
   const { signal, killSignal } = options
-  const whole = new Scope({ ...options, untilEmpty })
+  const whole = new Scope({ ...checked, untilEmpty })
   const scope = each ? whole.looping() : whole
   if (signal?.aborted || killSignal?.aborted) return scope.summary
   const reader = asFlow(observable).read(scope)

@@ -50,9 +50,9 @@ const RULES = {
  */
 export function dashboard(options: DashboardOptions): Dashboard {
   record(options, 'dashboard')
-  checkOptions(options, 'dashboard', RULES)
+  const checked = checkOptions(options, 'dashboard', RULES)
   for (const required of ['backend', 'authorize'] as const) RULES[required](options[required], `dashboard.${required}`)
-  const dispatcher = new Dispatcher({ ...options })
+  const dispatcher = new Dispatcher({ ...checked })
   const close = () => dispatcher.close()
   const listener = listenerOf((request, transport) =>
     dispatcher.answer(request, transport, transport.request.originalUrl),

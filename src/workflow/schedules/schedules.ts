@@ -230,13 +230,13 @@ export class Schedules implements AsyncDisposable {
    * process alive. A slot that cannot be sent goes to `onFailure`, and is tried again.
    */
   async work(options: SinkOptions = {}): Promise<Summary> {
-    checkOptions(options, 'work', sinkOptions)
+    const checked = checkOptions(options, 'work', sinkOptions)
     const handle = async (timer: unknown) => {
       // Otherwise middleware would write the trace of this call into each slot.
       const events = await inBackground(() => tick(this.name, this.#store, timer as DeliveryHandle<unknown>))
       for (const event of events) this.#events.emit(event)
     }
-    return consume(this.#store.records.source(), handle, { ...WORKING, ...options })
+    return consume(this.#store.records.source(), handle, { ...WORKING, ...checked })
   }
 
   /** Stops the workers of this object and disconnects, as `queue.close()` does. The schedules stay in the store. */

@@ -26,6 +26,23 @@ function recording() {
   return { seen, ...opened({ authorize: (access) => seen.push(access) < 0 }) }
 }
 
+it('obeys options that are methods and getters of a class', async () => {
+  class Options {
+    backend = memoryBackend()
+    authorize() {
+      return true
+    }
+    get readOnly() {
+      return true
+    }
+  }
+  const ops = dashboard(new Options())
+  onTestFinished(() => ops.close())
+  const push = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"payload":1}' }
+  expect((await ops.fetch(new Request('http://localhost/queues'))).status).toBe(200)
+  expect((await ops.fetch(new Request('http://localhost/queues/orders/push', push))).status).toBe(403)
+})
+
 describe('authorize', () => {
   it('sees each route under its own action, and knows the changes', async () => {
     const { seen, call, backend } = recording()

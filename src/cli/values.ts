@@ -4,7 +4,7 @@
 
 import { InvalidArgumentError } from 'commander'
 import { Encoded } from '../contract/codec.js'
-import { compact, parseExactly } from '../http/input/json.js'
+import { compact, parseExactly } from '../contract/exact-json.js'
 
 const UNITS_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 }
 

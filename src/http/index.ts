@@ -7,7 +7,7 @@
  *   input/access.ts      reads the path and the key of a request, and answers for browsers
  *   input/arguments.ts   reads and checks the arguments of an action
  *   input/body.ts        reads a body within its limits, and decodes its text
- *   input/json.ts        reads JSON without rounding its numbers
+ *   input/json.ts        splits a JSON body into its members
  *   input/taken-body.ts  a body that the application's parser has read
  *   queues.ts            finds and opens the queue or the group of a request
  *   actions.ts           the table of the actions

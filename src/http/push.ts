@@ -3,13 +3,13 @@
  */
 import { asBuffer, Encoded, json } from '../contract/codec.js'
 import { PayloadError } from '../contract/errors.js'
+import { compact, parseExactly } from '../contract/exact-json.js'
 import type { Enqueued, EnqueueOptions } from '../contract/queue.js'
 import { Decoded } from '../engine/store/enqueue-hooks.js'
 import { prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'
-import { compact, parseExactly } from './input/json.js'
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true })
 

@@ -5,11 +5,12 @@
  */
 import { Encoded } from '../../contract/codec.js'
 import { describeValue, InvalidOptionError, PayloadError } from '../../contract/errors.js'
+import { parseExactly } from '../../contract/exact-json.js'
 import { name as nameRule, type Rule } from '../../contract/options.js'
 import { Refusal } from '../errors.js'
 import type { Exchange } from '../exchange.js'
 import { decodeText, readBody } from './body.js'
-import { membersOf, parseExactly } from './json.js'
+import { membersOf } from './json.js'
 import { refuseRounded } from './taken-body.js'
 
 type Rules = Readonly<Record<string, Rule>>

@@ -2,6 +2,7 @@
  * The routes of one run. A run may have 10,000 steps and 256 MiB of results, so an answer has a part of both.
  */
 import { asBuffer, type Encoded } from '../../../contract/codec.js'
+import { parseExactly } from '../../../contract/exact-json.js'
 import { firstLine } from '../../../diagnosis/errors.js'
 import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
 import { adviseOnRun } from '../../../diagnosis/run-advice.js'
@@ -9,7 +10,6 @@ import { pageOfSteps } from '../../../diagnosis/steps.js'
 import type { StepStatus } from '../../../workflow/index.js'
 import { readRecord } from '../../../workflow/reading/present.js'
 import { Refusal } from '../../errors.js'
-import { parseExactly } from '../../input/json.js'
 import { sendRunEvents, unknownRun } from '../../run-events.js'
 import type { Content, RunDetail, StepEnd } from '../answers.js'
 import type { Route, RouteContext } from '../route.js'

@@ -12,14 +12,14 @@ interface OrderSettings {
   readonly rate?: { readonly perKey?: boolean } | null | undefined
 }
 
-/** Whether the messages of each key form a line of their own. */
-export function hasLines({ perKey, rate }: OrderSettings): boolean {
+/** Whether the messages of each key form a key queue of their own. */
+export function hasKeyQueues({ perKey, rate }: OrderSettings): boolean {
   return Boolean(perKey || rate?.perKey)
 }
 
 /** Throws if two of the settings exclude each other: with ageing the order is fixed, so keys cannot take turns. */
 export function checkSettings({ ageing, ...others }: OrderSettings): void {
-  if (ageing && hasLines(others)) throw ageingWithLines(ageing)
+  if (ageing && hasKeyQueues(others)) throw ageingWithKeyQueues(ageing)
 }
 
 /** Throws if an ephemeral queue gets a retention or a history. */
@@ -27,13 +27,13 @@ export function checkRetention(field: string, retention: unknown, ephemeral: unk
   if (retention && ephemeral) throw new InvalidOptionError(field, retention, 'left out in an ephemeral queue')
 }
 
-/** The error for ageing in a queue whose keys have lines. */
-export function ageingWithLines(ageing: unknown): InvalidOptionError {
+/** The error for ageing in a queue that has key queues. */
+export function ageingWithKeyQueues(ageing: unknown): InvalidOptionError {
   return new InvalidOptionError('ageing', ageing, 'left out in a queue with `perKey` or `rate.perKey`')
 }
 
-/** The error for a pause of one key in a queue whose keys have no lines. */
-export function keyWithoutLine(key: string): InvalidOptionError {
+/** The error for a pause of one key in a queue without key queues. */
+export function keyWithoutKeyQueue(key: string): InvalidOptionError {
   return new InvalidOptionError('key', key, 'left out in a queue without `perKey`')
 }
 
@@ -64,8 +64,8 @@ export function isTransient(queue: string, settings: { readonly ephemeral?: unkn
   return Boolean(settings?.ephemeral) || isGroup(queue)
 }
 
-/** How long the queue must rest if the error is a `RetryAfter`. */
-export function restMsOf(error: unknown): number | undefined {
+/** The length of the cooldown, if the error is a `RetryAfter`. */
+export function cooldownMsOf(error: unknown): number | undefined {
   try {
     return error instanceof RetryAfter && error.ms >= 0 ? error.ms : undefined
   } catch {

@@ -8,7 +8,7 @@ import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
-const LONGEST_TIMER_MS = 2 ** 31 - 1
+const MAX_TIMER_MS = 2 ** 31 - 1
 /** Node keeps an empty list of timers until their delay is over. For longer delays such lists could pile up. */
 const SHORT_TIMER_MS = 5_000
 
@@ -30,10 +30,10 @@ export interface SleepOptions extends TimerOptions {
 export interface Clock {
   now(): number
   after(delayMs: number, work: () => void, options?: TimerOptions): Timer
-  /** Runs `work` when the promises of this turn have run, before any timer. In virtual time at once. */
-  afterTurn(work: () => void): void
-  /** Fulfils in the next turn, when all work that needs no I/O is done. */
-  nextTurn(): Promise<void>
+  /** Runs `work` when the pending promise callbacks have run, before any timer. In virtual time at once. */
+  afterMicrotasks(work: () => void): void
+  /** Fulfils in the next iteration of the event loop, when all work that needs no I/O is done. */
+  yieldToEventLoop(): Promise<void>
   /** As `Math.random()`. In virtual time always 0.5. */
   random(): number
 }
@@ -45,7 +45,7 @@ export function clockOf(scheduler: SchedulerLike | undefined): Clock {
 
 /** Without this, a process that waits only for an `AbortSignal.timeout()` would exit before the signal aborts. */
 export function keepProcessAlive(): Timer {
-  const interval = setInterval(() => {}, LONGEST_TIMER_MS)
+  const interval = setInterval(() => {}, MAX_TIMER_MS)
   return { stop: () => clearInterval(interval) }
 }
 
@@ -55,17 +55,17 @@ export const CLOCK_ORIGIN = performance.timeOrigin
 export const REAL_CLOCK: Clock = {
   now: () => CLOCK_ORIGIN + performance.now(),
   after: realTimer,
-  afterTurn: (work) => process.nextTick(work),
+  afterMicrotasks: (work) => process.nextTick(work),
   // Not the global one, because a close must end under the fake timers of a test runner too.
-  nextTurn: () => new Promise((resolve) => setImmediate(resolve)),
+  yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
   random: Math.random,
 }
 
 function realTimer(delayMs: number, work: () => void, options?: TimerOptions): Timer {
   let timeout: NodeJS.Timeout
   const arm = (leftMs: number) => {
-    if (leftMs <= LONGEST_TIMER_MS) timeout = setTimeout(work, Math.ceil(leftMs))
-    else timeout = setTimeout(arm, LONGEST_TIMER_MS, leftMs - LONGEST_TIMER_MS)
+    if (leftMs <= MAX_TIMER_MS) timeout = setTimeout(work, Math.ceil(leftMs))
+    else timeout = setTimeout(arm, MAX_TIMER_MS, leftMs - MAX_TIMER_MS)
     if (options?.unref) timeout.unref?.()
   }
   arm(delayMs)
@@ -85,8 +85,8 @@ function virtualClock(scheduler: SchedulerLike): Clock {
       const action = scheduler.schedule(work, Math.max(0, Math.ceil(delayMs)))
       return { stop: () => action.unsubscribe() }
     },
-    afterTurn: (work) => work(),
-    nextTurn: () => new Promise((resolve) => scheduler.schedule(() => resolve())),
+    afterMicrotasks: (work) => work(),
+    yieldToEventLoop: () => new Promise((resolve) => scheduler.schedule(() => resolve())),
     random: () => 0.5,
   }
 }
@@ -139,10 +139,10 @@ export class Alarm {
     readonly onTime: () => void,
   ) {}
 
-  setTo(at: number, leastDelayMs = Number.NEGATIVE_INFINITY): void {
+  setTo(at: number, minDelayMs = Number.NEGATIVE_INFINITY): void {
     if (at >= this.#firesAt) return
     const now = this.clock.now()
-    const firesAt = Math.max(at, now + leastDelayMs)
+    const firesAt = Math.max(at, now + minDelayMs)
     if (firesAt >= this.#firesAt) return
     this.stop()
     this.#firesAt = firesAt

@@ -152,7 +152,7 @@ export interface ClaimReply {
   /** In the order of delivery. Fewer than `max` means that nobody can claim another message now. */
   readonly claims: readonly Claim[]
   /**
-   * Milliseconds until a delay, a lease or a time to live ends in this queue, or until a rate or a rest lets the next message
+   * Milliseconds until a delay, a lease or a time to live ends in this queue, or until a rate or a cooldown lets the next message
    * start. Absent when there is none.
    */
   readonly nextDueMs?: number
@@ -245,8 +245,8 @@ export type SettleCommand = { readonly id: string; readonly token: string; reado
       readonly kind: 'release'
       readonly delivered: boolean
       /**
-       * The queue rests: for so many milliseconds nobody can claim from it. If the message has a key, and the queue lets keys
-       * take turns, only that key rests. A rest never shortens a longer one.
+       * Starts a cooldown: for so many milliseconds nobody can claim from it. If the message has a key, and the queue lets keys
+       * take turns, only that key cools down. A cooldown never shortens a longer one.
        */
       readonly restMs?: number
     }
@@ -391,9 +391,9 @@ export interface QueueDriver {
   purgeDead(ids: readonly string[], token: RequestToken): Promise<readonly boolean[]>
   /** Deletes messages in these states, `limit` at most. Answers how many: fewer than `limit` means that none is left. */
   purge(states: readonly PurgeState[], limit: number, token: RequestToken): Promise<number>
-  /** Pauses the queue, or one key of it. Refuses a key with `InvalidOptionError` if the keys of the queue have no lines. */
+  /** Pauses the queue, or one key of it. Refuses a key with `InvalidOptionError` if the queue has no key queues. */
   pause(key?: string): Promise<void>
-  /** Ends the pause, and a rest, of the queue or of one key. */
+  /** Ends the pause, and a cooldown, of the queue or of one key. */
   resume(key?: string): Promise<void>
   /** Also deletes the outcome of a request that has ended. */
   cancel(id: string, token: RequestToken): Promise<CancelReply>

@@ -289,8 +289,8 @@ export class HandlerTimeoutError extends MillraceError {
 
 /**
  * Throw this in a handler when a service says that it gets too many requests. No attempt is counted, and no failure policy
- * decides. The message goes back to its place, and its queue rests: for `ms` milliseconds no process claims from it. With
- * `perKey`, only the messages of the same key rest.
+ * decides. The message goes back to its place, and a cooldown begins: for `ms` milliseconds no process claims from the queue. With
+ * `perKey`, only the messages of the same key wait.
  *
  * `wait` is milliseconds, a `Date`, or the header `Retry-After` as it comes: seconds or a date. Without a readable header the wait
  * is a second.

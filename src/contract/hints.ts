@@ -15,7 +15,7 @@ export type LeaseState = 'expired' | 'restored' | 'failed'
 export type Hint =
   /** A message became ready, the queue was resumed, or a limit has room again. */
   | { readonly kind: 'ready' }
-  /** A delay, a lease, a time to live or a rest ends in so many milliseconds. */
+  /** A delay, a lease, a time to live or a cooldown ends in so many milliseconds. */
   | { readonly kind: 'due'; readonly inMs: number }
   /** A claimed message was cancelled, or a retry has ended its claim. */
   | { readonly kind: 'cancel'; readonly id: string }

@@ -1,5 +1,5 @@
 /**
- * What a queue shows of its messages: numbers, listings, ends, and why a message is where it is.
+ * What a queue shows of its messages: counters, listings, ends, and why a message is where it is.
  */
 
 /** How many reasons of failures a message keeps. */
@@ -28,7 +28,7 @@ export interface QueueStats {
   /** How long the oldest ready message has been ready. 0 when no message is ready. */
   readonly oldestReadyAgeMs: number
   readonly paused: boolean
-  /** How many of the ready messages nobody can claim now, because of a limit, a rest, or the pause of a key. */
+  /** How many of the ready messages nobody can claim now, because of a limit, a cooldown, or the pause of a key. */
   readonly limited: number
   /** All messages since the queue was made: the sum of the totals below and of `ready`, `delayed`, `claimed` and `dead`. */
   readonly enqueuedTotal: number

@@ -2,7 +2,7 @@
  * The span of one attempt of a `run.do`. An attempt has no claim of its own, so it counts in no metric of messages.
  */
 import { context, trace } from '@opentelemetry/api'
-import { restMsOf } from '../contract/checks.js'
+import { cooldownMsOf } from '../contract/checks.js'
 import type { Delivery } from '../contract/delivery.js'
 import { HandlerTimeoutError } from '../contract/errors.js'
 import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
@@ -24,7 +24,7 @@ export async function traceClosure(
     return await context.with(trace.setSpan(parent, span), next)
   } catch (error) {
     if (signal.reason instanceof HandlerTimeoutError) recordError(span, {}, signal.reason)
-    else if (!signal.aborted && restMsOf(error) === undefined) recordError(span, {}, error)
+    else if (!signal.aborted && cooldownMsOf(error) === undefined) recordError(span, {}, error)
     throw error
   } finally {
     span.end()

@@ -14,7 +14,7 @@ import {
   SpanKind,
   trace,
 } from '@opentelemetry/api'
-import { restMsOf } from '../contract/checks.js'
+import { cooldownMsOf } from '../contract/checks.js'
 import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
@@ -194,7 +194,7 @@ function contextWithoutTrace(): Context {
 /** After a cancel or a `RetryAfter` the messages go back, and no attempt has failed. */
 function isRelease(claims: readonly HeldClaim[], error: unknown): boolean {
   const isCancelled = ({ abortReason }: HeldClaim) => abortReason && !(abortReason instanceof LeaseLostError)
-  return restMsOf(error) !== undefined || claims.every(isCancelled)
+  return cooldownMsOf(error) !== undefined || claims.every(isCancelled)
 }
 
 function heldOf(delivery: Delivery<unknown>): HeldClaim {

@@ -58,7 +58,7 @@ const GRACE_MS = 50
 /** The calls that arrivals make. They go on after the cancel. */
 const ARRIVING: ReadonlySet<string> = new Set(['enqueue', 'settings'])
 /** Long enough for the grace, for the time limit of settlements and for every lease. */
-const LONGEST_RUN = 1_000_000
+const MAX_RUN_LENGTH = 1_000_000
 
 /**
  * Cancels a pipeline at every instant and in every way, and checks that nothing is lost. Each cancel has a run of its own: one
@@ -115,7 +115,7 @@ class SweepRun<T> {
   readonly #sweep: CancelSweep<T>
   readonly #way: CancelWay
   readonly #instant: Instant
-  readonly #time = new VirtualTime(LONGEST_RUN)
+  readonly #time = new VirtualTime(MAX_RUN_LENGTH)
   readonly #helpers = helpersOf(this.#time)
   readonly #controller = new AbortController()
   #queue!: TestQueue<T>

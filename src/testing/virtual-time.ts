@@ -20,12 +20,12 @@ type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
 type Expectation<T> = ReturnType<typeof TestScheduler.prototype.expectObservable<T>>
 
 /** How many real immediates may follow each other within a frame. */
-const MOST_TURNS = 10
+const MAX_TURNS = 10
 /** How long a test may wait for something that takes real time. */
 const REAL_TIME_LIMIT_MS = 1_000
 
 /** Kept here, because a test runner may replace the global with a fake. */
-const nextTurn = globalThis.setImmediate
+const yieldToEventLoop = globalThis.setImmediate
 
 /** The last test. The timers of RxJS are global, so each test waits for the one before. */
 let previous: Promise<unknown> = Promise.resolve()
@@ -158,7 +158,7 @@ export class VirtualTime extends TestScheduler {
 async function turn(): Promise<void> {
   let turns = 0
   do {
-    await new Promise((resolve) => nextTurn(resolve))
+    await new Promise((resolve) => yieldToEventLoop(resolve))
     turns += 1
-  } while (turns < MOST_TURNS && process.getActiveResourcesInfo().includes('Immediate'))
+  } while (turns < MAX_TURNS && process.getActiveResourcesInfo().includes('Immediate'))
 }

@@ -3,7 +3,7 @@ import { marbles, type TestQueue } from 'millrace/testing'
 import { timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 
-const MOST_MICROTASKS = 20
+const MAX_MICROTASKS = 20
 
 /** Two consumers wait. A message becomes ready in frame 5, and some microtasks later the first wait is cancelled. */
 async function firstIsCancelled(begin: (queue: TestQueue<string>) => void, microtasks: number) {
@@ -34,7 +34,7 @@ describe('a wait that is cancelled right after it was woken', () => {
     ['an enqueue', (queue: TestQueue<string>) => timer(5).subscribe(() => void queue.enqueue('a', { id: 'a' }))],
     ['the end of a delay', (queue: TestQueue<string>) => void queue.enqueue('a', { id: 'a', delayMs: 5 })],
   ])('leaves the message to the next at once: woken by %s', async (_name, begin) => {
-    for (let microtasks = 0; microtasks <= MOST_MICROTASKS; microtasks += 1)
+    for (let microtasks = 0; microtasks <= MAX_MICROTASKS; microtasks += 1)
       expect(await firstIsCancelled(begin, microtasks), `${microtasks} microtasks later`).toEqual({ id: 'a', frame: 5 })
   })
 })

@@ -11,8 +11,8 @@ interface Pending {
 }
 
 export class HandClock implements Clock {
-  readonly afterTurn = REAL_CLOCK.afterTurn
-  readonly nextTurn = REAL_CLOCK.nextTurn
+  readonly afterMicrotasks = REAL_CLOCK.afterMicrotasks
+  readonly yieldToEventLoop = REAL_CLOCK.yieldToEventLoop
   /** In the order in which they fire. */
   #timers: Pending[] = []
   #now = Date.UTC(2030, 0, 1)

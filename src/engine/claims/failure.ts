@@ -6,7 +6,7 @@
  * failure, so no policy decides on it. A request is not tried later: its requester gets the error.
  */
 
-import { restMsOf } from '../../contract/checks.js'
+import { cooldownMsOf } from '../../contract/checks.js'
 import type { Delivery, Settlement } from '../../contract/delivery.js'
 import { CancelledError, MessageCancelledError } from '../../contract/errors.js'
 import type { Failure } from '../../contract/events.js'
@@ -86,7 +86,7 @@ export function withStack(delivery: FailedDelivery, command: Command, error: unk
 /** Lets the policies decide. `run` counts the runs of the handler under this claim. Without it, no handler can run again. */
 export async function decide(delivery: FailedDelivery, error: unknown, run?: number): Promise<Decision> {
   const { held, policies } = delivery
-  const restMs = restMsOf(error)
+  const restMs = cooldownMsOf(error)
   if (restMs !== undefined) return { kind: 'release', restMs }
   if (isCancelled(held)) return { kind: 'release' }
   for (const { when, to } of policies.deadLetters ?? [])

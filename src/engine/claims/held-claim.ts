@@ -9,7 +9,7 @@
  * taken it away from user code.
  */
 
-import { hasLines } from '../../contract/checks.js'
+import { hasKeyQueues } from '../../contract/checks.js'
 import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
@@ -347,7 +347,7 @@ export class HeldClaim {
   /** The store holds back the messages of the key, or of the queue. It cannot hold back those that are claimed already. */
   #beginCooldown(ms: number): void {
     const { clock, settings } = this.queue
-    const key = settings && hasLines(settings) ? this.claim.key : undefined
+    const key = settings && hasKeyQueues(settings) ? this.claim.key : undefined
     const until = clock.now() + ms
     for (const other of this.#workload.claims) {
       if (key === undefined || other.claim.key === key) other.#coolsDownUntil = Math.max(other.#coolsDownUntil, until)

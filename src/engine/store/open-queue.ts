@@ -279,7 +279,7 @@ export class OpenQueue<T> implements Closable {
 
   /** A close waits for no first connection. Without one, the earlier calls reject with `ClosedError`. */
   async #letCallsStart(started: Promise<void>): Promise<void> {
-    if (!this.isReady) await Promise.race([started, this.clock.nextTurn()])
+    if (!this.isReady) await Promise.race([started, this.clock.yieldToEventLoop()])
     if (this.isReady) await waitAtMost(this.clock, CLOSE_BOUND_MS, started)
   }
 

@@ -33,7 +33,7 @@ export class SharedTimer {
     const before = this.#dueAt
     this.#dueAt = before === undefined || this.#calls.length === 0 ? call.dueAt : Math.min(before, call.dueAt)
     if (call.slot === -1) call.slot = this.#calls.push(call) - 1
-    if (before === undefined) this.#clock.afterTurn(this.#setAlarm)
+    if (before === undefined) this.#clock.afterMicrotasks(this.#setAlarm)
   }
 
   delete(call: Timed): void {

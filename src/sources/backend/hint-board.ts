@@ -1,15 +1,15 @@
 import { Subject } from 'rxjs'
 import type { Hint } from '../../contract/driver.js'
+import type { Changes } from '../lifecycle/changes.js'
 import { NEVER } from '../lifecycle/message.js'
-import type { News } from '../lifecycle/news.js'
 
-/** Sends the news of one queue to all listeners in this process. */
+/** Sends the changes of one queue to all listeners in this process. */
 export class HintBoard {
   readonly hints = new Subject<Hint>()
   /** Ids of messages whose outcome a caller waits for. */
   readonly watched = new Set<string>()
 
-  publish({ isReady, dueAt, cancelled, ended }: News, now: number): void {
+  publish({ isReady, dueAt, cancelled, ended }: Changes, now: number): void {
     if (isReady) this.hints.next({ kind: 'ready' })
     if (dueAt !== NEVER) this.hints.next({ kind: 'due', inMs: Math.max(0, dueAt - now) })
     for (const id of cancelled) this.hints.next({ kind: 'cancel', id })

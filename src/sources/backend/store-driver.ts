@@ -54,7 +54,7 @@ export interface StepRunner extends BaseBackend {
 export class StoreDriver extends BaseDriver implements QueueDriver {
   readonly #replies = new ReplyCache()
   /** The last settings of the queue. If the store has deleted or lost the queue, the next step makes it again with them. */
-  #named: Partial<SharedSettings> | undefined
+  #explicitSettings: Partial<SharedSettings> | undefined
 
   constructor(
     queue: string,
@@ -65,11 +65,11 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   settings(proposed: Partial<SharedSettings>) {
     if (Object.keys(proposed).length === 0)
-      return this.#read(({ exists, settings }) => (exists ? settings : { ...settings, ...this.#named }))
+      return this.#read(({ exists, settings }) => (exists ? settings : { ...settings, ...this.#explicitSettings }))
     return this.#run((queue) => {
       const settings = administration.proposeSettings(queue, proposed)
       queue.onOpen?.(() => warnOfOldFormat(this))
-      return isTransient(this.queue, settings) ? { ...settings, generation: queue.numbers.generation } : settings
+      return isTransient(this.queue, settings) ? { ...settings, generation: queue.counters.generation } : settings
     })
   }
 
@@ -120,7 +120,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   usedBytes() {
-    return this.#read(({ numbers }) => numbers.bytes)
+    return this.#read(({ counters }) => counters.bytes)
   }
 
   list(state: StoredMessage['state'], page: Page) {
@@ -232,11 +232,11 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   /** Runs the upkeep of the queue and then `work`, in one step. */
   #run<T>(work: (queue: QueueStore, moved: number) => T, limit = UPKEEP_LIMIT, signal?: AbortSignal): Promise<T> {
     return this.#step((queue) => {
-      if (this.#named && !queue.exists) administration.proposeSettings(queue, this.#named)
+      if (this.#explicitSettings && !queue.exists) administration.proposeSettings(queue, this.#explicitSettings)
       try {
         return runStep(queue, work, limit)
       } finally {
-        this.#named = queue.named
+        this.#explicitSettings = queue.explicitSettings
         queue.onUse?.()
       }
     }, signal)

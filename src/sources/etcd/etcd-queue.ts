@@ -14,8 +14,8 @@
 import { UnsupportedError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import type { SharedSettings } from '../../contract/settings.js'
+import { type Counters, newCounters } from '../lifecycle/counters.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
-import { type Numbers, newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import { Claims, claimOf, type HeldClaim, tokenOf } from './keyspace/claims.js'
@@ -31,7 +31,7 @@ import { decodeHead, encodeHead, endOf, type Head, type Keys, OLD_VERSION, VERSI
 const FULL_BYTES = 500_000
 const FULL_KEYS = 1_500
 /** A change of the ageing moves all ready messages in one transaction. It is refused if there are more than these. */
-const MOST_MOVED = 500
+const MAX_MOVED = 500
 const EXPIRED_AT_ONCE = 100
 const AGED_ROWS = 512
 /** Up to this number, one read of all ready messages is cheaper than one read for each priority. */
@@ -39,7 +39,7 @@ const FEW_ROWS = 32
 
 export class EtcdQueue extends QueueStore {
   readonly now: number
-  readonly numbers: Numbers
+  readonly counters: Counters
   isPaused: boolean
   readonly claims: Claims
   readonly #messages: Messages
@@ -60,18 +60,18 @@ export class EtcdQueue extends QueueStore {
     this.now = Math.floor(plan.time)
     plan.heads.add(keys.head)
     const stored = plan.get(keys.head)
-    const { value: head, news } = stored ? decodeHead(stored, keys) : {}
+    const { value: head, changes } = stored ? decodeHead(stored, keys) : {}
     if (!head && this.#hasOldFormat) throw versionError(keys, OLD_VERSION)
     this.#loadedHead = head
-    this.numbers = { ...newNumbers(), ...head?.numbers }
+    this.counters = { ...newCounters(), ...head?.numbers }
     this.useSettings(head?.named ?? {})
     this.isPaused = head?.isPaused ?? false
     this.#dueAt = head?.dueAt ?? NEVER
     this.claims = new Claims(keys, plan, this.now)
-    this.#messages = new Messages(keys, plan, { ...this.numbers }, news?.front)
+    this.#messages = new Messages(keys, plan, { ...this.counters }, changes?.front)
     this.#outcomes = new Outcomes(keys, plan, this, head)
     this.#replies = new Replies(keys, plan, head)
-    this.#enqueued = this.numbers.enqueued
+    this.#enqueued = this.counters.enqueued
     this.#storedHead = JSON.stringify(this.#head)
   }
 
@@ -92,7 +92,7 @@ export class EtcdQueue extends QueueStore {
   }
 
   newToken(secret: string): string {
-    return tokenOf(this.plan.holder, this.numbers.fence, secret)
+    return tokenOf(this.plan.holder, this.counters.fence, secret)
   }
 
   override leaseFor(leaseMs: number): number {
@@ -101,23 +101,23 @@ export class EtcdQueue extends QueueStore {
 
   /** Whether the plan stores new messages. */
   get hasArrivals(): boolean {
-    return this.numbers.enqueued > this.#enqueued
+    return this.counters.enqueued > this.#enqueued
   }
 
   override onOpen(warnOfOldFormat: () => void): void {
     if (this.#hasOldFormat) warnOfOldFormat()
-    applyAdditions(this.plan, this.keys, this.numbers)
+    applyAdditions(this.plan, this.keys, this.counters)
   }
 
   configure(changes: Partial<SharedSettings>): void {
     const { ageing = null } = { ...this.settings, ...changes }
     const isOrderChanged = JSON.stringify(ageing) !== JSON.stringify(this.settings.ageing)
-    if (isOrderChanged && this.numbers.ready > MOST_MOVED) {
-      const message = `etcd changes the ageing of a queue only while at most ${MOST_MOVED} messages are ready`
+    if (isOrderChanged && this.counters.ready > MAX_MOVED) {
+      const message = `etcd changes the ageing of a queue only while at most ${MAX_MOVED} messages are ready`
       throw new UnsupportedError('etcd', 'ageing', message)
     }
-    const ready = isOrderChanged ? this.list('ready', this.numbers.ready) : []
-    this.useSettings({ ...this.named, ...changes })
+    const ready = isOrderChanged ? this.list('ready', this.counters.ready) : []
+    this.useSettings({ ...this.explicitSettings, ...changes })
     this.#outcomes.forgetAfter(0)
     for (const message of ready) {
       this.detach(message)
@@ -160,7 +160,7 @@ export class EtcdQueue extends QueueStore {
   }
 
   lastDead(limit: number): readonly Message[] {
-    return this.#messages.lastDead(Math.min(limit, this.numbers.dead), this.numbers.deaths)
+    return this.#messages.lastDead(Math.min(limit, this.counters.dead), this.counters.deaths)
   }
 
   countAhead(message: Message): number {
@@ -169,7 +169,7 @@ export class EtcdQueue extends QueueStore {
 
   /** Compares the first message of each priority. Ageing mixes them, so then it compares the first messages. */
   oldestReady(): Message | undefined {
-    const { ready } = this.numbers
+    const { ready } = this.counters
     const isShort = this.settings.ageing !== null || ready <= FEW_ROWS
     const first = isShort
       ? this.#messages.list('ready', Math.min(ready || 1, AGED_ROWS))
@@ -178,21 +178,21 @@ export class EtcdQueue extends QueueStore {
   }
 
   override get nextDueAt(): number {
-    if (this.claims.firstExpired(this.numbers.claimed)) return 0
+    if (this.claims.firstExpired(this.counters.claimed)) return 0
     let next = this.#dueAt
     for (const { dueAt } of this.claims.own.values()) if (dueAt < next) next = dueAt
     return next
   }
 
   nextDue(): Message | undefined {
-    const expired = this.claims.firstExpired(this.numbers.claimed)
+    const expired = this.claims.firstExpired(this.counters.claimed)
     if (expired) {
       const message = this.#claimed(expired)
       if (message) message.dueAt = Math.min(message.dueAt, this.now)
       // The message has to be read first. Read the next ones with it, or each would cost a round trip.
       else for (const held of this.claims.expired.slice(0, EXPIRED_AT_ONCE)) this.#claimed(held)
       // Consumers have no timer for the end of a lost lease, so they need a hint.
-      this.news.isReady = true
+      this.changes.isReady = true
       return message
     }
     const [delayed, expiring] = [this.#messages.firstDue('delayed'), this.#messages.firstDue('expiring')]
@@ -213,13 +213,16 @@ export class EtcdQueue extends QueueStore {
     if (!claims.isChanged && JSON.stringify(this.#head) === this.#storedHead) return
     // A consumer that has claimed messages will soon claim more. Its rivals claim as many before.
     if (claims.granted > 0) this.#messages.prefetch(claims.granted * (1 + plan.rivals))
-    if (claims.makesRoom && this.numbers.ready > 0) this.news.isReady = true
+    if (claims.makesRoom && this.counters.ready > 0) this.changes.isReady = true
     claims.progress.finish()
     for (const [key, value] of claims.records(txnNumber)) plan.put(key, value)
     this.#outcomes.putPage()
     const rows = claims.hasForeignChanges ? undefined : this.#messages.changedRows
     const after = plan.known.revisionOf(keys.head)
-    plan.put(keys.head, encodeHead(this.#head, { ...this.news, front, by: plan.holder, after, ...(rows && { rows }) }))
+    plan.put(
+      keys.head,
+      encodeHead(this.#head, { ...this.changes, front, by: plan.holder, after, ...(rows && { rows }) }),
+    )
   }
 
   protected insert(message: Message): void {
@@ -255,7 +258,7 @@ export class EtcdQueue extends QueueStore {
   }
 
   get #head(): Head {
-    const { numbers, named, isPaused } = this
+    const { counters: numbers, explicitSettings: named, isPaused } = this
     const dueAt = this.#dueAt === NEVER ? null : this.#dueAt
     // A later release may have added fields. The head has `replies` only while some are stored.
     const { replies: _, ...loaded } = this.#loadedHead ?? {}

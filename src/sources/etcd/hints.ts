@@ -112,13 +112,13 @@ export class Hints {
 
   #publish(head: KeyValue): void {
     try {
-      const { value, news } = decodeHead(head.value, this.store.keys)
+      const { value, changes } = decodeHead(head.value, this.store.keys)
       const { ready, fence } = value.numbers
-      this.store.onChange(head, news)
-      this.#order.update(news.by, fence)
-      this.board.publish({ ...news, isReady: false }, storeNow(this.clock))
+      this.store.onChange(head, changes)
+      this.#order.update(changes.by, fence)
+      this.board.publish({ ...changes, isReady: false }, storeNow(this.clock))
       if (ready === 0) this.#cancelWake()
-      else if (news.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.line.turnMs)
+      else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.line.turnMs)
     } catch {
       // A newer version has written the head. The consumers read the queue and get the error.
       this.board.hints.next({ kind: 'ready' })

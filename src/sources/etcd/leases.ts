@@ -12,7 +12,7 @@ import type { EtcdClient } from './client/client.js'
 
 /** A lease that no claim has used for this time is revoked. */
 const IDLE_MS = 60_000
-const SHORTEST_MS = 2_000
+const MIN_MS = 2_000
 /** A lease is worn after one check, or after this time. */
 const MAX_CHECK_MS = 1_000
 /** How often a lease is checked before it ends. From a third of its time on, each check renews it until one is confirmed. */
@@ -44,7 +44,7 @@ interface KeptLease {
 
 /** The length of the lease that etcd grants: whole seconds, and at least two. */
 export function grantable(leaseMs: number): number {
-  return Math.max(SHORTEST_MS, Math.ceil(leaseMs / 1_000) * 1_000)
+  return Math.max(MIN_MS, Math.ceil(leaseMs / 1_000) * 1_000)
 }
 
 function checkMsOf({ ttlMs }: KeptLease): number {

@@ -11,10 +11,10 @@ import type { Leases } from './leases.js'
 import { isStartOfMarkers } from './records.js'
 
 /** A transaction can compare only so many keys. If more are assumed absent, the store reads them first. */
-const MOST_ASSUMED_ABSENT = 50
+const MAX_ASSUMED_ABSENT = 50
 const FEWEST_ROWS = 32
 /** Writes let a known range grow up to this length. Otherwise a producer would keep its whole queue in memory. */
-const MOST_ADDED_ROWS = 256
+const MAX_ADDED_ROWS = 256
 
 /** The known part of a range of keys: all rows between `from` and `end`. */
 interface Range {
@@ -96,7 +96,7 @@ export class Known {
     }
     const range = this.#ranges.get(start) ?? NO_ROWS
     const rows = merged(range, start, writes)
-    const [firstUnknown] = rows.splice(Math.max(range.rows.length, MOST_ADDED_ROWS))
+    const [firstUnknown] = rows.splice(Math.max(range.rows.length, MAX_ADDED_ROWS))
     next.#ranges.set(start, { ...range, rows, ...(firstUnknown && { end: firstUnknown.key, isAll: false }) })
     return next
   }
@@ -155,7 +155,7 @@ export class Plan {
 
   /** Whether the plan knows all values that it has read. Otherwise the store reads the others, and plans again. */
   get isComplete(): boolean {
-    return this.#unknown.size === 0 && this.#assumedAbsent.size <= MOST_ASSUMED_ABSENT
+    return this.#unknown.size === 0 && this.#assumedAbsent.size <= MAX_ASSUMED_ABSENT
   }
 
   /** Whether the plan rests only on values that etcd has shown, and on queues whose heads it has just compared. */

@@ -8,7 +8,7 @@ import type { Plan } from './plan.js'
 import { Keys } from './records.js'
 
 /** etcd takes requests of 1.5 MiB. The rest is for keys and framing. */
-export const MOST_TXN_BYTES = 1_450_000
+export const MAX_TXN_BYTES = 1_450_000
 
 export interface PendingStep {
   readonly step: Step<unknown>
@@ -49,10 +49,10 @@ export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: ()
   }
   if (plan.removal && answers.length > 1) return planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
-  if (plan.bytes > MOST_TXN_BYTES && answers.length > 0) {
+  if (plan.bytes > MAX_TXN_BYTES && answers.length > 0) {
     const shorter = planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
     // A step that is too large by itself must fail now. Otherwise it could wait for ever behind new upkeep.
-    const fitsAlone = plan.bytes - shorter.plan.bytes <= MOST_TXN_BYTES
+    const fitsAlone = plan.bytes - shorter.plan.bytes <= MAX_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
   return { plan, queue, hasArrivals: [...queues.values()].some(({ hasArrivals }) => hasArrivals), answers }

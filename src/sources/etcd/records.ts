@@ -4,9 +4,9 @@
 import { BackendError, describeValue, StoreVersionError } from '../../contract/errors.js'
 import type { SharedSettings } from '../../contract/settings.js'
 import { oldFormatError } from '../backend/old-format.js'
+import type { Changes } from '../lifecycle/changes.js'
+import type { Counters } from '../lifecycle/counters.js'
 import { type Message, NEVER, NO_BYTES, newMessage } from '../lifecycle/message.js'
-import type { News } from '../lifecycle/news.js'
-import type { Numbers } from '../lifecycle/numbers.js'
 
 export const VERSION = 4
 /** The format of an older release. A head has this version during an upgrade. */
@@ -92,7 +92,8 @@ export function endOf(prefix: string): string {
 
 export interface Head {
   readonly v: number
-  readonly numbers: Numbers
+  /** The counters and the explicit settings, under their stored names. */
+  readonly numbers: Counters
   readonly named: Partial<SharedSettings>
   readonly isPaused: boolean
   /** The next end of a delay or of a time to live, or an earlier instant. `null` if there is none. */
@@ -108,7 +109,7 @@ export interface Head {
 }
 
 /** What the last transaction has changed. Watching processes get it with the head. */
-export interface HeadNews extends News {
+export interface HeadChanges extends Changes {
   /** The first key that a ready message may have. */
   readonly front: string
   /** The process that made the change. */
@@ -208,8 +209,8 @@ export function ownClaimsIn(record: HolderRecord, sleptMs: number): readonly Cla
   return jumpMs === 0 ? record.claims : record.claims.map((row) => ({ ...row, dueAt: row.dueAt + jumpMs }))
 }
 
-export function encodeHead(head: Head, news: HeadNews): Buffer {
-  return encode(head, Buffer.from(JSON.stringify(news)))
+export function encodeHead(head: Head, changes: HeadChanges): Buffer {
+  return encode(head, Buffer.from(JSON.stringify(changes)))
 }
 
 export function versionError({ root, queue }: Keys, version: number): StoreVersionError {
@@ -217,11 +218,11 @@ export function versionError({ root, queue }: Keys, version: number): StoreVersi
   return oldFormatError(`queue ${describeValue(queue)} on etcd`, version, VERSION)
 }
 
-export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; readonly news: HeadNews } {
+export function decodeHead(stored: Buffer, keys: Keys): { readonly value: Head; readonly changes: HeadChanges } {
   const { value, bytes } = decode<Head>(stored)
   if (value.v !== VERSION) throw versionError(keys, value.v)
-  const news = JSON.parse(bytes.toString()) as HeadNews
-  return { value, news: { ...news, dueAt: news.dueAt ?? NEVER } }
+  const changes = JSON.parse(bytes.toString()) as HeadChanges
+  return { value, changes: { ...changes, dueAt: changes.dueAt ?? NEVER } }
 }
 
 /** Not made by a spread: Node 20 would give each message a shape of its own, which makes all code that reads it slow. */

@@ -11,15 +11,15 @@
 import { sleptMs } from '../backend/store-clock.js'
 import type { Get, KeyValue, TxnReply } from './client/client.js'
 import { Known, type Plan } from './plan.js'
-import { type ClaimRow, decodeHolder, type HeadNews, type Keys, ownClaimsIn } from './records.js'
+import { type ClaimRow, decodeHolder, type HeadChanges, type Keys, ownClaimsIn } from './records.js'
 
-const MOST_HEADS = 20
+const MAX_HEADS = 20
 
 export class Replica {
   known = new Known()
   /** The heads of this queue and of those that it forwards to. Most likely the next steps need them again. */
   readonly #heads: Set<string>
-  #changes: { readonly head: KeyValue; readonly news: HeadNews }[] = []
+  #pending: { readonly head: KeyValue; readonly changes: HeadChanges }[] = []
 
   constructor(
     readonly keys: Keys,
@@ -49,13 +49,13 @@ export class Replica {
 
   onCommit({ heads, writes, removal }: Plan, revision: number): void {
     if (removal) return this.forget()
-    if (this.#heads.size > MOST_HEADS) this.#heads.clear()
+    if (this.#heads.size > MAX_HEADS) this.#heads.clear()
     for (const head of heads) this.#heads.add(head)
     this.#applyWrites(writes, revision)
   }
 
-  onChange(head: KeyValue, news: HeadNews): void {
-    if (news.by !== this.holder) this.#changes.push({ head, news })
+  onChange(head: KeyValue, changes: HeadChanges): void {
+    if (changes.by !== this.holder) this.#pending.push({ head, changes })
   }
 
   /**
@@ -63,13 +63,13 @@ export class Replica {
    * called while a transaction is under way, because its plan rests on the old values.
    */
   applyChanges(): void {
-    const changes = this.#changes
-    this.#changes = []
-    for (const { head, news } of changes) {
+    const pending = this.#pending
+    this.#pending = []
+    for (const { head, changes } of pending) {
       const { key, value, revision } = head
-      if (!news.rows || news.after !== this.known.revisionOf(key)) continue
+      if (!changes.rows || changes.after !== this.known.revisionOf(key)) continue
       const writes = new Map<string, Buffer | undefined>([[key, value]])
-      for (const [row, stored] of news.rows) {
+      for (const [row, stored] of changes.rows) {
         writes.set(row, stored === undefined ? undefined : Buffer.from(stored, 'base64'))
       }
       this.#applyWrites(writes, revision)

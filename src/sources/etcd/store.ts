@@ -34,20 +34,20 @@ import { type EtcdClient, type Get, isGet, type KeyValue, type Op, type TxnReply
 import { isLeaseGone, isOutOfSpace } from './client/errors.js'
 import { Leases } from './leases.js'
 import { Plan } from './plan.js'
-import { MOST_TXN_BYTES, type PendingStep, type Planned, planSteps } from './planning.js'
-import { decodeHolder, type HeadNews, Keys } from './records.js'
+import { MAX_TXN_BYTES, type PendingStep, type Planned, planSteps } from './planning.js'
+import { decodeHolder, type HeadChanges, Keys } from './records.js'
 import { Replica } from './replica.js'
 import { WriterLine } from './writer-line.js'
 
-const MOST_TXN_STEPS = 500
+const MAX_TXN_STEPS = 500
 /** Other processes may change the queue faster than this one reads it. After so many conflicts, a read needs a turn too. */
-const MOST_CONFLICTS_WITHOUT_TURN = 2
+const MAX_CONFLICTS_WITHOUT_TURN = 2
 /** How often a process looks for claims of dead processes. A watch reports their end, so with one it looks less often. */
 const RECOVER_MS = 1_500
 const RECOVER_WATCHED_MS = 10_000
 const RECOVER_SPREAD_MS = 60
 const FIRST_PAUSE_MS = 20
-const LONGEST_PAUSE_MS = 1_000
+const MAX_PAUSE_MS = 1_000
 /** A process without work leaves the line after this time, because others wait for it. */
 const IDLE_IN_LINE_MS = 5
 /** How long a close waits for etcd to delete the keys and leases of this process. They do no harm if they stay. */
@@ -112,8 +112,8 @@ export class Store {
   }
 
   /** The watch shows a change of the queue. */
-  onChange(head: KeyValue, news: HeadNews): void {
-    this.#replica.onChange(head, news)
+  onChange(head: KeyValue, changes: HeadChanges): void {
+    this.#replica.onChange(head, changes)
     if (!this.#loop) this.#replica.applyChanges()
   }
 
@@ -139,9 +139,9 @@ export class Store {
 
   async #runAll(): Promise<void> {
     // Steps of the same turn of the event loop share a transaction.
-    await this.clock.nextTurn()
+    await this.clock.yieldToEventLoop()
     while (this.#pending.length > 0) {
-      const steps = this.#pending.splice(0, MOST_TXN_STEPS)
+      const steps = this.#pending.splice(0, MAX_TXN_STEPS)
       const remaining = await this.#runSome(steps)
       this.#pending.unshift(...remaining)
     }
@@ -206,7 +206,7 @@ export class Store {
    */
   async #commit(planned: Planned, tries: Tries): Promise<boolean> {
     const { plan } = planned
-    if (plan.bytes > MOST_TXN_BYTES) throw new LimitError('etcd max-request-bytes', MOST_TXN_BYTES, plan.bytes)
+    if (plan.bytes > MAX_TXN_BYTES) throw new LimitError('etcd max-request-bytes', MAX_TXN_BYTES, plan.bytes)
     this.#txnNumber += 1
     const { line } = this
     const { changes } = plan
@@ -230,7 +230,7 @@ export class Store {
 
   /** Reads the values that a plan lacks. Fulfils with `true` if it lacked none and no head has changed. */
   async #read(plan: Plan, tries: Tries): Promise<boolean> {
-    const needsTurn = tries.conflicts > MOST_CONFLICTS_WITHOUT_TURN
+    const needsTurn = tries.conflicts > MAX_CONFLICTS_WITHOUT_TURN
     if (!plan.isConfirmedBy(tries.compared)) {
       const missing = plan.isComplete ? [] : plan.missing
       const rereads = [...tries.reads.values()]
@@ -284,7 +284,7 @@ export class Store {
 
   /** Does not keep the process alive, because the caller may have given up. A caller that still waits has its own timer. */
   async #pause(failures: number, cause: BackendUnavailableError): Promise<void> {
-    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, LONGEST_PAUSE_MS) * (0.5 + this.clock.random() / 2)
+    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** failures, MAX_PAUSE_MS) * (0.5 + this.clock.random() / 2)
     await sleep(this.clock, pauseMs, { unref: true })
     while (!this.#isClosed && this.client().holdsRepeats) await sleep(this.clock, FIRST_PAUSE_MS, { unref: true })
     if (this.#isClosed) throw new BackendError('the queue was closed before etcd answered', { cause })

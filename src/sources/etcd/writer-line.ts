@@ -18,12 +18,12 @@ import type { Clock, Timer } from '../../contract/clock.js'
 import type { Get, KeyValue, Op } from './client/client.js'
 import { endOf, type Keys } from './records.js'
 
-/** How long a process waits for those ahead of it, in transactions. With `LONGEST_TXN_MS` that is a second at most. */
+/** How long a process waits for those ahead of it, in transactions. With `MAX_TXN_MS` that is a second at most. */
 const WAIT_TXNS = 20
-const SHORTEST_WAIT_MS = 20
-const SHORTEST_TURN_MS = 3
+const MIN_WAIT_MS = 20
+const MIN_TURN_MS = 3
 /** A slower transaction was held up by an outage. It must not make the processes wait longer for each other. */
-const LONGEST_TXN_MS = 50
+const MAX_TXN_MS = 50
 
 export class WriterLine {
   /** Whether a watch shows when other processes write. Without it a process cannot wait for the one ahead. */
@@ -93,16 +93,16 @@ export class WriterLine {
 
   /** How long to wait for a process that is as fast as this one. */
   get #waitMs(): number {
-    return Math.max(SHORTEST_WAIT_MS, WAIT_TXNS * this.#txnMs)
+    return Math.max(MIN_WAIT_MS, WAIT_TXNS * this.#txnMs)
   }
 
   /** How long a process needs to write, and all others to see it. */
   get turnMs(): number {
-    return SHORTEST_TURN_MS + 2 * this.#txnMs
+    return MIN_TURN_MS + 2 * this.#txnMs
   }
 
   recordDuration(txnMs: number): void {
-    this.#txnMs = (this.#txnMs + Math.min(txnMs, LONGEST_TXN_MS)) / 2
+    this.#txnMs = (this.#txnMs + Math.min(txnMs, MAX_TXN_MS)) / 2
   }
 
   /** Takes over the places that a transaction has read. */

@@ -1,11 +1,11 @@
 /**
- * The requests that come from people and monitoring, not from consumers: settings, numbers, listings, outcomes,
+ * The requests that come from people and monitoring, not from consumers: settings, counters, listings, outcomes,
  * cancels, purges and dead letters.
  */
 
 import { randomInt } from 'node:crypto'
 import { checkCeiling } from '../../contract/ceilings.js'
-import { isTransient, keyWithoutLine } from '../../contract/checks.js'
+import { isTransient, keyWithoutKeyQueue } from '../../contract/checks.js'
 import type {
   CancelReply,
   Explanation,
@@ -21,12 +21,12 @@ import type {
 } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { isGroup, isRequest, topicOf } from '../../contract/names.js'
+import { TOTALS } from './counters.js'
 import { checkRoom, dropOldest } from './enqueueing.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue } from './gate.js'
-import { changeLine, holdOnLine, roleOf } from './lines.js'
+import { changeKeyQueue, holdOnKeyQueue, roleOf } from './key-queues.js'
 import { type ClaimRecord, type Ending, type Message, NEVER, PAGE_BYTES, sizeOfLog } from './message.js'
-import { TOTALS } from './numbers.js'
 import { type Listed, positionIn } from './order.js'
 import type { QueueStore } from './queue-store.js'
 
@@ -36,18 +36,18 @@ export const MAX_SEARCHED = 1_000
 /** Stores the settings that the queue does not have yet. */
 export function proposeSettings(queue: QueueStore, proposed: Partial<SharedSettings>): SharedSettings {
   // The queue would lose messages that were enqueued to stay.
-  if (proposed.ephemeral && queue.exists && !queue.named.ephemeral) return queue.settings
+  if (proposed.ephemeral && queue.exists && !queue.explicitSettings.ephemeral) return queue.settings
   if (!queue.exists && proposed.codec && isGroup(queue.name))
     checkCeiling('maxGroups', (queue.countGroups?.(topicOf(queue.name) as string) ?? 0) + 1)
-  if (!queue.exists && isTransient(queue.name, proposed)) queue.numbers.generation = randomInt(2 ** 47)
-  const fresh = Object.entries(proposed).filter(([name]) => !Object.hasOwn(queue.named, name))
+  if (!queue.exists && isTransient(queue.name, proposed)) queue.counters.generation = randomInt(2 ** 47)
+  const fresh = Object.entries(proposed).filter(([name]) => !Object.hasOwn(queue.explicitSettings, name))
   if (fresh.length > 0) queue.changeSettings(Object.fromEntries(fresh))
   return queue.settings
 }
 
 export function configure(queue: QueueStore, changes: Partial<SharedSettings>): SharedSettings {
   queue.changeSettings(changes)
-  queue.news.isReady = true
+  queue.changes.isReady = true
   return queue.settings
 }
 
@@ -61,7 +61,7 @@ export function removeGroup(topic: QueueStore, name: string): boolean {
 
 /** Returns whether the queue is gone. */
 export function removeIfEmpty(queue: QueueStore): boolean {
-  const isEmpty = queue.length + queue.numbers.dead === 0
+  const isEmpty = queue.length + queue.counters.dead === 0
   if (isEmpty) remove(queue)
   return isEmpty
 }
@@ -69,30 +69,30 @@ export function removeIfEmpty(queue: QueueStore): boolean {
 function remove(queue: QueueStore): void {
   queue.remove()
   // Consumers that still wait must claim, or they would never notice.
-  queue.news.isReady = true
+  queue.changes.isReady = true
 }
 
-/** Pauses or resumes the queue, or one key. To resume also ends a rest. */
+/** Pauses or resumes the queue, or one key. To resume also ends a cooldown. */
 export function setPaused(queue: QueueStore, isPaused: boolean, key?: string): void {
   if (key === undefined) {
     queue.isPaused = isPaused
     if (isPaused) return
     queue.gate.restsUntil = 0
-    queue.news.isReady = true
+    queue.changes.isReady = true
     return
   }
-  if (!queue.lines) throw keyWithoutLine(key)
-  changeLine(queue, key, (line) => {
-    line.isPaused = isPaused
-    if (!isPaused) line.restsUntil = 0
+  if (!queue.keyQueues) throw keyWithoutKeyQueue(key)
+  changeKeyQueue(queue, key, (keyQueue) => {
+    keyQueue.isPaused = isPaused
+    if (!isPaused) keyQueue.restsUntil = 0
   })
 }
 
 export function statsOf(queue: QueueStore): QueueStats {
-  const { numbers, now, isPaused } = queue
-  const { ready, delayed, claimed, dead } = numbers
+  const { counters, now, isPaused } = queue
+  const { ready, delayed, claimed, dead } = counters
   const limited = holdOnQueue(queue) ? ready : queue.gate.heldBack
-  const totals = Object.fromEntries(TOTALS.map((total) => [`${total}Total`, numbers[total]]))
+  const totals = Object.fromEntries(TOTALS.map((total) => [`${total}Total`, counters[total]]))
   const oldestReadyAgeMs = Math.max(0, now - (queue.oldestReady()?.arrivedAt ?? now))
   return { ready, delayed, claimed, dead, oldestReadyAgeMs, paused: isPaused, limited, ...totals } as QueueStats
 }
@@ -142,8 +142,8 @@ export function readPayload(queue: QueueStore, id: string): Uint8Array | undefin
 
 /** Why a ready message waits. */
 function waitOf(queue: QueueStore, { key }: Message) {
-  const line = key === undefined ? undefined : queue.lines?.read(key)
-  const hold = (line && holdOnLine(queue, line)) ?? holdOnQueue(queue)
+  const keyQueue = key === undefined ? undefined : queue.keyQueues?.read(key)
+  const hold = (keyQueue && holdOnKeyQueue(queue, keyQueue)) ?? holdOnQueue(queue)
   if (queue.isPaused || hold?.limit === 'pause') return { state: 'paused' } as const
   if (!hold) return { state: 'ready' } as const
   const { limit, until } = hold
@@ -161,7 +161,7 @@ export function cancel(queue: QueueStore, id: string): CancelReply {
     const followUp = followUpOf(queue, id)
     if (followUp) queue.drop(followUp, 'cancelled')
     queue.updateClaim(message, { isCancelRequested: true })
-    queue.news.cancelled.push(id)
+    queue.changes.cancelled.push(id)
     return 'cancelling'
   }
   queue.end(message, 'cancelled', 'cancelled')
@@ -230,9 +230,9 @@ export function inspect(queue: QueueStore, id: string): InspectedMessage | undef
 
 /** The oldest claim of a ready message's key, or else its next retry, if the key has no room for another message. */
 function blockerOf(queue: QueueStore, { state, key }: Message): Message | undefined {
-  const line = state === 'ready' && key !== undefined ? queue.lines?.read(key) : undefined
-  if (!line || holdOnLine(queue, line)?.limit !== 'perKey') return undefined
-  const others = queue.list(line.claimed > 0 ? 'claimed' : 'delayed', MAX_SEARCHED, undefined, 0)
+  const keyQueue = state === 'ready' && key !== undefined ? queue.keyQueues?.read(key) : undefined
+  if (!keyQueue || holdOnKeyQueue(queue, keyQueue)?.limit !== 'perKey') return undefined
+  const others = queue.list(keyQueue.claimed > 0 ? 'claimed' : 'delayed', MAX_SEARCHED, undefined, 0)
   return others.find((other) => other.key === key && roleOf(other))
 }
 

@@ -5,22 +5,22 @@ import { WORKFLOW } from '../../contract/names.js'
 import { newSecret } from '../../contract/secret.js'
 import { readPayload } from './administration.js'
 import { isHeldBack, roomOf } from './gate.js'
-import type { LineStore } from './lines.js'
+import type { KeyQueueStore } from './key-queues.js'
 import { type ClaimRecord, countLostLeases, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 import { doWhatIsDue, expire, nextDueOf } from './upkeep.js'
 
 const MICROSECONDS = 1_000
-const MOST_UPKEEP_ROUNDS = 5
+const MAX_UPKEEP_PASSES = 5
 
 /** A reply that gets its optional fields one by one. Each spread would cost as much as the whole object. */
-type Draft<T> = { -readonly [Field in keyof T]: T[Field] }
+type Mutable<T> = { -readonly [Field in keyof T]: T[Field] }
 
 /** Claims up to `request.max` ready messages for a consumer. */
 export function claim(queue: QueueStore, request: ClaimRequest): ClaimReply {
   const claims: Claim[] = []
-  // Expired messages may stand before the ready ones. If the rounds end too early, the reply says that more is due now.
-  for (let rounds = 0; rounds < MOST_UPKEEP_ROUNDS && !queue.isPaused; rounds += 1) {
+  // Expired messages may stand before the ready ones. If the passes end too early, the reply says that more is due now.
+  for (let passes = 0; passes < MAX_UPKEEP_PASSES && !queue.isPaused; passes += 1) {
     if (!queue.isAtClaimLimit?.()) grantClaims(queue, request, claims)
     if (claims.length >= request.max || doWhatIsDue(queue) === 0) break
   }
@@ -28,7 +28,7 @@ export function claim(queue: QueueStore, request: ClaimRequest): ClaimReply {
   return replyWith(queue, claims)
 }
 
-function addHead(queue: QueueStore, granted: Draft<Claim>): void {
+function addHead(queue: QueueStore, granted: Mutable<Claim>): void {
   const { id, key = id } = granted
   const head = key !== id && readPayload(queue, key)
   if (head) granted.head = head
@@ -37,7 +37,7 @@ function addHead(queue: QueueStore, granted: Draft<Claim>): void {
 /** Adds to `claims`. Ends the expired messages that it meets, while the step has room for that. */
 function grantClaims(queue: QueueStore, request: ClaimRequest, claims: Claim[]): void {
   const room = Math.min(request.max - claims.length, roomOf(queue))
-  for (const message of queue.lines ? inTurn(queue.lines, room) : queue.list('ready', room)) {
+  for (const message of queue.keyQueues ? inTurn(queue.keyQueues, room) : queue.list('ready', room)) {
     const isExpired = message.dueAt <= queue.now
     if (isExpired ? queue.isFull : queue.isAtClaimLimit?.()) return
     if (isExpired) expire(queue, message)
@@ -46,24 +46,24 @@ function grantClaims(queue: QueueStore, request: ClaimRequest, claims: Claim[]):
 }
 
 function replyWith(queue: QueueStore, claims: readonly Claim[]): ClaimReply {
-  const reply: Draft<ClaimReply> = { claims, paused: queue.isPaused }
-  if (isHeldBack(queue) || (queue.isAtClaimLimit?.() && queue.numbers.ready > 0)) reply.limited = true
+  const reply: Mutable<ClaimReply> = { claims, paused: queue.isPaused }
+  if (isHeldBack(queue) || (queue.isAtClaimLimit?.() && queue.counters.ready > 0)) reply.limited = true
   const { nextDueMs } = nextDueOf(queue)
   if (nextDueMs !== undefined) reply.nextDueMs = nextDueMs
-  if (isTransient(queue.name, queue.named)) reply.losses = takeLosses(queue)
+  if (isTransient(queue.name, queue.explicitSettings)) reply.losses = takeLosses(queue)
   return reply
 }
 
-function takeLosses({ numbers }: QueueStore): Losses {
-  const { missed, generation } = numbers
-  numbers.missed = 0
+function takeLosses({ counters }: QueueStore): Losses {
+  const { missed, generation } = counters
+  counters.missed = 0
   return { missed, generation }
 }
 
-/** The first messages of the open lines. The caller takes each out of its line, which decides on the next one. */
-function* inTurn(lines: LineStore, max: number): Generator<Message> {
+/** The first messages of the open key queues. The caller must claim or end each message before it reads the next. */
+function* inTurn(keyQueues: KeyQueueStore, max: number): Generator<Message> {
   for (let left = max; left > 0; left -= 1) {
-    const message = lines.next()
+    const message = keyQueues.next()
     if (!message) return
     yield message
   }
@@ -71,12 +71,12 @@ function* inTurn(lines: LineStore, max: number): Generator<Message> {
 
 function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest): Claim {
   const { token, consumer, take, leaseMs, leavesProcess } = request
-  const { numbers, now } = queue
+  const { counters, now } = queue
   // The fence rises with the time. So it is new even if the store has lost its last claims.
-  numbers.fence = Math.max(numbers.fence + 1, now * MICROSECONDS)
+  counters.fence = Math.max(counters.fence + 1, now * MICROSECONDS)
   const claim: ClaimRecord = {
     token: queue.newToken(leavesProcess ? newSecret() : token.session, message),
-    fence: numbers.fence,
+    fence: counters.fence,
     claimedAt: now,
     consumer,
     isAtMostOnce: take,
@@ -84,7 +84,7 @@ function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest):
     progress: undefined,
   }
   queue.claim(message, claim, queue.leaseFor(leaseMs))
-  const granted: Draft<Claim> = {
+  const granted: Mutable<Claim> = {
     id: message.id,
     token: claim.token,
     fence: claim.fence,
@@ -108,14 +108,14 @@ function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest):
 export function renew(queue: QueueStore, { id, token, leaseMs, progress, log }: Renewal): RenewResult {
   const message = queue.findClaim(id, token)
   if (!message) return { state: 'stale', leaseMs: 0, leaseExpiresAt: 0 }
-  if (log) addLines(message, log)
+  if (log) appendLog(message, log)
   queue.updateClaim(message, progress ? { progress } : {}, queue.instantIn(queue.leaseFor(leaseMs)))
   const state = message.claim?.isCancelRequested ? 'cancelled' : 'renewed'
   return { state, leaseMs: message.dueAt - queue.nowRoundedUp, leaseExpiresAt: message.dueAt }
 }
 
 /** Adds to the log of a claimed message. A renewal may come twice or late, so this skips the lines that the log has seen. */
-export function addLines(message: Message, { lines, written }: NewLines): void {
+export function appendLog(message: Message, { lines, written }: NewLines): void {
   const { log } = message
   const { fence } = message.claim as ClaimRecord
   const unseen = written - (log?.fence === fence ? log.written : 0)

@@ -40,7 +40,7 @@ export function planEnqueue(
 function addressed(queue: QueueStore, batch: readonly NewMessage[]): readonly NewMessage[] {
   if (queue.nextDueAt <= queue.now) for (const { id } of batch) expireIfDue(queue, id)
   // Otherwise the next check would put an older follow-up in the place of the new message.
-  if (queue.numbers.followUpsDueAt > 0) for (const { id } of batch) promoteFollowUp(queue, id)
+  if (queue.counters.followUpsDueAt > 0) for (const { id } of batch) promoteFollowUp(queue, id)
   return batch.map((message) => divertIfClaimed(queue, message))
 }
 
@@ -83,15 +83,15 @@ function storeCopies(queue: QueueStore, copies: readonly NewMessage[]): readonly
     if (!(error instanceof QueueFullError || error instanceof LimitError)) throw error
     const statuses = storeAll(queue, batch)
     const stored = batch.filter((_, index) => statuses[index] !== 'duplicate')
-    for (const id of new Set(stored.map(({ id }) => id))) turnAway(queue, queue.read(id) as Message, error.limit)
+    for (const id of new Set(stored.map(({ id }) => id))) rejectCopy(queue, queue.read(id) as Message, error.limit)
     return statuses
   }
 }
 
-function turnAway(queue: QueueStore, message: Message, limit: string): void {
+function rejectCopy(queue: QueueStore, message: Message, limit: string): void {
   const { ephemeral, limits } = queue.settings
   if (ephemeral || limits.whenFull === 'dropOldest') return queue.drop(message, 'dropped')
-  queue.numbers.missed += 1
+  queue.counters.missed += 1
   queue.deadLetter(message, `the queue had no room for it within ${limit}`, 0)
 }
 
@@ -105,8 +105,8 @@ function store(queue: QueueStore, message: NewMessage): EnqueueStatus {
   const present = queue.read(message.id)
   const fate = fateOf(queue, message, present)
   if (fate === 'duplicate') return fate
-  if (fate === 'enqueued') queue.numbers.enqueued += 1
-  if (present?.state === 'dead') queue.numbers.purged += 1
+  if (fate === 'enqueued') queue.counters.enqueued += 1
+  if (present?.state === 'dead') queue.counters.purged += 1
   if (isFollowUp(message)) planFollowUpCheck(queue)
   queue.add(message, present)
   return fate
@@ -123,10 +123,10 @@ function fateOf(queue: QueueStore, { ifExists }: NewMessage, present: Message | 
 }
 
 /** Whether the end of `leaving` frees the id of `present`: no outcomes are kept, or the new outcome pushes that one out. */
-function isFreedBy({ settings, numbers }: QueueStore, leaving: Message, { id, state, ending }: Message): boolean {
+function isFreedBy({ settings, counters }: QueueStore, leaving: Message, { id, state, ending }: Message): boolean {
   const { outcomesMs, maxOutcomes } = settings.retention
   if (id === leaving.id) return outcomesMs === 0 || maxOutcomes === 0
-  return ending !== undefined && state !== 'dead' && ending.number <= numbers.ends + 1 - maxOutcomes
+  return ending !== undefined && state !== 'dead' && ending.number <= counters.ends + 1 - maxOutcomes
 }
 
 function isBounded({ settings: { limits } }: QueueStore): boolean {
@@ -167,7 +167,7 @@ function counts(seen: Set<string>, { id, ifExists }: NewMessage): boolean {
  */
 export function checkRoom(queue: QueueStore, charge: Charge, leaving?: Message, replaced = NOTHING): void {
   const { limits } = queue.settings
-  const { ready, readyBytes } = queue.numbers
+  const { ready, readyBytes } = queue.counters
   const droppable =
     limits.whenFull === 'reject' ? NOTHING : { length: ready - replaced.length, bytes: readyBytes - replaced.bytes }
   const bound = exceededBound(queue, charge, {
@@ -192,7 +192,7 @@ export function dropOldest(queue: QueueStore, charge: Charge): void {
 function exceededBound(queue: QueueStore, charge: Charge, relief: Charge): 'maxLength' | 'maxBytes' | undefined {
   const { maxLength, maxBytes } = queue.settings.limits
   const length = queue.length + charge.length - relief.length
-  const bytes = queue.numbers.bytes + charge.bytes - relief.bytes
+  const bytes = queue.counters.bytes + charge.bytes - relief.bytes
   if (maxLength !== null && charge.length > 0 && length > maxLength) return 'maxLength'
   if (maxBytes !== null && charge.bytes > 0 && bytes > maxBytes) return 'maxBytes'
   return undefined

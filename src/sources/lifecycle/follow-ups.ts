@@ -22,7 +22,7 @@ export function divertIfClaimed(queue: QueueStore, message: NewMessage): NewMess
 
 /** The follow-up of a message. Reads nothing in a queue without follow-ups. */
 export function followUpOf(queue: QueueStore, id: string): Message | undefined {
-  const message = queue.numbers.followUpsDueAt > 0 ? queue.read(followUpId(id)) : undefined
+  const message = queue.counters.followUpsDueAt > 0 ? queue.read(followUpId(id)) : undefined
   return message?.dueAt === FOLLOW_UP_DUE_AT ? message : undefined
 }
 
@@ -36,27 +36,27 @@ export function promoteFollowUp(queue: QueueStore, id: string): boolean {
   const bytes = queue.payloadOf(followUp)
   const delayMs = Math.max(0, arrivedAt - queue.nowRoundedUp)
   queue.forget(followUp)
-  if (present && (!present.ending || present.state === 'dead')) queue.numbers.purged += 1
+  if (present && (!present.ending || present.state === 'dead')) queue.counters.purged += 1
   queue.add({ id, bytes, priority, key, headers, ttlMs, whenExpired, delayMs } as NewMessage, present)
   return false
 }
 
 /** Sets the time of the next check, unless one is planned. */
 export function planFollowUpCheck(queue: QueueStore): void {
-  queue.numbers.followUpsDueAt ||= queue.instantIn(FOLLOW_UP_CHECK_MS)
-  queue.news.dueAt = Math.min(queue.news.dueAt, queue.numbers.followUpsDueAt)
+  queue.counters.followUpsDueAt ||= queue.instantIn(FOLLOW_UP_CHECK_MS)
+  queue.changes.dueAt = Math.min(queue.changes.dueAt, queue.counters.followUpsDueAt)
 }
 
 /** Promotes the follow-ups whose claims have ended unnoticed, if the check is due. */
 export function checkFollowUps(queue: QueueStore): void {
-  const { numbers } = queue
-  if (numbers.followUpsDueAt === 0 || numbers.followUpsDueAt > queue.now) return
+  const { counters } = queue
+  if (counters.followUpsDueAt === 0 || counters.followUpsDueAt > queue.now) return
   let isAnyLeft = false
   for (const { id } of followUpsIn(queue)) {
     if (queue.isFull) return
     if (promoteFollowUp(queue, followedId(id))) isAnyLeft = true
   }
-  numbers.followUpsDueAt = 0
+  counters.followUpsDueAt = 0
   if (isAnyLeft) planFollowUpCheck(queue)
 }
 

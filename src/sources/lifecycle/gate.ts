@@ -1,8 +1,8 @@
 /**
- * Holds ready messages back: at `maxClaimed`, at a rate, and during a rest. These gates are stored with the queue, so they
- * hold for all processes. The gates of operators are others: `engine/consumer/throttles.ts`.
+ * Holds ready messages back: at `maxClaimed`, at a rate, and during a cooldown. These gates are stored with the queue, so they
+ * hold for all processes. Operators limit only their own consumer: `engine/consumer/throttles.ts`.
  *
- * The queue has a gate. If the keys of the queue have lines, each key has a gate too (`lines.ts`), and a rate with
+ * The queue has a gate. If the queue has key queues, each key has a gate too (`key-queues.ts`), and a rate with
  * `perKey` is theirs. A message can start when both gates are open. Each claim is a start.
  *
  * A gate remembers when messages have started, as long as that counts for the rate. So no window of `perMs`
@@ -12,7 +12,7 @@ import type { ClaimLimit, Rate, SharedSettings } from '../../contract/driver.js'
 import { NEVER } from './message.js'
 
 export interface Gate {
-  /** Nothing starts before this instant. */
+  /** The end of the cooldown. Stores keep the field under this name. */
   restsUntil: number
   /** When messages have started, oldest first. Empty without a rate. */
   readonly starts: number[]
@@ -22,7 +22,7 @@ export interface Gate {
 export interface QueueGate extends Gate {
   /** The last turn in which a key had a message claimed. */
   turn: number
-  /** How many ready messages stand in closed lines. */
+  /** How many ready messages stand in closed key queues. */
   heldBack: number
 }
 
@@ -31,7 +31,7 @@ export interface GatedQueue {
   readonly now: number
   readonly nowRoundedUp: number
   readonly settings: SharedSettings
-  readonly numbers: Readonly<Record<'ready' | 'delayed' | 'claimed', number>>
+  readonly counters: Readonly<Record<'ready' | 'delayed' | 'claimed', number>>
   readonly gate: QueueGate
 }
 
@@ -51,27 +51,27 @@ export function isNewGate({ restsUntil, starts, turn, heldBack, ...unknown }: Qu
 }
 
 /** Why the gate of the queue is closed. `undefined` if it is open. */
-export function holdOnQueue({ numbers, settings, gate, now }: GatedQueue): Hold | undefined {
-  if (numbers.claimed >= (settings.limits.maxClaimed ?? NEVER)) return { limit: 'maxClaimed', until: NEVER }
+export function holdOnQueue({ counters, settings, gate, now }: GatedQueue): Hold | undefined {
+  if (counters.claimed >= (settings.limits.maxClaimed ?? NEVER)) return { limit: 'maxClaimed', until: NEVER }
   return timedHold(gate, settings.rate?.perKey ? null : settings.rate, now)
 }
 
 /** How many messages the gate of the queue lets start now. */
 export function roomOf(queue: GatedQueue): number {
   if (holdOnQueue(queue)) return 0
-  const { numbers, settings, gate, now } = queue
+  const { counters, settings, gate, now } = queue
   const { limits, rate } = settings
-  const free = (limits.maxClaimed ?? NEVER) - numbers.claimed
+  const free = (limits.maxClaimed ?? NEVER) - counters.claimed
   return rate && !rate.perKey ? Math.min(free, rate.limit - countStarts(gate, rate, now)) : free
 }
 
 /** Whether messages are ready, but nobody can claim any of them. */
 export function isHeldBack(queue: GatedQueue): boolean {
-  const { ready } = queue.numbers
+  const { ready } = queue.counters
   return ready > 0 && (ready === queue.gate.heldBack || holdOnQueue(queue) !== undefined)
 }
 
-/** Why a rest or a rate closes a gate. `undefined` if neither does. */
+/** Why a cooldown or a rate closes a gate. `undefined` if neither does. */
 export function timedHold({ restsUntil, starts }: Gate, rate: Rate | null, now: number): Hold | undefined {
   if (restsUntil > now) return { limit: 'retryAfter', until: restsUntil }
   const start = rate ? starts.at(-rate.limit) : undefined

@@ -64,7 +64,7 @@ export function keepFinished(queue: Queue, message: Message, state: EndState, { 
 
 /** Deletes up to `limit` messages that are past the setting. Returns whether more are left. */
 export function trimHistory(queue: Queue, limit: number): boolean {
-  // A queue that never had a history reads nothing. One that has turned its history off may have a rest.
+  // A queue that never had a history reads nothing. One that has turned its history off may have messages left.
   const history = queue.settings.history === undefined ? undefined : queue.history
   for (let left = limit; history?.oldest && !isKept(queue, history, history.oldest); left -= 1) {
     if (left <= 0) return true

@@ -13,11 +13,11 @@ import type { Message } from './message.js'
 export const AGEING_RANK = -1
 
 /** About two years. A longer step would change no order, and its multiples would not be exact numbers. */
-const LONGEST_STEP_MS = Math.floor(Number.MAX_SAFE_INTEGER / 2 / MAX_PRIORITY)
+const MAX_STEP_MS = Math.floor(Number.MAX_SAFE_INTEGER / 2 / MAX_PRIORITY)
 
 /** How long a message has to wait for one step of priority. */
 export function stepOf({ stepMs }: Ageing): number {
-  return Math.min(stepMs, LONGEST_STEP_MS)
+  return Math.min(stepMs, MAX_STEP_MS)
 }
 
 export interface Place {

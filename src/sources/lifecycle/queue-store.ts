@@ -1,18 +1,18 @@
 /**
- * One queue during one atomic step. Each method moves a message to another state and updates the numbers of the queue.
+ * One queue during one atomic step. Each method moves a message to another state and updates the counters of the queue.
  *
  * A backend implements the abstract methods, which read and store messages. The rules that decide on the moves are the
  * same for all backends:
  *
  *   message.ts         a message and its states
- *   numbers.ts         the numbers of a queue
+ *   counters.ts        the counters of a queue
  *   order.ts           the order of the messages in each state
- *   news.ts            the changes that consumers and callers wait for
+ *   changes.ts         the changes that consumers and callers wait for
  *   enqueueing.ts      stores new messages, if there is room, and copies those of a topic to its groups
  *   follow-ups.ts      keeps a message back until the claim of its id has ended
  *   claiming.ts        hands messages to consumers, and renews their leases
- *   gate.ts            holds ready messages back: `maxClaimed`, `rate`, and rests
- *   lines.ts           lets the keys of a queue take turns
+ *   gate.ts            holds ready messages back: `maxClaimed`, `rate`, and cooldowns
+ *   key-queues.ts      lets the keys of a queue take turns
  *   settling.ts        acks, requeues, dead-letters and releases claimed messages
  *   upkeep.ts          ends delays, leases and times to live
  *   history.ts         keeps finished messages
@@ -23,9 +23,11 @@ import { checkSettings } from '../../contract/checks.js'
 import type { NewMessage, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
+import { noChanges } from './changes.js'
+import { type Counters, countEnd, countMessage, forgottenOf, type Total } from './counters.js'
 import { addStart, newGate, type QueueGate } from './gate.js'
 import { type HistoryStore, keepFinished } from './history.js'
-import { type LineStore, moveInLine, type Role, rearrangeLines, roleOf } from './lines.js'
+import { type KeyQueueStore, moveInKeyQueue, type Role, rearrangeKeyQueues, roleOf } from './key-queues.js'
 import {
   type ClaimRecord,
   cutReason,
@@ -42,27 +44,25 @@ import {
   newMessage,
   type State,
 } from './message.js'
-import { noNews } from './news.js'
-import { countEnd, countMessage, forgottenOf, type Numbers, type Total } from './numbers.js'
 import { type Listed, placeOf } from './order.js'
 
 /** The last instant that every store can keep. */
 const LAST_INSTANT = Number.MAX_SAFE_INTEGER
 
 export abstract class QueueStore {
-  news = noNews()
+  changes = noChanges()
   abstract readonly name: string
   /** Epoch milliseconds, a whole number, the same during one step. */
   abstract readonly now: number
-  abstract readonly numbers: Numbers
-  /** The settings that a process has named. The store keeps only these. */
-  named: Partial<SharedSettings> = {}
-  /** The named settings, and the defaults for all others. */
+  abstract readonly counters: Counters
+  /** The settings that a process has set. The store keeps only these. */
+  explicitSettings: Partial<SharedSettings> = {}
+  /** The explicit settings, and the defaults for all others. */
   settings = DEFAULT_SETTINGS
   abstract isPaused: boolean
   /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
   readonly gate: QueueGate = newGate()
-  /** The key of a detached message, and how it counted in its line. */
+  /** The key of a detached message, and how it counted in its key queue. */
   #detached: { readonly key: string | undefined; readonly role: ReturnType<typeof roleOf> } | undefined
 
   /** Replaces these settings. If the ageing changes, the ready messages get new places. */
@@ -84,7 +84,7 @@ export abstract class QueueStore {
   abstract nextDue(): Message | undefined
   /** Deletes outcomes that are past their retention, about so many at most. */
   abstract forgetOutcomes(limit: number): void
-  /** The token of the claim that has just got `numbers.fence`. It holds the secret, and no other claim ever has the same. */
+  /** The token of the claim that has just got `counters.fence`. It holds the secret, and no other claim ever has the same. */
   abstract newToken(secret: string, message: Message): string
   /** Stores a message whose id is free. */
   protected abstract insert(message: Message): void
@@ -99,7 +99,7 @@ export abstract class QueueStore {
 
   /** Whether a process has opened the queue, which stores its codec. False again when the store has deleted it. */
   get exists(): boolean {
-    return this.named.codec !== undefined
+    return this.explicitSettings.codec !== undefined
   }
 
   /** The start of delays and leases. If they began at `now`, they would be too short by a fraction of a millisecond. */
@@ -112,8 +112,8 @@ export abstract class QueueStore {
     return this.nextDue()?.dueAt ?? NEVER
   }
 
-  /** The lines of the keys. `undefined` unless the present settings give each key a line: see `hasLines`. */
-  get lines(): LineStore | undefined {
+  /** The key queues. `undefined` unless the present settings give each key a key queue: see `hasKeyQueues`. */
+  get keyQueues(): KeyQueueStore | undefined {
     return undefined
   }
 
@@ -134,7 +134,7 @@ export abstract class QueueStore {
   /** Called after a step that counts as a use of the queue. Only stores with `ephemeral` have this method. */
   onUse?(): void
 
-  /** The end of a delay, a lease or a rest that begins now. */
+  /** The end of a delay, a lease or a cooldown that begins now. */
   instantIn(ms: number): number {
     return Math.min(this.nowRoundedUp + Math.ceil(ms), LAST_INSTANT)
   }
@@ -157,7 +157,7 @@ export abstract class QueueStore {
 
   /** The length of the queue as `maxLength` counts it. */
   get length(): number {
-    const { ready, delayed, claimed } = this.numbers
+    const { ready, delayed, claimed } = this.counters
     return ready + delayed + claimed
   }
 
@@ -182,17 +182,17 @@ export abstract class QueueStore {
   isForgotten({ id, state, ending }: Message): boolean {
     if (!ending || state === 'dead') return false
     if (isRequest(id)) return ending.at + timeoutOf(id) <= this.now
-    const { forgotten, forgottenBefore } = forgottenOf(this.numbers, this.settings.retention, this.now)
+    const { forgotten, forgottenBefore } = forgottenOf(this.counters, this.settings.retention, this.now)
     return ending.number <= forgotten || ending.at < forgottenBefore
   }
 
   /** Changes settings for all processes. A longer retention does not bring back forgotten outcomes. */
   changeSettings(changes: Partial<SharedSettings>): void {
     checkSettings({ ...this.settings, ...changes })
-    if (changes.retention) Object.assign(this.numbers, forgottenOf(this.numbers, this.settings.retention, this.now))
-    const { lines } = this
+    if (changes.retention) Object.assign(this.counters, forgottenOf(this.counters, this.settings.retention, this.now))
+    const { keyQueues } = this
     this.configure(changes)
-    rearrangeLines(this, lines)
+    rearrangeKeyQueues(this, keyQueues)
   }
 
   /** Stores a new message. `replaced` is the message or outcome that had its id. */
@@ -201,9 +201,9 @@ export abstract class QueueStore {
     const message = newMessage(source, this.now)
     if (isFollowUp(source)) this.#holdBack(message, source.delayMs)
     else this.#place(message, source.delayMs)
-    countMessage(this.numbers, message, 1)
+    countMessage(this.counters, message, 1)
     this.insert(message)
-    this.#updateLine(message)
+    this.#updateKeyQueue(message)
   }
 
   /** Hands a ready message to a consumer. */
@@ -264,19 +264,19 @@ export abstract class QueueStore {
   /** Makes a message a dead letter. A request passes the reason to its requester instead, and an ephemeral queue keeps none. */
   deadLetter(message: Message, reason: string, attempts: number, stack?: string): void {
     if (isRequest(message.id)) return this.end(message, 'dead-elsewhere', 'forwarded', { reason })
-    if (this.named.ephemeral) return this.drop(message, 'dropped')
-    this.numbers.deaths += 1
+    if (this.explicitSettings.ephemeral) return this.drop(message, 'dropped')
+    this.counters.deaths += 1
     const cause = { reason: cutReason(reason), stack }
-    this.#end(message, 'dead', { number: this.numbers.deaths, at: this.now, ...cause, attempts })
+    this.#end(message, 'dead', { number: this.counters.deaths, at: this.now, ...cause, attempts })
   }
 
   /** Ends a message, and keeps only its outcome. */
   end(message: Message, state: EndState, total: Total, details?: Pick<Ending, 'reason' | 'result'>): void {
     if (!keepsOutcome(message, state)) return this.drop(message, total)
-    countEnd(this.numbers, total)
-    this.numbers.ends += 1
+    countEnd(this.counters, total)
+    this.counters.ends += 1
     const reason = details?.reason && cutReason(details.reason)
-    const ending = { number: this.numbers.ends, at: this.now, reason, result: details?.result }
+    const ending = { number: this.counters.ends, at: this.now, reason, result: details?.result }
     if (this.settings.history) keepFinished(this, message, state, ending)
     this.#end(message, state, ending)
   }
@@ -291,10 +291,10 @@ export abstract class QueueStore {
   /** Acks all commands at once, if the store has a quicker way for them. Otherwise changes nothing, and returns `false`. */
   ackAll?(commands: readonly SettleCommand[]): boolean
 
-  /** How many messages of each key count in its line. A store may override this with one statement. */
-  *countInLines(): Iterable<readonly [key: string | undefined, role: Role, count: number]> {
+  /** How many messages of each key count in its key queue. A store may override this with one statement. */
+  *countByKey(): Iterable<readonly [key: string | undefined, role: Role, count: number]> {
     for (const state of ['ready', 'claimed', 'delayed'] as const) {
-      for (const message of this.list(state, this.numbers[state])) {
+      for (const message of this.list(state, this.counters[state])) {
         const role = roleOf(message)
         if (role) yield [message.key, role, 1]
       }
@@ -303,28 +303,28 @@ export abstract class QueueStore {
 
   /** Ends a message without an outcome. */
   drop(message: Message, total: Total): void {
-    countEnd(this.numbers, total)
+    countEnd(this.counters, total)
     this.forget(message)
-    this.news.ended.push(message.id)
+    this.changes.ended.push(message.id)
   }
 
   /** Deletes a message or an outcome. */
   forget(message: Message): void {
     this.#beginMove(message)
     this.delete(message)
-    this.#updateLine()
+    this.#updateKeyQueue()
   }
 
-  protected useSettings(named: Partial<SharedSettings>): void {
-    this.named = named
-    this.settings = { ...DEFAULT_SETTINGS, ...named }
+  protected useSettings(explicitSettings: Partial<SharedSettings>): void {
+    this.explicitSettings = explicitSettings
+    this.settings = { ...DEFAULT_SETTINGS, ...explicitSettings }
   }
 
   /** Gives a message the position of one that arrives now, or at the end of the delay. */
   #place(message: Message, delayMs: number): void {
-    const { numbers } = this
-    numbers.arrivals += 1
-    message.arrival = numbers.arrivals
+    const { counters } = this
+    counters.arrivals += 1
+    message.arrival = counters.arrivals
     if (delayMs > 0) {
       message.state = 'delayed'
       message.claim = undefined
@@ -333,18 +333,18 @@ export abstract class QueueStore {
       this.#updateNextDueAt(message.dueAt)
     } else {
       // A clock that was set back must not let new messages overtake old ones.
-      numbers.latestArrivalAt = Math.max(numbers.latestArrivalAt, this.now)
-      message.arrivedAt = numbers.latestArrivalAt
+      counters.latestArrivalAt = Math.max(counters.latestArrivalAt, this.now)
+      message.arrivedAt = counters.latestArrivalAt
       this.#makeReady(message)
-      this.news.isReady = true
+      this.changes.isReady = true
       this.#updateNextDueAt(message.dueAt)
     }
   }
 
   /** Only `arrivedAt` has the end of the delay, because time does not make a follow-up ready. */
   #holdBack(message: Message, delayMs: number): void {
-    this.numbers.arrivals += 1
-    message.arrival = this.numbers.arrivals
+    this.counters.arrivals += 1
+    message.arrival = this.counters.arrivals
     message.arrivedAt = delayMs > 0 ? this.instantIn(delayMs) : this.now
     message.state = 'delayed'
     message.dueAt = FOLLOW_UP_DUE_AT
@@ -364,11 +364,11 @@ export abstract class QueueStore {
       message.log &&= undefined
     }
     this.#endMove(message)
-    this.news.ended.push(message.id)
+    this.changes.ended.push(message.id)
   }
 
   #updateNextDueAt(dueAt: number): void {
-    if (dueAt < this.news.dueAt) this.news.dueAt = dueAt
+    if (dueAt < this.changes.dueAt) this.changes.dueAt = dueAt
   }
 
   #makeReady(message: Message): void {
@@ -383,23 +383,23 @@ export abstract class QueueStore {
 
   /** Until `#endMove` the message is in no list and no counter, so its fields may change. */
   #beginMove(message: Message): void {
-    countMessage(this.numbers, message, -1)
-    if (this.lines) this.#detached = { key: message.key, role: roleOf(message) }
+    countMessage(this.counters, message, -1)
+    if (this.keyQueues) this.#detached = { key: message.key, role: roleOf(message) }
     this.detach(message)
   }
 
   #endMove(message: Message): void {
-    countMessage(this.numbers, message, 1)
+    countMessage(this.counters, message, 1)
     this.attach(message)
-    this.#updateLine(message)
+    this.#updateKeyQueue(message)
   }
 
   /** Call this after each change of the store. Without `message`, the detached message has left the queue. */
-  #updateLine(message?: Message): void {
-    if (!this.lines) return
+  #updateKeyQueue(message?: Message): void {
+    if (!this.keyQueues) return
     // An ended message has lost its key.
     const { key, role } = this.#detached ?? { key: message?.key }
     this.#detached = undefined
-    moveInLine(this, key, role, message && roleOf(message))
+    moveInKeyQueue(this, key, role, message && roleOf(message))
   }
 }

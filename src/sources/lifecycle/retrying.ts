@@ -40,7 +40,7 @@ export function retry(queue: QueueStore, id: string): RetryReply {
 function endDelay(queue: QueueStore, message: Message): void {
   if (message.arrivedAt === message.dueAt) queue.arrive(message, 0)
   else queue.restore(message)
-  queue.news.isReady = true
+  queue.changes.isReady = true
 }
 
 /** Ends a claim as a release would. A hint makes the holder renew it, and so find it stale. */
@@ -50,11 +50,11 @@ function reclaim(queue: QueueStore, message: Message): RetryReply {
   if (claim?.isAtMostOnce) return 'finished'
   if (claim?.isCancelRequested) queue.end(message, 'cancelled', 'cancelled')
   else queue.restore(message)
-  queue.news.cancelled.push(id)
+  queue.changes.cancelled.push(id)
   promoteFollowUp(queue, id)
   const next = queue.read(id)
   if (!next || next.ending) return 'finished'
   if (next.state === 'delayed') endDelay(queue, next)
-  queue.news.isReady = true
+  queue.changes.isReady = true
   return 'reclaimed'
 }

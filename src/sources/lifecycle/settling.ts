@@ -1,9 +1,9 @@
 import type { CarriedMessage, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
 import { BackendUnavailableError, MillraceError } from '../../contract/errors.js'
-import { addLines } from './claiming.js'
+import { appendLog } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
-import { removeStartOf, rest } from './lines.js'
+import { removeStartOf, startCooldown } from './key-queues.js'
 import { byQueue, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 import { addError, doWhatIsDue, failAttempt, returnUncounted } from './upkeep.js'
@@ -17,14 +17,14 @@ export function settle(queue: QueueStore, command: SettleCommand): SettleResult 
 }
 
 export function settleAll(queue: QueueStore, commands: readonly SettleCommand[]): SettleResult[] {
-  if (queue.numbers.followUpsDueAt === 0 && queue.ackAll?.(commands)) return commands.map(() => ({ state: 'acked' }))
+  if (queue.counters.followUpsDueAt === 0 && queue.ackAll?.(commands)) return commands.map(() => ({ state: 'acked' }))
   return commands.map((command) => settle(queue, command))
 }
 
 function storeLog(queue: QueueStore, { id, token, log }: SettleCommand): void {
   const message = log && queue.findClaim(id, token)
   if (!message) return
-  addLines(message, log)
+  appendLog(message, log)
   queue.updateClaim(message, {})
 }
 
@@ -39,7 +39,7 @@ function carryOut(queue: QueueStore, command: SettleCommand): SettleResult {
   if (command.kind === 'ack' || (command.kind === 'dead-letter' && command.carry?.length))
     return forward(queue, message, command, command.carry ?? [])
   const state = endClaim(queue, message, command)
-  if (state === 'ready') queue.news.isReady = true
+  if (state === 'ready') queue.changes.isReady = true
   return { state }
 }
 
@@ -50,7 +50,7 @@ function endClaim(
 ): SettleState {
   switch (command.kind) {
     case 'release':
-      if (command.restMs) rest(queue, message, command.restMs)
+      if (command.restMs) startCooldown(queue, message, command.restMs)
       if (command.delivered) return returnUncounted(queue, message)
       removeStartOf(queue, message)
       message.deliveryCount -= 1

@@ -5,7 +5,7 @@ import { ERRORS_KEPT, type SettleState } from '../../contract/driver.js'
 import { checkFollowUps, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue, isHeldBack } from './gate.js'
 import { trimHistory } from './history.js'
-import { doWhatIsDueInLines } from './lines.js'
+import { sweepKeyQueues } from './key-queues.js'
 import { cutReason, type Message, NEVER } from './message.js'
 import type { QueueStore } from './queue-store.js'
 
@@ -14,8 +14,8 @@ export const UPKEEP_LIMIT = 1_000
 
 /** A message that came back uncounted this many times in a row has to wait before it comes back again. */
 const FREE_RETURNS = 10
-const FIRST_PAUSE_MS = 10
-const LONGEST_PAUSE_MS = 1_000
+const FIRST_BACKOFF_MS = 10
+const MAX_BACKOFF_MS = 1_000
 
 /**
  * Runs one request on a queue, after what is due. `moved` is how much that was.
@@ -26,11 +26,11 @@ export function runStep<T>(queue: QueueStore, work: (queue: QueueStore, moved: n
   const moved = doWhatIsDue(queue, limit)
   const wasHeldBack = isHeldBack(queue)
   const reply = work(queue, moved)
-  const { news } = queue
-  if (!isHeldBack(queue)) news.isReady ||= wasHeldBack && queue.numbers.ready > 0
-  else if (news.isReady) {
-    news.isReady = false
-    news.dueAt = Math.min(news.dueAt, nextDueAtOf(queue))
+  const { changes } = queue
+  if (!isHeldBack(queue)) changes.isReady ||= wasHeldBack && queue.counters.ready > 0
+  else if (changes.isReady) {
+    changes.isReady = false
+    changes.dueAt = Math.min(changes.dueAt, nextDueAtOf(queue))
   }
   return reply
 }
@@ -46,7 +46,7 @@ export function doWhatIsDue(queue: QueueStore, limit = UPKEEP_LIMIT): number {
     else expire(queue, next)
   }
   checkFollowUps(queue)
-  moved += doWhatIsDueInLines(queue, limit - moved)
+  moved += sweepKeyQueues(queue, limit - moved)
   queue.forgetOutcomes(limit)
   trimHistory(queue, limit)
   return moved
@@ -58,11 +58,11 @@ export function nextDueOf(queue: QueueStore): { readonly nextDueMs?: number } {
   return dueAt === NEVER ? {} : { nextDueMs: Math.max(0, dueAt - queue.now) }
 }
 
-/** The earliest `dueAt` of a message or a line, the check of follow-ups, or the end of a hold on all ready messages. */
+/** The earliest `dueAt` of a message or a key queue, the check of follow-ups, or the end of a hold on all ready messages. */
 function nextDueAtOf(queue: QueueStore): number {
-  const opensAt = queue.numbers.ready > 0 ? holdOnQueue(queue)?.until : undefined
-  const checkAt = queue.numbers.followUpsDueAt || NEVER
-  return Math.min(queue.nextDueAt, queue.lines?.nextDue()?.dueAt ?? NEVER, opensAt ?? NEVER, checkAt)
+  const opensAt = queue.counters.ready > 0 ? holdOnQueue(queue)?.until : undefined
+  const checkAt = queue.counters.followUpsDueAt || NEVER
+  return Math.min(queue.nextDueAt, queue.keyQueues?.nextDue()?.dueAt ?? NEVER, opensAt ?? NEVER, checkAt)
 }
 
 /** Upkeep stops at its limit. So a message may still hold its id, although its time to live is over. */
@@ -97,13 +97,13 @@ export function failAttempt(
   return message.state as SettleState
 }
 
-/** Returns a message to the queue without counting the attempt. After many returns in a row it adds a growing pause. */
+/** Returns a message to the queue without counting the attempt. After many returns in a row it adds a growing backoff. */
 export function returnUncounted(queue: QueueStore, message: Message, delayMs = 0): SettleState {
   message.returns += 1
   const doublings = message.returns - FREE_RETURNS - 1
-  const pauseMs = doublings < 0 ? 0 : Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** doublings)
-  if (delayMs > 0) putBack(queue, message, Math.max(delayMs, pauseMs))
-  else if (pauseMs > 0) queue.restoreLater(message, pauseMs)
+  const backoffMs = doublings < 0 ? 0 : Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** doublings)
+  if (delayMs > 0) putBack(queue, message, Math.max(delayMs, backoffMs))
+  else if (backoffMs > 0) queue.restoreLater(message, backoffMs)
   else queue.restore(message)
   return message.state as SettleState
 }

@@ -5,13 +5,13 @@ import type { DriverFeatures } from '../../contract/driver.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { listMessages, statsOf } from '../lifecycle/administration.js'
-import { isNews, noNews } from '../lifecycle/news.js'
+import { hasChanges, noChanges } from '../lifecycle/changes.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import type { MemoryQueue } from './memory-queue.js'
 import { Queues } from './queues.js'
 
-const LONGEST_TURN_MS = 10
-const MOST_STEPS_WITHOUT_NEWS = 10_000
+const MAX_BLOCKING_MS = 10
+const MAX_STEPS_WITHOUT_CHANGES = 10_000
 /** How often the clock is read while consumers listen. Their own timers miss a sleep of the host. */
 const CLOCK_CHECK_MS = 1_000
 
@@ -34,7 +34,7 @@ const FEATURES: DriverFeatures = {
   maxBatchBytes: 512 * 1024 * 1024,
 }
 
-/** The numbers and messages of a queue: first the ready messages, then the delayed and the claimed ones. */
+/** The counters and messages of a queue: first the ready messages, then the delayed and the claimed ones. */
 export type Inspection = ReturnType<MemoryBackend['inspect']>
 
 /** Keeps queues in this process. A queue keeps its messages while no driver is open. */
@@ -45,9 +45,9 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
   readonly #queues: Queues
   #listeners = 0
   #clockTimer: NodeJS.Timeout | undefined
-  /** The time of the first call in this turn of the event loop. */
-  #turnBeganAt: number | undefined
-  #stepsWithoutNews = 0
+  /** The time of the first call in this iteration of the event loop. */
+  #blockingSince: number | undefined
+  #stepsWithoutChanges = 0
 
   constructor(scheduler: SchedulerLike | undefined) {
     super()
@@ -63,8 +63,8 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
     } finally {
       // A step that only shows a queue must not bring back a deleted one.
       if (queue.isBlank) queue.remove()
-      const hasNews = this.#publish()
-      if (hasNews ? this.#isTurnLong(this.#queues.time) : this.#hasReadLong()) await setImmediate()
+      const isChanged = this.#publish()
+      if (isChanged ? this.#hasBlockedLong(this.#queues.time) : this.#hasReadLong()) await setImmediate()
     }
   }
 
@@ -118,21 +118,21 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
   }
 
   /** Whether the event loop needs a break. No call here waits for I/O, so a busy consumer would block all timers. */
-  #isTurnLong(now: number): boolean {
+  #hasBlockedLong(now: number): boolean {
     if (this.scheduler) return false
-    if (this.#turnBeganAt === undefined) {
-      this.#turnBeganAt = now
+    if (this.#blockingSince === undefined) {
+      this.#blockingSince = now
       scheduleImmediate(() => {
-        this.#turnBeganAt = undefined
+        this.#blockingSince = undefined
       })
     }
-    return now - this.#turnBeganAt > LONGEST_TURN_MS
+    return now - this.#blockingSince > MAX_BLOCKING_MS
   }
 
   /** Reads and claims nearly always answer at once. But a loop that polls `stats()` must not block the event loop for ever. */
   #hasReadLong(): boolean {
-    this.#stepsWithoutNews += 1
-    return !this.scheduler && this.#stepsWithoutNews % MOST_STEPS_WITHOUT_NEWS === 0
+    this.#stepsWithoutChanges += 1
+    return !this.scheduler && this.#stepsWithoutChanges % MAX_STEPS_WITHOUT_CHANGES === 0
   }
 
   #enter(name: string): MemoryQueue {
@@ -140,16 +140,16 @@ export class MemoryBackend extends BaseBackend implements StepRunner {
     return this.#queues.enter(name)
   }
 
-  /** Returns whether there was news. Call it after the step, because a listener may use the queue as soon as it gets the hint. */
+  /** Returns whether there were changes. Call it after the step, because a listener may use the queue as soon as it gets the hint. */
   #publish(): boolean {
-    let hasNews = false
+    let isChanged = false
     for (const queue of this.#queues.endStep()) {
-      const { news, now } = queue
-      if (!isNews(news)) continue
-      hasNews = true
-      queue.news = noNews()
-      queue.board.publish(news, now)
+      const { changes, now } = queue
+      if (!hasChanges(changes)) continue
+      isChanged = true
+      queue.changes = noChanges()
+      queue.board.publish(changes, now)
     }
-    return hasNews
+    return isChanged
   }
 }

@@ -1,12 +1,12 @@
-import { hasLines } from '../../contract/checks.js'
+import { hasKeyQueues } from '../../contract/checks.js'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
 import { HintBoard } from '../backend/hint-board.js'
+import { newCounters } from '../lifecycle/counters.js'
 import { FOLLOW_UP_DUE_AT, type Message, NEVER } from '../lifecycle/message.js'
-import { newNumbers } from '../lifecycle/numbers.js'
 import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import { MemoryHistory } from './memory-history.js'
-import { MemoryLines } from './memory-lines.js'
+import { MemoryKeyQueues } from './memory-key-queues.js'
 import { SortedList } from './sorted-list.js'
 
 /** The other queues of the backend, as one of them sees them. */
@@ -25,7 +25,7 @@ let claims = 0
 
 /** One queue in memory. The rules change the stored messages directly. */
 export class MemoryQueue extends QueueStore {
-  readonly numbers = newNumbers()
+  readonly counters = newCounters()
   isPaused = false
   /** When an ephemeral queue is deleted, unless it is used before. */
   goneAt = NEVER
@@ -43,7 +43,7 @@ export class MemoryQueue extends QueueStore {
   readonly #arrivals = new SortedList(byArrival)
   /** All messages with a `dueAt`. */
   readonly #due = new SortedList(byDueAt)
-  readonly #lines = new MemoryLines(byPlace)
+  readonly #keyQueues = new MemoryKeyQueues(byPlace)
   #history: MemoryHistory | undefined
 
   constructor(
@@ -62,8 +62,8 @@ export class MemoryQueue extends QueueStore {
     return Math.ceil(this.host.time)
   }
 
-  override get lines(): MemoryLines | undefined {
-    return hasLines(this.named) ? this.#lines : undefined
+  override get keyQueues(): MemoryKeyQueues | undefined {
+    return hasKeyQueues(this.explicitSettings) ? this.#keyQueues : undefined
   }
 
   override get history(): MemoryHistory {
@@ -74,12 +74,12 @@ export class MemoryQueue extends QueueStore {
   /** Whether a new queue of the same name would do as well. */
   get isBlank(): boolean {
     return (
-      this.settings === DEFAULT_SETTINGS && this.numbers.enqueued === 0 && !this.isPaused && !this.board.hints.observed
+      this.settings === DEFAULT_SETTINGS && this.counters.enqueued === 0 && !this.isPaused && !this.board.hints.observed
     )
   }
 
   get idleMs(): number {
-    return this.named.ephemeral?.idleMs ?? NEVER
+    return this.explicitSettings.ephemeral?.idleMs ?? NEVER
   }
 
   newToken(secret: string): string {
@@ -105,7 +105,7 @@ export class MemoryQueue extends QueueStore {
 
   /** The idle time begins after the last delay, lease or time to live. The delay of a follow-up does not count: it never ends. */
   override onUse(): void {
-    if (!this.named.ephemeral) return
+    if (!this.explicitSettings.ephemeral) return
     const isTimed = (message: Message | undefined) => message?.dueAt !== FOLLOW_UP_DUE_AT
     const last = isTimed(this.#due.last) ? this.#due.last : this.#due.first(this.length).findLast(isTimed)
     this.goneAt = Math.max(this.now, last?.dueAt ?? 0) + this.idleMs
@@ -119,7 +119,7 @@ export class MemoryQueue extends QueueStore {
       this.attach(message)
     }
     if (this.#claimed.size > 0) this.onUse()
-    this.news.dueAt = this.now
+    this.changes.dueAt = this.now
   }
 
   list(state: Listed, limit: number, after?: readonly number[]): readonly Message[] {
@@ -134,7 +134,7 @@ export class MemoryQueue extends QueueStore {
   }
 
   countAhead(message: Message): number {
-    return this.lines?.countAhead(message) ?? this.#lists.ready.countBefore(message)
+    return this.keyQueues?.countAhead(message) ?? this.#lists.ready.countBefore(message)
   }
 
   oldestReady(): Message | undefined {
@@ -156,9 +156,9 @@ export class MemoryQueue extends QueueStore {
   configure(changes: Partial<SharedSettings>): void {
     const { ageing, perKey, rate } = changes
     const isOrderChanged = ageing !== undefined || perKey !== undefined || rate !== undefined
-    const ready = isOrderChanged ? this.list('ready', this.numbers.ready) : []
+    const ready = isOrderChanged ? this.list('ready', this.counters.ready) : []
     for (const message of ready) this.detach(message)
-    this.useSettings({ ...this.named, ...changes })
+    this.useSettings({ ...this.explicitSettings, ...changes })
     for (const message of ready) {
       Object.assign(message, placeOf(message.priority, message.arrivedAt, this.settings.ageing))
       this.attach(message)
@@ -184,7 +184,7 @@ export class MemoryQueue extends QueueStore {
     else this.#listOf(message).remove(message)
     if (message.state === 'ready') {
       if (message.rank !== 0) this.#arrivals.remove(message)
-      this.lines?.remove(message)
+      this.keyQueues?.remove(message)
     }
     if (message.dueAt !== NEVER) this.#due.remove(message)
   }
@@ -194,7 +194,7 @@ export class MemoryQueue extends QueueStore {
     else this.#listOf(message).insert(message)
     if (message.state === 'ready') {
       if (message.rank !== 0) this.#arrivals.insert(message)
-      this.lines?.add(message)
+      this.keyQueues?.add(message)
     }
     if (message.dueAt !== NEVER) this.#due.insert(message)
   }

@@ -72,10 +72,10 @@ export class Queues implements QueueHost {
   }
 
   onConfigured(queue: MemoryQueue): void {
-    const { name, named } = queue
+    const { name, explicitSettings } = queue
     const topic = topicOf(name) as string
     if (isGroup(name) && queue.exists) this.#groups.set(topic, (this.#groups.get(topic) ?? new Set<string>()).add(name))
-    if (named.ephemeral) this.#scheduleCheck(queue)
+    if (explicitSettings.ephemeral) this.#scheduleCheck(queue)
   }
 
   /** A consumer has stopped listening to a queue. It has used the queue until now. */
@@ -87,12 +87,12 @@ export class Queues implements QueueHost {
   }
 
   remove(queue: MemoryQueue): void {
-    const { name, board, numbers } = queue
+    const { name, board, counters } = queue
     const topic = topicOf(name) ?? ''
     const groups = this.#groups.get(topic)
     if (groups?.delete(name) && groups.size === 0) this.#groups.delete(topic)
     this.#cancelCheck(queue)
-    this.#lastFence = Math.max(this.#lastFence, numbers.fence)
+    this.#lastFence = Math.max(this.#lastFence, counters.fence)
     this.#byName.delete(name)
     // The consumers of a removed group go on listening.
     if (board.hints.observed) this.#add(new MemoryQueue(name, this, board))
@@ -111,7 +111,7 @@ export class Queues implements QueueHost {
   }
 
   #add(queue: MemoryQueue): MemoryQueue {
-    queue.numbers.fence = this.#lastFence
+    queue.counters.fence = this.#lastFence
     this.#byName.set(queue.name, queue)
     return queue
   }

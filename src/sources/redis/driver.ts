@@ -116,7 +116,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   override arrivals(): Observable<Hint> {
     const afterReplies = async (hint: Hint) => {
       await this.#batcher.answered()
-      await this.#host.clock.nextTurn()
+      await this.#host.clock.yieldToEventLoop()
       return hint
     }
     return super.arrivals().pipe(concatMap((hint) => (hint.kind === 'up' ? afterReplies(hint) : of(hint))))

@@ -1,5 +1,5 @@
 /**
- * Runs all steps of one turn of the event loop in one transaction.
+ * Runs all steps of one iteration of the event loop in one transaction.
  *
  * A step that refuses a request throws a `MillraceError` before it changes anything, and the others are not affected.
  * Any other error rolls the transaction back. Then the steps run again one by one, so that only the faulty step fails.
@@ -23,7 +23,7 @@ const SLICE_MS = 2
 
 /** The first and the longest pause between two tries to get the lock. */
 const FIRST_PAUSE_MS = 1
-const LONGEST_PAUSE_MS = 20
+const MAX_PAUSE_MS = 20
 
 interface Request {
   readonly queue: string
@@ -173,7 +173,7 @@ export class GroupCommit {
 
   /** A growing pause. It is random, so that processes which wait for the same lock do not try at the same time. */
   #pauseMs(): number {
-    const fullMs = Math.min(FIRST_PAUSE_MS * 2 ** this.#lockTries, LONGEST_PAUSE_MS)
+    const fullMs = Math.min(FIRST_PAUSE_MS * 2 ** this.#lockTries, MAX_PAUSE_MS)
     this.#lockTries += 1
     return fullMs * (0.5 + Math.random() / 2)
   }

@@ -4,7 +4,7 @@
  *
  * SQLite sends no notifications, but `data_version` changes with every commit of another connection
  * (https://sqlite.org/pragma.html#pragma_data_version). To read it takes about a microsecond and no lock. When it has
- * changed, this file compares the numbers in the rows of the queues with those that it saw before.
+ * changed, this file compares the counters in the rows of the queues with those that it saw before.
  *
  * The poll also notices when the host has slept or its clock was set. Timers miss that time, so they would fire too late.
  */
@@ -24,7 +24,7 @@ import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.js'
 const POLL_MS = 20
 
 /** How many watched messages one poll reads. The next poll reads the others. */
-const MOST_CHECKED = 500
+const MAX_CHECKED = 500
 
 /** The claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
@@ -65,12 +65,12 @@ export class Hints {
   /** Publishes what a transaction of this process has changed. */
   publish({ queues, now, statements }: Transaction): void {
     this.#followClock(now)
-    for (const { name, news, numbers, loaded } of queues) {
+    for (const { name, changes, counters, loaded } of queues) {
       const board = this.#boards.get(name)
       if (!board) continue
       if (board.seen !== loaded) this.#publishOthers(board, loaded, statements)
-      board.seen = numbers
-      board.publish(news, now)
+      board.seen = counters
+      board.publish(changes, now)
     }
   }
 
@@ -133,8 +133,8 @@ export class Hints {
     const cancelled = isCancelled ? statements.rows(CANCELLED_CLAIMS, row.id, row.id, seen?.cancels ?? 0) : []
     if (row.generation !== seen?.generation || endingsIn(row) !== endingsIn(seen)) board.unchecked = board.watched.size
     const isReady = row.wakes !== seen?.wakes || row.generation !== seen.generation
-    const news = { isReady, cancelled: cancelled.map(([id]) => id as string) }
-    board.publish({ ...news, dueAt: NEVER, ended: [] }, 0)
+    const changes = { isReady, cancelled: cancelled.map(([id]) => id as string) }
+    board.publish({ ...changes, dueAt: NEVER, ended: [] }, 0)
   }
 
   #publishToAll(hint: Hint): void {
@@ -150,8 +150,8 @@ function endingsIn({ ends, deaths, purged, dropped, cancelled, expired }: QueueR
 function checkWatched(board: Board, statements: Statements): void {
   const { watched, seen, unchecked = 0 } = board
   if (unchecked === 0 || !seen) return
-  const ids = [...watched].slice(0, Math.min(unchecked, MOST_CHECKED))
-  board.unchecked = Math.max(0, unchecked - MOST_CHECKED)
+  const ids = [...watched].slice(0, Math.min(unchecked, MAX_CHECKED))
+  board.unchecked = Math.max(0, unchecked - MAX_CHECKED)
   const ended = ids.filter((id) => !statements.of(PENDING).get(seen.id, id))
   for (const id of ids) if (watched.delete(id)) watched.add(id)
   board.publish({ isReady: false, dueAt: NEVER, cancelled: [], ended }, 0)

@@ -3,7 +3,7 @@
  */
 import { BackendError, StoreVersionError } from '../../contract/errors.js'
 import { oldFormatError } from '../backend/old-format.js'
-import { NUMBERS } from '../lifecycle/numbers.js'
+import { COUNTERS } from '../lifecycle/counters.js'
 import { inTransaction, pathOf, prepare, type SqliteDatabase } from './database.js'
 import { textOf } from './errors.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
@@ -13,14 +13,14 @@ export const VERSION = 3
 const OLD_VERSIONS = [1, 2]
 
 /** An addition brings the others. */
-const FIRST_NUMBERS = NUMBERS.slice(0, NUMBERS.indexOf('followUpsDueAt'))
+const FIRST_COUNTERS = COUNTERS.slice(0, COUNTERS.indexOf('followUpsDueAt'))
 
 /**
  * A message is one row, from its enqueue until its outcome is forgotten. `state` is an index into `STATES`. Each
  * partial index has the messages of one state in their order, so the next message costs the same in a queue of any
  * length. `millrace_oldest` leaves out rank 0, because `millrace_ready` has its messages by arrival already.
  *
- * The keys of a queue may take turns: see `lifecycle/lines.ts`. Only then each of them has a row in `millrace_lines`, and
+ * The keys of a queue may take turns: see `lifecycle/key-queues.ts`. Only then each of them has a row in `millrace_lines`, and
  * each ready message has its position in `millrace_places`. An index for that would slow down all other queues.
  */
 const TABLES = `
@@ -36,7 +36,7 @@ CREATE TABLE millrace_queues (
   cancels INTEGER NOT NULL DEFAULT 0,
   nextDueAt REAL NOT NULL DEFAULT 9e999,
   gate TEXT,
-  ${FIRST_NUMBERS.map((name) => `${name} INTEGER NOT NULL DEFAULT 0`).join(',\n  ')}
+  ${FIRST_COUNTERS.map((name) => `${name} INTEGER NOT NULL DEFAULT 0`).join(',\n  ')}
 ) STRICT;
 
 CREATE TABLE millrace_messages (

@@ -17,8 +17,8 @@ const SELECT_HEAD = `${SELECT_NOW}, version, clock FROM millrace_meta`
 const UPDATE_CLOCK = 'UPDATE millrace_meta SET clock = ?'
 const MOVE_LEASES = `UPDATE millrace_messages SET dueAt = dueAt + ?
   WHERE queue IN (SELECT id FROM millrace_queues) AND state = 2 AND dueAt IS NOT NULL`
-/** The rests and the starts in `lifecycle/gate.ts`. */
-const MOVE_LINES = `UPDATE millrace_lines SET restsUntil = restsUntil + ?, dueAt = dueAt + ?,
+/** The cooldowns and the starts in `lifecycle/gate.ts`. */
+const MOVE_KEY_QUEUES = `UPDATE millrace_lines SET restsUntil = restsUntil + ?, dueAt = dueAt + ?,
   starts = ${movedStarts('starts')} WHERE queue IN (SELECT id FROM millrace_queues)`
 const MOVE_GATES = `UPDATE millrace_queues SET nextDueAt = 0, gate = json_set(gate,
   '$.restsUntil', (gate ->> 'restsUntil') + ?, '$.starts', json(${movedStarts("gate -> 'starts'")}))`
@@ -103,7 +103,7 @@ export class Transaction {
         const ms = clock - stored
         statements.of(MOVE_LEASES).run(ms)
         if (ms < 0) {
-          statements.of(MOVE_LINES).run(ms, ms, ms)
+          statements.of(MOVE_KEY_QUEUES).run(ms, ms, ms)
           statements.of(MOVE_GATES).run(ms, ms)
         }
       }

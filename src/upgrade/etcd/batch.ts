@@ -6,15 +6,15 @@ import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { Messages } from '../../sources/etcd/keyspace/messages.js'
 import { Known, Plan } from '../../sources/etcd/plan.js'
 import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.js'
+import { type Counters, TOTALS } from '../../sources/lifecycle/counters.js'
 import { type Ending, type EndState, type Message, NEVER } from '../../sources/lifecycle/message.js'
-import { type Numbers, TOTALS } from '../../sources/lifecycle/numbers.js'
 import { placeOf } from '../../sources/lifecycle/order.js'
 import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.js'
 
 export class Batch {
   /** Only collects writes, so it needs no holder and no leases. */
   readonly plan = new Plan(new Known(), '', undefined as never, false, 0, 0)
-  readonly #numbers: Numbers
+  readonly #counters: Counters
   readonly #messages: Messages
   readonly #ended: Message[] = []
 
@@ -22,7 +22,7 @@ export class Batch {
     readonly keys: Keys,
     readonly before: Head,
   ) {
-    this.#numbers = { ...before.numbers }
+    this.#counters = { ...before.numbers }
     this.#messages = new Messages(keys, this.plan, before.numbers)
   }
 
@@ -35,11 +35,11 @@ export class Batch {
       const { state, ...ending } = endingOf(stored)
       this.#end(id, state, { ...ending, at: listed.at })
     } else if (listed.state === 'dead') {
-      const ending = { ...listed.ending, number: ++this.#numbers.deaths }
+      const ending = { ...listed.ending, number: ++this.#counters.deaths }
       this.#put(Object.assign(messageOf(listed.entry, stored, ending.at), { dueAt: NEVER, ending }), 'dead')
     } else if ('entry' in listed) this.#wait(messageOf(listed.entry, stored, listed.arrivedAt), listed.state)
     else {
-      this.#numbers[listed.state] += 1
+      this.#counters[listed.state] += 1
       if (listed.state === 'cancelled') this.#end(id, 'cancelled', { at: Date.now() })
     }
   }
@@ -49,13 +49,13 @@ export class Batch {
     this.plan.delete(key)
     if (!value || !key.startsWith(this.keys.holders)) return
     const { t } = parse<Session>(value)
-    for (const [index, total] of TOTALS.entries()) this.#numbers[total] += t[index] ?? 0
+    for (const [index, total] of TOTALS.entries()) this.#counters[total] += t[index] ?? 0
   }
 
   /** Lists a message of today's format again. An old process has deleted its row, and has counted it as dropped. */
   restore(message: Message, state: 'ready' | 'delayed'): void {
     this.#messages.put(message, state)
-    this.#numbers.dropped = Math.max(0, this.#numbers.dropped - 1)
+    this.#counters.dropped = Math.max(0, this.#counters.dropped - 1)
   }
 
   /** Stores the page of the outcomes, and returns the head after this batch. */
@@ -70,25 +70,25 @@ export class Batch {
       }
       this.plan.put(this.keys.row('ended', [page.last]), encode(page))
     }
-    return { ...this.before, numbers: this.#numbers }
+    return { ...this.before, numbers: this.#counters }
   }
 
   #wait(message: Message, state: 'ready' | 'delayed'): void {
-    const numbers = this.#numbers
-    numbers.bytes += message.size
+    const counters = this.#counters
+    counters.bytes += message.size
     if (state === 'delayed') message.dueAt = message.arrivedAt
     else {
       Object.assign(message, placeOf(message.priority, message.arrivedAt, this.before.named.ageing ?? null))
-      numbers.readyBytes += message.size
-      numbers.latestArrivalAt = Math.max(numbers.latestArrivalAt, message.arrivedAt)
+      counters.readyBytes += message.size
+      counters.latestArrivalAt = Math.max(counters.latestArrivalAt, message.arrivedAt)
     }
     this.#put(message, state)
   }
 
   #put(message: Message, state: 'ready' | 'delayed' | 'dead'): void {
     message.state = state
-    message.arrival = ++this.#numbers.arrivals
-    this.#numbers[state] += 1
+    message.arrival = ++this.#counters.arrivals
+    this.#counters[state] += 1
     this.#messages.putPayload(message)
     this.#messages.put(message, state)
   }
@@ -97,7 +97,7 @@ export class Batch {
   #end(id: string, state: EndState, ending: Omit<Ending, 'number'>): void {
     const { outcomesMs } = this.before.named.retention ?? DEFAULT_SETTINGS.retention
     if (isRequest(id) || ending.at + outcomesMs <= Date.now()) return
-    const outcome = outcomeOf(id, state, { ...ending, number: ++this.#numbers.ends })
+    const outcome = outcomeOf(id, state, { ...ending, number: ++this.#counters.ends })
     this.#messages.putOutcome(outcome)
     this.#ended.push(outcome)
   }

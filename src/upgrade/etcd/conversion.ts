@@ -25,8 +25,8 @@ import {
   VERSION,
   versionError,
 } from '../../sources/etcd/records.js'
-import { noNews } from '../../sources/lifecycle/news.js'
-import { newNumbers } from '../../sources/lifecycle/numbers.js'
+import { noChanges } from '../../sources/lifecycle/changes.js'
+import { newCounters } from '../../sources/lifecycle/counters.js'
 import { Batch } from './batch.js'
 import { frozen, isFrozen, isOld, type Listed, listAll, type Meta, parse, SIGNALS } from './old-format.js'
 import { readIndex, readKeys, readRange } from './reading.js'
@@ -41,7 +41,7 @@ const FIRST_PATIENCE_MS = 5_000
 const POLL_MS = 100
 
 const NEW_HEAD: Head = {
-  ...{ v: VERSION, numbers: newNumbers(), named: {}, isPaused: false },
+  ...{ v: VERSION, numbers: newCounters(), named: {}, isPaused: false },
   ...{ dueAt: null, forgetAt: null, pagesEndAfter: 0, highestReused: 0 },
 }
 
@@ -188,8 +188,8 @@ export class Conversion {
 
   async #write(head: Head, ops: readonly Op[], ...compares: (readonly [string, number])[]): Promise<boolean> {
     const { keys } = this
-    const news = { ...noNews(), front: keys.rows('ready'), by: '', after: this.#revision }
-    const put = { put: keys.head, value: encodeHead(head, news) }
+    const changes = { ...noChanges(), front: keys.rows('ready'), by: '', after: this.#revision }
+    const put = { put: keys.head, value: encodeHead(head, changes) }
     const { succeeded, revision } = await this.client.txn([[keys.head, this.#revision], ...compares], [...ops, put], [])
     if (succeeded) [this.#head, this.#revision] = [head, revision]
     return succeeded

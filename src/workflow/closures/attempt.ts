@@ -1,7 +1,7 @@
 /**
  * One attempt of a closure: its signal, its time limit, its middleware, and the decision after a failure.
  */
-import { restMsOf } from '../../contract/checks.js'
+import { cooldownMsOf } from '../../contract/checks.js'
 import type { Timer } from '../../contract/clock.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
 import { backoffMs } from '../../engine/claims/failure.js'
@@ -146,7 +146,7 @@ export class Attempt {
     // After an abort the closure's own error says nothing, because a client that it has aborted may throw anything.
     const error = this.#abortReason ?? thrown
     const isTimeout = this.#abortReason instanceof HandlerTimeoutError
-    const restMs = this.#abortReason && !isTimeout ? 0 : restMsOf(error)
+    const restMs = this.#abortReason && !isTimeout ? 0 : cooldownMsOf(error)
     if (restMs !== undefined) return { end: failureBy(error), delayMs: restMs, isReleased: true }
     const isFinal = error instanceof NonRetryableError || error instanceof RunError
     const delayMs = isFinal ? undefined : await this.#delayAfter(error)

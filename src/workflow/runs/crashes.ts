@@ -54,7 +54,7 @@ async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promi
 /** An unhandled rejection must end the process before the ack leaves. Otherwise the crash would cost the run no lease. */
 async function advanceAndSurvive({ host }: Draft, advance: () => Promise<void>): Promise<void> {
   await advance()
-  await host.records.queue.clock.nextTurn()
+  await host.records.queue.clock.yieldToEventLoop()
 }
 
 function lethal(run: string): Error {

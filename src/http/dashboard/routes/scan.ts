@@ -1,7 +1,7 @@
 /**
  * Reads listings for one request, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type {
   HistoryPage,
   Page,
@@ -53,7 +53,7 @@ export class Scan {
     this.messages += page.length
     for (const { bytes } of page) this.#bytes += bytes?.byteLength ?? 0
     // The memory backend answers without a turn of the event loop. Other requests, and the abort of this one, need a turn.
-    await nextTurn(undefined, { signal: this.signal })
+    await yieldToEventLoop(undefined, { signal: this.signal })
   }
 
   /** Reads one page, which may be shorter than `limit`. */

@@ -24,7 +24,7 @@ import { Progress } from './progress.js'
 
 /** A process gets no more claims when its record has this size. The record and a message of 1 MiB then fit one transaction. */
 const FULL_RECORD_BYTES = 350_000
-const MOST_PROCESSES = 10_000
+const MAX_PROCESSES = 10_000
 /** A record without claims that has not changed for this time is deleted. */
 const UNUSED_MS = 24 * 3_600_000
 
@@ -280,13 +280,13 @@ export class Claims {
 
   #storedRecords() {
     const { holders } = this.keys
-    return this.plan.range(holders, endOf(holders), MOST_PROCESSES)
+    return this.plan.range(holders, endOf(holders), MAX_PROCESSES)
   }
 
   /** The leases that have not ended, by their markers. */
   #markedLeases(): ReadonlySet<string> {
     const { markers } = this.keys
-    return new Set(this.plan.range(markers, endOf(markers), MOST_PROCESSES).map(({ key }) => key.slice(markers.length)))
+    return new Set(this.plan.range(markers, endOf(markers), MAX_PROCESSES).map(({ key }) => key.slice(markers.length)))
   }
 
   /** Checks our own claims in each plan, and those of other processes only while recovering: that costs reads. */

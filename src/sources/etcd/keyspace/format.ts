@@ -1,7 +1,7 @@
 /**
  * Notices the format of an older release, and applies the additions to today's. `docs/formats.md` says what an addition may do.
  */
-import type { Numbers } from '../../lifecycle/numbers.js'
+import type { Counters } from '../../lifecycle/counters.js'
 import type { Plan } from '../plan.js'
 import { isOldValue, type Keys } from '../records.js'
 
@@ -12,10 +12,10 @@ export type Addition = (plan: Plan, keys: Keys) => void
 export const ADDITIONS: readonly Addition[] = []
 
 /** The count stands among the numbers of the head, because every release keeps unknown keys there. */
-export function applyAdditions(plan: Plan, keys: Keys, numbers: Numbers & { additions?: number }): void {
-  for (const add of ADDITIONS.slice(numbers.additions)) {
+export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { additions?: number }): void {
+  for (const add of ADDITIONS.slice(counters.additions)) {
     add(plan, keys)
-    numbers.additions = (numbers.additions ?? 0) + 1
+    counters.additions = (counters.additions ?? 0) + 1
   }
 }
 

@@ -4,8 +4,9 @@
  * A waiting message has two keys: its own, and a row in the list of its state. A claim only deletes the row, and is
  * stored in the record of its process. So a claim does not write the message again.
  */
+
+import type { Counters } from '../../lifecycle/counters.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
-import type { Numbers } from '../../lifecycle/numbers.js'
 import { positionIn } from '../../lifecycle/order.js'
 import type { KeyValue } from '../client/client.js'
 import type { Plan, Whereabouts } from '../plan.js'
@@ -22,14 +23,14 @@ import {
   type ShownRow,
 } from '../records.js'
 
-const MOST_PRIORITIES = 64
+const MAX_PRIORITIES = 64
 const DUE_AT_ONCE = 200
 const DEAD_AT_ONCE = 64
 /** The first read of a long queue spans about so many rows. If they are not there, each further read spans `WIDER` times more. */
 const SPANNED_ROWS = 256
 const WIDER = 8
 /** The head shows the changed rows to other processes, up to this many characters. */
-const MOST_SHOWN_CHARACTERS = 4_096
+const MAX_SHOWN_CHARACTERS = 4_096
 
 /** The states whose messages have a row in a list. */
 type Waiting = 'ready' | 'delayed' | 'dead'
@@ -46,7 +47,7 @@ export class Messages {
     readonly keys: Keys,
     readonly plan: Plan,
     /** The numbers before the plan. */
-    readonly stored: Readonly<Numbers>,
+    readonly stored: Readonly<Counters>,
     front = keys.rows('ready'),
   ) {
     this.front = front
@@ -119,7 +120,7 @@ export class Messages {
     let start = this.keys.rows('ready')
     const end = endOf(start)
     let from = this.#storedFront
-    while (first.length < MOST_PRIORITIES) {
+    while (first.length < MAX_PRIORITIES) {
       const [next] = this.#messagesOf(this.plan.range(start, end, 1, this.#whereabouts(from, 1)))
       if (!next) break
       first.push(next)
@@ -138,7 +139,7 @@ export class Messages {
       if (!key.startsWith(start)) continue
       const row: ShownRow = value ? [key, value.toString('base64')] : [key]
       size += row.join().length
-      if (size > MOST_SHOWN_CHARACTERS) return undefined
+      if (size > MAX_SHOWN_CHARACTERS) return undefined
       rows.push(row)
     }
     return rows

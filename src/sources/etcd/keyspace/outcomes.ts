@@ -58,25 +58,25 @@ export class Outcomes {
   putPage(): void {
     const first = this.#ended[0]?.ending?.number
     if (first === undefined) return
-    const { now, numbers, settings } = this.queue
-    const page: EndedPage = { at: now, first, last: numbers.ends, ids: this.#ended.map(({ id }) => id) }
+    const { now, counters, settings } = this.queue
+    const page: EndedPage = { at: now, first, last: counters.ends, ids: this.#ended.map(({ id }) => id) }
     this.plan.put(this.keys.row('ended', [page.last]), encode(page))
     this.forgetAfter(settings.retention.outcomesMs)
-    if (!this.#areTooMany(numbers.ends)) return
+    if (!this.#areTooMany(counters.ends)) return
     const start = this.keys.rows('ended')
     this.plan.prefetch(start, endOf(start), FORGOTTEN_AT_ONCE, this.#pagesAfter(this.#pagesEndAfter))
   }
 
   /** Deletes the oldest pages that are past their retention. Does nothing before `forgetAt`, unless there are too many. */
   forget(): void {
-    const { now, numbers, settings } = this.queue
+    const { now, counters, settings } = this.queue
     const { outcomesMs, maxOutcomes } = settings.retention
     // Leave out the outcomes of this plan. The last transaction has read pages only if there were too many without them.
-    const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(numbers.ends - this.#ended.length)
+    const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(counters.ends - this.#ended.length)
     if (this.#forgetAt > now && !areTooMany) return
     while (this.#deleted < FORGOTTEN_AT_ONCE && !this.queue.isFull) {
       const page = this.#oldestPage()
-      const isPast = page && (page.at + outcomesMs <= now || page.last <= numbers.ends - maxOutcomes)
+      const isPast = page && (page.at + outcomesMs <= now || page.last <= counters.ends - maxOutcomes)
       if (!isPast) return this.#waitFor(page)
       this.#deletePage(page)
     }

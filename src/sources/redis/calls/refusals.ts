@@ -1,7 +1,7 @@
 /**
  * Turns the refusals of the script into errors.
  */
-import { ageingWithLines, keyWithoutLine } from '../../../contract/checks.js'
+import { ageingWithKeyQueues, keyWithoutKeyQueue } from '../../../contract/checks.js'
 import {
   BackendError,
   BackendUnavailableError,
@@ -55,9 +55,9 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
       return new UnsupportedError('redis', text('setting'), `${text('setting')} cannot change while ${why}`)
     }
     case 'exclusive':
-      return ageingWithLines(JSON.parse(text('ageing')))
+      return ageingWithKeyQueues(JSON.parse(text('ageing')))
     case 'key':
-      return keyWithoutLine(text('key'))
+      return keyWithoutKeyQueue(text('key'))
     case 'expired':
       return new TokenExpiredError('a request was repeated after its reply was deleted')
     case 'overtaking':

@@ -84,8 +84,8 @@ export class Sentinels {
     }
     const [value] = await Promise.all([reply, this.#catchingUp])
     // After a stall, a reply of the old master may be read before an older event. The second turn reads all sockets again.
-    await this.clock.nextTurn()
-    await this.clock.nextTurn()
+    await this.clock.yieldToEventLoop()
+    await this.clock.yieldToEventLoop()
     return value
   }
 

@@ -5,7 +5,7 @@ import type { AllFields } from '../../../contract/options.js'
 import { type Ending, type Message, NEVER, NO_BYTES, NO_ERRORS, type State } from '../../lifecycle/message.js'
 import type { Statements } from '../database.js'
 
-/** The number of a state in the table is its index here. The statements and the partial indexes use the numbers. */
+/** The number of a state in the table is its index here. The statements and the partial indexes use the counters. */
 export const STATES: readonly State[] = [
   'ready',
   'delayed',

@@ -1,11 +1,11 @@
-import { hasLines } from '../../../contract/checks.js'
+import { hasKeyQueues } from '../../../contract/checks.js'
 import type { SettleCommand } from '../../../contract/driver.js'
 import { isGroup, isRequest, REQUEST } from '../../../contract/names.js'
 import type { SharedSettings } from '../../../contract/settings.js'
+import { COUNTERS, type Counters, newCounters } from '../../lifecycle/counters.js'
 import { isNewGate, newGate } from '../../lifecycle/gate.js'
-import type { Role } from '../../lifecycle/lines.js'
+import type { Role } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, type Message, NEVER, NO_BYTES } from '../../lifecycle/message.js'
-import { NUMBERS, type Numbers, newNumbers } from '../../lifecycle/numbers.js'
 import { AGEING_RANK, byArrival, type Listed, stepOf } from '../../lifecycle/order.js'
 import { QueueStore } from '../../lifecycle/queue-store.js'
 import type { Statements } from '../database.js'
@@ -23,10 +23,10 @@ import {
 } from './row.js'
 import { ackRun, ClaimRun } from './runs.js'
 import { SqliteHistory } from './sqlite-history.js'
-import { SqliteLines } from './sqlite-lines.js'
+import { SqliteKeyQueues } from './sqlite-key-queues.js'
 
 /** The row of a queue. */
-export interface QueueRow extends Numbers {
+export interface QueueRow extends Counters {
   readonly id: number
   settings: string
   isPaused: number
@@ -40,9 +40,9 @@ export interface QueueRow extends Numbers {
   gate: string | null
 }
 
-const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', ...NUMBERS] as const
+const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', ...COUNTERS] as const
 export const SELECT_QUEUE = `SELECT ${STORED}, id FROM millrace_queues WHERE name = ?`
-/** The generation tells other processes a new row from that of a removed queue, whose numbers may be the same. */
+/** The generation tells other processes a new row from that of a removed queue, whose counters may be the same. */
 const INSERT_QUEUE = 'INSERT INTO millrace_queues (name, generation) VALUES (?, abs(random() >> 17))'
 /** Takes the values in the order of `SELECT_QUEUE`. */
 const UPDATE_QUEUE = `UPDATE millrace_queues SET ${STORED.map((name) => `${name} = ?`)} WHERE id = ?`
@@ -84,7 +84,7 @@ const FORGET_REPLIES = `${FORGET} AND id GLOB '${REQUEST}*'`
 const PLACE_ALL = `UPDATE millrace_messages SET rank = iif(priority > ?, priority, ${AGEING_RANK}),
   place = arrivedAt + iif(priority > ?, 0, CAST(round(priority * ?) AS INTEGER)) WHERE queue = ? AND state = 0`
 /** The same rule as `roleOf`. */
-const COUNT_IN_LINES = `SELECT key, CASE state WHEN 0 THEN 'ready' WHEN 1 THEN 'waiting' ELSE 'claimed' END, count(*)
+const COUNT_BY_KEY = `SELECT key, CASE state WHEN 0 THEN 'ready' WHEN 1 THEN 'waiting' ELSE 'claimed' END, count(*)
   FROM millrace_messages WHERE queue = ? AND (state IN (0, 2) OR (state = 1 AND deliveryCount > 0)) GROUP BY key, state`
 
 const ADD_RECLAIM = 'INSERT OR IGNORE INTO millrace_reclaims (queue, cancels, id) VALUES (?, ?, ?)'
@@ -123,11 +123,11 @@ function listing(condition: string, order: readonly string[], read: string): Lis
 
 /** One queue during one transaction. Reads the row of the queue at the start, and writes it at the end. */
 export class SqliteQueue extends QueueStore {
-  readonly numbers: QueueRow
+  readonly counters: QueueRow
   /** The row at the start of the transaction. */
   readonly loaded: Readonly<QueueRow>
   #hasForgotten = false
-  #lines: SqliteLines | undefined
+  #keyQueues: SqliteKeyQueues | undefined
   #history: SqliteHistory | undefined
   readonly #statements: Statements
   readonly #claims: ClaimRun
@@ -151,10 +151,10 @@ export class SqliteQueue extends QueueStore {
     const saved = last && !last.#isBlank ? last : undefined
     this.#statements = statements
     this.#claims = new ClaimRun(statements)
-    this.loaded = saved?.numbers ?? this.#load()
-    this.numbers = { ...this.loaded }
+    this.loaded = saved?.counters ?? this.#load()
+    this.counters = { ...this.loaded }
     if (saved) {
-      this.named = saved.named
+      this.explicitSettings = saved.explicitSettings
       this.settings = saved.settings
     } else this.useSettings(JSON.parse(this.loaded.settings))
     if (this.loaded.gate !== null) Object.assign(this.gate, JSON.parse(this.loaded.gate))
@@ -167,36 +167,36 @@ export class SqliteQueue extends QueueStore {
   }
 
   get isPaused(): boolean {
-    return this.numbers.isPaused === 1
+    return this.counters.isPaused === 1
   }
 
   set isPaused(isPaused: boolean) {
-    this.numbers.isPaused = isPaused ? 1 : 0
+    this.counters.isPaused = isPaused ? 1 : 0
   }
 
-  override get lines(): SqliteLines | undefined {
-    if (!hasLines(this.settings)) return undefined
-    this.#lines ??= new SqliteLines(this.statements, this.numbers.id)
-    return this.#lines
+  override get keyQueues(): SqliteKeyQueues | undefined {
+    if (!hasKeyQueues(this.settings)) return undefined
+    this.#keyQueues ??= new SqliteKeyQueues(this.statements, this.counters.id)
+    return this.#keyQueues
   }
 
   override get history(): SqliteHistory {
-    this.#history ??= new SqliteHistory(this.#statements, this.numbers.id)
+    this.#history ??= new SqliteHistory(this.#statements, this.counters.id)
     return this.#history
   }
 
   configure(changes: Partial<SharedSettings>): void {
-    const before = this.lines
-    this.useSettings({ ...this.named, ...changes })
-    this.numbers.settings = JSON.stringify(this.named)
+    const before = this.keyQueues
+    this.useSettings({ ...this.explicitSettings, ...changes })
+    this.counters.settings = JSON.stringify(this.explicitSettings)
     const { ageing } = changes
     if (ageing !== undefined) {
       const cap = ageing?.cap ?? AGEING_RANK
-      this.statements.of(PLACE_ALL).run(cap, cap, ageing ? stepOf(ageing) : 0, this.numbers.id)
+      this.statements.of(PLACE_ALL).run(cap, cap, ageing ? stepOf(ageing) : 0, this.counters.id)
     }
-    const { lines } = this
-    if (lines && !before) lines.addAll()
-    if (before && !lines) before.removeAll()
+    const { keyQueues } = this
+    if (keyQueues && !before) keyQueues.addAll()
+    if (before && !keyQueues) before.removeAll()
   }
 
   /** A group that this transaction has removed still has its row. */
@@ -211,33 +211,33 @@ export class SqliteQueue extends QueueStore {
 
   /** Leaves the row of the queue to `save`, because a later step of this transaction may make the queue again. */
   override remove(): void {
-    for (const sql of DELETE_CONTENT) this.statements.of(sql).run(this.numbers.id)
-    const { fence, generation } = this.numbers
-    Object.assign(this.numbers, newNumbers(), { settings: '{}', isPaused: 0, fence, generation: generation + 1 })
+    for (const sql of DELETE_CONTENT) this.statements.of(sql).run(this.counters.id)
+    const { fence, generation } = this.counters
+    Object.assign(this.counters, newCounters(), { settings: '{}', isPaused: 0, fence, generation: generation + 1 })
     this.#isRemoved = true
     Object.assign(this.gate, newGate())
     this.useSettings({})
-    this.#lines = undefined
+    this.#keyQueues = undefined
     this.#history = undefined
   }
 
-  override countInLines(): [key: string | undefined, role: Role, count: number][] {
-    const rows = this.statements.rows(COUNT_IN_LINES, this.numbers.id) as [string | null, Role, number][]
+  override countByKey(): [key: string | undefined, role: Role, count: number][] {
+    const rows = this.statements.rows(COUNT_BY_KEY, this.counters.id) as [string | null, Role, number][]
     return rows.map(([key, role, count]) => [key ?? undefined, role, count])
   }
 
   read(id: string): Message | undefined {
-    return this.#get(READ, this.numbers.id, id)
+    return this.#get(READ, this.counters.id, id)
   }
 
   override payloadOf({ id }: Message): Uint8Array {
-    return (this.statements.row(READ_PAYLOAD, this.numbers.id, id)?.[0] as Uint8Array | null) ?? NO_BYTES
+    return (this.statements.row(READ_PAYLOAD, this.counters.id, id)?.[0] as Uint8Array | null) ?? NO_BYTES
   }
 
   list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[] {
     const { first, behind } = (maxBytes === undefined ? LISTINGS : RECORD_LISTINGS)[state]
     const messages = this.statements
-      .rows(after ? behind : first, this.numbers.id, ...(after ?? []), limit)
+      .rows(after ? behind : first, this.counters.id, ...(after ?? []), limit)
       .map(messageOf)
     let room = maxBytes ?? 0
     for (const message of messages) {
@@ -249,55 +249,55 @@ export class SqliteQueue extends QueueStore {
   }
 
   lastDead(limit: number): readonly Message[] {
-    return this.statements.rows(LAST_DEAD, this.numbers.id, limit).map(messageOf)
+    return this.statements.rows(LAST_DEAD, this.counters.id, limit).map(messageOf)
   }
 
   countAhead(message: Message): number {
-    if (this.lines) return this.lines.countAhead(message)
+    if (this.keyQueues) return this.keyQueues.countAhead(message)
     const { rank, place, arrival } = message
-    const [[count] = []] = this.statements.rows(COUNT_AHEAD, this.numbers.id, rank, place, arrival)
+    const [[count] = []] = this.statements.rows(COUNT_AHEAD, this.counters.id, rank, place, arrival)
     return count as number
   }
 
   oldestReady(): Message | undefined {
-    return OLDEST_READY.flatMap((sql) => this.#get(sql, this.numbers.id) ?? []).sort(byArrival)[0]
+    return OLDEST_READY.flatMap((sql) => this.#get(sql, this.counters.id) ?? []).sort(byArrival)[0]
   }
 
   nextDue(): Message | undefined {
-    const [instants = []] = this.statements.rows(NEXT_DUE_AT, this.numbers.id)
+    const [instants = []] = this.statements.rows(NEXT_DUE_AT, this.counters.id)
     const dueAt = Math.min(...instants.map((at) => (at as number | null) ?? NEVER))
-    this.numbers.nextDueAt = dueAt
-    return dueAt === NEVER ? undefined : this.#get(DUE_AT, this.numbers.id, dueAt)
+    this.counters.nextDueAt = dueAt
+    return dueAt === NEVER ? undefined : this.#get(DUE_AT, this.counters.id, dueAt)
   }
 
   override get nextDueAt(): number {
-    return this.numbers.nextDueAt
+    return this.counters.nextDueAt
   }
 
   /** A token begins with the size of its message, so that an ack need not read the row. It counts only if the whole token matches. */
   newToken(secret: string, { size }: Message): string {
     this.#secret = secret
-    return `${size}.${secret}.${this.numbers.fence}`
+    return `${size}.${secret}.${this.counters.fence}`
   }
 
   /** Does the same as `end` with one statement. Nearly all claims end here. */
   override ack(command: { readonly id: string; readonly token: string; readonly result?: Uint8Array }): boolean {
-    if (this.lines || this.settings.history || isRequest(command.id)) return super.ack(command)
+    if (this.keyQueues || this.settings.history || isRequest(command.id)) return super.ack(command)
     const { id, token, result = null } = command
-    const { numbers, now, statements } = this
-    const outcome = [DONE, numbers.ends + 1, now, null, result]
-    if (statements.of(END_LIVE_CLAIM).run(...outcome, numbers.id, id, token, now).changes < 1) return false
+    const { counters, now, statements } = this
+    const outcome = [DONE, counters.ends + 1, now, null, result]
+    if (statements.of(END_LIVE_CLAIM).run(...outcome, counters.id, id, token, now).changes < 1) return false
     this.#countAck(id)
-    numbers.bytes -= Number.parseInt(token, 10)
+    counters.bytes -= Number.parseInt(token, 10)
     return true
   }
 
   override ackAll(commands: readonly SettleCommand[]): boolean {
     const bytes =
-      this.lines || this.settings.history ? undefined : ackRun(this.statements, this.numbers, commands, this.now)
+      this.keyQueues || this.settings.history ? undefined : ackRun(this.statements, this.counters, commands, this.now)
     if (bytes === undefined) return false
     for (const { id } of commands) this.#countAck(id)
-    this.numbers.bytes -= bytes
+    this.counters.bytes -= bytes
     return true
   }
 
@@ -305,7 +305,7 @@ export class SqliteQueue extends QueueStore {
   forgetOutcomes(limit: number): void {
     if (this.#hasForgotten) return
     this.#hasForgotten = true
-    const { id, ends } = this.numbers
+    const { id, ends } = this.counters
     const oldest = this.statements.row(OLDEST_OUTCOME, id, this.now)
     if (!oldest) return
     const [oldestId, endNumber, endedAt] = oldest as [string, number, number]
@@ -320,38 +320,39 @@ export class SqliteQueue extends QueueStore {
 
   /** Writes the row of the queue if it has changed. */
   save(): void {
-    const { news, numbers, loaded, gate, statements } = this
-    this.#lines?.save()
-    numbers.gate = isNewGate(gate) ? null : JSON.stringify(gate)
-    if (news.isReady || news.dueAt !== NEVER) numbers.wakes = loaded.wakes + 1
-    if (news.cancelled.length > 0) this.#saveCancels()
-    const values = Object.values(numbers)
+    const { changes, counters, loaded, gate, statements } = this
+    this.#keyQueues?.save()
+    counters.gate = isNewGate(gate) ? null : JSON.stringify(gate)
+    if (changes.isReady || changes.dueAt !== NEVER) counters.wakes = loaded.wakes + 1
+    if (changes.cancelled.length > 0) this.#saveCancels()
+    const values = Object.values(counters)
     const isChanged = Object.values(loaded).some((value, index) => value !== values[index])
     // A read makes no queue, and a removal leaves none.
     this.#isBlank =
-      (this.#isNew && !isChanged) || (!this.exists && numbers.enqueued === 0 && (this.#isRemoved || isGroup(this.name)))
-    if (this.#isBlank) statements.of(DELETE_QUEUE).run(numbers.id)
+      (this.#isNew && !isChanged) ||
+      (!this.exists && counters.enqueued === 0 && (this.#isRemoved || isGroup(this.name)))
+    if (this.#isBlank) statements.of(DELETE_QUEUE).run(counters.id)
     else if (isChanged) statements.of(UPDATE_QUEUE).run(...values)
   }
 
   protected insert(message: Message): void {
-    this.statements.of(INSERT).run(...insertedValues(this.numbers.id, message))
-    if (message.state === 'ready') this.lines?.add(message)
+    this.statements.of(INSERT).run(...insertedValues(this.counters.id, message))
+    if (message.state === 'ready') this.keyQueues?.add(message)
     this.#updateNextDueAt(message)
   }
 
-  /** SQLite updates its indexes itself, but not the places of the messages in line. */
+  /** SQLite updates its indexes itself, but not the places of the messages in their key queues. */
   protected detach(message: Message): void {
-    if (message.state === 'ready') this.lines?.remove(message)
+    if (message.state === 'ready') this.keyQueues?.remove(message)
   }
 
   protected attach(message: Message): void {
     const secret = this.#secret
     this.#secret = undefined
-    // The statements of the lines would not see a claim that is not written yet.
-    if (secret === undefined || this.lines) update(this.statements, message as StoredRow)
+    // The statements of the key queues would not see a claim that is not written yet.
+    if (secret === undefined || this.keyQueues) update(this.statements, message as StoredRow)
     else this.#claims.add(message as StoredRow & { claim: ClaimRecord }, secret)
-    if (message.state === 'ready') this.lines?.add(message)
+    if (message.state === 'ready') this.keyQueues?.add(message)
     this.#updateNextDueAt(message)
   }
 
@@ -361,12 +362,12 @@ export class SqliteQueue extends QueueStore {
 
   /** Other processes find a cancel in the row of its claim. A retry leaves no such row, so it needs one of its own. */
   #saveCancels(): void {
-    const { news, numbers, loaded, statements } = this
-    numbers.cancels = loaded.cancels + 1
-    for (const id of news.cancelled) {
+    const { changes, counters, loaded, statements } = this
+    counters.cancels = loaded.cancels + 1
+    for (const id of changes.cancelled) {
       if (this.read(id)?.claim?.isCancelRequested) continue
-      statements.of(ADD_RECLAIM).run(numbers.id, numbers.cancels, id)
-      statements.of(FORGET_RECLAIMS).run(numbers.id, numbers.cancels - RECLAIMS_KEPT)
+      statements.of(ADD_RECLAIM).run(counters.id, counters.cancels, id)
+      statements.of(FORGET_RECLAIMS).run(counters.id, counters.cancels - RECLAIMS_KEPT)
     }
   }
 
@@ -384,14 +385,14 @@ export class SqliteQueue extends QueueStore {
   }
 
   #countAck(id: string): void {
-    const { numbers } = this
-    numbers.ends += 1
-    numbers.acked += 1
-    numbers.claimed -= 1
-    this.news.ended.push(id)
+    const { counters } = this
+    counters.ends += 1
+    counters.acked += 1
+    counters.claimed -= 1
+    this.changes.ended.push(id)
   }
 
   #updateNextDueAt({ dueAt }: Message): void {
-    this.numbers.nextDueAt = Math.min(this.numbers.nextDueAt, dueAt)
+    this.counters.nextDueAt = Math.min(this.counters.nextDueAt, dueAt)
   }
 }

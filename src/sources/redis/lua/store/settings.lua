@@ -25,22 +25,22 @@ local function check_changes(queue, changes)
   if not has_lines(wanted) then return nil end
   if wanted.ageing then return { kind = 'exclusive', ageing = cjson.encode(wanted.ageing) } end
   if not (changes.perKey or changes.rate) then return nil end
-  local hasLines = QueueStore.has(queue, HAS_LINES)
-  local count = hasLines and call('HLEN', QueueStore.key_for(queue, 'lines')) or QueueStore.length(queue)
+  local hasKeyQueues = QueueStore.has(queue, HAS_LINES)
+  local count = hasKeyQueues and call('HLEN', QueueStore.key_for(queue, 'lines')) or QueueStore.length(queue)
   if count > MAX_ARRANGED then return { kind = 'order', setting = 'perKey', count = count, max = MAX_ARRANGED } end
 end
 
 -- Applies changed settings to the gate and to all lines. `before` are the settings until now.
 local function apply_claim_limits(queue, before, changes)
-  local settings, hadLines = QueueStore.settings(queue), QueueStore.has(queue, HAS_LINES)
+  local settings, hadKeyQueues = QueueStore.settings(queue), QueueStore.has(queue, HAS_LINES)
   QueueStore.set_flag(queue, HAS_LINES, has_lines(settings))
   -- The end of the call stores the gate, or deletes it if no limit is left.
-  if hadLines or Gate.is_needed(settings) then QueueStore.set_flag(queue, HAS_GATE, true) end
+  if hadKeyQueues or Gate.is_needed(settings) then QueueStore.set_flag(queue, HAS_GATE, true) end
   if before.rate and not (settings.rate and settings.rate.perKey == before.rate.perKey) then
     call('UNLINK', QueueStore.key_for(queue, 'starts'))
   end
-  if hadLines ~= QueueStore.has(queue, HAS_LINES) then Lines.recount(queue)
-  elseif hadLines and (changes.perKey or changes.rate) then Lines.rearrange_lines(queue) end
+  if hadKeyQueues ~= QueueStore.has(queue, HAS_LINES) then Lines.recount(queue)
+  elseif hadKeyQueues and (changes.perKey or changes.rate) then Lines.rearrange_lines(queue) end
 end
 
 -- Stores the settings that the queue does not have yet. With `isReplacing`, stores all. Returns the refusal, if any.

@@ -1,39 +1,39 @@
-import { type Line, type LineStore, NO_KEY } from '../lifecycle/lines.js'
+import { type KeyQueue, type KeyQueueStore, NO_KEY } from '../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
 import { type Compare, SortedList } from './sorted-list.js'
 
-/** The lines of a queue in memory: the records, and the ready messages of each key. */
-export class MemoryLines implements LineStore {
-  readonly #lines = new Map<string, Line>()
+/** The key queues of a queue in memory: the records, and the ready messages of each key. */
+export class MemoryKeyQueues implements KeyQueueStore {
+  readonly #keyQueues = new Map<string, KeyQueue>()
   readonly #ready = new Map<string, SortedList<Message>>()
-  readonly #open = new SortedList<Line>(
+  readonly #open = new SortedList<KeyQueue>(
     (a, b) => a.rank - b.rank || a.turn - b.turn || a.place - b.place || a.arrival - b.arrival,
   )
-  readonly #due = new SortedList<Line>((a, b) => a.dueAt - b.dueAt || compareTexts(a.key, b.key))
+  readonly #due = new SortedList<KeyQueue>((a, b) => a.dueAt - b.dueAt || compareTexts(a.key, b.key))
 
   constructor(readonly order: Compare<Message>) {}
 
-  read(key: string): Line | undefined {
-    return this.#lines.get(key)
+  read(key: string): KeyQueue | undefined {
+    return this.#keyQueues.get(key)
   }
 
-  write(line: Line): void {
-    this.delete(line.key)
-    this.#lines.set(line.key, line)
-    if (line.isOpen) this.#open.insert(line)
-    if (line.dueAt !== NEVER) this.#due.insert(line)
+  write(keyQueue: KeyQueue): void {
+    this.delete(keyQueue.key)
+    this.#keyQueues.set(keyQueue.key, keyQueue)
+    if (keyQueue.isOpen) this.#open.insert(keyQueue)
+    if (keyQueue.dueAt !== NEVER) this.#due.insert(keyQueue)
   }
 
   delete(key: string): void {
-    const line = this.#lines.get(key)
-    if (!line) return
-    this.#lines.delete(key)
-    if (line.isOpen) this.#open.remove(line)
-    if (line.dueAt !== NEVER) this.#due.remove(line)
+    const keyQueue = this.#keyQueues.get(key)
+    if (!keyQueue) return
+    this.#keyQueues.delete(key)
+    if (keyQueue.isOpen) this.#open.remove(keyQueue)
+    if (keyQueue.dueAt !== NEVER) this.#due.remove(keyQueue)
   }
 
   keys(): readonly string[] {
-    return [...this.#lines.keys()]
+    return [...this.#keyQueues.keys()]
   }
 
   frontOf(key: string): Message | undefined {
@@ -41,11 +41,11 @@ export class MemoryLines implements LineStore {
   }
 
   next(): Message | undefined {
-    const line = this.#open.head
-    return line && this.frontOf(line.key)
+    const keyQueue = this.#open.head
+    return keyQueue && this.frontOf(keyQueue.key)
   }
 
-  nextDue(): Line | undefined {
+  nextDue(): KeyQueue | undefined {
     return this.#due.head
   }
 

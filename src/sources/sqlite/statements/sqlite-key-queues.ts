@@ -1,4 +1,4 @@
-import { type Line, type LineStore, NO_KEY } from '../../lifecycle/lines.js'
+import { type KeyQueue, type KeyQueueStore, NO_KEY } from '../../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
 import type { Statements } from '../database.js'
 import { messageOf, READ_WAITING } from './row.js'
@@ -14,14 +14,14 @@ type Row = Record<Exclude<(typeof STORED)[number], 'starts' | 'dueAt'>, number> 
 }
 
 const READ = `SELECT key, ${STORED} FROM millrace_lines WHERE queue = ?`
-const READ_LINE = `${READ} AND key = ?`
+const READ_ONE = `${READ} AND key = ?`
 const NEXT_DUE = `${READ} AND dueAt IS NOT NULL ORDER BY dueAt LIMIT 1`
 const KEYS = 'SELECT key FROM millrace_lines WHERE queue = ?'
 const WRITE = `INSERT INTO millrace_lines (queue, key, ${STORED}) VALUES (?, ?, ${STORED.map(() => '?')})
   ON CONFLICT (queue, key) DO UPDATE SET ${STORED.map((name) => `${name} = excluded.${name}`)}`
 const DELETE = 'DELETE FROM millrace_lines WHERE queue = ? AND key = ?'
 
-/** An open line has the position of its first message. */
+/** An open key queue has the position of its first message. */
 const NEXT = `${READ_WAITING} WHERE queue = ? AND state = 0 AND (rank, place, arrival) = (SELECT rank, place, arrival
   FROM millrace_lines WHERE queue = ? AND isOpen = 1 ORDER BY rank, turn, place, arrival LIMIT 1)`
 
@@ -32,39 +32,39 @@ const ADD_ALL = `${INSERT_PLACE} SELECT queue, ifnull(key, '${NO_KEY}'), rank, p
   FROM millrace_messages WHERE queue = ? AND state = 0`
 const REMOVE = 'DELETE FROM millrace_places WHERE queue = ? AND key = ? AND rank = ? AND place = ? AND arrival = ?'
 const REMOVE_ALL = 'DELETE FROM millrace_places WHERE queue = ?'
-const IN_LINE = 'FROM millrace_places WHERE queue = ? AND key = ?'
-const FRONT = `SELECT rank, place, arrival ${IN_LINE} ORDER BY rank, place, arrival LIMIT 1`
-const COUNT_AHEAD = `SELECT count(*) ${IN_LINE} AND (rank, place, arrival) < (?, ?, ?)`
+const OF_KEY = 'FROM millrace_places WHERE queue = ? AND key = ?'
+const FRONT = `SELECT rank, place, arrival ${OF_KEY} ORDER BY rank, place, arrival LIMIT 1`
+const COUNT_AHEAD = `SELECT count(*) ${OF_KEY} AND (rank, place, arrival) < (?, ?, ?)`
 
 /**
- * The lines of a queue during one transaction.
+ * The key queues of a queue during one transaction.
  *
- * Reads a line once, and writes it only when a statement has to find it. So a batch of messages with one key costs one
+ * Reads a key queue once, and writes it only when a statement has to find it. So a batch of messages with one key costs one
  * write.
  */
-export class SqliteLines implements LineStore {
-  /** The lines that this transaction has read. `undefined` stands for a key without a line. */
-  readonly #known = new Map<string, Line | undefined>()
-  /** The keys whose lines differ from the table. */
+export class SqliteKeyQueues implements KeyQueueStore {
+  /** The key queues that this transaction has read. `undefined` stands for a key without a key queue. */
+  readonly #known = new Map<string, KeyQueue | undefined>()
+  /** The keys whose key queues differ from the table. */
   readonly #changed = new Set<string>()
-  /** The answer of `nextDue`, until a change of a line can make another one right. */
-  #nextDue: { readonly line: Line | undefined } | undefined
+  /** The answer of `nextDue`, until a change of a key queue can make another one right. */
+  #nextDue: { readonly keyQueue: KeyQueue | undefined } | undefined
 
   constructor(
     readonly statements: Statements,
     readonly queue: number,
   ) {}
 
-  read(key: string): Line | undefined {
+  read(key: string): KeyQueue | undefined {
     if (!this.#known.has(key)) {
-      const row = this.statements.of(READ_LINE).get(this.queue, key)
-      this.#known.set(key, row ? lineOf(row as Row) : undefined)
+      const row = this.statements.of(READ_ONE).get(this.queue, key)
+      this.#known.set(key, row ? keyQueueOf(row as Row) : undefined)
     }
     return this.#known.get(key)
   }
 
-  write(line: Line): void {
-    this.#change(line.key, line)
+  write(keyQueue: KeyQueue): void {
+    this.#change(keyQueue.key, keyQueue)
   }
 
   delete(key: string): void {
@@ -86,13 +86,13 @@ export class SqliteLines implements LineStore {
     return row && messageOf(row)
   }
 
-  nextDue(): Line | undefined {
+  nextDue(): KeyQueue | undefined {
     if (!this.#nextDue) {
       this.save()
       const row = this.statements.of(NEXT_DUE).get(this.queue)
-      this.#nextDue = { line: row ? lineOf(row as Row) : undefined }
+      this.#nextDue = { keyQueue: row ? keyQueueOf(row as Row) : undefined }
     }
-    return this.#nextDue.line
+    return this.#nextDue.keyQueue
   }
 
   /** How many messages of the same key come before a ready one. */
@@ -119,21 +119,21 @@ export class SqliteLines implements LineStore {
     this.statements.of(REMOVE_ALL).run(this.queue)
   }
 
-  /** Writes the changed lines into the table. */
+  /** Writes the changed key queues into the table. */
   save(): void {
     for (const key of this.#changed) {
-      const line = this.#known.get(key)
-      if (line) this.statements.of(WRITE).run(this.queue, key, ...valuesOf(line))
+      const keyQueue = this.#known.get(key)
+      if (keyQueue) this.statements.of(WRITE).run(this.queue, key, ...valuesOf(keyQueue))
       else this.statements.of(DELETE).run(this.queue, key)
     }
     this.#changed.clear()
   }
 
-  #change(key: string, line: Line | undefined): void {
-    this.#known.set(key, line)
+  #change(key: string, keyQueue: KeyQueue | undefined): void {
+    this.#known.set(key, keyQueue)
     this.#changed.add(key)
-    const next = this.#nextDue?.line
-    if (next?.key === key || (line?.dueAt ?? NEVER) < (next?.dueAt ?? NEVER)) this.#nextDue = undefined
+    const next = this.#nextDue?.keyQueue
+    if (next?.key === key || (keyQueue?.dueAt ?? NEVER) < (next?.dueAt ?? NEVER)) this.#nextDue = undefined
   }
 }
 
@@ -141,18 +141,18 @@ function placeIn({ key = NO_KEY, rank, place, arrival }: Message): [string, numb
   return [key, rank, place, arrival]
 }
 
-function valuesOf(line: Line): (number | string | null)[] {
+function valuesOf(keyQueue: KeyQueue): (number | string | null)[] {
   const changed = {
-    isPaused: Number(line.isPaused),
-    isOpen: Number(line.isOpen),
-    starts: line.starts.length > 0 ? JSON.stringify(line.starts) : null,
-    dueAt: line.dueAt === NEVER ? null : line.dueAt,
+    isPaused: Number(keyQueue.isPaused),
+    isOpen: Number(keyQueue.isOpen),
+    starts: keyQueue.starts.length > 0 ? JSON.stringify(keyQueue.starts) : null,
+    dueAt: keyQueue.dueAt === NEVER ? null : keyQueue.dueAt,
   }
-  const row = { ...line, ...changed }
+  const row = { ...keyQueue, ...changed }
   return STORED.map((name) => row[name])
 }
 
-function lineOf({ isPaused, isOpen, starts, dueAt, ...others }: Row): Line {
+function keyQueueOf({ isPaused, isOpen, starts, dueAt, ...others }: Row): KeyQueue {
   return {
     ...others,
     isPaused: isPaused === 1,

@@ -1,5 +1,5 @@
 /**
- * Plays random requests on a queue with limits, and compares its lines and starts with a count of its messages.
+ * Plays random requests on a queue with limits, and compares its key queues and starts with a count of its messages.
  */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
@@ -7,7 +7,7 @@ import type { Claim, PerKey, PurgeState, Rate, SettleCommand } from '../../../sr
 import { purge, setPaused } from '../../../src/sources/lifecycle/administration.js'
 import { claim } from '../../../src/sources/lifecycle/claiming.js'
 import { planEnqueue } from '../../../src/sources/lifecycle/enqueueing.js'
-import { type LineStore, NO_KEY, roleOf } from '../../../src/sources/lifecycle/lines.js'
+import { type KeyQueueStore, NO_KEY, roleOf } from '../../../src/sources/lifecycle/key-queues.js'
 import type { QueueStore } from '../../../src/sources/lifecycle/queue-store.js'
 import { settle } from '../../../src/sources/lifecycle/settling.js'
 import { nextDueOf, runStep } from '../../../src/sources/lifecycle/upkeep.js'
@@ -52,7 +52,7 @@ class Game {
 
   run<T>(work: (queue: QueueStore) => T): T {
     const reply = runStep(this.queue, work)
-    if (this.queue.lines) this.#checkLines(this.queue.lines)
+    if (this.queue.keyQueues) this.#checkLines(this.queue.keyQueues)
     return reply
   }
 
@@ -86,7 +86,7 @@ class Game {
     }
     this.#checkRate()
     if (claims.length === max) return
-    expect(limited ?? false).toBe(this.queue.numbers.ready > 0)
+    expect(limited ?? false).toBe(this.queue.counters.ready > 0)
     if (limited) expect(nextDueMs, 'it does not loop').not.toBe(0)
   }
 
@@ -103,7 +103,7 @@ class Game {
   }
 
   setPaused(isPaused: boolean, key: string): void {
-    if (this.queue.lines) this.run((queue) => setPaused(queue, isPaused, key))
+    if (this.queue.keyQueues) this.run((queue) => setPaused(queue, isPaused, key))
   }
 
   purge(state: PurgeState): void {
@@ -125,7 +125,7 @@ class Game {
     }
     this.pass(20_000)
     this.run(() => {})
-    expect([this.queue.lines?.keys() ?? [], this.queue.gate.heldBack]).toEqual([[], 0])
+    expect([this.queue.keyQueues?.keys() ?? [], this.queue.gate.heldBack]).toEqual([[], 0])
   }
 
   #checkRate(): void {
@@ -138,7 +138,7 @@ class Game {
     }
   }
 
-  #checkLines(lines: LineStore): void {
+  #checkLines(keyQueues: KeyQueueStore): void {
     const counts: Record<string, Record<string, number>> = {}
     for (const state of ['ready', 'claimed', 'delayed'] as const) {
       for (const each of this.queue.list(state, ALL)) {
@@ -149,8 +149,8 @@ class Game {
       }
     }
     let heldBack = 0
-    for (const key of new Set([...lines.keys(), ...Object.keys(counts)])) {
-      const { ready = 0, claimed = 0, waiting = 0, isOpen = false } = lines.read(key) ?? {}
+    for (const key of new Set([...keyQueues.keys(), ...Object.keys(counts)])) {
+      const { ready = 0, claimed = 0, waiting = 0, isOpen = false } = keyQueues.read(key) ?? {}
       expect({ ready, claimed, waiting }).toEqual(counts[key] ?? { ready: 0, claimed: 0, waiting: 0 })
       if (!isOpen) heldBack += ready
     }
@@ -188,7 +188,7 @@ const steps = fc.array(
   { maxLength: 60, size: 'max' },
 )
 
-it('keeps its limits, counts its lines, and can always go on', () => {
+it('keeps its limits, counts its key queues, and can always go on', () => {
   const play = (chosen: Limits, course: readonly (readonly [Verb, ...unknown[]])[]) => {
     const game = new Game()
     game.configure(chosen)

@@ -5,8 +5,8 @@ import type { Message } from './message.js'
 export const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
 export type Total = (typeof TOTALS)[number]
 
-/** The numbers of a queue. They are stored with it. */
-export interface Numbers extends Record<Total | keyof Losses | 'ready' | 'delayed' | 'claimed' | 'dead', number> {
+/** The counters of a queue. They are stored with it. */
+export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delayed' | 'claimed' | 'dead', number> {
   /** The size of all ready, delayed and claimed messages, and of the ready ones alone. */
   bytes: number
   readyBytes: number
@@ -24,44 +24,44 @@ export interface Numbers extends Record<Total | keyof Losses | 'ready' | 'delaye
   followUpsDueAt: number
 }
 
-export const NUMBERS: readonly (keyof Numbers)[] = [
+export const COUNTERS: readonly (keyof Counters)[] = [
   ...TOTALS,
   ...(['ready', 'delayed', 'claimed', 'dead', 'bytes', 'readyBytes'] as const),
   ...(['arrivals', 'fence', 'deaths', 'ends', 'latestArrivalAt', 'forgotten', 'forgottenBefore'] as const),
   ...(['missed', 'generation', 'followUpsDueAt'] as const),
 ]
 
-export function newNumbers(): Numbers {
-  return Object.fromEntries(NUMBERS.map((name) => [name, 0])) as unknown as Numbers
+export function newCounters(): Counters {
+  return Object.fromEntries(COUNTERS.map((name) => [name, 0])) as unknown as Counters
 }
 
-/** Adds a message to the numbers of its state, or takes it out. */
-export function countMessage(numbers: Numbers, { state, size }: Message, by: 1 | -1): void {
+/** Adds a message to the counters of its state, or takes it out. */
+export function countMessage(counters: Counters, { state, size }: Message, by: 1 | -1): void {
   // `numbers[state]` would be shorter, but V8 looks a changing name up each time.
-  if (state === 'ready') numbers.ready += by
-  else if (state === 'claimed') numbers.claimed += by
-  else if (state === 'delayed') numbers.delayed += by
-  else if (state === 'dead') numbers.dead += by
-  if (state === 'ready' || state === 'claimed' || state === 'delayed') numbers.bytes += by * size
-  if (state === 'ready') numbers.readyBytes += by * size
+  if (state === 'ready') counters.ready += by
+  else if (state === 'claimed') counters.claimed += by
+  else if (state === 'delayed') counters.delayed += by
+  else if (state === 'dead') counters.dead += by
+  if (state === 'ready' || state === 'claimed' || state === 'delayed') counters.bytes += by * size
+  if (state === 'ready') counters.readyBytes += by * size
 }
 
-export function countEnd(numbers: Numbers, total: Total): void {
-  numbers[total] += 1
-  if (total === 'dropped' || total === 'expired') numbers.missed += 1
+export function countEnd(counters: Counters, total: Total): void {
+  counters[total] += 1
+  if (total === 'dropped' || total === 'expired') counters.missed += 1
 }
 
 /** The outcomes that are forgotten now: those up to a number, and those from before an instant. */
 export function forgottenOf(
-  numbers: Numbers,
+  counters: Counters,
   { maxOutcomes, outcomesMs }: Retention,
   now: number,
-): Pick<Numbers, 'forgotten' | 'forgottenBefore'> {
+): Pick<Counters, 'forgotten' | 'forgottenBefore'> {
   // With `outcomesMs: 0`, forget by number. An instant would also hide the outcomes that end later in this millisecond,
   // after the retention has grown.
   const kept = outcomesMs > 0 ? maxOutcomes : 0
   return {
-    forgotten: Math.max(numbers.forgotten, numbers.ends - kept),
-    forgottenBefore: Math.max(numbers.forgottenBefore, Math.min(now, Math.floor(now - outcomesMs) + 1)),
+    forgotten: Math.max(counters.forgotten, counters.ends - kept),
+    forgottenBefore: Math.max(counters.forgottenBefore, Math.min(now, Math.floor(now - outcomesMs) + 1)),
   }
 }

@@ -1,7 +1,7 @@
 import { NEVER } from './message.js'
 
 /** The changes of one step that consumers and callers wait for. The backend publishes them after the step. */
-export interface News {
+export interface Changes {
   /** Whether the step has made a message ready. The end of a delay does not count: consumers have timers for it. */
   isReady: boolean
   /** The earliest `dueAt` that this step has set. */
@@ -12,10 +12,10 @@ export interface News {
   ended: string[]
 }
 
-export function noNews(): News {
+export function noChanges(): Changes {
   return { isReady: false, dueAt: NEVER, cancelled: [], ended: [] }
 }
 
-export function isNews({ isReady, dueAt, cancelled, ended }: News): boolean {
+export function hasChanges({ isReady, dueAt, cancelled, ended }: Changes): boolean {
   return isReady || dueAt !== NEVER || cancelled.length > 0 || ended.length > 0
 }

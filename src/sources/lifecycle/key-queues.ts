@@ -1,0 +1,190 @@
+/**
+ * Lets the keys of a queue take turns. The ready messages of one key form a key queue, in the order of `order.ts`.
+ *
+ * A key queue is open if its first message can start: the key is not paused, has no cooldown, and has room under `concurrency`
+ * and `rate`. Consumers claim the first message of the first open key queue. The open key queues are in the order of:
+ *
+ *   rank            the priority of the first message
+ *   turn            after a claim, the key queue stands behind all key queues that have not had this turn
+ *   place, arrival  when the first message arrived
+ *
+ * So a claim reads one key queue, however many messages and keys there are. While an open key queue waits, each other key gets two
+ * messages of its priority at most. Messages without a key form one key queue together, which is always open.
+ */
+import type { Rate } from '../../contract/driver.js'
+import { addStart, type Gate, type GatedQueue, type Hold, removeStart, timedHold } from './gate.js'
+import { type Message, NEVER } from './message.js'
+
+/** The key of the messages without a key. */
+export const NO_KEY = ''
+
+/** Key queues that only remember a cooldown or a start are deleted together, so that consumers do not wake for each of them. */
+const FORGET_EVERY_MS = 10_000
+
+/** How a message counts in its key queue. `waiting` means for a retry. A message that waits for its first try does not count. */
+export type Role = 'ready' | 'claimed' | 'waiting'
+
+/** The record of one key. A key has none if it has no messages, no pause, no cooldown, and no start that counts. */
+export interface KeyQueue extends Gate, Record<Role, number> {
+  readonly key: string
+  turn: number
+  isPaused: boolean
+  isOpen: boolean
+  /** The position of the first message, while the key queue is open. */
+  rank: number
+  place: number
+  arrival: number
+  /** When a closed key queue opens, or an unused one is deleted. */
+  dueAt: number
+}
+
+/** The key queues of a queue, as a store keeps them. */
+export interface KeyQueueStore {
+  read(key: string): KeyQueue | undefined
+  /** Stores a key queue, and replaces the stored one of its key. */
+  write(keyQueue: KeyQueue): void
+  delete(key: string): void
+  keys(): readonly string[]
+  /** The position of the first ready message of a key. */
+  frontOf(key: string): Pick<Message, 'rank' | 'place' | 'arrival'> | undefined
+  /** The first ready message of the first open key queue. */
+  next(): Message | undefined
+  /** The key queue with the earliest `dueAt`. */
+  nextDue(): KeyQueue | undefined
+}
+
+/** The queue, as its key queues see it. */
+interface KeyedQueue extends GatedQueue {
+  readonly keyQueues: KeyQueueStore | undefined
+  countByKey(): Iterable<readonly [key: string | undefined, role: Role, count: number]>
+  instantIn(ms: number): number
+}
+
+/** How a message counts in its key queue. */
+export function roleOf({ state, deliveryCount }: Message): Role | undefined {
+  if (state === 'ready' || state === 'claimed') return state
+  return state === 'delayed' && deliveryCount > 0 ? 'waiting' : undefined
+}
+
+/** Counts a message that has changed its state. A claim takes the turn of the key queue. */
+export function moveInKeyQueue(queue: KeyedQueue, key: string | undefined, from?: Role, to?: Role): void {
+  // A ready message that stays ready may have another position.
+  if (from === to && to !== 'ready') return
+  changeKeyQueue(queue, key, (keyQueue) => {
+    if (from) keyQueue[from] -= 1
+    if (to) keyQueue[to] += 1
+    if (from === 'ready' && to === 'claimed') takeTurn(queue, keyQueue)
+  })
+}
+
+/** Changes a key queue, and opens or closes it. Does nothing if there are no key queues. */
+export function changeKeyQueue(queue: KeyedQueue, key = NO_KEY, change: (keyQueue: KeyQueue) => void = () => {}): void {
+  const { keyQueues, gate } = queue
+  if (!keyQueues) return
+  const before = keyQueues.read(key) ?? newKeyQueue(key, gate.turn + 1)
+  const keyQueue = { ...before }
+  change(keyQueue)
+  const isNeeded = arrange(queue, keyQueues, keyQueue)
+  gate.heldBack += heldBackIn(keyQueue) - heldBackIn(before)
+  if (isNeeded) keyQueues.write(keyQueue)
+  else keyQueues.delete(key)
+}
+
+/** Why a key queue is closed although it has ready messages. `undefined` if it is open. */
+export function holdOnKeyQueue({ settings: { perKey, rate }, now }: KeyedQueue, keyQueue: KeyQueue): Hold | undefined {
+  if (keyQueue.key === NO_KEY) return undefined
+  if (keyQueue.isPaused) return { limit: 'pause', until: NEVER }
+  const taken = keyQueue.claimed + (perKey?.whenFailed === 'wait' ? keyQueue.waiting : 0)
+  if (taken >= (perKey?.concurrency ?? NEVER)) return { limit: 'perKey', until: NEVER }
+  return timedHold(keyQueue, rate?.perKey ? rate : null, now)
+}
+
+/** Opens the key queues whose time has come, and deletes unused ones. Returns how many. */
+export function sweepKeyQueues(queue: KeyedQueue, limit: number): number {
+  for (let moved = 0; moved < limit; moved += 1) {
+    const keyQueue = queue.keyQueues?.nextDue()
+    if (!keyQueue || keyQueue.dueAt > queue.now) return moved
+    changeKeyQueue(queue, keyQueue.key)
+  }
+  return limit
+}
+
+/** Removes the start of a claim whose message nobody has seen, from the gate that has counted it. */
+export function removeStartOf(queue: KeyedQueue, { key, claim }: Message): void {
+  const { rate } = queue.settings
+  const claimedAt = claim?.claimedAt ?? 0
+  if (rate?.perKey) changeKeyQueue(queue, key, (keyQueue) => removeStart(keyQueue, claimedAt))
+  else if (rate) removeStart(queue.gate, claimedAt)
+}
+
+/** Starts a cooldown for the key of a message, or for the whole queue if the message has no key queue of its own. */
+export function startCooldown(queue: KeyedQueue, { key }: Message, cooldownMs: number): void {
+  const until = queue.instantIn(cooldownMs)
+  const extendCooldown = (gate: Gate) => {
+    gate.restsUntil = Math.max(gate.restsUntil, until)
+  }
+  if (queue.keyQueues && key !== undefined) changeKeyQueue(queue, key, extendCooldown)
+  else extendCooldown(queue.gate)
+}
+
+/** Applies changed settings to the gate and to all key queues. `before` are the key queues under the old settings. */
+export function rearrangeKeyQueues(queue: KeyedQueue, before: KeyQueueStore | undefined): void {
+  const { keyQueues, gate, settings } = queue
+  const { rate } = settings
+  if (!rate || rate.perKey) gate.starts.length = 0
+  if (keyQueues && !before) {
+    for (const [key, role, count] of queue.countByKey()) {
+      changeKeyQueue(queue, key, (keyQueue) => {
+        keyQueue[role] += count
+      })
+    }
+    return
+  }
+  if (!keyQueues) Object.assign(gate, { heldBack: 0, turn: 0 })
+  for (const key of before?.keys() ?? []) {
+    if (!keyQueues) before?.delete(key)
+    else if (rate?.perKey) changeKeyQueue(queue, key)
+    else changeKeyQueue(queue, key, ({ starts }) => starts.splice(0))
+  }
+}
+
+function newKeyQueue(key: string, turn: number): KeyQueue {
+  const counts = { ready: 0, claimed: 0, waiting: 0 }
+  const position = { isOpen: false, rank: 0, place: 0, arrival: 0, dueAt: NEVER }
+  return { key, turn, ...counts, isPaused: false, restsUntil: 0, starts: [], ...position }
+}
+
+/** Puts the key queue behind all others that wait for the present turn. */
+function takeTurn(queue: KeyedQueue, keyQueue: KeyQueue): void {
+  const { gate, settings } = queue
+  gate.turn = Math.max(gate.turn, keyQueue.turn)
+  keyQueue.turn = gate.turn + 1
+  if (settings.rate?.perKey && keyQueue.key !== NO_KEY) addStart(keyQueue, settings.rate, queue)
+}
+
+/** Decides whether a key queue is open, and when time changes that. Returns false if the key queue can be deleted. */
+function arrange(queue: KeyedQueue, keyQueues: KeyQueueStore, keyQueue: KeyQueue): boolean {
+  const hold = holdOnKeyQueue(queue, keyQueue)
+  keyQueue.isOpen = keyQueue.ready > 0 && !hold
+  keyQueue.dueAt = NEVER
+  if (keyQueue.isOpen) {
+    const { rank, place, arrival } = keyQueues.frontOf(keyQueue.key) as Message
+    Object.assign(keyQueue, { rank, place, arrival })
+  } else if (keyQueue.ready > 0) keyQueue.dueAt = hold?.until ?? NEVER
+  else if (keyQueue.claimed + keyQueue.waiting === 0 && !keyQueue.isPaused) {
+    const unusedAt = countsUntil(keyQueue, queue.settings.rate)
+    if (unusedAt <= queue.now) return false
+    keyQueue.dueAt = Math.ceil(unusedAt / FORGET_EVERY_MS) * FORGET_EVERY_MS
+  }
+  return true
+}
+
+/** When the last cooldown and the last start of a key do not count any more. */
+function countsUntil({ restsUntil, starts }: Gate, rate: Rate | null): number {
+  const last = starts.at(-1)
+  return Math.max(restsUntil, last !== undefined && rate ? last + rate.perMs : 0)
+}
+
+function heldBackIn({ isOpen, ready }: KeyQueue): number {
+  return isOpen ? 0 : ready
+}

@@ -6,6 +6,7 @@
  */
 import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
+import type { Claim } from './driver.js'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1
@@ -41,6 +42,11 @@ export interface Clock {
 /** Returns the clock of a scheduler, or of real time if there is none. */
 export function clockOf(scheduler: SchedulerLike | undefined): Clock {
   return scheduler === undefined ? REAL_CLOCK : virtualClock(scheduler)
+}
+
+/** The instant of a claim, by the store's clock. */
+export function claimedAtOf({ leaseExpiresAt, leaseMs }: Claim): number {
+  return leaseExpiresAt - leaseMs
 }
 
 /** Without this, a process that waits only for an `AbortSignal.timeout()` would exit before the signal aborts. */

@@ -40,6 +40,11 @@ export interface DriverFeatures {
    * this flag the engine refuses the setting, and sends no log.
    */
   readonly history?: boolean
+  /**
+   * Any request of a driver upgrades a store of an older release, even a read. So monitoring calls `Backend.queues()` first,
+   * which changes nothing.
+   */
+  readonly upgradesOnUse?: boolean
   /** The store grants leases that are a multiple of this, and rounds up. */
   readonly leaseStepMs: number
   /** The most messages of one `enqueue`. The driver refuses more with a `LimitError` that names `maxBatch`. */

@@ -61,9 +61,9 @@ export async function openQueue(backend: Backend, name: string): Promise<{ queue
   return { queue: new Queue(name, { backend, codec: anyCodec(settings.codec) }), settings }
 }
 
-/** On SQLite only the list decides, because any other request would upgrade an old file. */
+/** With `upgradesOnUse` only the list of queues decides, because any other request would upgrade an old store. */
 export async function exists(backend: Backend, name: string): Promise<boolean> {
-  return (backend.name !== 'sqlite' && (await isInUse(backend, name))) || (await backend.queues()).includes(name)
+  return (!backend.features.upgradesOnUse && (await isInUse(backend, name))) || (await backend.queues()).includes(name)
 }
 
 async function isInUse(backend: Backend, name: string): Promise<boolean> {

@@ -6,6 +6,7 @@
  *
  * The engine forgets a claim before the write. So no server renews its lease, and every server can settle it.
  */
+import { claimedAtOf } from '../contract/clock.js'
 import type { Encoded } from '../contract/codec.js'
 import type { Claim, SettleState } from '../contract/driver.js'
 import { describeValue } from '../contract/errors.js'
@@ -53,7 +54,7 @@ async function tryDeliver({ open, exchange }: Context, handover: Handover): Prom
   const hasRoom = exchange.tryHold(bytes.length)
   if (hasRoom && !exchange.signal.aborted) {
     if (!exchange.transport.hasBegun) exchange.beginJson(200, bytes)
-    if (await exchange.write(bytes)) return { ...tokenOf(claim), claimedAt: claim.leaseExpiresAt - claim.leaseMs }
+    if (await exchange.write(bytes)) return { ...tokenOf(claim), claimedAt: claimedAtOf(claim) }
   }
   await open.settlements.settle({ kind: 'release', delivered: false, id, token })
   return hasRoom ? undefined : bytes.length

@@ -4,6 +4,7 @@
  * A delivery without a handler has one from its delivery to its settlement. No code knows in advance whether a handler follows.
  * So that span begins when `contextOf` needs it, or at the settlement, and is dated back.
  */
+
 import {
   type Attributes,
   type Context,
@@ -15,6 +16,7 @@ import {
   trace,
 } from '@opentelemetry/api'
 import { cooldownMsOf } from '../contract/checks.js'
+import { claimedAtOf } from '../contract/clock.js'
 import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
@@ -62,10 +64,10 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
   attempts.set(held, attempt)
   const { consumed, waitDuration } = instruments()
   consumed.add(1, labelsOf(held.queue, 'process'))
-  const { deliveryCount, enqueuedAt, leaseExpiresAt, leaseMs } = held.claim
+  const { deliveryCount, enqueuedAt } = held.claim
   if (deliveryCount === 1) {
     // Both instants are by the store's clock.
-    const waitMs = leaseExpiresAt - leaseMs - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
+    const waitMs = claimedAtOf(held.claim) - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
     waitDuration.record(Math.max(0, waitMs) / 1_000, labelsOf(held.queue))
   }
   void held.whenOver().then(() => onSettled(delivery, attempt))

@@ -9,6 +9,7 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { isTransient } from '../../contract/checks.js'
+import { claimedAtOf } from '../../contract/clock.js'
 import { Encoded } from '../../contract/codec.js'
 import type { Delivery } from '../../contract/delivery.js'
 import type { NewMessage } from '../../contract/driver.js'
@@ -152,7 +153,7 @@ async function copyId({ claim, queue }: HeldClaim): Promise<string> {
   const { outcomesMs, maxOutcomes } = (queue.settings ?? DEFAULT_SETTINGS).retention
   const freesIdsSoon = outcomesMs < TICK_MS || maxOutcomes < DEFAULT_SETTINGS.retention.maxOutcomes
   // A store may round the end of a lease up by a millisecond.
-  const claimedAt = claim.leaseExpiresAt - claim.leaseMs - 1
+  const claimedAt = claimedAtOf(claim) - 1
   if (freesIdsSoon && claimedAt <= claim.enqueuedAt)
     await new Promise<void>((resolve) => queue.clock.after(TICK_MS, resolve))
   const origin = JSON.stringify([queue.name, claim.id, claim.enqueuedAt])

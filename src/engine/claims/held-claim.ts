@@ -10,7 +10,7 @@
  */
 
 import { hasKeyQueues } from '../../contract/checks.js'
-import type { Timer } from '../../contract/clock.js'
+import { claimedAtOf, type Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
 import { CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
@@ -308,9 +308,8 @@ export class HeldClaim {
 
   /** A requester that was killed cannot cancel its request. Both instants here are by the store's clock. */
   #abortAtTimeout(): Timer {
-    const { id, enqueuedAt, leaseExpiresAt, leaseMs } = this.claim
-    const claimedAt = leaseExpiresAt - leaseMs
-    const leftMs = enqueuedAt + timeoutOf(id) - claimedAt + ROUNDING_MS
+    const { id, enqueuedAt } = this.claim
+    const leftMs = enqueuedAt + timeoutOf(id) - claimedAtOf(this.claim) + ROUNDING_MS
     return this.queue.clock.after(leftMs, () => this.isHeld && this.abort(new MessageCancelledError(id)))
   }
 

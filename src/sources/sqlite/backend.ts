@@ -66,6 +66,7 @@ function featuresOf(target: Target): DriverFeatures {
     topics: true,
     ephemeral: false,
     followUps: true,
+    upgradesOnUse: true,
     history: true,
     leaseStepMs: 1,
     // One transaction stores this much without blocking the process for long.

@@ -2,6 +2,7 @@
  * The changes of one turn: the record in its next version, the new events, and the messages that the ack will store with them.
  */
 
+import { claimedAtOf } from '../../contract/clock.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { Report } from '../../engine/claims/report.js'
 import type { Verb } from '../../engine/store/store-call.js'
@@ -55,7 +56,7 @@ export class Draft {
   ) {
     const { id, held } = turn.delivery
     this.run = id
-    this.now = held.claim.leaseExpiresAt - held.claim.leaseMs
+    this.now = claimedAtOf(held.claim)
     this.ids = new Ids(host.records.name, id, record)
   }
 

@@ -2,6 +2,7 @@
  * The handler of a timer. One ack stores the messages of the due slots, the cursor and the next timer. So no slot is lost or
  * sent twice, however many workers there are and whenever they die.
  */
+import { claimedAtOf } from '../../contract/clock.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import { LimitError, QueueFullError } from '../../contract/errors.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
@@ -38,9 +39,7 @@ const NOTHING: Plan = { carry: [], events: [] }
 
 /** Fulfils with the events of the ack. `schedules` is the name of the `Schedules`. */
 export async function tick(schedules: string, store: ScheduleStore, timer: DeliveryHandle<unknown>) {
-  const { leaseExpiresAt, leaseMs } = timer.held.claim
-  // The instant of the claim, by the clock of the store.
-  const now = leaseExpiresAt - leaseMs
+  const now = claimedAtOf(timer.held.claim)
   for (let maxSlots = MAX_SLOTS; ; ) {
     let plan = NOTHING
     try {

@@ -56,6 +56,6 @@ export class OutageProbe {
   /** On SQLite only the list leaves an old file as it is. On a server the list is costly. */
   #read(): Promise<unknown> {
     const backend = this.#backend
-    return backend.name === 'sqlite' ? backend.queues() : onDriver(backend, '', (driver) => driver.settings({}))
+    return backend.features.upgradesOnUse ? backend.queues() : onDriver(backend, '', (driver) => driver.settings({}))
   }
 }

@@ -8,8 +8,8 @@ import type { Backend } from '../contract/driver.js'
 import { WORKFLOW } from '../contract/names.js'
 import { name as nameRule } from '../contract/options.js'
 import { shellWord } from '../contract/safe-text.js'
-import { readRecord } from '../workflow/reading/present.js'
-import { PORTION } from '../workflow/records.js'
+import { readRecord } from '../workflow/reading/read-record.js'
+import { BATCH_SIZE } from '../workflow/records.js'
 import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/runs/record.js'
 import { unreported } from '../workflow/steps/checks.js'
 import { hasMessages, isOver, type Step } from '../workflow/steps/step.js'
@@ -107,8 +107,8 @@ function retryRun(
 
 async function retryOpen(backend: Backend, tally: Tally, reader: RunReader, step: Step) {
   const retryAll = step.kind === 'queue' ? retryMessages : retryChildren
-  for (let from = step.checked ?? 0; from < step.sent && tally.seen < MAX_RETRIED; from += PORTION) {
-    const open = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+  for (let from = step.checked ?? 0; from < step.sent && tally.seen < MAX_RETRIED; from += BATCH_SIZE) {
+    const open = await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE))
     const ids = open.slice(0, MAX_RETRIED - tally.seen).map(({ id }) => id)
     if (ids.length > 0) await retryAll(backend, tally, step.queue, ids)
   }

@@ -6,10 +6,18 @@ import type { WorkflowFinding } from '../contract/finding.js'
 import { describeName } from '../contract/safe-text.js'
 import { type ListedRun, ListReader } from '../workflow/reading/list-reader.js'
 import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/reading/run-index.js'
-import { markedRuns, runsIn } from '../workflow/reading/unindexed.js'
+import { runsIn, runsWithMarker } from '../workflow/reading/unindexed.js'
 import type { Records } from '../workflow/records.js'
 import { readParts } from '../workflow/runs/events.js'
-import { CANCELS, Ids, INDEXED_MARK_MS, POSTED, SWEEPS, sentIds, UNINDEXED_MARK_MS } from '../workflow/runs/record.js'
+import {
+  CANCELS,
+  CLEANUPS,
+  Ids,
+  INDEXED_MARKER_MS,
+  POSTED,
+  sentIds,
+  UNINDEXED_MARKER_MS,
+} from '../workflow/runs/record.js'
 import { isOver } from '../workflow/steps/step.js'
 import type { SentValue } from '../workflow/steps/waits.js'
 import { firstLine } from './errors.js'
@@ -17,7 +25,7 @@ import { onRecords } from './open.js'
 import { valueActionOf } from './steps.js'
 import { age, ago, amount, duration, MINUTE_MS } from './words.js'
 
-/** A live worker takes a turn much sooner. */
+/** A live worker takes an activation much sooner. */
 const UNTAKEN_MS = 5_000
 const READY_SAMPLE = 20
 const MAX_SAMPLED_RUNS = 50
@@ -70,7 +78,9 @@ async function sampleRuns(
 /** The oldest open runs have waited longest. The newest show a wait behind many runs that sleep. */
 async function sampleOpenRuns(records: Records): Promise<RunSample> {
   const samples = await Promise.all(
-    [UNINDEXED_MARK_MS, INDEXED_MARK_MS].map((delayMs) => sampleRuns(records, (reader) => markedRuns(reader, delayMs))),
+    [UNINDEXED_MARKER_MS, INDEXED_MARKER_MS].map((delayMs) =>
+      sampleRuns(records, (reader) => runsWithMarker(reader, delayMs)),
+    ),
   )
   const isWhole = samples.every((sample) => sample.isWhole)
   if (!isWhole) samples.push(await sampleRuns(records, (reader) => listRuns(reader, { state: 'running' })))
@@ -82,12 +92,12 @@ async function findNoWorker(driver: QueueDriver, before: QueueStats): Promise<Wo
   if (before.claimed > 0 || before.oldestReadyAgeMs < UNTAKEN_MS) return undefined
   const { items, next } = await driver.list('ready', { limit: READY_SAMPLE })
   // The clean-up after the end of a run can wait.
-  const turn = items.find((item) => !item.id.startsWith(SWEEPS) && !runsIn([item])[0]?.record.end)
-  if (!turn && next === undefined) return undefined
+  const activation = items.find((item) => !item.id.startsWith(CLEANUPS) && !runsIn([item])[0]?.record.end)
+  if (!activation && next === undefined) return undefined
   // A busy worker may have been between two claims.
   const after = await driver.stats()
   if (after.claimed > 0 || endsOf(after) > endsOf(before)) return undefined
-  const run = turn?.key === undefined ? '' : ` Run ${describeName(turn.key)} waits for one.`
+  const run = activation?.key === undefined ? '' : ` Run ${describeName(activation.key)} waits for one.`
   return {
     code: 'no-consumer',
     severity: 'alarm',
@@ -166,15 +176,15 @@ async function findWaiting(records: Records, workflow: string): Promise<Workflow
   }
 }
 
-/** Reads only the last part of the history. If the step began before that part, it has waited since the last turn at least. */
+/** Reads only the last part of the history. If the step began before that part, it has waited since the last activation at least. */
 async function describeWaitTime(records: Records, { id, record }: ListedRun, step: string): Promise<string> {
   const { nextPart = 0 } = record
   const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }
   const [last] = await readParts(reader, nextPart - 1, nextPart)
   const began = last?.findLast((event) => event.type === 'began' && event.step.name === step)
   if (began) return ` for ${age(began.at)}`
-  const turnAt = (await records.queue.driver.inspect?.(id))?.enqueuedAt
-  return turnAt === undefined ? '' : ` for at least ${age(turnAt)}`
+  const activationAt = (await records.queue.driver.inspect?.(id))?.enqueuedAt
+  return activationAt === undefined ? '' : ` for at least ${age(activationAt)}`
 }
 
 /** Counts the entries of the index if the sample is full. Otherwise "at least 50" would stand beside a list of 905 runs. */

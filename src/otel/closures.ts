@@ -9,7 +9,7 @@ import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
 import { tracer } from './instruments.js'
 import { creationContextOf } from './processing.js'
 
-/** The parent is the span that has started the run, because a slow closure outlives the span of its turn. */
+/** The parent is the span that has started the run, because a slow closure outlives the span of its activation. */
 export async function traceClosure(
   step: string,
   deliveries: readonly Delivery<unknown>[],

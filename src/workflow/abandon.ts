@@ -3,7 +3,7 @@
  */
 import { ListReader } from './reading/list-reader.js'
 import { listRuns, OPEN_STATES } from './reading/run-index.js'
-import { PORTION } from './records.js'
+import { BATCH_SIZE } from './records.js'
 import type { Host } from './runs/host.js'
 import { Ids, type RunRecord } from './runs/record.js'
 import { unreported } from './steps/checks.js'
@@ -21,8 +21,8 @@ export async function abandonRuns(host: Host): Promise<void> {
 async function cancelSteps({ records, queueNamed }: Host, run: string, record: RunRecord): Promise<void> {
   const reader = { ids: new Ids(records.name, run, record), read: records.read.bind(records) }
   for (const step of record.steps.filter((step) => step.kind === 'queue' && !isOver(step))) {
-    for (let from = step.checked ?? 0; from < step.sent; from += PORTION) {
-      const open = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+    for (let from = step.checked ?? 0; from < step.sent; from += BATCH_SIZE) {
+      const open = await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE))
       await Promise.all(open.map(({ id }) => cancelIfOpen(queueNamed(step.queue), id)))
     }
   }

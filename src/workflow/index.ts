@@ -1,5 +1,26 @@
 /**
- * `millrace/workflow`: workflows and schedules. Both keep their state in queues, as `records.ts` explains.
+ * `millrace/workflow`: workflows and schedules. Both keep all their state as messages in queues, so a backend needs no code for them.
+ *
+ * A *workflow* is an async function. A *run* is one execution of it, and a *step* is a call that it awaits, such as `run.do`.
+ * The store has a *record* of each run, with its open steps, and a *history* of events. After a crash a worker *replays* the run: it
+ * calls the function again, and each finished step returns its stored result.
+ *
+ * A run moves only when a message arrives for it: its own record when a timer is due, the *report* of how a step's message has
+ * ended, a value, or a cancel. The work on one such message is an *activation*. It ends with one ack, which *carries* the new
+ * record, the new events and the messages of new steps. The store takes all of them or none.
+ *
+ *   records.ts     how a message serves as a record. Read it first
+ *   workflow.ts    the calls of the application. run.ts has the calls of the function, and task.ts a typed queue for steps
+ *   worker.ts      claims the messages of runs
+ *   runs/          one activation, and the stored form of a run. Begin with handler.ts
+ *   replay/        calls the function, and gives it the stored results. Begin with replay.ts
+ *   steps/         steps that send messages, sleep or wait. Begin with step.ts
+ *   closures/      the steps of `run.do`, which run in the worker itself. Begin with closures.ts
+ *   reading/       `status`, `outcome`, `watch` and `list`, for any process
+ *   messaging.ts   `send`, `post` and `retry`, for any process
+ *   values.ts      encodes inputs and results
+ *   abandon.ts     stops all runs before a forced removal
+ *   schedules/     cron and intervals. They share only records.ts with workflows. Begin with schedules.ts
  */
 export type { End } from '../engine/claims/report.js'
 export { NonRetryableError, RunError, StepError } from './errors.js'

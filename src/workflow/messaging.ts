@@ -6,7 +6,7 @@ import { partsOfStep } from '../contract/names.js'
 import type { Report } from '../engine/claims/report.js'
 import type { Records } from './records.js'
 import { MAX_VALUES } from './runs/limits.js'
-import { postedId, type RunRecord, replayMessage, retryMessage, sentIds, turnMessage } from './runs/record.js'
+import { messageForRun, postedId, type RunRecord, replayMessage, retryMessage, sentIds } from './runs/record.js'
 import { retryable } from './runs/retry.js'
 import { isOver, type Step } from './steps/step.js'
 import { isFor, type SentValue } from './steps/waits.js'
@@ -19,7 +19,7 @@ export async function sendValue(
   value: SentValue,
 ): Promise<'sent' | 'duplicate' | 'finished'> {
   const waits = waitsFor(record, 'wait', value.name)
-  // Only a record of the earlier release has steps that are over.
+  // Only a record of version 0.3.0 has steps that are over.
   if (waits.some(isOver)) return waits[0]?.end ? 'finished' : 'duplicate'
   if (waits.length === 0) return sendTo(records, run, record, value, false)
   for (const { name } of waits)
@@ -41,7 +41,7 @@ async function sendTo(
   if (present && !isAwaited && !record.isRetryPending) return 'finished'
   if (!isAwaited) checkRoom(record)
   // If the value replaced that end, a second sender could replace the value.
-  const [status] = await records.store([turnMessage(run, present ? idAfterRetry : firstId, value)])
+  const [status] = await records.store([messageForRun(run, present ? idAfterRetry : firstId, value)])
   return status === 'duplicate' ? status : 'sent'
 }
 
@@ -53,7 +53,7 @@ export async function postValue(
   id: string,
 ): Promise<'sent' | 'duplicate'> {
   if (waitsFor(record, 'receive', value.name).length === 0) checkRoom(record)
-  const [status] = await records.store([turnMessage(run, postedId(run, value.name, id), value)])
+  const [status] = await records.store([messageForRun(run, postedId(run, value.name, id), value)])
   return status === 'enqueued' ? 'sent' : 'duplicate'
 }
 
@@ -81,7 +81,7 @@ function waitsFor({ steps }: RunRecord, kind: 'wait' | 'receive', name: string):
   return steps.filter((step) => isFor(step, { kind, name }))
 }
 
-/** Only the sender checks the limit. A turn takes each stored value, because its sender has got the answer `'sent'`. */
+/** Only the sender checks the limit. An activation takes each stored value, because its sender has got the answer `'sent'`. */
 function checkRoom({ unread = 0 }: RunRecord): void {
   if (unread >= MAX_VALUES) throw new LimitError('maxValues', MAX_VALUES, unread + 1)
 }

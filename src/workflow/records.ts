@@ -1,6 +1,8 @@
 /**
- * Messages as records. A record is a delayed message in a queue that keeps no outcomes. There an ack frees the id, so the
- * same settlement can store the next version. The claim is the lock, and its token refuses a writer that has lost it.
+ * Messages as records. A record is a delayed message whose payload is state, in a queue that keeps no outcomes.
+ *
+ * In such a queue an ack frees the id, so the same ack can store the next version of the record. The delay is the record's timer.
+ * The claim is its lock, and the store refuses the ack of a worker that has lost the claim.
  */
 
 import { type AsyncCodec, asBuffer, json } from '../contract/codec.js'
@@ -23,9 +25,9 @@ import { CALL_BOUND_MS, type CallOptions, type Verb } from '../engine/store/stor
 /** The delay of a record that no worker needs to see. */
 export const FOR_EVER_MS = 100 * 365 * 86_400_000
 /** The most messages that one call reads, stores or cancels. */
-export const PORTION = 1_000
+export const BATCH_SIZE = 1_000
 /** The priority of a record. It leaves room for a message that must overtake. */
-export const USUAL = REPORT_PRIORITY
+export const RECORD_PRIORITY = REPORT_PRIORITY
 
 const SETTINGS = {
   retention: { outcomesMs: 0, maxOutcomes: 0 },
@@ -39,7 +41,7 @@ const UNCOUNTED_RETRY_MS = 60_000
 
 export type RecordsOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
 
-/** With a `delivery`, the call belongs to its turn. The signal must then be the one of `commit`. */
+/** With a `delivery`, the call belongs to its activation. The signal must then be the one of `commit`. */
 export interface WorkerCallOptions extends CallOptions {
   readonly delivery?: DeliveryHandle<unknown>
 }
@@ -78,7 +80,14 @@ export class Records implements HookedQueue {
   /** Makes the message that stores a record, for `store` or `commit`. It replaces a version that no worker holds. */
   put(id: string, value: unknown, more: Partial<NewMessage> = {}): CarriedMessage {
     const bytes = Buffer.from(JSON.stringify(value))
-    const message = { id, bytes, priority: USUAL, delayMs: FOR_EVER_MS, ifExists: 'replace' as const, ...more }
+    const message = {
+      id,
+      bytes,
+      priority: RECORD_PRIORITY,
+      delayMs: FOR_EVER_MS,
+      ifExists: 'replace' as const,
+      ...more,
+    }
     return { queue: this.name, message }
   }
 
@@ -93,9 +102,9 @@ export class Records implements HookedQueue {
     this.assertSupported()
     const { codec = json() } = this.queue.options
     const values: (T | undefined)[] = []
-    for (let at = 0; at < ids.length; at += PORTION) {
-      const portion = ids.slice(at, at + PORTION)
-      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(portion), {
+    for (let at = 0; at < ids.length; at += BATCH_SIZE) {
+      const batch = ids.slice(at, at + BATCH_SIZE)
+      const payloads = await this.queue.request((driver) => (driver as Required<QueueDriver>).read(batch), {
         signal,
         boundMs,
       })
@@ -116,7 +125,7 @@ export class Records implements HookedQueue {
   /** As `delete`, for a worker. */
   async deleteAll(ids: readonly string[], options: WorkerCallOptions): Promise<void> {
     const cancel = (id: string) => callWhileHeld(this.queue, (driver, token) => driver.cancel(id, token), options)
-    for (let at = 0; at < ids.length; at += PORTION) await Promise.all(ids.slice(at, at + PORTION).map(cancel))
+    for (let at = 0; at < ids.length; at += BATCH_SIZE) await Promise.all(ids.slice(at, at + BATCH_SIZE).map(cancel))
   }
 
   /** The records that are due. Settle each with `commit`. */
@@ -136,20 +145,20 @@ export class Records implements HookedQueue {
 }
 
 /**
- * Acks a delivery, and stores the messages of `turn` in the same atomic step. A failure never makes it a dead letter.
+ * Acks a delivery, and stores the messages of `work` in the same atomic step. A failure never makes it a dead letter.
  *
- * `turn` gets a promise for middleware. It fulfils when the store has these messages, and rejects if it will not get them.
- * `turn` also gets a signal for its calls to the store, which aborts when the claim is over.
+ * `work` gets a promise for middleware. It fulfils when the store has these messages, and rejects if it will not get them.
+ * `work` also gets a signal for its calls to the store, which aborts when the claim is over.
  */
 export async function commit(
   delivery: Delivery<unknown>,
-  turn: (stored: Promise<void>, signal: AbortSignal) => Promise<readonly CarriedMessage[]>,
+  work: (stored: Promise<void>, signal: AbortSignal) => Promise<readonly CarriedMessage[]>,
 ) {
   const { held, id } = delivery as DeliveryHandle<unknown>
   const stored = deferred()
   stored.promise.catch(() => {})
   try {
-    const settlement = await held.settle({ kind: 'ack', carry: await turn(stored.promise, endSignalOf(held)) })
+    const settlement = await held.settle({ kind: 'ack', carry: await work(stored.promise, endSignalOf(held)) })
     if (settlement === 'settled') stored.resolve()
     else stored.reject(held.abortReason ?? new LeaseLostError(id, 'taken'))
     return settlement

@@ -1,5 +1,5 @@
 /**
- * One worker of a workflow: a consumer for the turns of its runs, and lanes for their closures. Both stop together.
+ * One worker of a workflow: a consumer for the activations of its runs, and lanes for their closures. Both stop together.
  */
 import { inBackground } from '../contract/background.js'
 import type { Summary } from '../contract/events.js'
@@ -11,8 +11,8 @@ import { consume } from '../sinks/consume.js'
 import { ClosureLanes } from './closures/lanes.js'
 import type { WorkflowFunction } from './replay/replay.js'
 import { SuspendedRuns } from './replay/suspended.js'
+import { handleMessage } from './runs/handler.js'
 import type { Host } from './runs/host.js'
-import { takeTurn } from './runs/turn.js'
 
 export interface WorkflowWorkOptions extends SinkOptions {
   /** How many runs may have closures at work at once. As many again may take a result, a value or a cancel. Default 16. */
@@ -24,7 +24,7 @@ export interface WorkflowWorkOptions extends SinkOptions {
   readonly blockWhen?: (error: unknown) => boolean
 }
 
-/** The pauses after a turn that has failed because of the store. */
+/** The delays after an activation that has failed because of the store. */
 const RETRY = { baseMs: 100, maxMs: 60_000 }
 
 export async function runWorker(
@@ -38,7 +38,7 @@ export async function runWorker(
   const { drainMs, graceMs } = consumerOptions(records.queue, sinkOptions)
   const lanes = new ClosureLanes(records, { concurrency, drainMs, graceMs })
   const worker = { ...host, work, blockWhen, lanes, suspended: new SuspendedRuns() }
-  const working = consume(records.source(), (delivery) => inBackground(() => takeTurn(worker, delivery)), {
+  const working = consume(records.source(), (delivery) => inBackground(() => handleMessage(worker, delivery)), {
     ...sinkOptions,
     concurrency,
     retry: RETRY,

@@ -1,5 +1,7 @@
 /**
- * A workflow: an async function whose steps outlive the process. Read `runs/turn.ts` next.
+ * The calls of an application on a workflow. Only `work` runs the function; the other calls store or read messages.
+ *
+ * `index.ts` explains the words and lists the files.
  */
 
 import type { Codec } from '../contract/codec.js'
@@ -28,7 +30,7 @@ import { abandonRuns } from './abandon.js'
 import { postValue, requestRetry, sendValue } from './messaging.js'
 import { ListReader } from './reading/list-reader.js'
 import { Outcomes, type RunOutcome } from './reading/outcome.js'
-import { readRecord } from './reading/present.js'
+import { readRecord } from './reading/read-record.js'
 import { listRuns, RUN_STATES, type RunFilter } from './reading/run-index.js'
 import { type RunStatus, type RunSummary, statusOf, summaryOf } from './reading/status.js'
 import { type RunEvent, streamOf, type WatchOptions } from './reading/stream.js'
@@ -37,7 +39,7 @@ import type { WorkflowFunction } from './replay/replay.js'
 import type { JsonRun } from './run.js'
 import type { Host } from './runs/host.js'
 import { DEFAULT_KEEP_MS, runId, stepName, valueId, workflowName } from './runs/limits.js'
-import { cancelMessage, firstRecord, type RunRecord, turnMessage } from './runs/record.js'
+import { cancelMessage, firstRecord, messageForRun, type RunRecord } from './runs/record.js'
 import type { SentValue } from './steps/waits.js'
 import { storeValue } from './values.js'
 import { runWorker, type WorkflowWorkOptions } from './worker.js'
@@ -138,7 +140,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
       hooked: records,
       codec,
       async messageFor({ id = '', payload }) {
-        const message = turnMessage(id, id, firstRecord(storeValue(payload, 'input', codec)))
+        const message = messageForRun(id, id, firstRecord(storeValue(payload, 'input', codec)))
         await records.queue.ready()
         return message
       },
@@ -317,7 +319,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
 
   async #storeRun(id: string, first: RunRecord): Promise<EnqueueStatus | undefined> {
     const records = this.#records
-    const messages = [turnMessage(id, id, first)]
+    const messages = [messageForRun(id, id, first)]
     if (!records.hooks.enqueue) return (await records.store(messages))[0]
     const [stored] = await passEnqueue(records, { entries: [{ id, payload: first.input }] }, async (passed) => {
       const [status = 'enqueued'] = await records.store(withHeaders(messages, passed))

@@ -84,7 +84,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   },
   'counted-stop': {
     file: 'src/workflow/closures/attempt.ts',
-    changes: { 'delayMs: restMs, isReleased: true': 'delayMs: restMs' },
+    changes: { 'delayMs: cooldownMs, isReleased: true': 'delayMs: cooldownMs' },
     rule: 'a stop costs a closure no attempt',
   },
   'newest-value-first': {
@@ -93,7 +93,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     rule: 'a run receives its values once and in order',
   },
   'unswept-values': {
-    file: 'src/workflow/runs/sweep.ts',
+    file: 'src/workflow/runs/cleanup.ts',
     changes: { '...values.map(({ id }) => id), ': '' },
     rule: 'nothing of a run is left after keepMs',
   },

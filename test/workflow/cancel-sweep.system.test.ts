@@ -12,7 +12,7 @@ type Work = (backend: Backend, stopping: SinkOptions) => Promise<unknown>
 /** Starts the first worker, and fulfils when it has ended. */
 type First = (store: Backend, work: Work) => Promise<void>
 
-/** A chain, a map that needs feeds, child runs, a race, a value, and an undo. */
+/** A chain, a map that needs an outbox, child runs, a race, a value, and an undo. */
 function appOn(backend: Backend) {
   const options = { backend, leaseMs: 1_000 }
   const settings = { ...options, maxDeliveries: 1_000, retention: { maxOutcomes: 0 } }

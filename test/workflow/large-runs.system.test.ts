@@ -5,7 +5,7 @@ import { startRedis } from '../support/servers/redis-server.js'
 import { inVirtualTime, on, range, wait } from './world.js'
 
 describe('a run refuses', () => {
-  it('to send more than one large map in a turn, and sends the next in the turn after', () =>
+  it('to send more than one large map in an activation, and sends the others later', () =>
     inVirtualTime(async ({ task, play }) => {
       const length = task<string, number>(({ payload }) => payload.length)
       const inputs = Array(20).fill('x'.repeat(1e6))

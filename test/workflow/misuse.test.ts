@@ -58,7 +58,7 @@ describe('a function that retries for ever', () => {
     }),
   )
 
-  it('spreads steps that fail as they begin over several turns', () => {
+  it('spreads steps that fail as they begin over several activations', () => {
     const { backend, calls } = counted(memoryBackend())
     return on(backend, async ({ play, task }) => {
       const to = task<number, null>()

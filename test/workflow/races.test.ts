@@ -95,7 +95,7 @@ describe('the end of keepMs', () => {
       await forgetRuns(order)
     }))
 
-  it('deletes the mark of a caller of outcome that has died', () =>
+  it('deletes the marker of a caller of outcome that has died', () =>
     inVirtualTime(async ({ backend, flow, deploy, statsOf }) => {
       const order = flow<null, unknown>(undefined, { keepMs: 5_000 })
       await order.start(null, { id: 'r' })

@@ -6,7 +6,7 @@ import { scaled } from '../support/scale.js'
 import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from './world.js'
 
 describe('the timers of a run', () => {
-  it('sleep for a week in two turns', () =>
+  it('sleep for a week in two activations', () =>
     inVirtualTime(async ({ flow, statsOf }) => {
       const sleeper = flow<null, void>((run) => run.sleep('week', 7 * DAY))
       await sleeper.start(null, { id: 'r' })

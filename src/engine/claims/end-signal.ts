@@ -1,5 +1,5 @@
 /**
- * Ends the reads that prepare a settlement, such as those of a forward or of the turn of a run, when their claim is over.
+ * Ends the reads that prepare a settlement, such as those of a forward or of an activation of a run, when their claim is over.
  *
  * The signal of the delivery cannot serve: it aborts when the grace begins, and a handler may still settle then.
  */

@@ -17,7 +17,7 @@ const SWEEP_LIMIT = 256
 const POLL_MS = 2_000
 
 /** The queues of each backend that poll. The more there are, the slower each polls: all send under one command a second. */
-const polling = new WeakMap<Backend, Set<Hints>>()
+const polling = new WeakMap<Backend, Set<HintDispatcher>>()
 
 /** A consumer, or calls that wait for an outcome. A queue that closes stops its members. */
 export interface Member {
@@ -33,7 +33,7 @@ interface SweepCall {
   abandon(answer: SweepReply): void
 }
 
-export class Hints {
+export class HintDispatcher {
   /** Rises with every hint. If it rises while a claim is on its way, the claim may have missed a message. */
   count = 0
   readonly members = new Set<Member>()

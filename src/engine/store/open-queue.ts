@@ -21,7 +21,7 @@ import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
 import { CallOrder } from './call-order.js'
 import { type Closable, register, stopConsumersOn } from './closing.js'
-import { Hints, type Member } from './hints.js'
+import { HintDispatcher, type Member } from './hints.js'
 import { Hooks } from './hooks.js'
 import { Session } from './session.js'
 import { checkEphemeral, differences, proposalOf, settingsOf, storedCodec } from './settings.js'
@@ -52,7 +52,7 @@ export class OpenQueue<T> implements Closable {
   readonly clock: Clock
   readonly driver: QueueDriver
   readonly session = new Session()
-  readonly hints: Hints
+  readonly hints: HintDispatcher
   /** The calls of the program, in their order. */
   readonly calls: CallOrder
   readonly settlements = new Settlements((verb, boundMs) => this.request(verb, { boundMs }))
@@ -89,7 +89,9 @@ export class OpenQueue<T> implements Closable {
     this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     const { backend, driver, clock, session } = this
-    this.hints = new Hints(backend, driver, clock, (limit) => this.send(() => driver.sweep(limit), CALL_BOUND_MS))
+    this.hints = new HintDispatcher(backend, driver, clock, (limit) =>
+      this.send(() => driver.sweep(limit), CALL_BOUND_MS),
+    )
     this.#context = { clock, driver, session, hints: this.hints, timer: new SharedTimer(clock) }
     this.calls = new CallOrder(this.#context, {
       whenReady: (signal) => (this.isReady ? undefined : this.ready(signal)),

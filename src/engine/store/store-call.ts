@@ -8,7 +8,7 @@ import { type Clock, clockOf, type Timer } from '../../contract/clock.js'
 import type { QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { cancelled, onAbort } from '../async/signals.js'
-import type { Hints } from './hints.js'
+import type { HintDispatcher } from './hints.js'
 import { Session } from './session.js'
 import type { SharedTimer } from './shared-timer.js'
 
@@ -36,7 +36,7 @@ export interface CallContext {
   readonly clock: Clock
   readonly driver: QueueDriver
   readonly session: Session
-  readonly hints: Hints
+  readonly hints: HintDispatcher
   readonly timer: SharedTimer
 }
 

@@ -5,7 +5,7 @@ import { BaseBackend, type BaseDriver } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import type { EtcdClient } from './client/client.js'
 import { isDenied } from './client/errors.js'
-import { Hints } from './hints.js'
+import { EtcdHints } from './hints.js'
 import { endOf, ROOT } from './records.js'
 import { Store } from './store.js'
 
@@ -43,7 +43,7 @@ const GARBLED_PREFIX =
 
 interface OpenQueue {
   readonly store: Store
-  readonly hints: Hints
+  readonly hints: EtcdHints
   /** The open drivers of the queue. They share the store. */
   readonly drivers: Set<QueueDriver>
 }
@@ -134,7 +134,7 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
       (state) => hints.onLeaseState(state),
       () => hints.watchBriefly(),
     )
-    const hints = new Hints(client, store, this.#clock)
+    const hints = new EtcdHints(client, store, this.#clock)
     const queue = { store, hints, drivers: new Set<QueueDriver>() }
     this.#queues.set(name, queue)
     return queue

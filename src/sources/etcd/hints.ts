@@ -21,7 +21,7 @@ const RESTART_MS = 500
 /** While it watches, a program cannot end by itself. So this is short. */
 const BRIEF_WATCH_MS = 1_000
 
-export class Hints {
+export class EtcdHints {
   readonly board = new HintBoard()
   readonly stream: Observable<Hint>
   #listeners = 0

@@ -3,7 +3,7 @@ import { BaseBackend } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { Connection, type Durability, isInMemory, type Target } from './connection.js'
 import { GroupCommit } from './group-commit.js'
-import { Hints } from './hints.js'
+import { SqliteHints } from './hints.js'
 import { ownTransactionOf } from './own-transaction.js'
 
 /** The queues in one file. Opens the file at first use, and closes it with the last queue. */
@@ -12,13 +12,13 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
   readonly features: DriverFeatures
   readonly connection: Connection
   readonly #commits: GroupCommit
-  readonly #hints: Hints
+  readonly #hints: SqliteHints
 
   constructor(target: Target, durability: Durability, busyTimeoutMs: number) {
     super()
     this.features = featuresOf(target)
     this.connection = new Connection(target, durability, (code, message) => this.warn(code, message))
-    this.#hints = new Hints(this.connection)
+    this.#hints = new SqliteHints(this.connection)
     this.#commits = new GroupCommit(this.connection, busyTimeoutMs, (transaction) => this.#hints.publish(transaction))
   }
 

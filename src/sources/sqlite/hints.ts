@@ -39,7 +39,7 @@ interface Board extends HintBoard {
   unchecked?: number
 }
 
-export class Hints {
+export class SqliteHints {
   readonly #boards = new Map<string, Board>()
   #timer: NodeJS.Timeout | undefined
   /** The last `data_version`, and its connection: versions of two connections cannot be compared. */

@@ -42,7 +42,7 @@ export interface AttemptObserver {
   onEnd(end: AttemptEnd): void
 }
 
-/** The pause after an attempt, or `undefined` after the last one. A function for `retry` needs an error, so it has no say here. */
+/** The delay after an attempt, or `undefined` after the last one. A function for `retry` needs an error, so it has no say here. */
 export function usualDelayMs({ call: { options = {} }, attempt, host }: AttemptPlan): number | undefined {
   const { maxDeliveries = DEFAULT_MAX_DELIVERIES, retry } = options
   if (attempt >= maxDeliveries) return undefined
@@ -107,11 +107,11 @@ export class Attempt {
       },
       emit: (value) => this.#emit(value),
     }
-    replay.atWork.add(call.name)
+    replay.runningClosures.add(call.name)
     try {
       return await call.closure?.(context)
     } finally {
-      replay.atWork.delete(call.name)
+      replay.runningClosures.delete(call.name)
     }
   }
 
@@ -146,8 +146,8 @@ export class Attempt {
     // After an abort the closure's own error says nothing, because a client that it has aborted may throw anything.
     const error = this.#abortReason ?? thrown
     const isTimeout = this.#abortReason instanceof HandlerTimeoutError
-    const restMs = this.#abortReason && !isTimeout ? 0 : cooldownMsOf(error)
-    if (restMs !== undefined) return { end: failureBy(error), delayMs: restMs, isReleased: true }
+    const cooldownMs = this.#abortReason && !isTimeout ? 0 : cooldownMsOf(error)
+    if (cooldownMs !== undefined) return { end: failureBy(error), delayMs: cooldownMs, isReleased: true }
     const isFinal = error instanceof NonRetryableError || error instanceof RunError
     const delayMs = isFinal ? undefined : await this.#delayAfter(error)
     this.#report(error, delayMs)

@@ -1,62 +1,62 @@
 /**
- * A checkpoint stores the next part of the history in the middle of a turn, without the record. That takes one call.
+ * A checkpoint stores the next part of the history in the middle of an activation, without the record. That takes one call.
  *
- * The number of the part is the fence, because the store refuses a second message of an id. The turn after a crash applies the
+ * The number of the part is the fence, because the store refuses a second message of an id. The activation after a crash applies the
  * checkpoints to the record, and stores one itself. So the former holder of the run cannot add another.
  */
 import { LeaseLostError } from '../../contract/errors.js'
 import { cancelled } from '../../engine/async/signals.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
+import { cleanupOfPart } from '../runs/cleanup.js'
 import { applyEvent, readParts, sizeOf } from '../runs/events.js'
 import type { RunRecord } from '../runs/record.js'
-import { sweepOfPart } from '../runs/sweep.js'
 import { loseAttempt } from './updates.js'
 
-/** Fulfils only if the turn still holds its run afterwards. So each later turn will see the checkpoint. */
-export async function storeCheckpoint(draft: Draft): Promise<void> {
-  const { host, turn, run } = draft
-  const { held } = turn.delivery
+/** Fulfils only if the activation still holds its run afterwards. So each later activation will see the checkpoint. */
+export async function storeCheckpoint(activation: Activation): Promise<void> {
+  const { host, context, run } = activation
+  const { held } = context.delivery
   const isHeld = () => !held.loseIfOverdue() && held.isHeld
   // One part at a time. Otherwise the store could refuse the first part of a former holder, and take its second.
   while (isHeld()) {
-    const { message } = draft.takePart()
+    const { message } = activation.takePart()
     try {
-      const status = await host.records.insert({ ...message, ifExists: 'keep' }, turn)
+      const status = await host.records.insert({ ...message, ifExists: 'keep' }, context)
       if (status !== 'enqueued') throw new LeaseLostError(run, 'taken')
     } finally {
-      if (!isHeld()) await sweepIfStray(draft, message.id).catch(() => {})
+      if (!isHeld()) await cleanUpIfStray(activation, message.id).catch(() => {})
     }
-    if (!draft.hasNewEvents && isHeld()) return
+    if (!activation.hasNewEvents && isHeld()) return
   }
   await held.whenOver()
-  throw cancelled(turn.signal)
+  throw cancelled(context.signal)
 }
 
 /** A worker may have been frozen for so long that the history is deleted by now, and with it the fence. */
-async function sweepIfStray(draft: Draft, id: string): Promise<void> {
-  const { host, run, record } = draft
+async function cleanUpIfStray(activation: Activation, id: string): Promise<void> {
+  const { host, run, record } = activation
   const { records, lanes } = host
   const [present] = await records.read<RunRecord>([run], lanes.signal)
   if (present?.tag === record.tag) return
-  await records.insert(sweepOfPart(draft, id, present?.historyId === record.historyId), { signal: lanes.signal })
+  await records.insert(cleanupOfPart(activation, id, present?.historyId === record.historyId), { signal: lanes.signal })
 }
 
-/** Begins each turn on a record that allows checkpoints. Only the first delivery of that record can be sure that there are none. */
-export async function recoverCheckpoints(draft: Draft): Promise<void> {
-  const { record, run, fullQueues, turn } = draft
-  const { id, deliveryCount, attempt } = turn.delivery.held.claim
+/** Begins each activation on a record that allows checkpoints. Only the first delivery of that record can be sure that there are none. */
+export async function recoverCheckpoints(activation: Activation): Promise<void> {
+  const { record, run, fullQueues, context } = activation
+  const { id, deliveryCount, attempt } = context.delivery.held.claim
   const isFirst = id === run && deliveryCount === 1 && fullQueues.length === 0
   delete record.allowsCheckpoints
-  draft.closuresBegin = isFirst ? 'now' : 'beside'
+  activation.closureMode = isFirst ? 'inline' : 'background'
   if (isFirst) return
   const { nextPart = 0 } = record
   const withLease = new Set(record.steps.map(({ running }) => running?.group))
-  const parts = await readParts(draft, nextPart)
+  const parts = await readParts(activation, nextPart)
   for (const event of parts.flat()) applyEvent(record, event, sizeOf(event))
   record.nextPart = nextPart + parts.length
   const wasReleased = id === run && attempt === 1
-  for (const step of draft.openSteps)
-    if (step.running && !withLease.has(step.running.group)) loseAttempt(draft, step, !wasReleased)
-  await storeCheckpoint(draft)
-  draft.mustReplay = true
+  for (const step of activation.openSteps)
+    if (step.running && !withLease.has(step.running.group)) loseAttempt(activation, step, !wasReleased)
+  await storeCheckpoint(activation)
+  activation.mustReplay = true
 }

@@ -1,14 +1,15 @@
 /**
- * Begins the closures of `run.do` that are due in one turn. The store always has the begin of an attempt before its closure runs.
+ * Begins the closures of `run.do` that are due. The store always has the start of an attempt before its closure runs, so a crash
+ * counts as an attempt. `Activation.closureMode` says where a closure begins:
  *
- * Quick closures run inside the turn: one checkpoint stores the end of one and the begin of the next. A checkpoint must follow
- * from a stored record, so a turn with other changes leaves them to the next turn.
+ *   inline      Quick closures run inside the activation. One checkpoint stores the end of one and the start of the next.
+ *   deferred    A checkpoint must follow from a stored record. So an activation with other changes leaves closures to the next one.
+ *   background  Slow closures run after the ack, so that their run can take cancels and values meanwhile. The ack stores their start.
  *
- * Slow closures run beside the turns, so that their run can take cancels and values. After a slow closure the next is most likely
- * slow too. The ack of the turn then stores its begin.
+ * An inline closure that proves slow goes on in the background. The next closure of its run then begins there.
  *
  *   attempt.ts      one attempt
- *   group.ts        the attempts of one turn, and their lease
+ *   group.ts        the attempts of one activation, and their lease
  *   updates.ts      writes their ends into the history
  *   checkpoints.ts  stores checkpoints, and finds them after a crash
  *   lanes.ts        bounds the runs with closures at work, and stops them
@@ -16,7 +17,7 @@
 import { LeaseLostError } from '../../contract/errors.js'
 import type { Call } from '../replay/calls.js'
 import { promisesSettled, type Replay } from '../replay/replay.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
 import { refusalIfFull } from '../steps/begin.js'
 import type { Step } from '../steps/step.js'
 import { type AttemptPlan, usualDelayMs } from './attempt.js'
@@ -24,15 +25,15 @@ import { storeCheckpoint } from './checkpoints.js'
 import { AttemptGroup } from './group.js'
 import { onGroupReport, QUICK_MS } from './updates.js'
 
-/** A turn begins closures for so long. Then the other messages of the run get through. */
-const MAX_TURN_MS = 250
-/** The pauses after which a run without a lane offers itself to all workers again. */
-const FIRST_PAUSE_MS = 250
-const MAX_PAUSE_MS = 30_000
+/** An activation begins closures for so long. Then the other messages of the run get through. */
+const MAX_INLINE_MS = 250
+/** The delays after which a run without a lane offers itself to all workers again. */
+const FIRST_BACKOFF_MS = 250
+const MAX_BACKOFF_MS = 30_000
 /** A closure that has lost so many workers may be the cause. */
 const SUSPECT_LOSSES = 2
 
-export function dueClosures({ record, now }: Draft): Step[] {
+export function dueClosures({ record, now }: Activation): Step[] {
   return record.error === undefined ? record.steps.filter(({ dueAt }) => dueAt !== undefined && dueAt <= now) : []
 }
 
@@ -40,74 +41,79 @@ export class Closures {
   #group: AttemptGroup | undefined
   /** The store's clock minus the clock of this process. */
   readonly #offsetMs: number
-  readonly #turnEndsAt: number
+  readonly #inlineEndsAt: number
 
-  constructor(readonly draft: Draft) {
-    this.#offsetMs = draft.now - draft.host.records.queue.clock.now()
-    this.#turnEndsAt = draft.now + MAX_TURN_MS
+  constructor(readonly activation: Activation) {
+    this.#offsetMs = activation.now - activation.host.records.queue.clock.now()
+    this.#inlineEndsAt = activation.now + MAX_INLINE_MS
   }
 
-  get haveRunInTurn(): boolean {
+  get haveRunInline(): boolean {
     return this.#group !== undefined
   }
 
-  /** Begins the closures that are due, and waits for an end. Fulfils with whether the turn should go on. */
-  async runInTurn(): Promise<boolean> {
-    const { draft } = this
-    const { record, host } = draft
-    const isPlain = record.state === 'running' && !record.timers.replay && !draft.isCarrying
-    if (draft.closuresBegin !== 'now' || !isPlain || draft.now >= Math.min(this.#turnEndsAt, draft.nextTimeout))
+  /** Begins the closures that are due, and waits for an end. Fulfils with whether the activation should go on. */
+  async runInline(): Promise<boolean> {
+    const { activation } = this
+    const { record, host } = activation
+    const isPlain = record.state === 'running' && !record.timers.replay && !activation.isCarrying
+    if (
+      activation.closureMode !== 'inline' ||
+      !isPlain ||
+      activation.now >= Math.min(this.#inlineEndsAt, activation.nextTimeout)
+    )
       return false
-    const plans = this.#beginAttempts(dueClosures(draft))
+    const plans = this.#beginAttempts(dueClosures(activation))
     const group = this.#group
     if (!group || (plans.length === 0 && group.isIdle)) return false
-    await storeCheckpoint(draft)
+    await storeCheckpoint(activation)
     for (const plan of plans) group.start(plan, host.lanes.stopReason)
-    await group.whenAnyEnded(Math.min(QUICK_MS, draft.nextTimeout - draft.now))
+    await group.whenAnyEnded(Math.min(QUICK_MS, activation.nextTimeout - activation.now))
     // Closures that end together share one checkpoint.
     if (plans.length > 1) await promisesSettled()
     const updates = group.takeUpdates()
-    draft.now = Math.max(draft.now, Math.floor(host.records.queue.clock.now() + this.#offsetMs))
-    onGroupReport(draft, { group: group.id, updates, isLast: false })
+    activation.now = Math.max(activation.now, Math.floor(host.records.queue.clock.now() + this.#offsetMs))
+    onGroupReport(activation, { group: group.id, updates, isLast: false })
     return updates.some((update) => 'end' in update)
   }
 
-  /** Decides where the closures that are still due begin, and gives a lease to those that outlive the turn. */
-  leaveTurn(): void {
-    const { draft } = this
-    const { record, host, run } = draft
-    const due = dueClosures(draft)
+  /** Decides where the closures that are still due begin, and gives a lease to those that outlive the activation. */
+  scheduleRemaining(): void {
+    const { activation } = this
+    const { record, host, run } = activation
+    const due = dueClosures(activation)
     const lastTry = record.timers.lane
     delete record.timers.lane
     let plans: AttemptPlan[] = []
-    if (due.length > 0 && !host.lanes.stopReason && !draft.mustReplay) {
-      const isSlow = draft.closuresBegin === 'beside' || record.steps.some(({ attempt, isUndo }) => attempt || isUndo)
+    if (due.length > 0 && !host.lanes.stopReason && !activation.mustReplay) {
+      const isSlow =
+        activation.closureMode === 'background' || record.steps.some(({ attempt, isUndo }) => attempt || isUndo)
       if (!host.lanes.hasRoom(run, due.some(isSuspect))) {
-        record.timers.lane = draft.backOff(lastTry, FIRST_PAUSE_MS, MAX_PAUSE_MS)
-        if (!due.some(isSuspect)) draft.whenStored(() => host.lanes.wakeLater(run))
+        record.timers.lane = activation.backOff(lastTry, FIRST_BACKOFF_MS, MAX_BACKOFF_MS)
+        if (!due.some(isSuspect)) activation.whenStored(() => host.lanes.wakeLater(run))
       } else if (isSlow || lastTry) plans = this.#beginAttempts(due)
       else record.allowsCheckpoints = true
     }
     const group = this.#group
     if (!group) return
     if (plans.length === 0 && group.isIdle) return host.lanes.leave(group)
-    draft.carry({ queue: host.records.name, message: group.firstLease() })
-    draft.whenStored(() => void this.#outliveTurn(group, plans))
+    activation.carry({ queue: host.records.name, message: group.firstLease() })
+    activation.whenStored(() => void this.#runInBackground(group, plans))
   }
 
   #beginAttempts(due: readonly Step[]): AttemptPlan[] {
-    const { draft } = this
-    const { host, turn, ids, run, record } = draft
+    const { activation } = this
+    const { host, context, ids, run, record } = activation
     if (due.length === 0 || !host.lanes.hasRoom(run, due.some(isSuspect))) return []
     this.#group ??= this.#openGroup(due.some(isSuspect))
     const group = this.#group.id
-    const replay = draft.replay as Replay
-    const shared = { host, replay, delivery: turn.delivery, graceMs: host.lanes.options.graceMs }
+    const replay = activation.replay as Replay
+    const shared = { host, replay, delivery: context.delivery, graceMs: host.lanes.options.graceMs }
     return due.flatMap((step) => {
-      const refusal = refusalIfFull(draft, step)
+      const refusal = refusalIfFull(activation, step)
       if (refusal) {
-        draft.endStep(step, refusal)
-        record.timers.replay = draft.timerIn(0)
+        activation.endStep(step, refusal)
+        record.timers.replay = activation.timerIn(0)
         return []
       }
       const plan = {
@@ -116,32 +122,32 @@ export class Closures {
         id: `${ids.reportPrefix(step)}0`,
         attempt: (step.attempt ?? 0) + 1,
       }
-      draft.append({ type: 'attempted', name: step.name, running: { group, delayMs: usualDelayMs(plan) } })
+      activation.append({ type: 'attempted', name: step.name, running: { group, delayMs: usualDelayMs(plan) } })
       return plan
     })
   }
 
   #openGroup(hasSuspect: boolean): AttemptGroup {
-    const { host, turn, record, run } = this.draft
-    const group = new AttemptGroup(host.records, turn.delivery, record)
+    const { host, context, record, run } = this.activation
+    const group = new AttemptGroup(host.records, context.delivery, record)
     host.lanes.enter(group, hasSuspect)
-    turn.stored.catch(() => {
+    context.stored.catch(() => {
       group.abort(new LeaseLostError(run, 'taken'), 0)
       host.lanes.leave(group)
     })
     return group
   }
 
-  async #outliveTurn(group: AttemptGroup, plans: readonly AttemptPlan[]): Promise<void> {
-    const { host, turn, run } = this.draft
+  async #runInBackground(group: AttemptGroup, plans: readonly AttemptPlan[]): Promise<void> {
+    const { host, context, run } = this.activation
     const { lanes } = host
     for (const plan of plans)
       group.start(plan, group.isLeaseOver ? new LeaseLostError(run, 'expired') : lanes.stopReason)
     try {
-      await group.follow(lanes.signal)
+      await group.reportUntilIdle(lanes.signal)
     } catch (error) {
       group.abort(new LeaseLostError(run, 'expired'), 0)
-      if (!lanes.signal.aborted) turn.delivery.held.reporter.onError(error)
+      if (!lanes.signal.aborted) context.delivery.held.reporter.onError(error)
     } finally {
       lanes.leave(group)
     }

@@ -1,8 +1,8 @@
 /**
- * The attempts that one turn has begun. Their ends and their emitted values wait here as updates.
+ * The attempts that one activation has begun. Their ends and their emitted values wait here as updates.
  *
- * While the turn lasts, the turn takes the updates. Afterwards the group sends them to its run as messages. Its lease is a delayed
- * message which says that all its attempts are lost. The group puts that message off while it lives, and replaces it at its end.
+ * While the activation lasts, the activation takes the updates. Afterwards the group sends them to its run as messages. Its lease is a delayed
+ * message which says that all its attempts are lost. Each heartbeat delays that message again, and the last report replaces it.
  */
 import { type Clock, waitAtMost } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'
@@ -13,7 +13,7 @@ import type { Records } from '../records.js'
 import { sizeOf, takePart } from '../runs/events.js'
 import type { RunDelivery } from '../runs/host.js'
 import { MAX_STREAM_BYTES } from '../runs/limits.js'
-import { ATTEMPTS, type RunRecord, turnMessage } from '../runs/record.js'
+import { ATTEMPTS, messageForRun, type RunRecord } from '../runs/record.js'
 import { Attempt, type AttemptEnd, type AttemptPlan } from './attempt.js'
 
 /** Values that closures emit within this time travel together. */
@@ -36,7 +36,7 @@ export interface GroupReport {
 }
 
 export class AttemptGroup {
-  /** The fence of the turn, which no other claim of the workflow has. */
+  /** The fence of the activation, which no other claim of the workflow has. */
   readonly id: number
   readonly run: string
   readonly #clock: Clock
@@ -47,7 +47,7 @@ export class AttemptGroup {
   #ended = deferred()
   #updated = deferred()
   #leaseEndsAt = 0
-  #isFollowed = false
+  #isReporting = false
 
   constructor(
     readonly records: Records,
@@ -66,7 +66,7 @@ export class AttemptGroup {
     return this.#attempts.size + this.#updates.length === 0
   }
 
-  /** Call it when the store has the begin of the attempt. With a `refusal` the closure does not run, and no attempt counts. */
+  /** Call it when the store has the start of the attempt. With a `refusal` the closure does not run, and no attempt counts. */
   start(plan: AttemptPlan, refusal: Error | undefined): void {
     const { name } = plan.call
     const startedAt = this.#clock.now()
@@ -94,7 +94,7 @@ export class AttemptGroup {
 
   /** Aborts the attempts that a stored record has stopped, or does not count on any more. */
   onRecord(record: RunRecord | undefined): void {
-    if (!this.#isFollowed) return
+    if (!this.#isReporting) return
     const wanted = record?.steps.filter(({ running, stopped }) => running?.group === this.id && stopped === undefined)
     const names = new Set(wanted?.map(({ name }) => name))
     for (const [name, attempt] of this.#attempts)
@@ -102,7 +102,7 @@ export class AttemptGroup {
     this.#emittedBytes = Math.max(this.#emittedBytes, record?.emittedBytes ?? 0)
   }
 
-  /** For the turn: waits until an attempt has ended, `ms` at most. */
+  /** For the activation: waits until an attempt has ended, `ms` at most. */
   whenAnyEnded(ms: number): Promise<void> {
     return waitAtMost(this.#clock, ms, this.#ended.promise)
   }
@@ -112,7 +112,7 @@ export class AttemptGroup {
     return this.#updates.splice(0).map((text) => JSON.parse(text))
   }
 
-  /** The message that the ack of the turn must store, so that the group can outlive the turn. */
+  /** The message that the ack of the activation must store, so that the group can outlive the activation. */
   firstLease(): NewMessage {
     this.#leaseEndsAt = this.#clock.now() + USABLE_LEASE * this.#leaseMs
     return this.#lease()
@@ -123,11 +123,11 @@ export class AttemptGroup {
   }
 
   /** Sends the updates and renews the lease, until the last attempt has ended. Rejects when it has lost the lease. */
-  async follow(signal: AbortSignal): Promise<void> {
+  async reportUntilIdle(signal: AbortSignal): Promise<void> {
     const clock = this.#clock
     const heartbeatMs = Math.min(MAX_HEARTBEAT_MS, this.#leaseMs / 3)
     const untilHeartbeatMs = () => this.#leaseLeftMs - USABLE_LEASE * this.#leaseMs + heartbeatMs
-    this.#isFollowed = true
+    this.#isReporting = true
     for (let sent = 0; !this.isIdle; ) {
       if (this.#updates.length === 0) {
         this.#updated = deferred()
@@ -170,7 +170,7 @@ export class AttemptGroup {
   /** The message without a number is the last. */
   #message(updates: string, number?: number): NewMessage {
     const bytes = Buffer.from(`{"group":${this.id},"isLast":${number === undefined},"updates":${updates}}`)
-    return { ...turnMessage(this.run, `${ATTEMPTS}${this.id}/${number ?? 'last'}`, null), bytes, ifExists: 'replace' }
+    return { ...messageForRun(this.run, `${ATTEMPTS}${this.id}/${number ?? 'last'}`, null), bytes, ifExists: 'replace' }
   }
 
   #add(update: Update): void {

@@ -1,7 +1,7 @@
 /**
  * The lanes of one worker for closures, and their stop. All closures of a run share one lane.
  *
- * Turns have lanes of their own. Otherwise slow closures would hold up the cancels and the values of all runs.
+ * Activations have lanes of their own. Otherwise slow closures would hold up the cancels and the values of all runs.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
 import { CancelledError } from '../../contract/errors.js'
@@ -42,7 +42,7 @@ export class ClosureLanes implements Member {
     this.#clock = records.queue.clock
   }
 
-  /** Ends the calls to the store that outlive a turn, when the stop is over. */
+  /** Ends the calls to the store that outlive an activation, when the stop is over. */
   get signal(): AbortSignal {
     return this.#calls.signal
   }
@@ -68,13 +68,13 @@ export class ClosureLanes implements Member {
     this.#planHandover()
   }
 
-  /** Gives the run a turn when a lane is free. */
+  /** Gives the run an activation when a lane is free. */
   wakeLater(run: string): void {
     this.#waiting.add(run)
     this.#planHandover()
   }
 
-  /** A turn of this worker has stored the record. */
+  /** An activation of this worker has stored the record. */
   onRecord(run: string, record: RunRecord): void {
     for (const group of this.#groups.get(run) ?? []) group.onRecord(record)
   }

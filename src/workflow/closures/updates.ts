@@ -2,45 +2,52 @@
  * Writes the ends of attempts, and their emitted values, into the history.
  */
 import { failure } from '../../engine/claims/report.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
 import { STOPPED, type Step } from '../steps/step.js'
 import type { AttemptEnd } from './attempt.js'
 import type { GroupReport } from './group.js'
 
-/** A turn waits so long for a closure. A closure that takes longer is slow. */
+/** An activation waits so long for a closure. A closure that takes longer is slow. */
 export const QUICK_MS = 50
 
 const LOST = failure('its worker was lost')
 
 /** Ignores the updates of an attempt that the run has given up. */
-export function onGroupReport(draft: Draft, { group, updates, isLast }: GroupReport): void {
-  const ofGroup = () => draft.openSteps.filter(({ running }) => running?.group === group)
+export function onGroupReport(activation: Activation, { group, updates, isLast }: GroupReport): void {
+  const ofGroup = () => activation.openSteps.filter(({ running }) => running?.group === group)
   const steps = new Map(ofGroup().map((step) => [step.name, step]))
   for (const update of updates) {
     const step = steps.get(update.name)
     if (!step) continue
     if ('end' in update) {
-      endAttempt(draft, step, update)
-      if (update.tookMs >= QUICK_MS) draft.closuresBegin = 'beside'
-    } else draft.append({ type: 'emitted', name: step.name, attempt: step.attempt ?? 1, value: update.value })
+      endAttempt(activation, step, update)
+      if (update.tookMs >= QUICK_MS) activation.closureMode = 'background'
+    } else activation.append({ type: 'emitted', name: step.name, attempt: step.attempt ?? 1, value: update.value })
   }
-  if (isLast) for (const step of ofGroup()) loseAttempt(draft, step, true)
+  if (isLast) for (const step of ofGroup()) loseAttempt(activation, step, true)
 }
 
 /** Ends an attempt whose worker will not report. It does not count if the worker has stopped in good order. */
-export function loseAttempt(draft: Draft, step: Step, isCounted: boolean): void {
+export function loseAttempt(activation: Activation, step: Step, isCounted: boolean): void {
   endAttempt(
-    draft,
+    activation,
     step,
     isCounted ? { end: LOST, delayMs: step.running?.delayMs } : { end: LOST, delayMs: 0, isReleased: true },
   )
 }
 
-function endAttempt(draft: Draft, step: Step, { end, delayMs, isReleased }: AttemptEnd): void {
-  if (end.state === 'done' || delayMs === undefined) return draft.endStep(step, end)
-  if (step.stopped !== undefined) return draft.endStep(step, STOPPED)
+function endAttempt(activation: Activation, step: Step, { end, delayMs, isReleased }: AttemptEnd): void {
+  if (end.state === 'done' || delayMs === undefined) return activation.endStep(step, end)
+  if (step.stopped !== undefined) return activation.endStep(step, STOPPED)
   const { name, attempt = 1 } = step
   const counted = end === LOST ? 'lost' : 'failed'
-  const dueAt = draft.now + Math.ceil(delayMs)
-  draft.append({ type: 'requeued', name, attempt, how: isReleased ? 'released' : counted, reason: end.reason, dueAt })
+  const dueAt = activation.now + Math.ceil(delayMs)
+  activation.append({
+    type: 'requeued',
+    name,
+    attempt,
+    how: isReleased ? 'released' : counted,
+    reason: end.reason,
+    dueAt,
+  })
 }

@@ -3,11 +3,11 @@
  */
 import type { Page, StoredMessage } from '../../contract/driver.js'
 import { PAGE_SIZE } from '../../queue/paging.js'
-import { PORTION, type Records } from '../records.js'
+import { BATCH_SIZE, type Records } from '../records.js'
 import type { RunRecord } from '../runs/record.js'
 
 /** A record may have a megabyte. */
-const RECORDS_A_READ = 25
+const RECORDS_PER_READ = 25
 const PAGE_GROWTH = 4
 
 export interface Candidate {
@@ -44,7 +44,7 @@ export class ListReader {
   /** The pages grow, because the last one reaches past the wanted messages, where large parts of histories may follow. */
   async *pages(state: StoredMessage['state'], walk: Walk): AsyncGenerator<readonly StoredMessage[], undefined> {
     const { dueFrom = 0, isSmall } = walk
-    const maxLimit = isSmall ? PORTION : PAGE_SIZE
+    const maxLimit = isSmall ? BATCH_SIZE : PAGE_SIZE
     let page: Page = { dueFrom, limit: Math.min(walk.limit, maxLimit) }
     for (;;) {
       const { items, next } = await this.records.queue.request((driver) => driver.list(state, page))
@@ -65,11 +65,11 @@ export class ListReader {
   /** Reads the record of each run, at most `wanted` ahead. Leaves out a run that was forgotten meanwhile. */
   async *withRecords(
     runs: AsyncIterable<Candidate> | Iterable<Candidate>,
-    wanted = RECORDS_A_READ,
+    wanted = RECORDS_PER_READ,
   ): AsyncGenerator<ListedRun, undefined> {
     const batch: Candidate[] = []
     for await (const run of runs)
-      if (batch.push(run) >= Math.min(wanted, RECORDS_A_READ)) yield* await this.#read(batch.splice(0))
+      if (batch.push(run) >= Math.min(wanted, RECORDS_PER_READ)) yield* await this.#read(batch.splice(0))
     yield* await this.#read(batch)
   }
 

@@ -1,8 +1,8 @@
 /**
  * Waits for the ends of runs.
  *
- * A store sends hints only for messages that end, and the record of a run stays. So a caller watches the run's open mark,
- * which the sweep deletes.
+ * A store sends hints only for messages that end, and the record of a run stays. So a caller watches the run's open marker,
+ * which the cleanup deletes.
  */
 
 import type { Codec } from '../../contract/codec.js'
@@ -14,20 +14,20 @@ import { cancelled, onAbort } from '../../engine/async/signals.js'
 import type { End } from '../../engine/claims/report.js'
 import type { Member } from '../../engine/store/hints.js'
 import type { Records } from '../records.js'
-import { OPEN, openMark, type RunRecord, UNINDEXED_MARK_MS } from '../runs/record.js'
+import { OPEN, openMarker, type RunRecord, UNINDEXED_MARKER_MS } from '../runs/record.js'
 import { loadEnd } from '../values.js'
 
 /** How a run has ended. `'pending'`: it has not ended yet. `'unknown'`: there is no such run, or `keepMs` is over. */
 export type RunOutcome<O = unknown> = End<O> | { readonly state: 'pending' } | { readonly state: 'unknown' }
 
-/** The pauses between the reads that make up for a lost hint. */
+/** The delays between the reads that make up for a lost hint. */
 const FIRST_POLL_MS = 5_000
 const MAX_POLL_MS = 300_000
 
 interface Waiter {
   readonly id: string
   /** Fulfils when the waiter must read again. */
-  news: Deferred<void>
+  changed: Deferred<void>
   /** Ends the wait, also during a read. */
   readonly fail: (error: unknown) => void
   /** Aborts when the waiter has left. */
@@ -48,7 +48,7 @@ export class Outcomes implements Member {
     if (signal?.aborted) throw cancelled(signal)
     const failure = deferred<never>()
     const leaving = new AbortController()
-    const waiter: Waiter = { id, news: deferred(), fail: failure.reject, left: leaving.signal }
+    const waiter: Waiter = { id, changed: deferred(), fail: failure.reject, left: leaving.signal }
     const forgetSignal = onAbort(signal, () => waiter.fail(cancelled(signal)))
     try {
       return await Promise.race([this.#wait(waiter, this.records.queue.clock.now() + timeoutMs), failure.promise])
@@ -60,8 +60,8 @@ export class Outcomes implements Member {
   }
 
   onHint(hint: Hint): void {
-    if (hint.kind === 'up') for (const waiter of this.#all()) waiter.news.resolve()
-    if (hint.kind === 'outcome') for (const waiter of this.#waiters.get(hint.id) ?? []) waiter.news.resolve()
+    if (hint.kind === 'up') for (const waiter of this.#all()) waiter.changed.resolve()
+    if (hint.kind === 'outcome') for (const waiter of this.#waiters.get(hint.id) ?? []) waiter.changed.resolve()
   }
 
   async stop({ error }: Parameters<Member['stop']>[0]): Promise<Released> {
@@ -74,20 +74,20 @@ export class Outcomes implements Member {
     let record = await this.readRecord(waiter.id, waiter.left)
     const isWaiting = () => record && !record.end && !waiter.left.aborted && clock.now() < endsAt
     for (let pollMs = FIRST_POLL_MS; isWaiting(); pollMs = Math.min(2 * pollMs, MAX_POLL_MS)) {
-      waiter.news = deferred()
+      waiter.changed = deferred()
       this.#add(waiter)
-      record = await this.#watchMark(waiter, record)
+      record = await this.#watchMarker(waiter, record)
       if (!isWaiting()) break
-      const timer = clock.after(Math.min(pollMs, endsAt - clock.now()), waiter.news.resolve)
-      await waiter.news.promise
+      const timer = clock.after(Math.min(pollMs, endsAt - clock.now()), waiter.changed.resolve)
+      await waiter.changed.promise
       timer.stop()
       if (!waiter.left.aborted) record = await this.readRecord(waiter.id, waiter.left)
     }
     return record?.end ? loadEnd(record.end, this.codec) : { state: record ? 'pending' : 'unknown' }
   }
 
-  /** Makes the store send a hint when the mark ends. Fulfils with the record, read again if the mark was missing. */
-  async #watchMark({ id, left }: Waiter, known: RunRecord | undefined): Promise<RunRecord | undefined> {
+  /** Makes the store send a hint when the marker ends. Fulfils with the record, read again if the marker was missing. */
+  async #watchMarker({ id, left }: Waiter, known: RunRecord | undefined): Promise<RunRecord | undefined> {
     const { records } = this
     const watch = (signal?: AbortSignal) =>
       records.queue.request((driver) => driver.outcome(OPEN + id, true), { signal })
@@ -96,27 +96,27 @@ export class Outcomes implements Member {
       const present = await this.readRecord(id, left)
       if (!present || present.end) return present
     }
-    // The run has no mark, because no worker has begun it, or because it is retried.
-    const [status] = await records.store([openMark(records, id, UNINDEXED_MARK_MS).message])
-    // A mark that this waiter has stored may have to go again, so these reads go on after it has left.
+    // The run has no marker, because no worker has begun it, or because it is retried.
+    const [status] = await records.store([openMarker(records, id, UNINDEXED_MARKER_MS).message])
+    // A marker that this waiter has stored may have to go again, so these reads go on after it has left.
     await watch()
     const record = await this.readRecord(id)
-    // The run has ended in between, and its sweep may be over.
+    // The run has ended in between, and its cleanup may be over.
     if (status === 'enqueued' && (!record || record.end)) await records.delete(OPEN + id)
     return record
   }
 
   #add(waiter: Waiter): void {
-    const mark = OPEN + waiter.id
-    this.#waiters.set(mark, (this.#waiters.get(mark) ?? new Set<Waiter>()).add(waiter))
+    const marker = OPEN + waiter.id
+    this.#waiters.set(marker, (this.#waiters.get(marker) ?? new Set<Waiter>()).add(waiter))
     this.records.queue.hints.join(this)
   }
 
   #delete(waiter: Waiter): void {
-    const mark = OPEN + waiter.id
-    const others = this.#waiters.get(mark)
-    waiter.news.resolve()
-    if (others?.delete(waiter) && others.size === 0) this.#waiters.delete(mark)
+    const marker = OPEN + waiter.id
+    const others = this.#waiters.get(marker)
+    waiter.changed.resolve()
+    if (others?.delete(waiter) && others.size === 0) this.#waiters.delete(marker)
     if (this.#waiters.size === 0) this.records.queue.hints.leave(this)
   }
 

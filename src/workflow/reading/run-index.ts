@@ -4,10 +4,10 @@
  * A store keeps delayed messages in the order of their due times, and a listing can begin at any due time. So each run has one
  * small delayed message, its entry, and the due time of the entry is a sort key that lies millennia ahead:
  *
- *   records, marks, history … | blocked | running | stopping | undoing | done | failed | cancelled |
+ *   records, markers, history … | blocked | running | stopping | undoing | done | failed | cancelled |
  *                                         newest ──▶ oldest
  *
- * `unindexed.ts` finds the runs that have no entry.
+ * The range of due times for one state is its *band*. `unindexed.ts` finds the runs that have no entry.
  */
 import type { CarriedMessage } from '../../contract/driver.js'
 import { RUN } from '../../contract/names.js'
@@ -22,7 +22,7 @@ export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as con
 
 /** Stored entries depend on this order, and on the three numbers below. */
 export const BANDS = ['blocked', ...RUN_STATES] as const
-/** A delay counts from the ack, not from the start of its turn. At this scale a turn of 128 ms misplaces its run by 1 ms. */
+/** A delay counts from the ack, not from the start of its activation. At this scale an activation of 128 ms misplaces its run by 1 ms. */
 const SCALE = 128
 /** All bands end below 2 ** 53, so each store keeps their due times exactly. */
 const BAND_WIDTH = 2 ** 49
@@ -51,7 +51,7 @@ export function entryId(run: string): string {
   return ENTRIES + run
 }
 
-/** Returns the entry for the ack of a turn, and notes it in the record. Returns none if the stored entry is still right. */
+/** Returns the entry for the ack of an activation, and notes it in the record. Returns none if the stored entry is still right. */
 export function updateEntry(records: Records, run: string, record: RunRecord, now: number): CarriedMessage[] {
   const band = isBlocked(record) ? 'blocked' : record.state
   const dueAt = startOf(band) + SCALE * Math.max(1, LAST_INSTANT - Math.floor(instantOf(record)))

@@ -4,7 +4,7 @@
 import type { Codec } from '../../contract/codec.js'
 import { partsOfStep, WORKFLOW } from '../../contract/names.js'
 import { type End, failure, type Report } from '../../engine/claims/report.js'
-import { PORTION } from '../records.js'
+import { BATCH_SIZE } from '../records.js'
 import type { Host } from '../runs/host.js'
 import { CANCELS, Ids, type RunReader, type RunRecord, type RunState, readInput, sentIds } from '../runs/record.js'
 import { unreported } from '../steps/checks.js'
@@ -94,7 +94,7 @@ export async function statusOf({ records, codec }: Host, id: string, record: Run
   const [cancel, ...values] = record.end
     ? []
     : await records.read<SentValue>([CANCELS + id, ...waits.flatMap(({ name }) => sentIds(id, name))])
-  // The earlier release has deleted the results at the end of the run.
+  // Version 0.3.0 has deleted the results at the end of the run.
   const hasResults = record.historyId !== undefined || !record.end
   const ends = await readEnds(
     reader,
@@ -164,8 +164,8 @@ async function endOf(
 }
 
 async function oldestOpen(reader: RunReader, step: Step): Promise<string | undefined> {
-  for (let from = step.checked ?? 0; from < step.sent; from += PORTION) {
-    const [first] = await unreported(reader, step, from, Math.min(step.sent, from + PORTION))
+  for (let from = step.checked ?? 0; from < step.sent; from += BATCH_SIZE) {
+    const [first] = await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE))
     if (first) return first.id
   }
   return undefined

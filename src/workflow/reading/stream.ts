@@ -16,14 +16,14 @@ import type { Host } from '../runs/host.js'
 import { Ids, type Read } from '../runs/record.js'
 import { stateOf } from '../steps/step.js'
 import { showValue } from '../values.js'
-import { readRecord } from './present.js'
+import { readRecord } from './read-record.js'
 
-/** The pause between two polls is a tenth of the quiet time, within these bounds. */
+/** The delay between two polls is a tenth of the quiet time, within these bounds. */
 const MIN_POLL_MS = 25
 const MAX_POLL_MS = 1_000
 /** A test in virtual time may wait for weeks. */
 const MAX_VIRTUAL_POLL_MS = 3_600_000
-const PARTS_A_POLL = 16
+const PARTS_PER_POLL = 16
 
 export interface WatchOptions {
   /** The `number` of the last event that you have. Default: the stream begins with the run. */
@@ -101,12 +101,12 @@ async function* follow(
     const record = await readRecord(records, id, signal)
     historyId ??= record?.historyId
     if (!record || record.historyId !== historyId) return
-    const parts = await readParts({ ids: new Ids(records.name, id, record), read }, next, next + PARTS_A_POLL)
+    const parts = await readParts({ ids: new Ids(records.name, id, record), read }, next, next + PARTS_PER_POLL)
     for (const part of parts) {
       yield* eventsIn(host, part, next++)
       quietSince = clock.now()
     }
-    if (parts.length === PARTS_A_POLL) continue
+    if (parts.length === PARTS_PER_POLL) continue
     // The parts before a restart are deleted.
     if (next < (record.firstPart ?? 0)) next = record.firstPart as number
     else if (record.end) return

@@ -23,7 +23,7 @@ export interface TimedStep {
   readonly errors: StepFailure[]
 }
 
-/** Fulfils with the steps in the order of their begins, and the names of the values that no step has taken. */
+/** Fulfils with the steps in the order of their starts, and the names of the values that no step has taken. */
 export async function readTimeline(reader: RunReader): Promise<{ steps: TimedStep[]; unusedValues: string[] }> {
   const history = new History(0)
   const steps = new Map<string, TimedStep>()
@@ -39,7 +39,7 @@ export async function readTimeline(reader: RunReader): Promise<{ steps: TimedSte
   }
 }
 
-/** Also brings the record up to its checkpoints, so that the timeline does not lag behind a turn. */
+/** Also brings the record up to its checkpoints, so that the timeline does not lag behind an activation. */
 async function readEvents(reader: RunReader): Promise<HistoryEvent[]> {
   const { record, run } = reader.ids
   const { firstPart = 0, nextPart = 0, historyId, allowsCheckpoints } = record

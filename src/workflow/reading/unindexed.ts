@@ -1,18 +1,18 @@
 /**
- * Finds the runs that have no entry in the index. A turn stores the entry, so there are three kinds:
+ * Finds the runs that have no entry in the index. An activation stores the entry, so there are three kinds:
  *
  *   not begun                     its record is ready or claimed
- *   begun by an earlier release   its mark has the delay `UNINDEXED_MARK_MS`
+ *   begun by an earlier release   its marker has the delay `UNINDEXED_MARKER_MS`
  *   ended by an earlier release   its record is delayed, and is due before the records of the runs that ended later
  */
 import { json } from '../../contract/codec.js'
 import type { StoredMessage } from '../../contract/driver.js'
 import { PAGE_SIZE } from '../../queue/paging.js'
-import { PORTION } from '../records.js'
-import { MAX_RECORD_DELAY_MS, OPEN, type RunRecord, UNINDEXED_MARK_MS } from '../runs/record.js'
+import { BATCH_SIZE } from '../records.js'
+import { MAX_RECORD_DELAY_MS, OPEN, type RunRecord, UNINDEXED_MARKER_MS } from '../runs/record.js'
 import { type Candidate, instantOf, type ListedRun, type ListReader } from './list-reader.js'
 
-/** The delays of records, marks and histories differ by `MAX_RECORD_DELAY_MS`. So no clock is wrong by this much. */
+/** The delays of records, markers and histories differ by `MAX_RECORD_DELAY_MS`. So no clock is wrong by this much. */
 const MARGIN_MS = MAX_RECORD_DELAY_MS / 2
 
 /** The runs that a listing wants. One that is whole returns each run, so it may also read each record. */
@@ -22,7 +22,7 @@ type Scope = Readonly<Record<'hasNotBegun' | 'hasOpen' | 'hasAll' | 'isWhole', b
 export async function findNotBegun(reader: ListReader): Promise<ListedRun[]> {
   const runs: ListedRun[] = []
   for (const state of ['ready', 'claimed'] as const) {
-    const { items } = await reader.records.queue.request((driver) => driver.list(state, { limit: PORTION }))
+    const { items } = await reader.records.queue.request((driver) => driver.list(state, { limit: BATCH_SIZE }))
     runs.push(...runsIn(items.toReversed()).filter(({ record }) => !record.tag && !record.end))
   }
   return runs
@@ -37,7 +37,7 @@ export async function findUnindexed(
   const hasEnded = hasAll || !hasOpen
   const sources = [
     (hasNotBegun || hasEnded) && dueRuns(reader, hasNotBegun),
-    hasOpen && markedRuns(reader, UNINDEXED_MARK_MS),
+    hasOpen && runsWithMarker(reader, UNINDEXED_MARKER_MS),
     hasEnded && endedRuns(reader, isWhole),
   ].filter((source) => source !== false)
   const found = new Map<string, number>()
@@ -54,13 +54,13 @@ export async function findUnindexed(
     .reverse()
 }
 
-/** Yields the open runs whose marks have this delay, oldest first. */
-export async function* markedRuns(reader: ListReader, delayMs: number): AsyncGenerator<ListedRun, undefined> {
+/** Yields the open runs whose markers have this delay, oldest first. */
+export async function* runsWithMarker(reader: ListReader, delayMs: number): AsyncGenerator<ListedRun, undefined> {
   const middle = Math.floor(reader.records.queue.clock.now()) + delayMs
   for await (const page of reader.pages('delayed', { dueFrom: middle - MARGIN_MS, limit: 1 })) {
-    const marks = page.filter(({ dueAt = 0 }) => dueAt < middle + MARGIN_MS)
-    yield* reader.withRecords(marks.map(({ id }) => ({ id: id.slice(OPEN.length) })))
-    if (marks.length < page.length) return
+    const markers = page.filter(({ dueAt = 0 }) => dueAt < middle + MARGIN_MS)
+    yield* reader.withRecords(markers.map(({ id }) => ({ id: id.slice(OPEN.length) })))
+    if (markers.length < page.length) return
   }
 }
 

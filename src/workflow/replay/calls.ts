@@ -34,14 +34,14 @@ const STEP_RULES = { priority, key, headers, delayMs, ttlMs } satisfies Rules<St
 const DO_RULES = { maxDeliveries: integer(1), retry: backoff, timeoutMs: duration(1) } satisfies Rules<DoOptions>
 const WAIT_RULES = { timeoutMs: duration(0) } satisfies Rules<WaitOptions>
 
-export function doing(closure: Closure, options: DoOptions | undefined): MakeCall {
+export function closureCall(closure: Closure, options: DoOptions | undefined): MakeCall {
   return (field) => {
     callable(closure, `${field}.closure`)
     return { kind: 'do', total: 1, closure, options: { ...checkOptions(options, field, DO_RULES) } }
   }
 }
 
-export function sending(
+export function messageCall(
   backend: Backend,
   to: object,
   payloads: readonly unknown[],
@@ -62,14 +62,14 @@ export function sending(
   }
 }
 
-export function sleeping(ms: number): MakeCall {
+export function sleepCall(ms: number): MakeCall {
   return (field) => {
     delay(ms, `${field}.ms`)
     return { kind: 'sleep', total: 1, ms }
   }
 }
 
-export function sleepingUntil(date: Date | number): MakeCall {
+export function sleepUntilCall(date: Date | number): MakeCall {
   return (field) => {
     const until = isDate(date) || typeof date === 'number' ? new Date(date).getTime() : Number.NaN
     if (Number.isNaN(until)) throw new InvalidOptionError(`${field}.date`, date, 'a valid Date, or epoch milliseconds')
@@ -77,7 +77,7 @@ export function sleepingUntil(date: Date | number): MakeCall {
   }
 }
 
-export function waiting(kind: 'wait' | 'receive', valueName: string, options: WaitOptions | undefined): MakeCall {
+export function waitCall(kind: 'wait' | 'receive', valueName: string, options: WaitOptions | undefined): MakeCall {
   return (field) => {
     checkOptions(options, field, WAIT_RULES)
     return { kind, total: 1, valueName, ms: options?.timeoutMs }

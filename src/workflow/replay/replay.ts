@@ -1,11 +1,11 @@
 /**
  * One call of a workflow's function. It gets the ends of its steps in the order of the history.
  *
- * So each replay takes the same way, also through `Promise.race`. The function does no I/O, so it moves only inside `#move`.
+ * So each replay takes the same way, also through `Promise.race`. The function does no I/O, so it runs only inside `#letRun`.
  *
  *   resume.ts      starts a replay, and gives it the new ends
  *   run-object.ts  the `Run` that the function calls, and calls.ts its checks
- *   suspended.ts   keeps replays between turns
+ *   suspended.ts   keeps replays between activations
  *   rejections.ts  keeps the failure of a branch from ending the process
  */
 import { describeValue, LimitError } from '../../contract/errors.js'
@@ -14,7 +14,7 @@ import { describeReason } from '../../engine/reporting/describe.js'
 import { RunError, StepError } from '../errors.js'
 import type { Run } from '../run.js'
 import type { NewEvent } from '../runs/events.js'
-import type { Entry, History } from '../runs/history.js'
+import type { History, ReplayEvent } from '../runs/history.js'
 import { MAX_REFUSALS, MAX_STEPS, MAX_UNDOS, stepName } from '../runs/limits.js'
 import type { Restart } from '../runs/record.js'
 import type { Step } from '../steps/step.js'
@@ -24,7 +24,7 @@ import { asOwn, ownErrorIn } from './rejections.js'
 export type WorkflowFunction = (run: Run, input: never) => unknown
 
 /** The end of each input of a step. `index` and `cause` belong to the first failure, if there is one. */
-export interface Answer {
+export interface StepResult {
   readonly name: string
   readonly ends: readonly End[]
   readonly index: number
@@ -45,16 +45,16 @@ export class Replay {
   /** The steps that had ended before the function reached them. */
   readonly unreached: string[] = []
   /** The steps whose closures are at work. */
-  readonly atWork = new Set<string>()
+  readonly runningClosures = new Set<string>()
   /** Present once the function has ended, or the cancel has come. From then on no step begins. */
   end: FunctionEnd | undefined
   /** A stored value could not be decoded. */
   unreadable: { readonly error: unknown } | undefined
-  /** How many entries of the history the function has got. */
-  entries = 0
-  /** The function has moved by itself, so it is not where a new replay would be. */
-  isSpoilt = false
-  readonly #open = new Map<string, { readonly call: Call; readonly answer: (answer: Answer) => void }>()
+  /** How many of `history.replayEvents` the function has got. */
+  eventsSeen = 0
+  /** The function has gone on outside `#letRun`, so it is not where a new replay would be. */
+  hasDiverged = false
+  readonly #open = new Map<string, { readonly call: Call; readonly resolve: (result: StepResult) => void }>()
   readonly #unbegun = new Set<Call>()
   /** How often the function has used each name. */
   readonly #names = new Map<string, number>()
@@ -66,7 +66,7 @@ export class Replay {
   /** The error of a function that has gone on after too many refusals. */
   #runaway: string | undefined
   #lastStepError: StepError | undefined
-  #isMoving = false
+  #isRunning = false
 
   constructor(
     readonly id: string,
@@ -77,10 +77,10 @@ export class Replay {
     readonly onLateCall: (error: Error) => void,
   ) {}
 
-  // --- for the turn
+  // --- for the activation
 
   start(work: () => unknown): Promise<void> {
-    return this.#move(() => {
+    return this.#letRun(() => {
       new Promise((resolve) => resolve(work())).then(
         (result) => this.endWith({ state: 'returned', result }),
         (error) => {
@@ -91,16 +91,16 @@ export class Replay {
     })
   }
 
-  /** Gives the function the next entry of the history. `answer` is absent for the cancel, and for a step without a call. */
-  goOn(entry: Entry, answer: Answer | undefined): Promise<void> {
-    return this.#move(() => {
-      this.entries += 1
-      this.now = Math.max(this.now, entry.at)
-      this.#position = entry.position
-      if (entry.type === 'cancelled') return this.endWith({ state: 'cancelled' })
-      if (!answer) return void this.unreached.push(entry.step.name)
-      this.#open.get(answer.name)?.answer(answer)
-      this.#open.delete(answer.name)
+  /** Gives the function the next event of the history. `result` is absent for the cancel, and for a step without a call. */
+  deliver(event: ReplayEvent, result: StepResult | undefined): Promise<void> {
+    return this.#letRun(() => {
+      this.eventsSeen += 1
+      this.now = Math.max(this.now, event.at)
+      this.#position = event.position
+      if (event.type === 'cancelled') return this.endWith({ state: 'cancelled' })
+      if (!result) return void this.unreached.push(event.step.name)
+      this.#open.get(result.name)?.resolve(result)
+      this.#open.delete(result.name)
     })
   }
 
@@ -135,39 +135,39 @@ export class Replay {
 
   // --- for the function
 
-  call<R>(name: string, makeCall: MakeCall, take: (answer: Answer) => R): Promise<R> {
-    const answering = new Promise<Answer>((answer) =>
+  call<R>(name: string, makeCall: MakeCall, take: (result: StepResult) => R): Promise<R> {
+    const settling = new Promise<StepResult>((resolve) =>
       this.#admit(name, () => {
         if (this.#steps === MAX_STEPS) throw new LimitError('maxSteps', MAX_STEPS, MAX_STEPS + 1)
-        const call = this.#named(name, makeCall)
+        const call = this.#withUniqueName(name, makeCall)
         if (this.end) {
           this.refused.push(call)
           throw new StepError(call.name, 0, 'cancelled', 'its run is ending')
         }
         this.#steps += 1
-        if (call.total === 0) return answer({ name, ends: [], index: 0 })
-        this.#open.set(call.name, { call, answer })
+        if (call.total === 0) return resolve({ name, ends: [], index: 0 })
+        this.#open.set(call.name, { call, resolve })
         this.#unbegun.add(call)
       }),
     ).then(take)
     // The function need not await a step that is cancelled at its end.
-    answering.catch(() => {})
-    return answering
+    settling.catch(() => {})
+    return settling
   }
 
   nameUndo(name: string, makeCall: MakeCall): void {
     this.#admit(name, () => {
       if (this.undos.size === MAX_UNDOS) throw new LimitError('maxUndos', MAX_UNDOS, MAX_UNDOS + 1)
-      const call = this.#named(name, makeCall)
+      const call = this.#withUniqueName(name, makeCall)
       this.undos.set(call.name, { ...call, isUndo: true })
       this.#newUndos.push(call.name)
     })
   }
 
-  /** If no step has begun since the last entry, older code has left no trace of having passed this point. */
+  /** If no step has begun since the last event, older code has left no trace of having passed this point. */
   hasChanged(name: string): boolean {
     stepName(name, 'changed.name')
-    if (!this.isInTime('changed()')) return true
+    if (!this.isFromFunction('changed()')) return true
     const from = this.history.changes.get(name) ?? this.#changes.get(name)
     if (from !== undefined) return from <= this.#position
     if (this.history.lastBegin > this.#position) return false
@@ -182,29 +182,29 @@ export class Replay {
   }
 
   endWith(end: FunctionEnd): void {
-    if (this.#isMoving) this.end ??= end
-    else this.isSpoilt = true
+    if (this.#isRunning) this.end ??= end
+    else this.hasDiverged = true
   }
 
-  /** Whether the function has made a call. Throws if a closure has made it, and reports a call that follows other I/O. */
-  isInTime(name: string): boolean {
-    if (this.#isMoving) return true
-    this.isSpoilt = true
-    const [closure, ...others] = [...this.atWork].reverse()
+  /** Whether a call comes from the function during a replay. Throws for a call from a closure, and reports one that follows I/O. */
+  isFromFunction(name: string): boolean {
+    if (this.#isRunning) return true
+    this.hasDiverged = true
+    const [closure, ...others] = [...this.runningClosures].reverse()
     if (closure !== undefined) throw asOwn(nestedCall(this.id, closure, others.length > 0, name))
     this.onLateCall(lateCall(this.id, name))
     return false
   }
 
-  async #move(push: () => void): Promise<void> {
+  async #letRun(push: () => void): Promise<void> {
     // A closure that is about to call `run` must do so first. Otherwise its call would pass for one of the function.
-    if (this.atWork.size > 0) await promisesSettled()
-    this.#isMoving = true
+    if (this.runningClosures.size > 0) await promisesSettled()
+    this.#isRunning = true
     this.#lastStepError = undefined
     push()
     await promisesSettled()
     if (this.#runaway) this.endWith({ state: 'thrown', error: this.#runaway })
-    this.#isMoving = false
+    this.#isRunning = false
   }
 
   /**
@@ -213,14 +213,14 @@ export class Replay {
    */
   #admit(name: string, register: () => void): void {
     try {
-      if (this.isInTime(name)) register()
+      if (this.isFromFunction(name)) register()
     } catch (error) {
       if (++this.#refusals <= MAX_REFUSALS) throw asOwn(error)
       this.#runaway ??= `its function has made more than ${MAX_REFUSALS} refused calls: ${describeReason(error)}`
     }
   }
 
-  #named(given: string, makeCall: MakeCall): Call {
+  #withUniqueName(given: string, makeCall: MakeCall): Call {
     stepName(given, 'step name')
     let [name, count] = [given, this.#names.get(given) ?? 1]
     while (this.#names.has(name)) name = `${given}#${++count}`

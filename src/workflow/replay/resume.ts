@@ -1,48 +1,51 @@
 /**
- * Brings the function of a run up to its history. A suspended function gets only the new entries.
+ * Brings the function of a run up to its history. A suspended function gets only the new events.
  */
 import type { AsyncCodec } from '../../contract/codec.js'
 import type { End, Report } from '../../engine/claims/report.js'
 import type { Reporter } from '../../engine/reporting/reporter.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
 import type { History } from '../runs/history.js'
 import { readInput } from '../runs/record.js'
 import { readEnds } from '../steps/results.js'
 import { hasMessages, type Step } from '../steps/step.js'
 import { loadEnd, loadValue } from '../values.js'
-import { type Answer, Replay } from './replay.js'
+import { Replay, type StepResult } from './replay.js'
 import { runObject } from './run-object.js'
 
 /** Rejects only if the store fails. */
-export async function resume(draft: Draft): Promise<Replay> {
-  const history = await draft.history()
-  const replay = draft.replay && !draft.replay.isSpoilt ? draft.replay : await start(draft, history)
-  draft.replay = replay
-  draft.mustReplay = false
-  const entries = history.entries.slice(replay.entries)
+export async function resume(activation: Activation): Promise<Replay> {
+  const history = await activation.history()
+  const replay =
+    activation.replay && !activation.replay.hasDiverged ? activation.replay : await start(activation, history)
+  activation.replay = replay
+  activation.mustReplay = false
+  const replayEvents = history.replayEvents.slice(replay.eventsSeen)
   const ends = await readEnds(
-    draft,
-    entries.flatMap((entry) => (entry.type === 'ended' ? entry.step : [])),
+    activation,
+    replayEvents.flatMap((event) => (event.type === 'ended' ? event.step : [])),
   )
-  const answerTo = (step: Step) => {
+  const resultFor = (step: Step) => {
     const call = replay.callOf(step)
-    return call && answerOf(step, ends.get(step) as Report[], hasMessages(step) ? call.codec : draft.host.codec)
+    return (
+      call && stepResultOf(step, ends.get(step) as Report[], hasMessages(step) ? call.codec : activation.host.codec)
+    )
   }
   try {
-    for (const entry of entries)
-      await replay.goOn(entry, entry.type === 'ended' ? await answerTo(entry.step) : undefined)
+    for (const event of replayEvents)
+      await replay.deliver(event, event.type === 'ended' ? await resultFor(event.step) : undefined)
   } catch (error) {
     replay.unreadable = { error }
   }
   return replay
 }
 
-async function start(draft: Draft, history: History): Promise<Replay> {
-  const { record, run, host, turn } = draft
+async function start(activation: Activation, history: History): Promise<Replay> {
+  const { record, run, host, context } = activation
   const { startedAt = 0, restartedAt = startedAt, tag = '' } = record
-  const replay = new Replay(run, history, restartedAt, reportingTo(turn.delivery.held.reporter, run))
+  const replay = new Replay(run, history, restartedAt, reportingTo(context.delivery.held.reporter, run))
   if (record.isLethal) return replay
-  const stored = await readInput(draft)
+  const stored = await readInput(activation)
   try {
     const input = loadValue(stored, host.codec) as never
     await replay.start(() => host.work(runObject(replay, host, tag), input))
@@ -57,11 +60,11 @@ function reportingTo(reporter: Reporter, id: string): (error: Error) => void {
 }
 
 /** The function may change its results, so they are copies. */
-async function answerOf(
+async function stepResultOf(
   { name, failedAt }: Step,
   reports: readonly Report[],
   codec: AsyncCodec<unknown> | undefined,
-): Promise<Answer> {
+): Promise<StepResult> {
   const ends: End[] = []
   for (const report of reports) {
     if (report.state === 'done' && report.isEncoded)

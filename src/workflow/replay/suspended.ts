@@ -1,5 +1,5 @@
 /**
- * Keeps the functions of runs between their turns, so that a step costs the same however many came before it.
+ * Keeps the functions of runs between their activations, so that a step costs the same however many came before it.
  *
  * The history only grows. So a function that has seen a stored part of it can go on, whichever worker has stored the rest.
  */
@@ -12,18 +12,18 @@ const MAX_RUNS = 1_000
 const MAX_BYTES = MAX_HISTORY_BYTES / 2
 
 export class SuspendedRuns {
-  /** The run with the oldest turn comes first. */
+  /** The run with the oldest activation comes first. */
   readonly #runs = new Map<string, { readonly replay: Replay; readonly bytes: number }>()
   #bytes = 0
 
-  /** Removes the function of a run. So a turn that is not stored leaves none behind that knows too much. */
+  /** Removes the function of a run. So an activation that is not stored leaves none behind that knows too much. */
   take(record: RunRecord): Replay | undefined {
     const replay = this.#remove(keyOf(record))
     // A store that has lost its last writes is behind the function.
     return replay && replay.history.nextPart <= (record.nextPart ?? 0) && !record.isLethal ? replay : undefined
   }
 
-  /** Call it after a stored turn. */
+  /** Call it after a stored activation. */
   keep(record: RunRecord, replay: Replay): void {
     const key = keyOf(record)
     this.#remove(key)

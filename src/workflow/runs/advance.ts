@@ -12,67 +12,72 @@ import { ownErrorIn } from '../replay/rejections.js'
 import type { Replay } from '../replay/replay.js'
 import { resume } from '../replay/resume.js'
 import { beginStep } from '../steps/begin.js'
-import type { Draft, Worker } from './draft.js'
+import type { Activation, Worker } from './activation.js'
 import { decideEnding, windDown } from './ending.js'
 import { MAX_MAP_BYTES, MAX_OPEN_STEPS } from './limits.js'
 
-/** The pauses before a blocked run is replayed again. */
-const FIRST_PAUSE_MS = 100
-const MAX_PAUSE_MS = 60_000
+/** The delays before a blocked run is replayed again. */
+const FIRST_BACKOFF_MS = 100
+const MAX_BACKOFF_MS = 60_000
 /** Otherwise a loop of steps that end as they begin would hold the process for seconds. */
 const MAX_REPLAYS = 10
 
-export async function advance(draft: Draft): Promise<void> {
-  const closures = new Closures(draft)
-  do await replayAndFollow(draft, closures)
-  while (await closures.runInTurn())
-  closures.leaveTurn()
+export async function advance(activation: Activation): Promise<void> {
+  const closures = new Closures(activation)
+  do await replayAndApply(activation, closures)
+  while (await closures.runInline())
+  closures.scheduleRemaining()
 }
 
-export function block(draft: Draft, error: unknown, firstMs = FIRST_PAUSE_MS, maxMs = MAX_PAUSE_MS): void {
-  const { record } = draft
-  const { pauseMs } = draft.backOff(record.timers.replay, firstMs, maxMs)
+export function block(
+  activation: Activation,
+  error: unknown,
+  firstMs = FIRST_BACKOFF_MS,
+  maxMs = MAX_BACKOFF_MS,
+): void {
+  const { record } = activation
+  const { pauseMs } = activation.backOff(record.timers.replay, firstMs, maxMs)
   record.error = describeReason(error)
-  record.timers.replay = draft.timerIn(Math.max(firstMs, pauseMs))
+  record.timers.replay = activation.timerIn(Math.max(firstMs, pauseMs))
   delete record.timers.lane
-  draft.replay = undefined
-  draft.reportFailure(error, record.timers.replay.pauseMs)
+  activation.replay = undefined
+  activation.reportFailure(error, record.timers.replay.pauseMs)
 }
 
-async function replayAndFollow(draft: Draft, closures: Closures): Promise<void> {
-  const { record } = draft
+async function replayAndApply(activation: Activation, closures: Closures): Promise<void> {
+  const { record } = activation
   const lastTry = record.timers.replay
   delete record.timers.replay
   delete record.error
   delete record.isRetryPending
   // A step can be over as soon as it begins or stops. The next replay then gets further.
   for (let replays = 0; replays < MAX_REPLAYS; replays += 1) {
-    const replay = await resume(draft)
+    const replay = await resume(activation)
     try {
-      await follow(draft, replay, closures)
+      await applyReplay(activation, replay, closures)
     } catch (error) {
       if (lastTry) record.timers.replay = lastTry
-      return block(draft, error)
+      return block(activation, error)
     }
-    if (!draft.mustReplay || record.end) return
+    if (!activation.mustReplay || record.end) return
   }
-  record.timers.replay = draft.timerIn(0)
+  record.timers.replay = activation.timerIn(0)
 }
 
 /** Throws if the run cannot go on with this code, or if a step's queue cannot be opened. */
-async function follow(draft: Draft, replay: Replay, closures: Closures): Promise<void> {
-  const { record } = draft
-  const obstacle = obstacleOf(draft, replay)
-  if (obstacle && record.cancelReason === undefined) throw obstacle.error
+async function applyReplay(activation: Activation, replay: Replay, closures: Closures): Promise<void> {
+  const { record } = activation
+  const blocker = blockerOf(activation, replay)
+  if (blocker && record.cancelReason === undefined) throw blocker.error
   // Once undos run, their list is fixed. Otherwise one that a deploy has renamed could run twice.
-  for (const event of replay.takeEvents()) if (record.state !== 'undoing') draft.append(event)
-  decideEnding(draft, obstacle ? undefined : replay.end)
-  // A full queue could refuse an ack that sends messages, and the closures of this turn would then run again.
-  const maySend = !closures.haveRunInTurn
-  await (record.ending ? windDown(draft, replay, maySend) : beginSteps(draft, replay, maySend))
+  for (const event of replay.takeEvents()) if (record.state !== 'undoing') activation.append(event)
+  decideEnding(activation, blocker ? undefined : replay.end)
+  // A full queue could refuse an ack that sends messages, and the closures of this activation would then run again.
+  const maySend = !closures.haveRunInline
+  await (record.ending ? windDown(activation, replay, maySend) : beginSteps(activation, replay, maySend))
 }
 
-function obstacleOf({ record, run, host }: Draft, replay: Replay): { readonly error: unknown } | undefined {
+function blockerOf({ record, run, host }: Activation, replay: Replay): { readonly error: unknown } | undefined {
   const { end, history, unreadable } = replay
   if (history.isDamaged)
     return { error: new Error(`a part of the history of run ${describeValue(run)} was deleted from the store`) }
@@ -93,14 +98,14 @@ function isBlocking({ blockWhen }: Worker, error: unknown): boolean {
   return !(ownErrorIn(error) instanceof StepError) && Boolean(blockWhen?.(error))
 }
 
-async function beginSteps(draft: Draft, replay: Replay, maySend: boolean): Promise<void> {
-  const { record } = draft
+async function beginSteps(activation: Activation, replay: Replay, maySend: boolean): Promise<void> {
+  const { record } = activation
   const calls = replay.unbegun(MAX_OPEN_STEPS - record.steps.length)
   if (calls.length + record.steps.length === 0)
-    throw new Error(`run ${describeValue(draft.run)} cannot go on: its function awaits a promise that is no step`)
+    throw new Error(`run ${describeValue(activation.run)} cannot go on: its function awaits a promise that is no step`)
   for (const call of calls) {
-    // Many large maps could be too much for one ack, so the next turn sends the rest.
-    if (call.inputs && (!maySend || draft.bytes > MAX_MAP_BYTES)) record.timers.replay = draft.timerIn(0)
-    else await beginStep(draft, replay.history, call, call !== calls[0])
+    // Many large maps could be too much for one ack, so the next activation sends the rest.
+    if (call.inputs && (!maySend || activation.bytes > MAX_MAP_BYTES)) record.timers.replay = activation.timerIn(0)
+    else await beginStep(activation, replay.history, call, call !== calls[0])
   }
 }

@@ -2,57 +2,57 @@
  * Finds a function that kills its worker, and blocks its run.
  *
  * A crash ends the leases of all runs in the process, so a lost lease only makes a run a suspect. Suspects replay one at a time,
- * and the store has a mark meanwhile. A turn that finds the mark knows that the second crash came during the replay of its run.
+ * and the store has a crash marker meanwhile. An activation that finds the marker knows that the second crash came during the replay of its run.
  */
 import { describeValue } from '../../contract/errors.js'
+import type { Activation } from './activation.js'
 import { block } from './advance.js'
-import type { Draft } from './draft.js'
-import { TRIALS } from './record.js'
+import { CRASH_MARKERS } from './record.js'
 
-/** The second crash may have had another cause, so the run tries again after so many leases. The pause then doubles. */
-const LEASES_OF_PAUSE = 20
-const MAX_PAUSE_MS = 86_400_000
+/** The second crash may have had another cause, so the run tries again after so many leases. The delay then doubles. */
+const BACKOFF_IN_LEASES = 20
+const MAX_BACKOFF_MS = 86_400_000
 
-/** The last trial of each worker. */
-const trials = new WeakMap<object, Promise<unknown>>()
+/** The last replay of a suspect in each worker. The next one waits for it. */
+const lastReplays = new WeakMap<object, Promise<unknown>>()
 
 /** Calls `advance`, unless the function has killed its worker twice. A cancelled run then advances without its function. */
 export async function guardAgainstCrashes(
-  draft: Draft,
+  activation: Activation,
   isTryDue: boolean,
   advance: () => Promise<void>,
 ): Promise<void> {
-  const { record, host, turn } = draft
+  const { record, host, context } = activation
   if (record.isLethal && record.cancelReason) return advance()
   if (record.isLethal && !isTryDue) return
-  if (!record.isLethal && !turn.delivery.held.claim.lostLeases) return advanceAndSurvive(draft, advance)
-  const trial = Promise.allSettled([trials.get(host)]).then(() => advanceOnTrial(draft, advance))
-  trials.set(host, trial)
-  return trial
+  if (!record.isLethal && !context.delivery.held.claim.lostLeases) return advanceAndSurvive(activation, advance)
+  const replaying = Promise.allSettled([lastReplays.get(host)]).then(() => advanceSuspect(activation, advance))
+  lastReplays.set(host, replaying)
+  return replaying
 }
 
-async function advanceOnTrial(draft: Draft, advance: () => Promise<void>): Promise<void> {
-  const { record, run, host, turn } = draft
+async function advanceSuspect(activation: Activation, advance: () => Promise<void>): Promise<void> {
+  const { record, run, host, context } = activation
   const { records } = host
-  const { id, enqueuedAt, attempt } = turn.delivery.held.claim
-  // A stop may leave the mark too. But a stop counts no attempt, so the next turn makes the same mark.
-  const mark = `${id} ${enqueuedAt} ${attempt}`
-  const { message } = records.put(TRIALS + run, mark, { ifExists: 'keep' })
+  const { id, enqueuedAt, attempt } = context.delivery.held.claim
+  // A stop may leave the marker too. But a stop counts no attempt, so the next activation makes the same marker.
+  const marker = `${id} ${enqueuedAt} ${attempt}`
+  const { message } = records.put(CRASH_MARKERS + run, marker, { ifExists: 'keep' })
   const hasKilled =
-    (await records.insert(message, turn)) === 'duplicate' && (await draft.read([message.id]))[0] !== mark
+    (await records.insert(message, context)) === 'duplicate' && (await activation.read([message.id]))[0] !== marker
   if (hasKilled) record.isLethal = true
   else delete record.isLethal
   try {
     if (hasKilled && !record.cancelReason)
-      return block(draft, lethal(run), LEASES_OF_PAUSE * turn.delivery.held.claim.leaseMs, MAX_PAUSE_MS)
-    await advanceAndSurvive(draft, advance)
+      return block(activation, lethal(run), BACKOFF_IN_LEASES * context.delivery.held.claim.leaseMs, MAX_BACKOFF_MS)
+    await advanceAndSurvive(activation, advance)
   } finally {
-    await records.deleteAll([message.id], turn)
+    await records.deleteAll([message.id], context)
   }
 }
 
 /** An unhandled rejection must end the process before the ack leaves. Otherwise the crash would cost the run no lease. */
-async function advanceAndSurvive({ host }: Draft, advance: () => Promise<void>): Promise<void> {
+async function advanceAndSurvive({ host }: Activation, advance: () => Promise<void>): Promise<void> {
   await advance()
   await host.records.queue.clock.yieldToEventLoop()
 }

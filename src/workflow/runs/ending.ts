@@ -19,86 +19,86 @@ import { readEnds } from '../steps/results.js'
 import { hasMessages, isOver, STOPPED, type Step } from '../steps/step.js'
 import { endWithoutValue } from '../steps/waits.js'
 import { storeValue } from '../values.js'
-import type { Draft } from './draft.js'
+import type { Activation } from './activation.js'
+import { cleanUpBeforeRestart, cleanUpOpenMarker } from './cleanup.js'
 import type { History } from './history.js'
 import { MAX_INLINE_BYTES, MAX_UNDO_REASON } from './limits.js'
 import type { Restart, RunRecord } from './record.js'
-import { sweepBeforeRestart, sweepOpenMark } from './sweep.js'
 
 const LOST_UNDO = failure('the present code does not name it. If it was renamed, it may have run under its new name')
 const MAX_NAMES_IN_WARNING = 5
 
 /** Fixes how the run will end, if the function has ended or the run is cancelled. Only a restart gives way to a later cancel. */
-export function decideEnding(draft: Draft, end: FunctionEnd | undefined): void {
-  const { record } = draft
+export function decideEnding(activation: Activation, end: FunctionEnd | undefined): void {
+  const { record } = activation
   const { cancelReason: reason } = record
-  if (end && end.state !== 'cancelled') record.ending ??= endingOf(draft, end)
+  if (end && end.state !== 'cancelled') record.ending ??= endingOf(activation, end)
   if (reason && (!record.ending || record.ending.state === 'restart')) record.ending = { state: 'cancelled', reason }
 }
 
-function endingOf(draft: Draft, end: Exclude<FunctionEnd, { state: 'cancelled' }>): Report | Restart {
+function endingOf(activation: Activation, end: Exclude<FunctionEnd, { state: 'cancelled' }>): Report | Restart {
   if (end.state === 'restart') return end
-  if (end.state === 'returned') return endingWithResult(draft, end.result)
+  if (end.state === 'returned') return endingWithResult(activation, end.result)
   const { error, stepError } = end
-  draft.record.failedStep = stepError?.step
+  activation.record.failedStep = stepError?.step
   // The worker of a step has reported its failure already.
   const isOwn = error !== stepError || !stepError
-  if (isOwn) draft.reportFailure(error)
+  if (isOwn) activation.reportFailure(error)
   const report = failureBy(error, isOwn ? error : (stepError.cause ?? error))
   return stepError?.hasTakenEffect ? { ...report, ...unstored(describeReason(error)) } : report
 }
 
-function endingWithResult(draft: Draft, result: unknown): Report {
+function endingWithResult(activation: Activation, result: unknown): Report {
   try {
-    return { state: 'done', ...storeValue(result, 'result', draft.host.codec) }
+    return { state: 'done', ...storeValue(result, 'result', activation.host.codec) }
   } catch (error) {
-    draft.reportFailure(error)
+    activation.reportFailure(error)
     return unstored(
-      `run ${describeValue(draft.run)} took effect, but its result was not stored: ${describeReason(error)}`,
+      `run ${describeValue(activation.run)} took effect, but its result was not stored: ${describeReason(error)}`,
     )
   }
 }
 
 /** Stops the open steps. When none is left, it begins the next undo, or else ends the run. */
-export async function windDown(draft: Draft, replay: Replay, maySend: boolean): Promise<void> {
-  const { record, openSteps } = draft
+export async function windDown(activation: Activation, replay: Replay, maySend: boolean): Promise<void> {
+  const { record, openSteps } = activation
   const ending = record.ending as Report | Restart
   if (record.state === 'running') record.state = 'stopping'
   for (const step of openSteps) {
-    if (!step.isUndo && step.stopped === undefined) stop(draft, step)
-    else if (step.dueAt !== undefined && !replay.callOf(step)) draft.endStep(step, LOST_UNDO)
+    if (!step.isUndo && step.stopped === undefined) stop(activation, step)
+    else if (step.dueAt !== undefined && !replay.callOf(step)) activation.endStep(step, LOST_UNDO)
   }
   if (openSteps.length > 0) return
-  if ('reason' in ending && !ending.hasTakenEffect && (await undoNext(draft, replay, maySend))) return
-  noteSkipped(draft, replay)
-  if (ending.state === 'restart') restart(draft, replay.history, ending.input)
-  else finish(draft, ending)
+  if ('reason' in ending && !ending.hasTakenEffect && (await undoNext(activation, replay, maySend))) return
+  noteSkipped(activation, replay)
+  if (ending.state === 'restart') restart(activation, replay.history, ending.input)
+  else finish(activation, ending)
 }
 
 /** Fulfils with whether an undo was left. */
-async function undoNext(draft: Draft, replay: Replay, maySend: boolean): Promise<boolean> {
+async function undoNext(activation: Activation, replay: Replay, maySend: boolean): Promise<boolean> {
   const { history, undos } = replay
-  await noteFailedUndos(draft, replay)
+  await noteFailedUndos(activation, replay)
   const next = [...undos.values()].findLast(({ name }) => history.undos.has(name) && !history.begun.has(name))
   if (!next) return false
-  Object.assign(draft.record, { state: 'undoing', hasUndone: true })
-  if (maySend) await beginStep(draft, history, next, false)
-  else draft.record.timers.replay = draft.timerIn(0)
+  Object.assign(activation.record, { state: 'undoing', hasUndone: true })
+  if (maySend) await beginStep(activation, history, next, false)
+  else activation.record.timers.replay = activation.timerIn(0)
   return true
 }
 
-function stop(draft: Draft, step: Step): void {
+function stop(activation: Activation, step: Step): void {
   if (step.running) step.stopped = step.sent
-  else if (!hasMessages(step)) endWithoutValue(draft, step, STOPPED)
+  else if (!hasMessages(step)) endWithoutValue(activation, step, STOPPED)
   else {
-    stopStep(draft, step)
-    if (isOver(step)) draft.endStep(step)
+    stopStep(activation, step)
+    if (isOver(step)) activation.endStep(step)
   }
 }
 
-async function noteFailedUndos(draft: Draft, { history, undos }: Replay): Promise<void> {
+async function noteFailedUndos(activation: Activation, { history, undos }: Replay): Promise<void> {
   const ends = await readEnds(
-    draft,
+    activation,
     [...history.undos].flatMap((name) => history.ended.get(name) ?? []),
   )
   const failed = [...history.undos].flatMap((name) => {
@@ -108,56 +108,56 @@ async function noteFailedUndos(draft: Draft, { history, undos }: Replay): Promis
       ? [[name, end.reason.slice(0, MAX_UNDO_REASON)] as const]
       : []
   })
-  draft.record.undoFailed = failed.map(([name]) => name)
-  draft.record.undoReasons = Object.fromEntries(failed)
+  activation.record.undoFailed = failed.map(([name]) => name)
+  activation.record.undoReasons = Object.fromEntries(failed)
 }
 
-function noteSkipped(draft: Draft, replay: Replay): void {
+function noteSkipped(activation: Activation, replay: Replay): void {
   const skipped = [...replay.unbegun(), ...replay.refused]
   if (skipped.length === 0) return
-  for (const { name, kind, total } of skipped) draft.append({ type: 'skipped', name, kind, total })
+  for (const { name, kind, total } of skipped) activation.append({ type: 'skipped', name, kind, total })
   const names = skipped.slice(0, MAX_NAMES_IN_WARNING).map(({ name }) => describeValue(name))
   const message =
-    `run ${describeValue(draft.run)} has ended before these steps could begin: ${names.join(', ')}. ` +
+    `run ${describeValue(activation.run)} has ended before these steps could begin: ${names.join(', ')}. ` +
     'Await each step, and clean up with run.undo'
-  const { warnings } = draft.host.records.queue
-  draft.whenStored(() => warnings.warn({ type: 'backend-warning', code: 'MILLRACE_STEP_SKIPPED', message }))
+  const { warnings } = activation.host.records.queue
+  activation.whenStored(() => warnings.warn({ type: 'backend-warning', code: 'MILLRACE_STEP_SKIPPED', message }))
 }
 
-export function finish(draft: Draft, end: Report): void {
-  const { record, now } = draft
-  sweepOpenMark(draft)
-  if (record.parent) draft.carry(reportOf(record.parent, end))
-  draft.append({ type: 'finished', state: end.state })
+export function finish(activation: Activation, end: Report): void {
+  const { record, now } = activation
+  cleanUpOpenMarker(activation)
+  if (record.parent) activation.carry(reportOf(record.parent, end))
+  activation.append({ type: 'finished', state: end.state })
   Object.assign(record, { end, state: end.state, endedAt: now, timers: {} })
   delete record.ending
   delete record.timesOutAt
 }
 
 /** Begins the run anew. Only the values that no step has taken carry over. */
-export function restart(draft: Draft, history: History, input: StoredValue): void {
-  const { record, now } = draft
-  draft.carryEvents()
-  sweepBeforeRestart(draft, history)
-  draft.clearHistory()
+export function restart(activation: Activation, history: History, input: StoredValue): void {
+  const { record, now } = activation
+  activation.carryEvents()
+  cleanUpBeforeRestart(activation, history)
+  activation.clearHistory()
   for (const field of ['ending', 'cancelReason', 'hasUndone', 'undoFailed', 'undoReasons', 'isLethal'] as const)
     delete record[field]
-  // A turn of its own begins the function. So it finds the ids of the old values free.
-  Object.assign(record, { state: 'running', restartedAt: now, timers: { replay: draft.timerIn(0) } })
-  setInput(draft, input)
-  draft.append({ type: 'restarted' })
-  for (const value of history.unread.values()) draft.append(value)
+  // An activation of its own begins the function. So it finds the ids of the old values free.
+  Object.assign(record, { state: 'running', restartedAt: now, timers: { replay: activation.timerIn(0) } })
+  setInput(activation, input)
+  activation.append({ type: 'restarted' })
+  for (const value of history.unread.values()) activation.append(value)
 }
 
 /** Gives the run its input, and a new tag for the ids of its steps. */
-export function setInput(draft: Draft, { result: input, isEncoded }: StoredValue): void {
-  const { record, ids } = draft
+export function setInput(activation: Activation, { result: input, isEncoded }: StoredValue): void {
+  const { record, ids } = activation
   const isApart = JSON.stringify(input ?? null).length > MAX_INLINE_BYTES
   record.tag = newSecret()
   record.input = isApart ? undefined : input
   record.isInputApart = isApart || undefined
   record.isInputEncoded = isEncoded
-  if (isApart) draft.keepResult(ids.input, input)
+  if (isApart) activation.keepResult(ids.input, input)
 }
 
 export function startTimeout(record: RunRecord, from: number): void {

@@ -48,7 +48,7 @@ export type HistoryEvent = NewEvent & { readonly at: number; readonly isUntimed?
 /** A part takes no further event when it has so many events, or so many characters. */
 export const MAX_PART_EVENTS = 1_000
 const FULL_PART = 256 * 1024
-const PARTS_A_READ = 100
+const PARTS_PER_READ = 100
 
 /** Changes the record as an event says. After a crash, the same events bring a stored record up to its checkpoints. */
 export function applyEvent(record: RunRecord, event: HistoryEvent, bytes: number): void {
@@ -87,8 +87,8 @@ export async function readParts(
   to = Number.POSITIVE_INFINITY,
 ): Promise<HistoryEvent[][]> {
   const parts: HistoryEvent[][] = []
-  for (let at = from; at < to; at += PARTS_A_READ) {
-    for (const part of await read<HistoryEvent[]>(series(ids.partPrefix, at, Math.min(to, at + PARTS_A_READ)))) {
+  for (let at = from; at < to; at += PARTS_PER_READ) {
+    for (const part of await read<HistoryEvent[]>(series(ids.partPrefix, at, Math.min(to, at + PARTS_PER_READ)))) {
       if (!part) return parts
       parts.push(part)
     }

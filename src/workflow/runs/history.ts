@@ -5,11 +5,11 @@ import type { Step } from '../steps/step.js'
 import type { HistoryEvent, Received } from './events.js'
 
 /** An event that lets the function go on. A position counts the events of the history, from 1. */
-export type Entry = Extract<HistoryEvent, { type: 'ended' | 'cancelled' }> & { readonly position: number }
+export type ReplayEvent = Extract<HistoryEvent, { type: 'ended' | 'cancelled' }> & { readonly position: number }
 
 export class History {
   /** The ends of steps, and the cancel, in their order. */
-  entries: Entry[] = []
+  replayEvents: ReplayEvent[] = []
   /** The position at which each step has begun. */
   readonly begun = new Map<string, number>()
   readonly ended = new Map<string, Step>()
@@ -34,7 +34,7 @@ export class History {
 
   add(event: HistoryEvent): void {
     const position = ++this.#position
-    if (event.type === 'ended' || event.type === 'cancelled') this.entries.push({ ...event, position })
+    if (event.type === 'ended' || event.type === 'cancelled') this.replayEvents.push({ ...event, position })
     if (event.type === 'began') this.#onBegan(event.step, position)
     else if (event.type === 'ended') this.#onEnded(event.step)
     else if (event.type === 'undo-named') this.undos.add(event.name)
@@ -65,7 +65,9 @@ export class History {
       this.begun.delete(name)
       this.ended.delete(name)
     }
-    this.entries = this.entries.filter((entry) => entry.type === 'cancelled' || this.ended.has(entry.step.name))
+    this.replayEvents = this.replayEvents.filter(
+      (event) => event.type === 'cancelled' || this.ended.has(event.step.name),
+    )
     this.lastBegin = Math.max(0, ...this.begun.values())
     const taken = new Set([...this.ended.values()].map(({ valueId }) => valueId))
     this.unread = new Map(this.values.filter(({ id }) => !taken.has(id)).map((value) => [value.id, value]))

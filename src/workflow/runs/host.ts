@@ -1,12 +1,12 @@
 /**
- * The surroundings of a turn: its workflow, and its claim.
+ * The surroundings of an activation: its workflow, and its claim.
  */
 import type { Codec } from '../../contract/codec.js'
 import { DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
 
-/** The parts of a workflow that all its turns share. */
+/** The parts of a workflow that all its activations share. */
 export interface Host {
   readonly records: Records
   readonly codec: Codec<unknown> | undefined
@@ -16,16 +16,16 @@ export interface Host {
   queueNamed(name: string): OpenQueue<unknown>
 }
 
-/** The claim behind a turn. */
-export interface Turn {
+/** The claim behind an activation. */
+export interface ActivationContext {
   readonly delivery: RunDelivery
-  /** Fulfils when the store has the changes of the turn. */
+  /** Fulfils when the store has the changes of the activation. */
   readonly stored: Promise<void>
-  /** Ends the calls of the turn to the store when the claim is over. */
+  /** Ends the calls of the activation to the store when the claim is over. */
   readonly signal: AbortSignal
 }
 
-/** The message of a turn is a record or a report. Middleware sees the id and the headers of the run in its place. */
+/** The message of an activation is a record or a report. Middleware sees the id and the headers of the run in its place. */
 export class RunDelivery extends DeliveryHandle<undefined> {
   readonly #headers: Readonly<Record<string, string>>
 

@@ -1,5 +1,5 @@
 /**
- * The bounds of a run, and the rules for its names. They keep a record, an id and a turn within what a store takes.
+ * The bounds of a run, and the rules for its names. They keep a record, an id and an activation within what a store takes.
  */
 import { InvalidOptionError } from '../../contract/errors.js'
 import { escapePart, RUN, STEP } from '../../contract/names.js'
@@ -10,7 +10,7 @@ import { enqueueOptions } from '../../contract/rules.js'
 export const DEFAULT_KEEP_MS = 7 * 86_400_000
 /** The most steps of a run. A `map` is one step. */
 export const MAX_STEPS = 10_000
-/** Further steps begin when others have ended, because each turn moves all open steps. */
+/** Further steps begin when others have ended, because each activation moves all open steps. */
 export const MAX_OPEN_STEPS = 1_000
 export const MAX_UNDOS = 1_000
 /** A sender is refused when a run has so many values that no step has taken. */
@@ -23,7 +23,7 @@ export const MAX_STREAM_BYTES = 32 * 1024 * 1024
 export const MAX_REFUSALS = 1_000
 /** The most characters that a record keeps of the reason why an undo has failed. */
 export const MAX_UNDO_REASON = 200
-/** The most bytes of the inputs of a `map`, and of its results. One turn holds them in memory. */
+/** The most bytes of the inputs of a `map`, and of its results. One activation holds them in memory. */
 export const MAX_MAP_BYTES = 32 * 1024 * 1024
 /** Each input of a `map` counts as so many bytes more. So the same limit bounds their number. */
 export const BYTES_OF_CHILD = 64

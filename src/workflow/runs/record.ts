@@ -4,41 +4,41 @@
  *   <run>                         the record. Its delay is the run's only timer
  *   @run/history/<historyId>/<n>  a part of the history
  *   @step/…                       the report of a step. Once counted, it stays as the result, unless the history holds that
- *   @run/attempts/<group>/<n>     results and emitted values of closures that have outlived their turn
- *   @run/open/<run>               stays until the run ends. `outcome` waits for its end
+ *   @run/attempts/<group>/<n>     results and emitted values of closures that have outlived their activation
+ *   @run/open/<run>               the open marker. It stays until the run ends, so `outcome` waits for its deletion
  *   @run/index/<run>              its entry in the index of runs
  *   @run/cancel/<run>             a cancel
  *   @run/retry/<run>              lets a failed run go on
  *   @run/replay/<run>             lets a run try again before its timer, if it is blocked or waits for a lane
- *   @run/trial/<run>              stands while a function runs that may have killed a worker
+ *   @run/trial/<run>              the crash marker. It stands while a function runs that may have killed a worker
  *   @run/sent/<run>/<name>        a value for `waitFor`. Once received, it stays
  *   @run/sent/<run>%/<name>       the same after a retry, if the end of the earlier wait has the first id
  *   @run/posted/<run>/<name>/<id> a value for `receive`. It stays too
- *   @run/input/<tag>              a large input. It stands apart, because each turn writes the record
- *   @run/feed/<tag>/<n>/<i>       a portion of the messages of step n that are not in their queue yet
- *   @run/sweep/<tag>/<n>          a list of messages to delete
+ *   @run/input/<tag>              a large input. It stands apart, because each activation writes the record
+ *   @run/feed/<tag>/<n>/<i>       the outbox: a batch of the messages of step n that are not in their queue yet
+ *   @run/sweep/<tag>/<n>          a cleanup: a list of messages to delete
  */
 import { createHash } from 'node:crypto'
 import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
 import { escapePart, RUN, stepPrefix, WORKFLOW } from '../../contract/names.js'
 import type { End, Report } from '../../engine/claims/report.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
-import { FOR_EVER_MS, type Records, USUAL } from '../records.js'
+import { FOR_EVER_MS, RECORD_PRIORITY, type Records } from '../records.js'
 import type { Step } from '../steps/step.js'
 
 /** `'stopping'`: its open steps are being cancelled. `'undoing'`: its undos run. */
 export type RunState = 'running' | 'stopping' | 'undoing' | End['state']
 
-/** Each turn reads and writes the record, so none of its fields grows with the number of finished steps. */
+/** Each activation reads and writes the record, so none of its fields grows with the number of finished steps. */
 export interface RunRecord {
   state: RunState
-  /** The input until the first turn, and after that if it is small. */
+  /** The input until the first activation, and after that if it is small. */
   input?: unknown
   isInputApart?: true | undefined
   isInputEncoded?: true | undefined
   /** A hash of the input. It tells a repeated start from one with another input. */
   readonly digest: string
-  /** Tells this run from an earlier one with the same id. Absent until the first turn. A restart changes it. */
+  /** Tells this run from an earlier one with the same id. Absent until the first activation. A restart changes it. */
   tag?: string
   /** The first tag. Absent in a record that `upgrade-record.ts` must convert. */
   historyId?: string
@@ -58,13 +58,13 @@ export interface RunRecord {
   unread?: number
   undoFailed?: string[]
   undoReasons?: Record<string, string>
-  /** The next check for silent ends, try to send a feed, try to get a lane, and replay that no step's end causes. */
+  /** When to look for missing reports, to send from an outbox (stored as `feed`), to ask for a lane, and to replay again. */
   timers: { check?: Timer; feed?: Timer; lane?: Timer; replay?: Timer }
   /** When the record becomes ready. */
   wakeAt?: number
   /** The due time of the run's entry in the index. Absent if the run has no entry. */
   entryDueAt?: number
-  /** The next turn may store checkpoints. So the history may be longer than this record says. */
+  /** The next activation may store checkpoints. So the history may be longer than this record says. */
   allowsCheckpoints?: true
   /** Why the last replay could not go on. */
   error?: string
@@ -93,7 +93,7 @@ export interface Restart {
   readonly input: StoredValue
 }
 
-/** The next instant of a task that is repeated after growing pauses. Instants are by the store's clock. */
+/** The next instant of a task that is repeated after growing delays. Instants are by the store's clock. */
 export interface Timer {
   readonly at: number
   readonly pauseMs: number
@@ -101,10 +101,10 @@ export interface Timer {
 
 export const CANCEL_REASON = 'the run was cancelled'
 
-/** The order of these delays lets a listing stop early: first the records, then the marks of open runs, then the rest. */
+/** The order of these delays lets a listing stop early: first the records, then the markers of open runs, then the rest. */
 export const MAX_RECORD_DELAY_MS = FOR_EVER_MS / 4
-export const UNINDEXED_MARK_MS = 2 * MAX_RECORD_DELAY_MS
-export const INDEXED_MARK_MS = 3 * MAX_RECORD_DELAY_MS
+export const UNINDEXED_MARKER_MS = 2 * MAX_RECORD_DELAY_MS
+export const INDEXED_MARKER_MS = 3 * MAX_RECORD_DELAY_MS
 
 export const OPEN = `${RUN}open/`
 export const CANCELS = `${RUN}cancel/`
@@ -113,8 +113,8 @@ export const SENT = `${RUN}sent/`
 export const POSTED = `${RUN}posted/`
 export const RETRIES = `${RUN}retry/`
 export const ATTEMPTS = `${RUN}attempts/`
-export const TRIALS = `${RUN}trial/`
-export const SWEEPS = `${RUN}sweep/`
+export const CRASH_MARKERS = `${RUN}trial/`
+export const CLEANUPS = `${RUN}sweep/`
 
 /** The ids of the messages of one run. */
 export class Ids {
@@ -147,7 +147,7 @@ export class Ids {
     return `run-${this.record.tag}-${step.index}-`
   }
 
-  feedPrefix(step: Step): string {
+  outboxPrefix(step: Step): string {
     return `${RUN}feed/${this.record.tag}/${step.index}/`
   }
 }
@@ -169,7 +169,7 @@ export function postedId(run: string, name: string, id: string): string {
   return POSTED + [run, name, id].map(escapePart).join('/')
 }
 
-/** With a `journal`, a worker of the earlier release can begin the run too. That worker would ignore a codec and a timeout. */
+/** A worker of version 0.3.0 needs the fields `journal` and `undos`. A run with a codec or a timeout omits them, because that worker would ignore both. */
 export function firstRecord({ result: input, isEncoded }: StoredValue, timeoutMs?: number): RunRecord {
   const digest = createHash('sha256')
     .update(JSON.stringify([input], withSortedKeys))
@@ -183,14 +183,14 @@ function withSortedKeys(_: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** A message that causes a turn of a run. The store keeps the first one of an id. */
-export function turnMessage(run: string, id: string, value: unknown): NewMessage {
-  return { id, key: run, bytes: Buffer.from(JSON.stringify(value)), priority: USUAL, delayMs: 0 }
+/** A message that causes an activation of a run. The store keeps the first one of an id. */
+export function messageForRun(run: string, id: string, value: unknown): NewMessage {
+  return { id, key: run, bytes: Buffer.from(JSON.stringify(value)), priority: RECORD_PRIORITY, delayMs: 0 }
 }
 
 /** A cancel overtakes the reports that wait. */
 export function cancelMessage(run: string): NewMessage {
-  return { ...turnMessage(run, CANCELS + run, null), priority: 0 }
+  return { ...messageForRun(run, CANCELS + run, null), priority: 0 }
 }
 
 /** Names the failure to retry by the number of earlier retries. A parent retries its child however that has ended. */
@@ -198,23 +198,23 @@ export type RetryRequest = { readonly retries: number } | { readonly isFromParen
 
 /** A retry has the priority of a cancel. Otherwise a later cancel could overtake it, and find the run ended. */
 export function retryMessage(run: string, request: RetryRequest): NewMessage {
-  return { ...turnMessage(run, RETRIES + run, request), priority: 0 }
+  return { ...messageForRun(run, RETRIES + run, request), priority: 0 }
 }
 
-/** An early turn of the record itself would not do: it ends the sleeps up to `wakeAt`. */
+/** An early activation of the record itself would not do: it ends the sleeps up to `wakeAt`. */
 export function replayMessage(run: string): NewMessage {
-  return turnMessage(run, REPLAYS + run, null)
+  return messageForRun(run, REPLAYS + run, null)
 }
 
-/** A mark from outside a turn gets `UNINDEXED_MARK_MS`, because a worker of an earlier release may begin the run. */
-export function openMark(records: Records, run: string, delayMs = INDEXED_MARK_MS): CarriedMessage {
+/** A marker from outside an activation gets `UNINDEXED_MARKER_MS`, because a worker of an earlier release may begin the run. */
+export function openMarker(records: Records, run: string, delayMs = INDEXED_MARKER_MS): CarriedMessage {
   return records.put(OPEN + run, null, { delayMs, ifExists: 'keep' })
 }
 
 /** Reads messages of the workflow's queue by their ids. The caller may change the values. */
 export type Read = <T>(ids: readonly string[]) => Promise<(T | undefined)[]>
 
-/** The access to the stored messages of one run, inside a turn or outside. */
+/** The access to the stored messages of one run, inside an activation or outside. */
 export interface RunReader {
   readonly ids: Ids
   readonly read: Read

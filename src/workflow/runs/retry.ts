@@ -4,10 +4,10 @@
  */
 import { resume } from '../replay/resume.js'
 import { stateOf } from '../steps/step.js'
-import type { Draft } from './draft.js'
+import type { Activation } from './activation.js'
 import { restart, startTimeout } from './ending.js'
 import type { History } from './history.js'
-import { openMark, type RetryRequest, type RunRecord } from './record.js'
+import { openMarker, type RetryRequest, type RunRecord } from './record.js'
 import { upgradeRecord } from './upgrade-record.js'
 
 /** The work that a retry of an ended run repeats, or why there is none. */
@@ -25,47 +25,47 @@ export function mayRetry(record: RunRecord, request: RetryRequest): boolean {
   return request.retries === (record.retries ?? 0) && ['steps', 'undos'].includes(retryable(record))
 }
 
-export async function retry(draft: Draft, request: RetryRequest): Promise<void> {
-  const { record, host, run, now } = draft
+export async function retry(activation: Activation, request: RetryRequest): Promise<void> {
+  const { record, host, run, now } = activation
   const { end, undoFailed = [], retries = 0 } = record
   const work = retryable(record)
   Object.assign(record, {
     retries: retries + 1,
     isRetryPending: true,
     emittedBytes: 0,
-    timers: { replay: draft.timerIn(0) },
+    timers: { replay: activation.timerIn(0) },
   })
   for (const field of ['end', 'endedAt', 'isLethal'] as const) delete record[field]
-  draft.carry(openMark(host.records, run))
-  const history = await draft.history()
+  activation.carry(openMarker(host.records, run))
+  const history = await activation.history()
   if (work === 'steps') {
     record.state = 'running'
     startTimeout(record, now)
-    await retrySteps(draft, history)
+    await retrySteps(activation, history)
   } else if ('isFromParent' in request) {
-    // A child that the earlier release has ended still has its steps in the record.
+    // A child that version 0.3.0 has ended still has its steps in the record.
     upgradeRecord(run, record)
-    restart(draft, history, request.input)
+    restart(activation, history, request.input)
     record.historyId ??= record.tag as string
   } else {
     Object.assign(record, { state: 'undoing', ending: end })
-    draft.append({ type: 'retried', names: undoFailed.filter((name) => history.ended.has(name)) })
+    activation.append({ type: 'retried', names: undoFailed.filter((name) => history.ended.has(name)) })
   }
 }
 
 /** Retries the step that has failed the run, and each step that has failed or was stopped since the last step began. */
-async function retrySteps(draft: Draft, history: History): Promise<void> {
-  const ends = history.entries.filter((entry) => entry.type === 'ended')
+async function retrySteps(activation: Activation, history: History): Promise<void> {
+  const ends = history.replayEvents.filter((event) => event.type === 'ended')
   const failed = ends.filter(
     ({ step, position }) =>
-      step.name === draft.record.failedStep ||
+      step.name === activation.record.failedStep ||
       (position > history.lastBegin && (stateOf(step) !== 'done' || step.failures)),
   )
-  draft.append({ type: 'retried', names: failed.map(({ step }) => step.name) })
+  activation.append({ type: 'retried', names: failed.map(({ step }) => step.name) })
   const failedAt = failed[0]?.position ?? Number.POSITIVE_INFINITY
   if (history.lastBegin < failedAt) return
   // Steps have begun after the failure. The function still reaches those of other branches, but not those of a `catch`.
-  const { unreached } = await resume(draft)
-  draft.append({ type: 'dropped', names: unreached.filter((name) => Number(history.begun.get(name)) > failedAt) })
-  draft.replay = undefined
+  const { unreached } = await resume(activation)
+  activation.append({ type: 'dropped', names: unreached.filter((name) => Number(history.begun.get(name)) > failedAt) })
+  activation.replay = undefined
 }

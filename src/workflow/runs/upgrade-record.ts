@@ -1,7 +1,7 @@
 /**
- * Converts a record of the release without a history. Such a record holds all its steps, and the order of their ends.
+ * Converts a record of version 0.3.0, which had no history. Such a record holds all its steps, and the order of their ends.
  *
- * The converted record has no `journal`. So the turn of an old worker throws, and its message waits for a new worker.
+ * The converted record has no `journal`. So the activation of an old worker throws, and its message waits for a new worker.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '../../engine/claims/report.js'
@@ -35,7 +35,7 @@ export function upgradeRecord(run: string, record: OldRecord): HistoryEvent[] {
 }
 
 /**
- * The record has the order of the begins and that of the ends, but not how they interleave. Each begin comes as late as it can,
+ * The record has the order of the starts and that of the ends, but not how they interleave. Each start comes as late as it can,
  * so that `changed` keeps a run on its old way in doubt. Only undos begin after a stop. Otherwise a retry would miss stopped steps.
  */
 function* eventsOfSteps(steps: readonly Step[], journal: readonly string[]): Generator<NewEvent> {

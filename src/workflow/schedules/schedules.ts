@@ -1,5 +1,6 @@
 /**
  * Schedules: messages that come at fixed times. A schedule is a delayed message that stores itself again, so it needs no leader.
+ * Each of its times is a *slot*.
  *
  *   schedules.ts   the calls of the application
  *   store.ts       the records of a schedule

@@ -5,14 +5,14 @@ import { Cron } from 'croner'
 import { describeValue, InvalidOptionError } from '../../contract/errors.js'
 import { mistakeIn } from './dialects.js'
 
-export type Timing = Rhythm & {
+export type Timing = Recurrence & {
   /** No slot comes before this instant, in epoch milliseconds. With `everyMs` it is the first slot. */
   readonly startAt?: number
   /** No slot comes after this instant, in epoch milliseconds. */
   readonly endAt?: number
 }
 
-type Rhythm =
+type Recurrence =
   | {
       /** Five fields, or six with the seconds first, or a nickname such as `@daily`. */
       readonly cron: string

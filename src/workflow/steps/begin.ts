@@ -5,7 +5,7 @@ import { LimitError } from '../../contract/errors.js'
 import { failureBy, type Report } from '../../engine/claims/report.js'
 import { RunError, StepError } from '../errors.js'
 import type { Call } from '../replay/calls.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
 import type { History } from '../runs/history.js'
 import { MAX_HISTORY_BYTES } from '../runs/limits.js'
 import { series } from '../runs/record.js'
@@ -15,8 +15,13 @@ import type { Step } from './step.js'
 import { takeValue } from './waits.js'
 
 /** Rejects, and begins nothing, if the queue of the step cannot be opened. */
-export async function beginStep(draft: Draft, history: History, call: Call, isAlongside: boolean): Promise<void> {
-  const { now, record } = draft
+export async function beginStep(
+  activation: Activation,
+  history: History,
+  call: Call,
+  isAlongside: boolean,
+): Promise<void> {
+  const { now, record } = activation
   const { name, kind, total, isUndo, stopsAtFailure, valueName, inputs } = call
   const queue = inputs?.queue.name ?? ''
   const retried = history.retried.get(name)
@@ -26,16 +31,16 @@ export async function beginStep(draft: Draft, history: History, call: Call, isAl
   if (isAlongside) step.isAlongside = true
   if (kind === 'do') step.dueAt = now
   else step.until = untilOf(call, earlier, now)
-  const refusal = refusalIfFull(draft, step)
+  const refusal = refusalIfFull(activation, step)
   if (inputs && !refusal) {
-    const done = earlier && (await clearFailures(draft, step))
-    const messages = await inputs.messages(draft.turn, () => idsWhenStored(draft, step))
-    draft.append({ type: 'began', step })
-    return sendStep(draft, step, inputs.queue, messages, done)
+    const done = earlier && (await clearFailures(activation, step))
+    const messages = await inputs.messages(activation.context, () => idsWhenStored(activation, step))
+    activation.append({ type: 'began', step })
+    return sendStep(activation, step, inputs.queue, messages, done)
   }
-  draft.append({ type: 'began', step })
-  if (refusal) draft.endStep(step, refusal)
-  else if (valueName !== undefined) takeValue(draft, history, step)
+  activation.append({ type: 'began', step })
+  if (refusal) activation.endStep(step, refusal)
+  else if (valueName !== undefined) takeValue(activation, history, step)
 }
 
 /** After a retry a sleep keeps its end, and a wait gets its whole time again. */
@@ -45,14 +50,14 @@ function untilOf({ kind, ms, until }: Call, earlier: Step | undefined, now: numb
 }
 
 /** The end of a step that must not begin, because the history is full. An undo always begins. */
-export function refusalIfFull({ record: { bytes = 0 }, run }: Draft, { name, isUndo }: Step): Report | undefined {
+export function refusalIfFull({ record: { bytes = 0 }, run }: Activation, { name, isUndo }: Step): Report | undefined {
   if (isUndo || bytes <= MAX_HISTORY_BYTES) return undefined
   const cause = new LimitError('maxHistoryBytes', MAX_HISTORY_BYTES, bytes)
   return failureBy(new RunError(run, name, `cannot begin: ${cause.message}`, { cause }))
 }
 
-async function idsWhenStored({ turn, ids }: Draft, step: Step): Promise<string[]> {
-  await turn.stored
+async function idsWhenStored({ context, ids }: Activation, step: Step): Promise<string[]> {
+  await context.stored
   if (step.sent === 0 && !step.feeds) throw new StepError(step.name, 0, 'failed', 'its messages could not be stored')
   return series(ids.messagePrefix(step), 0, step.total)
 }

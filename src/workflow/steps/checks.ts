@@ -5,71 +5,71 @@
  */
 import type { StoredOutcome } from '../../contract/driver.js'
 import { type End, failure, reportOf, unstored } from '../../engine/claims/report.js'
-import { PORTION } from '../records.js'
-import type { Draft } from '../runs/draft.js'
+import { BATCH_SIZE } from '../records.js'
+import type { Activation } from '../runs/activation.js'
 import { cancelMessage, type RunReader } from '../runs/record.js'
 import { hasMessages, mustCancel, STOPPED, type Step } from './step.js'
 
-/** The first pause while more silent ends are likely: after a cancel, or after a check that has found one. */
+/** The first delay while more ends without a report are likely: after a cancel, or after a check that has found one. */
 const SOON_MS = 50
-const MAX_PAUSE_MS = 3_600_000
+const MAX_BACKOFF_MS = 3_600_000
 /** A check ends when it has found so many messages of a step that are still under way. */
 const MAX_PENDING = 10
 
-/** A later turn cancels the messages. */
-export function stopStep(draft: Draft, step: Step): void {
+/** A later activation cancels the messages. */
+export function stopStep(activation: Activation, step: Step): void {
   step.stopped ??= 0
-  draft.record.timers.check = draft.timerIn(SOON_MS)
+  activation.record.timers.check = activation.timerIn(SOON_MS)
 }
 
 /** The steps show signs of life, so the next check can wait. One that is urgent stays. */
-export function postponeCheck(draft: Draft): void {
-  const { timers } = draft.record
-  const { checkMs } = draft.host
-  if (!timers.check || timers.check.pauseMs >= checkMs) timers.check = draft.timerIn(checkMs)
+export function postponeCheck(activation: Activation): void {
+  const { timers } = activation.record
+  const { checkMs } = activation.host
+  if (!timers.check || timers.check.pauseMs >= checkMs) timers.check = activation.timerIn(checkMs)
 }
 
-/** Cancels one portion of each step that is being stopped. */
-export async function cancelMessages(draft: Draft): Promise<void> {
-  const stopping = draft.openSteps.filter(mustCancel)
-  await Promise.all(stopping.map((step) => cancelPortion(draft, step)))
-  if (stopping.length > 0) draft.record.timers.check = draft.timerIn(SOON_MS)
+/** Cancels one batch of each step that is being stopped. */
+export async function cancelMessages(activation: Activation): Promise<void> {
+  const stopping = activation.openSteps.filter(mustCancel)
+  await Promise.all(stopping.map((step) => cancelBatch(activation, step)))
+  if (stopping.length > 0) activation.record.timers.check = activation.timerIn(SOON_MS)
 }
 
-async function cancelPortion(draft: Draft, step: Step): Promise<void> {
+async function cancelBatch(activation: Activation, step: Step): Promise<void> {
   const from = step.stopped ?? 0
-  step.stopped = Math.min(step.sent, from + PORTION)
+  step.stopped = Math.min(step.sent, from + BATCH_SIZE)
   const cancel = async ({ id, reportId }: Unreported) => {
-    if (step.kind === 'workflow') return draft.carry({ queue: step.queue, message: cancelMessage(id) })
-    const reply = await draft.callQueueOf(step, (driver, token) => driver.cancel(id, token))
+    if (step.kind === 'workflow') return activation.carry({ queue: step.queue, message: cancelMessage(id) })
+    const reply = await activation.callQueueOf(step, (driver, token) => driver.cancel(id, token))
     // A claimed message may still end well. Otherwise it ends without a report, and a check finds that.
-    if (reply === 'cancelled') draft.carry(reportOf(reportId, STOPPED))
+    if (reply === 'cancelled') activation.carry(reportOf(reportId, STOPPED))
   }
-  await Promise.all((await unreported(draft, step, from, step.stopped)).map(cancel))
+  await Promise.all((await unreported(activation, step, from, step.stopped)).map(cancel))
 }
 
 /** A message can end without a report: by a cancel, a purge, its time to live, or the lease of its last attempt. */
-export async function checkSteps(draft: Draft): Promise<void> {
-  const { timers } = draft.record
-  const steps = draft.openSteps.filter(hasMessages)
-  const isUrgent = (await Promise.all(steps.map((step) => checkStep(draft, step)))).includes(true)
-  const { checkMs } = draft.host
-  const maxMs = steps.some(({ stopped }) => stopped !== undefined) ? checkMs : Math.max(checkMs, MAX_PAUSE_MS)
-  timers.check = isUrgent ? draft.timerIn(SOON_MS) : draft.backOff(timers.check, SOON_MS, maxMs)
+export async function checkSteps(activation: Activation): Promise<void> {
+  const { timers } = activation.record
+  const steps = activation.openSteps.filter(hasMessages)
+  const isUrgent = (await Promise.all(steps.map((step) => checkStep(activation, step)))).includes(true)
+  const { checkMs } = activation.host
+  const maxMs = steps.some(({ stopped }) => stopped !== undefined) ? checkMs : Math.max(checkMs, MAX_BACKOFF_MS)
+  timers.check = isUrgent ? activation.timerIn(SOON_MS) : activation.backOff(timers.check, SOON_MS, maxMs)
 }
 
 /** Checks the oldest open messages. Fulfils with whether the next check should follow soon. */
-async function checkStep(draft: Draft, step: Step): Promise<boolean> {
+async function checkStep(activation: Activation, step: Step): Promise<boolean> {
   const from = step.checked ?? 0
-  const to = Math.min(step.sent, from + PORTION)
-  const open = await unreported(draft, step, from, to)
+  const to = Math.min(step.sent, from + BATCH_SIZE)
+  const open = await unreported(activation, step, from, to)
   step.checked = open[0]?.index ?? to
   let [pending, found] = [0, 0]
   for (let at = 0; at < open.length && pending < MAX_PENDING; at += MAX_PENDING) {
     const checking = open.slice(at, at + MAX_PENDING).map(async ({ id, reportId }) => {
-      const end = await silentEndOf(draft, step, id)
+      const end = await silentEndOf(activation, step, id)
       // If the message has ended with a report just now, the store takes this one for a duplicate.
-      if (end) draft.carry(reportOf(reportId, end))
+      if (end) activation.carry(reportOf(reportId, end))
       if (end) found += 1
       else pending += 1
     })
@@ -78,9 +78,9 @@ async function checkStep(draft: Draft, step: Step): Promise<boolean> {
   return found > 0 || (open.length === 0 && to < step.sent)
 }
 
-async function silentEndOf(draft: Draft, step: Step, id: string): Promise<End | undefined> {
-  const outcome = await draft.callQueueOf(step, (driver) => driver.outcome(id, false))
-  if (outcome.state === 'dead') await draft.callQueueOf(step, (driver, token) => driver.purgeDead([id], token))
+async function silentEndOf(activation: Activation, step: Step, id: string): Promise<End | undefined> {
+  const outcome = await activation.callQueueOf(step, (driver) => driver.outcome(id, false))
+  if (outcome.state === 'dead') await activation.callQueueOf(step, (driver, token) => driver.purgeDead([id], token))
   return endOf(outcome, step)
 }
 

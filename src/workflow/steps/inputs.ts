@@ -1,5 +1,5 @@
 /**
- * Makes the messages of a step of its inputs.
+ * Encodes and checks the inputs of a step, and makes one message for each input.
  */
 
 import type { Codec } from '../../contract/codec.js'
@@ -12,9 +12,9 @@ import { confirmCodec, prepare } from '../../engine/store/messages.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Recipient } from '../records.js'
 import type { StepOptions } from '../run.js'
-import type { Turn } from '../runs/host.js'
+import type { ActivationContext } from '../runs/host.js'
 import { BYTES_OF_CHILD, MAX_MAP_BYTES } from '../runs/limits.js'
-import { firstRecord, turnMessage } from '../runs/record.js'
+import { firstRecord, messageForRun } from '../runs/record.js'
 import { storeValue } from '../values.js'
 import type { Step } from './step.js'
 
@@ -56,7 +56,7 @@ export class Inputs {
    * cannot open that queue. `whenStored` fulfils with their ids.
    */
   async messages(
-    { delivery: cause, signal }: Turn,
+    { delivery: cause, signal }: ActivationContext,
     whenStored: () => Promise<string[]>,
   ): Promise<NewMessage[] | Refusal> {
     if (this.#refusal) return this.#refusal
@@ -97,7 +97,7 @@ function queueMessage(queue: OpenQueue<unknown>, input: unknown, options: StepOp
 
 function childRun({ codec }: Recipient, input: unknown, options: StepOptions | undefined): NewMessage {
   const first = firstRecord(storeValue(input, 'input', codec as Codec<unknown> | undefined))
-  return { ...turnMessage(STEP, STEP, first), delayMs: Math.max(0, options?.delayMs ?? 0) }
+  return { ...messageForRun(STEP, STEP, first), delayMs: Math.max(0, options?.delayMs ?? 0) }
 }
 
 function addTo(total: number, { bytes }: NewMessage): number {

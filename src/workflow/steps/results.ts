@@ -1,48 +1,51 @@
 /**
  * Counts the reports of steps, keeps their results, and reads them for a replay.
+ *
+ * A report says how one message of a step has ended. The worker of the step's queue stores the report together with its settlement:
+ * see `engine/claims/report.ts`. A child run stores its report when it finishes.
  */
 import { partsOfStep } from '../../contract/names.js'
 import { failure, type Report, unstored } from '../../engine/claims/report.js'
-import { PORTION } from '../records.js'
-import type { Draft } from '../runs/draft.js'
+import { BATCH_SIZE } from '../records.js'
+import type { Activation } from '../runs/activation.js'
 import { MAX_MAP_BYTES } from '../runs/limits.js'
 import type { Ids, RunReader } from '../runs/record.js'
 import { postponeCheck, stopStep } from './checks.js'
 import { isOver, type Step } from './step.js'
 
-/** A turn reads at least so many reports beside its own, and about so many bytes at most. */
+/** An activation reads at least so many reports beside its own, and about so many bytes at most. */
 const MIN_AHEAD = 16
 const MAX_AHEAD_BYTES = 512 * 1024
 
 type Counted = Report & { readonly isCounted?: true }
 
 /** Ignores the report of a step that is over, or of an earlier run with the same id. */
-export async function onReport(draft: Draft, id: string, report: Report): Promise<void> {
+export async function onReport(activation: Activation, id: string, report: Report): Promise<void> {
   const { step: name, index } = partsOfStep(id)
-  const step = draft.openSteps.find((each) => each.name === name)
-  if (!step || id !== draft.ids.reportPrefix(step) + index) return
-  postponeCheck(draft)
-  if (step.total === 1) return draft.endStep(step, report)
-  count(draft, step, id, index, report)
-  await countAhead(draft, step, index + 1, Math.floor(MAX_AHEAD_BYTES / JSON.stringify(report).length))
-  if (isOver(step)) draft.endStep(step)
+  const step = activation.openSteps.find((each) => each.name === name)
+  if (!step || id !== activation.ids.reportPrefix(step) + index) return
+  postponeCheck(activation)
+  if (step.total === 1) return activation.endStep(step, report)
+  count(activation, step, id, index, report)
+  await countAhead(activation, step, index + 1, Math.floor(MAX_AHEAD_BYTES / JSON.stringify(report).length))
+  if (isOver(step)) activation.endStep(step)
 }
 
-/** The next reports most likely wait behind this one. To count them now saves their turns. No other worker can claim them. */
-async function countAhead(draft: Draft, step: Step, from: number, fitting: number): Promise<void> {
-  const ids = draft.ids.reports(step, from, Math.min(step.sent, from + Math.min(step.ahead ?? MIN_AHEAD, fitting)))
+/** The next reports most likely wait behind this one. To count them now saves their activations. No other worker can claim them. */
+async function countAhead(activation: Activation, step: Step, from: number, fitting: number): Promise<void> {
+  const ids = activation.ids.reports(step, from, Math.min(step.sent, from + Math.min(step.ahead ?? MIN_AHEAD, fitting)))
   const before = step.ended
-  for (const [at, report] of (await draft.read<Counted>(ids)).entries())
-    if (report && !report.isCounted) count(draft, step, ids[at] as string, from + at, report)
-  step.ahead = Math.min(MIN_AHEAD + 4 * (step.ended - before), PORTION)
+  for (const [at, report] of (await activation.read<Counted>(ids)).entries())
+    if (report && !report.isCounted) count(activation, step, ids[at] as string, from + at, report)
+  step.ahead = Math.min(MIN_AHEAD + 4 * (step.ended - before), BATCH_SIZE)
 }
 
 /** The counted report takes the place of the one that waits. Its id stays taken, so the store refuses a second one. */
-function count(draft: Draft, step: Step, id: string, index: number, report: Report): void {
+function count(activation: Activation, step: Step, id: string, index: number, report: Report): void {
   const bytes = (step.bytes ?? 0) + JSON.stringify(report).length
   const end =
     bytes > MAX_MAP_BYTES && report.state === 'done' ? unstored('the results of its map have more than 32 MiB') : report
-  draft.keepResult(id, { ...end, isCounted: true })
+  activation.keepResult(id, { ...end, isCounted: true })
   step.bytes = bytes
   step.ended += 1
   if (index === (step.checked ?? 0)) step.checked = index + 1
@@ -50,7 +53,7 @@ function count(draft: Draft, step: Step, id: string, index: number, report: Repo
   step.failures = (step.failures ?? 0) + 1
   if (!step.stopsAtFailure || step.stopped !== undefined) return
   step.failedAt = index
-  stopStep(draft, step)
+  stopStep(activation, step)
 }
 
 /** Reads the end of each input of steps that are over. */
@@ -71,13 +74,13 @@ function resultIds(ids: Ids, step: Step): string[] {
 }
 
 /** Before a retry: deletes the reports of a step that are not `done`, and fulfils with the indexes of the others. */
-export async function clearFailures(draft: Draft, step: Step): Promise<Set<number>> {
-  const ids = draft.ids.reports(step, 0, step.total)
-  const reports = await draft.read<Counted>(ids)
+export async function clearFailures(activation: Activation, step: Step): Promise<Set<number>> {
+  const ids = activation.ids.reports(step, 0, step.total)
+  const reports = await activation.read<Counted>(ids)
   const done = new Set(reports.flatMap((report, index) => (report?.state === 'done' && report.isCounted ? index : [])))
-  await draft.host.records.deleteAll(
+  await activation.host.records.deleteAll(
     ids.filter((_, index) => reports[index] && !done.has(index)),
-    draft.turn,
+    activation.context,
   )
   return done
 }

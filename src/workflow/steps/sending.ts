@@ -1,7 +1,8 @@
 /**
- * Sends the messages of steps. They travel in the ack of a turn, so each is stored once.
+ * Sends the messages of steps. They travel in the ack of an activation, so each is stored once.
  *
- * A turn sends one portion to each queue. The rest waits in feeds, as does a portion whose queue has no room.
+ * An activation sends one batch to each queue. The other batches wait in the step's outbox, as does a batch whose queue is full.
+ * The outbox is a series of messages in the workflow's own queue.
  */
 import { asBuffer, json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
@@ -11,18 +12,18 @@ import { name as idRule } from '../../contract/options.js'
 import { failure } from '../../engine/claims/report.js'
 import { describeReason } from '../../engine/reporting/describe.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
-import { PORTION } from '../records.js'
-import type { Draft } from '../runs/draft.js'
+import { BATCH_SIZE } from '../records.js'
+import type { Activation } from '../runs/activation.js'
 import { MAX_MAP_BYTES } from '../runs/limits.js'
-import { type RunRecord, retryMessage, turnMessage } from '../runs/record.js'
+import { messageForRun, type RunRecord, retryMessage } from '../runs/record.js'
 import { postponeCheck } from './checks.js'
 import type { Refusal } from './inputs.js'
-import { isOver, mustFeed, type Step } from './step.js'
+import { hasOutbox, isOver, type Step } from './step.js'
 
-const PORTION_BYTES = 512 * 1024
-/** The pauses before a full queue gets the next try. */
-const FIRST_PAUSE_MS = 20
-const MAX_PAUSE_MS = 5_000
+const BATCH_BYTES = 512 * 1024
+/** The delays before a full queue gets the next try. */
+const FIRST_BACKOFF_MS = 20
+const MAX_BACKOFF_MS = 5_000
 
 /** A retried step keeps the ids of its messages, so that effects stay idempotent by them. */
 const AGAIN = { ifExists: 'again' } as const
@@ -33,14 +34,14 @@ type Envelope = Omit<NewMessage, 'id' | 'bytes'>
 /** By the index of a payload: the headers that middleware has given it, where they differ from those of the envelope. */
 type OwnHeaders = Record<number, Readonly<Record<string, string>>>
 
-interface Feed {
+interface OutboxBatch {
   readonly envelope: Envelope
   /** As base64. `null` stands for an input that was done before the retry of its run. */
   readonly payloads: readonly (string | null)[]
   readonly headers?: OwnHeaders | undefined
 }
 
-interface Portion {
+interface Batch {
   readonly payloads: (Uint8Array | null)[]
   headers?: OwnHeaders | undefined
   bytes: number
@@ -48,70 +49,78 @@ interface Portion {
 
 /** Sends a new step, or fails it if one of its messages cannot be stored. After a retry, `done` has the inputs to leave out. */
 export function sendStep(
-  draft: Draft,
+  activation: Activation,
   step: Step,
   to: OpenQueue<unknown>,
   messages: NewMessage[] | Refusal,
   done?: ReadonlySet<number>,
 ): void {
-  if (!Array.isArray(messages)) return refuse(draft, step, messages)
+  if (!Array.isArray(messages)) return refuse(activation, step, messages)
   const { id: _, bytes: __, ...given } = messages[0] as NewMessage
-  const envelope: Envelope = { ...given, headers: { ...given.headers, [RUN_HEADER]: draft.run }, ...(done && AGAIN) }
+  const envelope: Envelope = {
+    ...given,
+    headers: { ...given.headers, [RUN_HEADER]: activation.run },
+    ...(done && AGAIN),
+  }
   const room = roomIn(to)
-  let portions: Portion[]
+  let batches: Batch[]
   try {
     // The id of a run that a schedule has started may be longer than `start` allows.
-    idRule(draft.ids.reportPrefix(step) + step.total, 'the id of the step')
-    portions = portionsOf(messages, Buffer.byteLength(JSON.stringify(envelope.headers)), room, done)
+    idRule(activation.ids.reportPrefix(step) + step.total, 'the id of the step')
+    batches = batchesOf(messages, Buffer.byteLength(JSON.stringify(envelope.headers)), room, done)
   } catch (error) {
-    return refuse(draft, step, { index: 0, error })
+    return refuse(activation, step, { index: 0, error })
   }
-  for (const { bytes } of portions) draft.bytes += bytes
-  if (fitsIntoTurn(draft, step, portions[0] as Portion, room)) send(draft, step, envelope, portions.shift() as Portion)
-  if (portions.length > 0) keepFeeds(draft, step, envelope, portions)
+  for (const { bytes } of batches) activation.bytes += bytes
+  if (fitsIntoAck(activation, step, batches[0] as Batch, room))
+    send(activation, step, envelope, batches.shift() as Batch)
+  if (batches.length > 0) storeInOutbox(activation, step, envelope, batches)
 }
 
-/** Sends the next feed of each step, as far as their queues allow. */
-export async function sendFeeds(draft: Draft): Promise<void> {
-  const { timers } = draft.record
-  for (const step of draft.openSteps.filter(mustFeed)) {
-    if (draft.fullQueues.includes(step.queue) || draft.sentTo.has(step.queue)) continue
-    const [feed] = await draft.read<Feed>([draft.ids.feedPrefix(step) + (step.fed ?? 0)])
-    const { envelope, payloads, headers } = feed as Feed
+/** Sends the next batch from the outbox of each step, as far as their queues allow. */
+export async function sendFromOutbox(activation: Activation): Promise<void> {
+  const { timers } = activation.record
+  for (const step of activation.openSteps.filter(hasOutbox)) {
+    if (activation.fullQueues.includes(step.queue) || activation.sentTo.has(step.queue)) continue
+    const [stored] = await activation.read<OutboxBatch>([activation.ids.outboxPrefix(step) + (step.fed ?? 0)])
+    const { envelope, payloads, headers } = stored as OutboxBatch
     step.fed = (step.fed ?? 0) + 1
-    send(draft, step, envelope, {
+    send(activation, step, envelope, {
       payloads: payloads.map((each) => (each === null ? null : Buffer.from(each, 'base64'))),
       headers,
-      bytes: PORTION_BYTES,
+      bytes: BATCH_BYTES,
     })
   }
-  timers.feed = draft.sentTo.size > 0 ? draft.timerIn(0) : draft.backOff(timers.feed, FIRST_PAUSE_MS, MAX_PAUSE_MS)
+  timers.feed =
+    activation.sentTo.size > 0
+      ? activation.timerIn(0)
+      : activation.backOff(timers.feed, FIRST_BACKOFF_MS, MAX_BACKOFF_MS)
 }
 
-function refuse(draft: Draft, step: Step, { index, error }: Refusal): void {
+function refuse(activation: Activation, step: Step, { index, error }: Refusal): void {
   step.failedAt = index
-  draft.endStep(step, failure(`${index > 0 ? `input ${index}: ` : ''}${describeReason(error)}`))
+  activation.endStep(step, failure(`${index > 0 ? `input ${index}: ` : ''}${describeReason(error)}`))
 }
 
-/** A portion fills half of a bounded queue at most. So the next one fits before the workers run out of messages. */
+/** A batch fills half of a bounded queue at most. So the next one fits before the workers run out of messages. */
 function roomIn({ settings }: OpenQueue<unknown>) {
   const { maxLength, maxBytes } = settings?.limits ?? {}
   return {
-    length: Math.min(PORTION, Math.ceil((maxLength ?? Number.POSITIVE_INFINITY) / 2)),
-    bytes: Math.min(PORTION_BYTES, (maxBytes ?? Number.POSITIVE_INFINITY) / 2),
+    length: Math.min(BATCH_SIZE, Math.ceil((maxLength ?? Number.POSITIVE_INFINITY) / 2)),
+    bytes: Math.min(BATCH_BYTES, (maxBytes ?? Number.POSITIVE_INFINITY) / 2),
     maxBytes: maxBytes ?? Number.POSITIVE_INFINITY,
   }
 }
 
 type Room = ReturnType<typeof roomIn>
 
-function portionsOf(
+function batchesOf(
   messages: readonly NewMessage[],
   headerBytes: number,
   room: Room,
   done?: ReadonlySet<number>,
-): Portion[] {
-  const portions: Portion[] = []
+): Batch[] {
+  const batches: Batch[] = []
   const shared = JSON.stringify(messages[0]?.headers)
   let ownBytes = 0
   for (const [index, { bytes: payload, headers }] of messages.entries()) {
@@ -121,34 +130,34 @@ function portionsOf(
     ownBytes += moreBytes
     if (ownBytes > MAX_MAP_BYTES) throw new LimitError('maxMapBytes', MAX_MAP_BYTES, ownBytes)
     if (bytes > room.maxBytes) throw new LimitError('maxBytes', room.maxBytes, bytes)
-    let last = portions.at(-1)
+    let last = batches.at(-1)
     if (!last || last.payloads.length === room.length || last.bytes + bytes > room.bytes) {
       last = { payloads: [], bytes: 0 }
-      portions.push(last)
+      batches.push(last)
     }
     if (isOwn) keepHeaders(last, headers)
     last.payloads.push(done?.has(index) ? null : payload)
     last.bytes += bytes
   }
-  return portions
+  return batches
 }
 
-function keepHeaders(portion: Portion, headers: NewMessage['headers'] = {}): void {
-  portion.headers ??= {}
-  portion.headers[portion.payloads.length] = headers
+function keepHeaders(batch: Batch, headers: NewMessage['headers'] = {}): void {
+  batch.headers ??= {}
+  batch.headers[batch.payloads.length] = headers
 }
 
-function fitsIntoTurn(draft: Draft, { queue }: Step, { payloads, bytes }: Portion, room: Room): boolean {
-  const sent = draft.sentTo.get(queue)
-  if (draft.fullQueues.includes(queue)) return false
+function fitsIntoAck(activation: Activation, { queue }: Step, { payloads, bytes }: Batch, room: Room): boolean {
+  const sent = activation.sentTo.get(queue)
+  if (activation.fullQueues.includes(queue)) return false
   return !sent || (sent.length + payloads.length <= room.length && sent.bytes + bytes <= room.bytes)
 }
 
-function send(draft: Draft, step: Step, shared: Envelope, { payloads, headers, bytes }: Portion): void {
+function send(activation: Activation, step: Step, shared: Envelope, { payloads, headers, bytes }: Batch): void {
   const { queue, kind } = step
-  const [messagePrefix, reportPrefix] = [draft.ids.messagePrefix(step), draft.ids.reportPrefix(step)]
+  const [messagePrefix, reportPrefix] = [activation.ids.messagePrefix(step), activation.ids.reportPrefix(step)]
   for (const [at, payload] of payloads.entries()) {
-    const envelope = headers?.[at] ? { ...shared, headers: { ...headers[at], [RUN_HEADER]: draft.run } } : shared
+    const envelope = headers?.[at] ? { ...shared, headers: { ...headers[at], [RUN_HEADER]: activation.run } } : shared
     const index = step.sent++
     if (!payload) {
       step.ended += 1
@@ -157,18 +166,18 @@ function send(draft: Draft, step: Step, shared: Envelope, { payloads, headers, b
     const id = messagePrefix + index
     const message =
       kind === 'queue' ? { ...envelope, id, bytes: payload } : withParent(id, reportPrefix + index, payload, envelope)
-    draft.carry({ queue, message })
-    if (kind === 'workflow' && shared.ifExists) draft.carry({ queue, message: retryOfChild(id, payload) })
+    activation.carry({ queue, message })
+    if (kind === 'workflow' && shared.ifExists) activation.carry({ queue, message: retryOfChild(id, payload) })
   }
-  const sent = draft.sentTo.get(queue) ?? { length: 0, bytes: 0 }
-  draft.sentTo.set(queue, { length: sent.length + payloads.length, bytes: sent.bytes + bytes })
-  postponeCheck(draft)
-  if (isOver(step)) draft.endStep(step)
+  const sent = activation.sentTo.get(queue) ?? { length: 0, bytes: 0 }
+  activation.sentTo.set(queue, { length: sent.length + payloads.length, bytes: sent.bytes + bytes })
+  postponeCheck(activation)
+  if (isOver(step)) activation.endStep(step)
 }
 
 function withParent(id: string, parent: string, firstRecord: Uint8Array, envelope: Envelope): NewMessage {
   const { [RUN_HEADER]: _, ...headers } = envelope.headers ?? {}
-  const message = turnMessage(id, id, { ...json<RunRecord>().decode(firstRecord), parent })
+  const message = messageForRun(id, id, { ...json<RunRecord>().decode(firstRecord), parent })
   return { ...message, delayMs: envelope.delayMs, ...(Object.keys(headers).length > 0 && { headers }) }
 }
 
@@ -178,16 +187,16 @@ function retryOfChild(id: string, firstRecord: Uint8Array): NewMessage {
   return retryMessage(id, { isFromParent: true, input: { result, isEncoded } })
 }
 
-function keepFeeds(draft: Draft, step: Step, envelope: Envelope, portions: readonly Portion[]): void {
-  const prefix = draft.ids.feedPrefix(step)
-  for (const [index, { payloads, headers }] of portions.entries()) {
-    const feed: Feed = {
+function storeInOutbox(activation: Activation, step: Step, envelope: Envelope, batches: readonly Batch[]): void {
+  const prefix = activation.ids.outboxPrefix(step)
+  for (const [index, { payloads, headers }] of batches.entries()) {
+    const stored: OutboxBatch = {
       envelope,
       payloads: payloads.map((payload) => payload && asBuffer(payload).toString('base64')),
       headers,
     }
-    draft.keep(prefix + index, feed)
+    activation.keep(prefix + index, stored)
   }
-  step.feeds = portions.length
-  draft.record.timers.feed = draft.timerIn(draft.fullQueues.includes(step.queue) ? FIRST_PAUSE_MS : 0)
+  step.feeds = batches.length
+  activation.record.timers.feed = activation.timerIn(activation.fullQueues.includes(step.queue) ? FIRST_BACKOFF_MS : 0)
 }

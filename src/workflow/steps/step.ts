@@ -30,12 +30,12 @@ export interface Step {
   /** `sent` counts its stored messages, and `ended` their reports. */
   sent: number
   ended: number
-  /** It has so many feeds, and so many of them were sent. */
+  /** `feeds` counts the batches in its outbox, and `fed` those that were sent. Both are stored names. */
   feeds?: number
   fed?: number
   /** All messages below this index have reported. */
   checked?: number
-  /** How many reports the next turn reads beside its own. */
+  /** How many reports the next activation reads beside its own. */
   ahead?: number
   /** The size of the results so far. */
   bytes?: number
@@ -60,7 +60,7 @@ export interface Step {
 /** An attempt of a closure that is at work. */
 export interface Running {
   readonly group: number
-  /** The pause before the next attempt if the worker is lost. Absent in the last attempt. */
+  /** The delay before the next attempt if the worker is lost. Absent in the last attempt. */
   readonly delayMs: number | undefined
 }
 
@@ -78,7 +78,7 @@ export function mustCancel({ stopped, sent }: Step): boolean {
   return stopped !== undefined && stopped < sent
 }
 
-export function mustFeed({ stopped, fed = 0, feeds = 0 }: Step): boolean {
+export function hasOutbox({ stopped, fed = 0, feeds = 0 }: Step): boolean {
   return stopped === undefined && fed < feeds
 }
 

@@ -4,7 +4,7 @@
  * The message of a value stays as the result of its step. So its id stays taken, and the store refuses a repeat.
  */
 import { failure, type Report } from '../../engine/claims/report.js'
-import type { Draft } from '../runs/draft.js'
+import type { Activation } from '../runs/activation.js'
 import type { Received } from '../runs/events.js'
 import type { History } from '../runs/history.js'
 import { sentId } from '../runs/record.js'
@@ -17,40 +17,45 @@ const NO_VALUE: Report = { state: 'done', result: undefined }
 const TIMED_OUT = failure('no value was sent before its timeout')
 
 /** Ends the sleeps and the waits whose time was up at an instant. */
-export function endSleeps(draft: Draft, at: number): void {
-  const due = draft.openSteps.filter(({ until }) => until !== undefined && until <= at)
+export function endSleeps(activation: Activation, at: number): void {
+  const due = activation.openSteps.filter(({ until }) => until !== undefined && until <= at)
   for (const step of due.sort((a, b) => Number(a.until) - Number(b.until)))
-    endWithoutValue(draft, step, step.kind === 'wait' ? TIMED_OUT : NO_VALUE)
+    endWithoutValue(activation, step, step.kind === 'wait' ? TIMED_OUT : NO_VALUE)
 }
 
-export function endWithoutValue(draft: Draft, step: Step, end: Report): void {
-  draft.endStep(step, end)
-  refuseLateValue(draft, step)
+export function endWithoutValue(activation: Activation, step: Step, end: Report): void {
+  activation.endStep(step, end)
+  refuseLateValue(activation, step)
 }
 
 /** If a `waitFor` has ended without a value, its end takes the place of the value. So `send` sees that it comes too late. */
-export function refuseLateValue(draft: Draft, { kind, name, end }: Step): void {
+export function refuseLateValue(activation: Activation, { kind, name, end }: Step): void {
   if (kind !== 'wait' || !end) return
   // A value for a stopped wait has come in time, and a retry may need it.
   const ifExists = end.state === 'cancelled' ? 'keep' : 'replace'
-  draft.carry(draft.host.records.put(sentId(draft.run, name), end, { ifExists }))
+  activation.carry(activation.host.records.put(sentId(activation.run, name), end, { ifExists }))
 }
 
-export async function onValue(draft: Draft, id: string, kind: Received['kind'], value: SentValue): Promise<void> {
+export async function onValue(
+  activation: Activation,
+  id: string,
+  kind: Received['kind'],
+  value: SentValue,
+): Promise<void> {
   const { name } = value
-  const history = await draft.history()
+  const history = await activation.history()
   const ended = history.ended.get(name)
   if (kind === 'wait' && ended?.kind === 'wait' && ended.end?.state !== 'cancelled') return
-  draft.keepResult(id, value)
-  draft.append({ type: 'received', id, name, kind })
-  const waiting = draft.openSteps.find((step) => isFor(step, { kind, name }))
-  if (waiting) takeValue(draft, history, waiting)
+  activation.keepResult(id, value)
+  activation.append({ type: 'received', id, name, kind })
+  const waiting = activation.openSteps.find((step) => isFor(step, { kind, name }))
+  if (waiting) takeValue(activation, history, waiting)
 }
 
 /** Ends a step with the oldest value that the run has for it, if there is one. */
-export function takeValue(draft: Draft, history: History, step: Step): void {
+export function takeValue(activation: Activation, history: History, step: Step): void {
   for (const value of history.unread.values()) {
-    if (isFor(step, value)) return draft.endStep(Object.assign(step, { sent: 1, ended: 1, valueId: value.id }))
+    if (isFor(step, value)) return activation.endStep(Object.assign(step, { sent: 1, ended: 1, valueId: value.id }))
   }
 }
 

@@ -95,7 +95,7 @@ export const stopping: Record<string, Case> = {
     expect([(await failing.status('r'))?.undoFailed, await failing.cancel('r')]).toEqual([[], 'finished'])
   },
 
-  async 'a cancel before the first turn runs nothing'({ flow, deploy, noting, forgetRuns, log }) {
+  async 'a cancel before the first activation runs nothing'({ flow, deploy, noting, forgetRuns, log }) {
     const [early, note] = [flow<null, string>(), noting()]
     await early.start(null, { id: 'r' })
     expect([await early.cancel('r'), await early.cancel('other')]).toEqual(['cancelling', 'unknown'])

@@ -15,7 +15,7 @@ export const values: Record<string, Case> = {
     expect(end).toEqual({ state: 'done', result: { by: 'Ada' } })
   },
 
-  async 'a value that comes early is kept, also before the first turn'({ flow, deploy, forgetRuns }) {
+  async 'a value that comes early is kept, also before the first activation'({ flow, deploy, forgetRuns }) {
     const order = flow<null, unknown[]>()
     await order.start(null, { id: 'r' })
     expect([await order.send('r', 'b', 2), await order.send('r', 'b', 3)]).toEqual(['sent', 'duplicate'])

@@ -27,16 +27,16 @@ async function retryAll(flow: ScriptedFlow): Promise<boolean> {
   return answers.includes(true)
 }
 
-/** Ends the delay of each message that causes a turn. Only those have a key. Fulfils with the ids that are left then. */
+/** Ends the delay of each message that causes an activation. Only those have a key. Fulfils with the ids that are left then. */
 async function forgetAll({ backend }: Actor, { name }: ScriptedFlow, pollMs: number): Promise<string[]> {
   const { queue } = new Records(`@workflow/${name}`, { backend }, 'options')
   for (;;) {
     const { items } = await queue.request((driver) => driver.list('delayed', { limit: 1_000 }))
     const { ready, claimed, delayed } = await queue.request((driver) => driver.stats())
-    const turns = items.filter(({ key }) => key !== undefined)
-    if (ready + claimed + turns.length === 0 && items.length === Math.min(delayed, 1_000))
+    const forRuns = items.filter(({ key }) => key !== undefined)
+    if (ready + claimed + forRuns.length === 0 && items.length === Math.min(delayed, 1_000))
       return items.map(({ id }) => id)
-    await Promise.all(turns.map(({ id }) => queue.request(async (driver, token) => driver.retry?.(id, token))))
+    await Promise.all(forRuns.map(({ id }) => queue.request(async (driver, token) => driver.retry?.(id, token))))
     await sleep(pollMs)
   }
 }

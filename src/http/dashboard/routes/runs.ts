@@ -32,7 +32,7 @@ export function showRuns(context: RouteContext, query: RunFilter & { error?: str
       if (error !== undefined && chosenGroup(run, choiceOf(context, error)) === undefined) continue
       if (runs.push(shortened(summaryOf(run.id, run.record))) > limit) break
     }
-    // A slow turn misplaces its run in the index by some milliseconds.
+    // A slow activation misplaces its run in the index by some milliseconds.
     runs.sort((a, b) => instantOf(b) - instantOf(a))
     const searched = Math.max(reader.searched, runs.length)
     return { runs: runs.slice(0, limit), hasMore: runs.length > limit || reader.isCut, searched }

@@ -1,5 +1,8 @@
 /**
- * The changes of one turn: the record in its next version, the new events, and the messages that the ack will store with them.
+ * One activation of a run. It collects the next version of the record, the new events, and the messages to send.
+ *
+ * The changes stay in memory until the ack stores them together, so a failed activation can simply run again. Only a checkpoint
+ * stores events earlier: see `closures/checkpoints.ts`.
  */
 
 import { claimedAtOf } from '../../contract/clock.js'
@@ -11,10 +14,10 @@ import { updateEntry } from '../reading/run-index.js'
 import { callWhileHeld } from '../records.js'
 import type { Replay, WorkflowFunction } from '../replay/replay.js'
 import type { SuspendedRuns } from '../replay/suspended.js'
-import { hasMessages, mustCancel, mustFeed, type Step } from '../steps/step.js'
+import { hasMessages, hasOutbox, mustCancel, type Step } from '../steps/step.js'
 import { applyEvent, type HistoryEvent, type NewEvent, readParts, takePart } from './events.js'
 import { History } from './history.js'
-import type { Host, Turn } from './host.js'
+import type { ActivationContext, Host } from './host.js'
 import { Ids, MAX_RECORD_DELAY_MS, type RunRecord, type Timer } from './record.js'
 
 /** One call of `workflow.work`. */
@@ -25,21 +28,21 @@ export interface Worker extends Host {
   readonly lanes: ClosureLanes
 }
 
-export class Draft {
+export class Activation {
   readonly ids: Ids
   readonly run: string
-  /** The start of the turn, or the end of its last closure, by the store's clock. */
+  /** The start of the activation, or the end of its last closure, by the store's clock. */
   now: number
-  /** The messages of steps that this turn sends to each queue. */
+  /** The messages of steps that this activation sends to each queue. */
   readonly sentTo = new Map<string, { length: number; bytes: number }>()
-  /** The bytes of all messages that this turn has made, sent or not. */
+  /** The bytes of all messages that this activation has made, sent or not. */
   bytes = 0
   /** The function must go on: a step has ended since its last replay, say. */
   mustReplay = false
-  /** The function as this turn leaves it. */
+  /** The function as this activation leaves it. */
   replay: Replay | undefined
-  /** Where the closures that are due begin: in this turn, in the next, or beside the turns. `closures/closures.ts` says why. */
-  closuresBegin: 'now' | 'next' | 'beside' = 'next'
+  /** Where the closures that are due begin: in this activation, in the next, or in the background. `closures/closures.ts` says why. */
+  closureMode: 'inline' | 'deferred' | 'background' = 'deferred'
   #history: History | undefined
   readonly #newEvents: string[] = []
   readonly #toOthers: CarriedMessage[] = []
@@ -50,11 +53,11 @@ export class Draft {
   constructor(
     readonly host: Worker,
     readonly record: RunRecord,
-    readonly turn: Turn,
-    /** The queues that have refused an earlier try of this turn. */
+    readonly context: ActivationContext,
+    /** The queues that have refused an earlier try of this activation. */
     readonly fullQueues: readonly string[],
   ) {
-    const { id, held } = turn.delivery
+    const { id, held } = context.delivery
     this.run = id
     this.now = claimedAtOf(held.claim)
     this.ids = new Ids(host.records.name, id, record)
@@ -65,11 +68,12 @@ export class Draft {
     return this.record.steps
   }
 
-  /** The turn has changes that only its ack can store. */
+  /** The activation has changes that only its ack can store. */
   get isCarrying(): boolean {
     return this.#toOthers.length + this.#toOwnQueue.size > 0
   }
 
+  /** Adds a message to the ack. */
   carry(carried: CarriedMessage): void {
     if (carried.queue === this.host.records.name) this.#toOwnQueue.set(carried.message.id, carried)
     else this.#toOthers.push(carried)
@@ -88,26 +92,26 @@ export class Draft {
     this.record.bytes = (this.record.bytes ?? 0) + this.keep(id, value)
   }
 
-  /** Reads stored values, and those that this turn keeps. The caller may change them. */
+  /** Reads stored values, and those that this activation keeps. The caller may change them. */
   readonly read = async <T>(ids: readonly string[]): Promise<(T | undefined)[]> => {
     const missing = ids.filter((id) => !this.#kept.has(id))
-    const stored = (await this.host.records.read<T>(missing, this.turn.signal)).values()
+    const stored = (await this.host.records.read<T>(missing, this.context.signal)).values()
     return ids.map((id) => (this.#kept.has(id) ? structuredClone(this.#kept.get(id) as T) : stored.next().value))
   }
 
   /** Calls the queue of a step. */
   callQueueOf<R>({ queue }: Step, verb: Verb<R>): Promise<R> {
-    return callWhileHeld(this.host.queueNamed(queue), verb, this.turn)
+    return callWhileHeld(this.host.queueNamed(queue), verb, this.context)
   }
 
-  /** Runs `work` once the store has the turn, and not at all if the turn fails. */
+  /** Runs `work` once the store has the activation, and not at all if the activation fails. */
   whenStored(work: () => void): void {
-    this.turn.stored.then(work, () => {})
+    this.context.stored.then(work, () => {})
   }
 
-  /** Passes an error of the run to `onFailure`, once the turn is stored. With `delayMs` the run tries again. */
+  /** Passes an error of the run to `onFailure`, once the activation is stored. With `delayMs` the run tries again. */
   reportFailure(error: unknown, delayMs?: number): void {
-    const { held, attempt, id } = this.turn.delivery
+    const { held, attempt, id } = this.context.delivery
     const next = delayMs === undefined ? 'none' : 'retry'
     this.whenStored(() => held.reporter.onFailed({ id, attempt, error, next, delayMs: delayMs ?? 0 }))
   }
@@ -190,7 +194,7 @@ export class Draft {
   }
 
   /** All messages for the ack. The record comes last, with the delay until the run must act by itself. */
-  toCarry(): CarriedMessage[] {
+  messagesForAck(): CarriedMessage[] {
     const { record, run, host, now } = this
     const delayMs = Math.min(Math.max(0, this.#nextWakeAt() - now), MAX_RECORD_DELAY_MS)
     record.wakeAt = now + delayMs
@@ -206,7 +210,7 @@ export class Draft {
     if (record.end) return (record.endedAt ?? now) + this.host.keepMs
     if (openSteps.some(mustCancel)) return now
     if (!openSteps.some(hasMessages)) delete timers.check
-    if (!openSteps.some(mustFeed)) delete timers.feed
+    if (!openSteps.some(hasOutbox)) delete timers.feed
     const attempts = record.error === undefined && !timers.lane ? openSteps.flatMap(({ dueAt }) => dueAt ?? []) : []
     return Math.min(this.nextTimeout, ...attempts, ...Object.values(timers).map(({ at }) => at))
   }

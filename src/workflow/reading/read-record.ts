@@ -1,5 +1,5 @@
 /**
- * Reads the record of a run from outside its turns.
+ * Reads the record of a run from outside its activations.
  */
 import type { Records } from '../records.js'
 import { isRunId } from '../runs/limits.js'

@@ -1,0 +1,121 @@
+/**
+ * Deletes the messages of a run: its open marker at its end, and all others at a restart or when `keepMs` is over.
+ *
+ * An ack can store messages, but cannot delete others. So it stores a cleanup message with their ids, and the handler of that
+ * message deletes them in batches.
+ */
+import type { CarriedMessage, NewMessage } from '../../contract/driver.js'
+import { entryId } from '../reading/run-index.js'
+import { BATCH_SIZE, type Records, type WorkerCallOptions } from '../records.js'
+import { hasMessages } from '../steps/step.js'
+import type { Activation } from './activation.js'
+import type { History } from './history.js'
+import { CLEANUPS, CRASH_MARKERS, messageForRun, OPEN, sentId, series } from './record.js'
+
+/** The history before a restart stays for so long, so that the readers of the stream can finish it. */
+const READERS_MS = 60_000
+
+/** Ids that consist of a prefix and an index from `from` to below `count`. */
+interface Series {
+  readonly prefix: string
+  readonly from?: number
+  readonly count: number
+}
+
+export interface Cleanup {
+  readonly ids: readonly string[]
+  readonly series: readonly Series[]
+}
+
+export function cleanUpOpenMarker(activation: Activation): void {
+  activation.carry(cleanupMessage(activation, 'mark', { ids: [OPEN + activation.run], series: [] }))
+}
+
+/** Fulfils with the messages for the ack of a record whose `keepMs` is over. */
+export async function deleteRun(activation: Activation): Promise<CarriedMessage[]> {
+  const { host, run, context } = activation
+  const history = await activation.history()
+  // A later run with the same id uses these ids again, so they go before the record does.
+  await host.records.deleteAll([entryId(run), OPEN + run, CRASH_MARKERS + run], context)
+  await host.records.deleteAll(valueIds(activation, history), context)
+  return cleanupsOfHistory(activation, history, 0)
+}
+
+/** Whether a worker was lost in the middle of `deleteRun`. The entry goes before the values, so the run is whole while it has one. */
+export async function isHalfDeleted({ record, run, read }: Activation): Promise<boolean> {
+  return record.entryDueAt !== undefined && (await read([entryId(run)]))[0] === undefined
+}
+
+/** The message that deletes a part of a history that its run has left behind. */
+export function cleanupOfPart(activation: Activation, id: string, mayHaveReaders: boolean): NewMessage {
+  const delayMs = mayHaveReaders ? readersMs(activation) : 0
+  return cleanupMessage(activation, `part/${activation.context.delivery.fence}`, { ids: [id], series: [] }, { delayMs })
+    .message
+}
+
+export function cleanUpBeforeRestart(activation: Activation, history: History): void {
+  const taken = valueIds(activation, history).filter((id) => !history.unread.has(id))
+  for (const [at, ids] of batchesOf(taken).entries())
+    activation.carry(cleanupMessage(activation, `values/${at}`, { ids, series: [] }, { priority: 0 }))
+  for (const cleanup of cleanupsOfHistory(activation, history, readersMs(activation))) activation.carry(cleanup)
+}
+
+function readersMs({ host }: Activation): number {
+  return Math.min(READERS_MS, host.keepMs)
+}
+
+function valueIds({ run }: Activation, { values, allEnded }: History): string[] {
+  const waits = allEnded.filter(({ kind }) => kind === 'wait')
+  return [...new Set([...values.map(({ id }) => id), ...waits.map(({ name }) => sentId(run, name))])]
+}
+
+function cleanupsOfHistory(activation: Activation, { allEnded }: History, delayMs: number): CarriedMessage[] {
+  const { ids, record } = activation
+  const { firstPart: from = 0, nextPart: count = 0, isInputApart } = record
+  const ofSteps = allEnded.filter(hasMessages).flatMap((step) => [
+    { prefix: ids.reportPrefix(step), count: step.end ? 0 : step.sent },
+    { prefix: ids.outboxPrefix(step), count: step.feeds ?? 0 },
+  ])
+  const all = [{ prefix: ids.partPrefix, from, count }, ...ofSteps].filter((each) => each.count > 0)
+  return batchesOf(all).map((series, at) =>
+    cleanupMessage(activation, String(at), { ids: isInputApart ? [ids.input] : [], series }, { delayMs }),
+  )
+}
+
+function cleanupMessage(
+  { host, run, record }: Activation,
+  name: string,
+  cleanup: Cleanup,
+  more?: Partial<NewMessage>,
+): CarriedMessage {
+  return {
+    queue: host.records.name,
+    message: { ...messageForRun(run, `${CLEANUPS}${record.tag}/${name}`, cleanup), ...more },
+  }
+}
+
+function batchesOf<T>(all: readonly T[]): T[][] {
+  return Array.from({ length: Math.ceil(all.length / BATCH_SIZE) }, (_, at) =>
+    all.slice(at * BATCH_SIZE, (at + 1) * BATCH_SIZE),
+  )
+}
+
+/** Deletes one batch. Fulfils with the message for the rest, if any is left. */
+export async function cleanUpBatch(
+  records: Records,
+  run: string,
+  id: string,
+  cleanup: Cleanup,
+  context: WorkerCallOptions,
+): Promise<CarriedMessage[]> {
+  const batch = [...cleanup.ids]
+  const rest = cleanup.series.flatMap(({ prefix, from = 0, count }) => {
+    const left = Math.max(from, count - Math.max(0, BATCH_SIZE - batch.length))
+    batch.push(...series(prefix, left, count))
+    return left > from ? { prefix, from, count: left } : []
+  })
+  // If the claim ends first, the next worker repeats the whole batch.
+  await records.deleteAll(batch, context)
+  if (rest.length === 0) return []
+  return [{ queue: records.name, message: messageForRun(run, id, { ids: [], series: rest } satisfies Cleanup) }]
+}

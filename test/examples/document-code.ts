@@ -25,7 +25,7 @@ export function writePrograms(documents: readonly string[]): { folder: string; p
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(compilerSettings()))
   const programs = documents.flatMap((document) =>
-    blocksOf(readFileSync(join(ROOT, document), 'utf8')).map((code, index) => {
+    blocksOf(readFileSync(join(ROOT, document), 'utf8'), 'ts').map((code, index) => {
       const name = `${basename(document, '.md')}-${index + 1}`
       writeFileSync(join(folder, `${name}.ts`), code)
       return { name, code, output: outputOf(code), file: pathToFileURL(join(folder, `${name}.ts`)) }
@@ -34,8 +34,9 @@ export function writePrograms(documents: readonly string[]): { folder: string; p
   return { folder, programs }
 }
 
-function blocksOf(document: string): string[] {
-  return [...document.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => code)
+export function blocksOf(document: string, language: string): string[] {
+  const blocks = [...document.matchAll(/^```(\w+)\n(.*?)^```$/gms)]
+  return blocks.filter(([, named]) => named === language).map(([, , code = '']) => code)
 }
 
 function outputOf(code: string): string {

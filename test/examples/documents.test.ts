@@ -1,10 +1,12 @@
 import { execFile } from 'node:child_process'
-import { readdirSync } from 'node:fs'
+import { mkdtempSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { allBundled } from '../support/bundled.js'
 import { writePrograms } from './document-code.js'
+import { transcriptOf, writeLesson } from './guide.js'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../${folder}`, import.meta.url))
@@ -13,7 +15,11 @@ const pagesIn = (folder: string) =>
 const { folder, programs } = writePrograms(['README.md', ...pagesIn('docs'), ...pagesIn('docs/manual')])
 /** The other programs need a server or a test runner. */
 const runnable = programs.filter(({ code }) => !/'(millrace\/(redis|etcd)|vitest)'/.test(code))
-const bundles = await allBundled(runnable.map(({ file }) => file))
+const lessons = pagesIn('docs/guide')
+  .filter((page) => /\/\d/.test(page))
+  .map((page) => [page, writeLesson(page, folder)] as const)
+const files = [...runnable, ...lessons.flatMap(([, commands]) => commands)].map(({ file }) => file)
+const bundles = await allBundled(files)
 
 const COMPILER = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
 
@@ -34,4 +40,12 @@ describe('the programs in the documents', () => {
       expect(await run(bundle)).toBe(output)
     },
   )
+
+  it.each(lessons)('%s shows the output of its commands', async (_, commands) => {
+    expect(commands).not.toEqual([])
+    const cwd = mkdtempSync(join(folder, 'lesson-'))
+    for (const { file, output } of commands) {
+      expect(await transcriptOf(bundles[files.indexOf(file)] as string, output, cwd)).toBe(output)
+    }
+  })
 })

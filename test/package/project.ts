@@ -11,7 +11,7 @@ export const ENTRIES = Object.keys(manifest.exports)
 /** The entries that load without an optional package. */
 export const BARE_ENTRIES = ENTRIES.filter((entry) => entry !== 'millrace/otel')
 
-const README_WORKER = /## A worker\n.*?```js\n(.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? ''
+const README_WORKER = /```js\n(.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? ''
 
 export class Project {
   readonly folder = mkdtempSync(join(inject('projects'), 'project-'))

@@ -57,7 +57,7 @@ export async function runCommand(words: readonly string[]): Promise<void> {
 }
 
 function addUpgrade(program: Command): void {
-  verb(program, 'upgrade', 'convert the store of an older release')
+  verb(program, 'upgrade', 'convert a store of Millrace 0.1.0')
     .option(...YES)
     .action(async (url, options) => {
       const { upgradeStore } = await import('./upgrade.js')

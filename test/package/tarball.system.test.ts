@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
+import { brokenLinksOf, documentsIn } from '../house/documents.js'
 import { BARE_ENTRIES, Project } from './project.js'
 import { CLIENTS, ROOT, run } from './run.js'
 
@@ -41,6 +42,11 @@ describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version
     const program = `Promise.all([${lines}]).then((same) => console.log(same.every(Boolean)))`
     expect(await bare.run(node, '--eval', program)).toBe('true\n')
   })
+})
+
+it('holds the whole manual, with links that work there', () => {
+  const installed = join(bare.folder, 'node_modules/millrace')
+  expect(documentsIn(ROOT).flatMap((document) => brokenLinksOf(installed, document))).toEqual([])
 })
 
 it('passes publint', async () => {

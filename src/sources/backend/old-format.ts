@@ -15,7 +15,7 @@ export function oldFormatError(store: string, version: number, supported: number
 /** Warns of a queue that is in use, and has data of an older format too. A refusal would stop its workers. */
 export function warnOfOldFormat({ backend, queue }: BaseDriver): void {
   const message =
-    'the store also has its data of an older release, which no consumer gets. ' +
+    'the store also has its data of Millrace 0.1.0, which no consumer gets. ' +
     `Stop the processes that use the queue, then ${HOW_TO_UPGRADE}`
   backend.warn('MILLRACE_OLD_FORMAT', message, queue)
 }

@@ -115,7 +115,7 @@ export interface Operations {
 
   /** Sends the page. Its script, its style and its icon stand beside it */
   page: { args: None }
-  /** Sends the numbers of all queues in the text format of Prometheus */
+  /** Sends the counters of all queues in the text format of Prometheus */
   metrics: { args: None }
   openapi: { args: None; answer: Record<string, unknown> }
   about: { args: None; answer: answers.About }

@@ -2,7 +2,7 @@
  * Groups errors that differ only in numbers and ids.
  */
 
-const MARK = '#'
+const PLACEHOLDER = '#'
 const NO_REASON = '(no reason)'
 const MAX_LENGTH = 300
 /** A group is cut after its numbers have gone. Otherwise their lengths would move the cut, and split the group. */
@@ -25,9 +25,9 @@ const STATUS = /(?<=(?:http(?:\/[\d.#]+| ?error)?|status(?:[ _]?code)?|response 
  */
 export function groupOf(error: string): string {
   const group = firstLine(error, MAX_GROUPED_LENGTH)
-    .replace(UUID, MARK)
-    .replace(WORD, (word) => (NO_ID.test(word) ? word : MARK))
-    .replace(NUMBERS, (number, at, line) => (isStatus(number, at, line) ? number : MARK))
+    .replace(UUID, PLACEHOLDER)
+    .replace(WORD, (word) => (NO_ID.test(word) ? word : PLACEHOLDER))
+    .replace(NUMBERS, (number, at, line) => (isStatus(number, at, line) ? number : PLACEHOLDER))
   // No filter takes an empty text.
   return firstLine(group) || NO_REASON
 }

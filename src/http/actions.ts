@@ -5,7 +5,7 @@ import { boolean, integer, name, oneOf } from '../contract/options.js'
 import { enqueueOptions } from '../contract/rules.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { ack, extend, fail, receive, release, requireClaimed } from './claims.js'
-import type { Context, Exchange } from './exchange.js'
+import type { Context, HttpCall } from './http-call.js'
 import { anyJson, base64, type Signature, text } from './input/arguments.js'
 import type { HttpAction } from './options.js'
 import { checkPush, push } from './push.js'
@@ -21,7 +21,7 @@ export interface Action extends Signature {
   /** Runs before a queue object first writes to its store. So a request that it refuses makes no queue. */
   readonly check?: (open: OpenQueue<unknown>, args: never) => Promise<unknown>
   /** Runs around the opening of the queue, which waits for the store. */
-  readonly whileOpening?: <R>(exchange: Exchange, open: () => Promise<R>) => Promise<R>
+  readonly whileOpening?: <R>(httpCall: HttpCall, open: () => Promise<R>) => Promise<R>
   /** Fulfils with the body of the response, unless it has written the response itself. */
   readonly run: (context: Context, args: never) => Promise<object | undefined>
 }

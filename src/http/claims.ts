@@ -19,7 +19,7 @@ import { receiveOne } from '../engine/consumer/receive.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { encodeResult } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
-import { type Context, formatJson } from './exchange.js'
+import { type Context, formatJson } from './http-call.js'
 import { type ClaimToken, decodeToken, encodeToken, showMessage, tokenOf } from './wire.js'
 
 const RECEIVE_MS = 20_000
@@ -39,30 +39,30 @@ interface Handover {
 export async function deliverNext(context: Context, handover: Handover): Promise<Delivered | undefined> {
   for (;;) {
     const tried = await tryDeliver(context, handover)
-    if (typeof tried === 'number') await context.exchange.hold(tried, handover.endsAt)
-    context.exchange.free()
+    if (typeof tried === 'number') await context.httpCall.hold(tried, handover.endsAt)
+    context.httpCall.free()
     if (typeof tried !== 'number') return tried
   }
 }
 
 /** Fulfils with the size of the message if the server has no room for it. */
-async function tryDeliver({ open, exchange }: Context, handover: Handover): Promise<Delivered | number | undefined> {
+async function tryDeliver({ open, httpCall }: Context, handover: Handover): Promise<Delivered | number | undefined> {
   const claim = await handover.claim()
   if (!claim) return undefined
   const { id, token } = claim
   const bytes = handover.format({ ...showMessage(open, claim), token: encodeToken(tokenOf(claim)) })
-  const hasRoom = exchange.tryHold(bytes.length)
-  if (hasRoom && !exchange.signal.aborted) {
-    if (!exchange.transport.hasBegun) exchange.beginJson(200, bytes)
-    if (await exchange.write(bytes)) return { ...tokenOf(claim), claimedAt: claimedAtOf(claim) }
+  const hasRoom = httpCall.tryHold(bytes.length)
+  if (hasRoom && !httpCall.signal.aborted) {
+    if (!httpCall.transport.hasBegun) httpCall.beginJson(200, bytes)
+    if (await httpCall.write(bytes)) return { ...tokenOf(claim), claimedAt: claimedAtOf(claim) }
   }
   await open.settlements.settle({ kind: 'release', delivered: false, id, token })
   return hasRoom ? undefined : bytes.length
 }
 
 export async function receive(context: Context, { timeoutMs = RECEIVE_MS }): Promise<undefined> {
-  const { open, exchange } = context
-  const { signal, transport } = exchange
+  const { open, httpCall } = context
+  const { signal, transport } = httpCall
   const endsAt = performance.now() + timeoutMs
   const claim = async () => {
     const leftMs = Math.max(0, Math.ceil(endsAt - performance.now()))
@@ -106,7 +106,7 @@ export async function requireClaimed(open: OpenQueue<unknown>, { token }: { toke
 }
 
 async function settle(
-  { open, exchange }: Context,
+  { open, httpCall }: Context,
   claim: ClaimToken,
   command: Command,
 ): Promise<{ state: SettleState }> {
@@ -117,7 +117,7 @@ async function settle(
     claim.isReported ? withReport(plain, claim.attempt, open.settings) : plain,
   )
   if (state === 'refused') throw error
-  exchange.shared.settled.emit(encodeToken(claim))
+  httpCall.shared.settled.emit(encodeToken(claim))
   if (state === 'stale') throw staleError(id)
   // The report makes a forward of the ack, but the client has sent none.
   return { state: state === 'forwarded' ? 'acked' : state }

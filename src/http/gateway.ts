@@ -1,5 +1,5 @@
 /**
- * The work that `serve()` and `dashboard()` share: it gives each request an exchange, runs the actions, and ends all at a close.
+ * The work that `serve()` and `dashboard()` share: it gives each request an `HttpCall`, runs the actions, and ends all at a close.
  *
  * Each request has one signal, so a client that goes away and a server that closes are the same cancel. A request passes its
  * checks from the cheapest on, and reaches the store last. So a refused request changes nothing.
@@ -14,14 +14,14 @@ import { Topic } from '../topic.js'
 import { ACTIONS } from './actions.js'
 import { Budget } from './budget.js'
 import { Refusal } from './errors.js'
-import { type Context, Exchange, type Shared } from './exchange.js'
+import { type Context, HttpCall, type Shared } from './http-call.js'
 import { readArguments } from './input/arguments.js'
 import type { HttpAccess, HttpLimits } from './options.js'
 import { GroupFinder, insideOf } from './queues.js'
 import type { Transport } from './transport/transport.js'
 
 /** Fulfils with the body of the response, unless it has written the response itself. */
-type Work = (exchange: Exchange) => Promise<object | undefined>
+type Work = (httpCall: HttpCall) => Promise<object | undefined>
 
 /** Finds a queue or a topic in two steps. Only the second may wait for the store, because a stream begins meanwhile. */
 type Find = () => Promise<() => Promise<Queue | Topic>>
@@ -70,7 +70,7 @@ export class Gateway {
     const cancel = new AbortController()
     if (this.#isClosed) cancel.abort()
     const forget = onAbort(transport.signal, () => cancel.abort())
-    const answer = new Exchange(transport, cancel.signal, this.shared).run(work).finally(() => {
+    const answer = new HttpCall(transport, cancel.signal, this.shared).run(work).finally(() => {
       forget()
       this.#answers.delete(cancel)
     })
@@ -79,16 +79,16 @@ export class Gateway {
   }
 
   /** Runs an action that `authorize` has allowed. */
-  async runAction(exchange: Exchange, access: HttpAccess, find: Find): Promise<object | undefined> {
-    const { signal } = exchange
+  async runAction(httpCall: HttpCall, access: HttpAccess, find: Find): Promise<object | undefined> {
+    const { signal } = httpCall
     const action = ACTIONS[access.action]
     signal.throwIfAborted()
-    const args = (await readArguments(exchange, access, action)) as never
+    const args = (await readArguments(httpCall, access, action)) as never
     const run = async (): Promise<object | undefined> => {
       // Only the preparation may be cut short. An action must take the answer to its claim.
       const findInStore = await abortable(signal, find())
-      const open = async () => this.#open(await findInStore(), access, args, exchange)
-      const context = await abortable(signal, action.whileOpening?.(exchange, open) ?? open())
+      const open = async () => this.#open(await findInStore(), access, args, httpCall)
+      const context = await abortable(signal, action.whileOpening?.(httpCall, open) ?? open())
       signal.throwIfAborted()
       return action.run(context, args)
     }
@@ -116,9 +116,9 @@ export class Gateway {
   }
 
   /** Finds the group of a topic, and waits until the store has the queue. */
-  async #open(found: Queue | Topic, { action, group }: HttpAccess, args: never, exchange: Exchange): Promise<Context> {
+  async #open(found: Queue | Topic, { action, group }: HttpAccess, args: never, httpCall: HttpCall): Promise<Context> {
     const { consumes = false, check } = ACTIONS[action]
-    exchange.warnings = insideOf(found).warnings
+    httpCall.warnings = insideOf(found).warnings
     const isForGroup = found instanceof Topic && action !== 'push'
     if (isForGroup === (group === undefined))
       throw new Refusal(
@@ -128,8 +128,8 @@ export class Gateway {
     const queue = group === undefined ? found : await this.groups.find(found as Topic, group, consumes)
     const open = insideOf(queue)
     if (!open.isReady) await check?.(open, args)
-    exchange.signal.throwIfAborted()
+    httpCall.signal.throwIfAborted()
     await open.ready()
-    return { queue: queue as Queue, open, exchange }
+    return { queue: queue as Queue, open, httpCall }
   }
 }

@@ -16,8 +16,8 @@
  *   claims.ts            hands claims over to clients, and settles them by their tokens
  *   stream.ts            the event stream
  *   run-events.ts        `runEvents()`: the event stream of a run
- *   exchange.ts          writes the response to one request
- *   transport/           Node's response or a `Response` below an exchange, and a server of our own
+ *   http-call.ts         writes the response to one request
+ *   transport/           Node's response or a `Response` below an `HttpCall`, and a server of our own
  *   budget.ts            bounds the bytes that all requests hold together
  *   wire.ts              messages and tokens as clients see them
  *   errors.ts            errors as clients and logs see them

@@ -12,8 +12,8 @@ import { decodeResult } from '../engine/store/stored-result.js'
 import { outcomeOf } from '../queue/outcome.js'
 import { OutcomeWatch } from '../queue/outcome-watch.js'
 import { pages } from '../queue/paging.js'
-import type { Context } from './exchange.js'
 import { withoutQuotes } from './hidden-quotes.js'
+import type { Context } from './http-call.js'
 import { showMessage } from './wire.js'
 
 const DEFAULT_LIMIT = 20
@@ -39,9 +39,9 @@ export function deadLetters(context: Context, { limit }: { limit?: number }) {
   return list(context, [(driver, page) => driver.deadLetters(page)], limit)
 }
 
-async function list({ open, exchange }: Context, reads: readonly ReadPage[], limit = DEFAULT_LIMIT) {
-  const { transport, shared } = exchange
-  await exchange.hold(PAGE_BYTES, performance.now() + CALL_BOUND_MS)
+async function list({ open, httpCall }: Context, reads: readonly ReadPage[], limit = DEFAULT_LIMIT) {
+  const { transport, shared } = httpCall
+  await httpCall.hold(PAGE_BYTES, performance.now() + CALL_BOUND_MS)
   let piece: Buffer[] = [Buffer.from('{"messages":[')]
   let [count, size] = [0, 0]
   for await (const message of messagesOf(open, reads, limit)) {
@@ -51,12 +51,12 @@ async function list({ open, exchange }: Context, reads: readonly ReadPage[], lim
     size += item.length
     if (size < PIECE_BYTES) continue
     if (!transport.hasBegun) transport.begin(200, { 'content-type': 'application/json' })
-    if (!(await exchange.write(Buffer.concat(piece)))) return undefined
+    if (!(await httpCall.write(Buffer.concat(piece)))) return undefined
     ;[piece, size] = [[], 0]
   }
   const rest = Buffer.concat([...piece, Buffer.from(']}\n')])
   if (!transport.hasBegun) return rest
-  await exchange.write(rest)
+  await httpCall.write(rest)
 }
 
 /** The number of messages that fit into a page, even with the largest payloads. */
@@ -86,21 +86,21 @@ function withoutContent(value: object): object {
   return withoutQuotes(Object.fromEntries(Object.entries(value).filter(([field]) => !CONTENT.has(field))))
 }
 
-export async function explain({ queue, exchange }: Context, { id }: { id: string }): Promise<object> {
+export async function explain({ queue, httpCall }: Context, { id }: { id: string }): Promise<object> {
   const explanation = await queue.explain(id)
-  return exchange.shared.hidePayloads ? withoutContent(explanation) : explanation
+  return httpCall.shared.hidePayloads ? withoutContent(explanation) : explanation
 }
 
 const watches = new WeakMap<OpenQueue<unknown>, OutcomeWatch<unknown>>()
 
 export async function outcome(
-  { open, exchange }: Context,
+  { open, httpCall }: Context,
   { id, timeoutMs = 0 }: { id: string; timeoutMs?: number },
 ): Promise<object> {
   const watch = watches.get(open) ?? new OutcomeWatch(open, showResult)
   watches.set(open, watch)
-  const found = await outcomeOf(watch, id, { timeoutMs, signal: exchange.signal })
-  return exchange.shared.hidePayloads ? withoutContent(found) : found
+  const found = await outcomeOf(watch, id, { timeoutMs, signal: httpCall.signal })
+  return httpCall.shared.hidePayloads ? withoutContent(found) : found
 }
 
 function showResult(stored: Uint8Array): ReturnType<typeof decodeResult> {

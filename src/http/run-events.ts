@@ -8,9 +8,9 @@ import { describeValue } from '../contract/errors.js'
 import { has } from '../contract/options.js'
 import type { RunEvent, RunOutcome, Workflow } from '../workflow/index.js'
 import { Refusal } from './errors.js'
-import type { Exchange } from './exchange.js'
 import { Gateway } from './gateway.js'
 import { withoutQuotes } from './hidden-quotes.js'
+import type { HttpCall } from './http-call.js'
 import { FetchTransport } from './transport/fetch.js'
 
 interface WatchedRun {
@@ -37,28 +37,28 @@ export async function runEvents<I, O>(workflow: Workflow<I, O>, id: string, requ
   has('a Workflow', 'watch', 'outcome')(workflow, 'runEvents.workflow')
   has('a Request of the Fetch API', 'clone')(request, 'runEvents.request')
   const transport = new FetchTransport(request)
-  void new Gateway({}).answer(transport, async (exchange) => {
-    exchange.isForEvents = true
-    const { state } = await workflow.outcome(id, { timeoutMs: 0, signal: exchange.signal })
-    return sendRunEvents(exchange, { workflow, id, state })
+  void new Gateway({}).answer(transport, async (httpCall) => {
+    httpCall.isForEvents = true
+    const { state } = await workflow.outcome(id, { timeoutMs: 0, signal: httpCall.signal })
+    return sendRunEvents(httpCall, { workflow, id, state })
   })
   return transport.response
 }
 
-/** @internal The types of an exchange need those of Node. */
-export async function sendRunEvents(exchange: Exchange, { workflow, id, state }: WatchedRun): Promise<undefined> {
-  const { transport, signal, shared } = exchange
+/** @internal The types of an `HttpCall` need those of Node. */
+export async function sendRunEvents(httpCall: HttpCall, { workflow, id, state }: WatchedRun): Promise<undefined> {
+  const { transport, signal, shared } = httpCall
   const after = parseEventId(transport.headers['last-event-id'])
   if (state === 'unknown') throw unknownRun(workflow.name)
-  if (transport.method === 'HEAD') return void exchange.beginEvents()
-  if (state === 'pending') exchange.beginEvents()
+  if (transport.method === 'HEAD') return void httpCall.beginEvents()
+  if (state === 'pending') httpCall.beginEvents()
   for await (const event of workflow.watch(id, { after, signal })) {
     const data = stringify(shared.hidePayloads ? withoutValue(event) : event)
     const bytes = Buffer.from(`id: ${event.number}\ndata: ${data}\n\n`)
-    await exchange.hold(bytes.length, performance.now() + shared.options.bodyTimeoutMs)
-    exchange.beginEvents()
-    if (!(await exchange.write(bytes))) break
-    exchange.free()
+    await httpCall.hold(bytes.length, performance.now() + shared.options.bodyTimeoutMs)
+    httpCall.beginEvents()
+    if (!(await httpCall.write(bytes))) break
+    httpCall.free()
   }
   if (!transport.hasBegun) transport.begin(204)
   return undefined

@@ -6,8 +6,8 @@ import { describeValue } from '../contract/errors.js'
 import { callable, checkOptions, integer, name, type Rules, record } from '../contract/options.js'
 import { ACTIONS } from './actions.js'
 import { Refusal } from './errors.js'
-import type { Exchange } from './exchange.js'
 import { DAY_MS, Gateway, LIMIT_RULES } from './gateway.js'
+import type { HttpCall } from './http-call.js'
 import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from './input/access.js'
 import type { HttpAccess, HttpAction, HttpOptions, HttpServer } from './options.js'
 import { insideOf, QueueFinder, queuesRule } from './queues.js'
@@ -48,28 +48,28 @@ export async function serve(options: HttpOptions): Promise<HttpServer> {
   const actions = Object.keys(ACTIONS) as HttpAction[]
   const route = routerOf(actions.map((action) => [`/queues/:name/${action}`, action]))
 
-  function accessOf(given: Request, exchange: Exchange): HttpAccess {
+  function accessOf(given: Request, httpCall: HttpCall): HttpAccess {
     const { found: action, name: queue } = route(given.url)
     if (!action) throw new Refusal('NOT_FOUND', `a path is /queues/NAME/ACTION. The actions are ${actions.join(', ')}`)
-    checkMethod(exchange, action, ACTIONS[action])
+    checkMethod(httpCall, action, ACTIONS[action])
     const request = requestOf(given)
     return { request, queue, action, group: groupOf(request) }
   }
 
-  async function runAction(access: HttpAccess, exchange: Exchange): Promise<object | undefined> {
+  async function runAction(access: HttpAccess, httpCall: HttpCall): Promise<object | undefined> {
     const listed = queues.findInList(access.queue)
-    exchange.warnings = listed && insideOf(listed).warnings
-    if ((await abortable(exchange.signal, Promise.resolve(authorize(access)))) !== true)
+    httpCall.warnings = listed && insideOf(listed).warnings
+    if ((await abortable(httpCall.signal, Promise.resolve(authorize(access)))) !== true)
       throw new Refusal('FORBIDDEN', `you may not use ${access.action} on queue ${describeValue(access.queue)}`)
-    return gateway.runAction(exchange, access, async () => {
+    return gateway.runAction(httpCall, access, async () => {
       const found = await queues.find(access.queue)
       return async () => found
     })
   }
 
   const listener = listenerOf((request, transport) =>
-    gateway.answer(transport, async (exchange) =>
-      allowOrigin(exchange) ? undefined : runAction(accessOf(request, exchange), exchange),
+    gateway.answer(transport, async (httpCall) =>
+      allowOrigin(httpCall) ? undefined : runAction(accessOf(request, httpCall), httpCall),
     ),
   )
   return listen(listener, () => gateway.close(), options)

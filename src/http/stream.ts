@@ -12,7 +12,7 @@ import { consumerOptions } from '../engine/claims/context.js'
 import { Consumer } from '../engine/consumer/consumer.js'
 import { type Delivered, deliverNext } from './claims.js'
 import { describeSafely } from './errors.js'
-import { type Context, type Exchange, formatEvent } from './exchange.js'
+import { type Context, formatEvent, type HttpCall } from './http-call.js'
 import { encodeToken } from './wire.js'
 
 /** The pause before a stream reads whether a claim is still live. It doubles, because most work is short. */
@@ -22,12 +22,12 @@ const MAX_POLL_MS = 5_000
 const OPENING_MS = 500
 
 /** Tries to open a queue until the store answers. Meanwhile the stream begins, because an `EventSource` gives up at status 503. */
-export async function openForStream<R>(exchange: Exchange, open: () => Promise<R>): Promise<R> {
-  const { transport, signal } = exchange
+export async function openForStream<R>(httpCall: HttpCall, open: () => Promise<R>): Promise<R> {
+  const { transport, signal } = httpCall
   const patience = setTimeout(() => {
     if (signal.aborted) return
-    exchange.beginEvents()
-    passOn({ type: 'reconnecting', error: 'the backend has not answered yet' }, exchange)
+    httpCall.beginEvents()
+    passOn({ type: 'reconnecting', error: 'the backend has not answered yet' }, httpCall)
   }, OPENING_MS).unref()
   try {
     for (;;) {
@@ -35,7 +35,7 @@ export async function openForStream<R>(exchange: Exchange, open: () => Promise<R
         if (!(error instanceof BackendUnavailableError)) throw error
       })
       signal.throwIfAborted()
-      if (opened && transport.hasBegun) passOn({ type: 'reconnected' }, exchange)
+      if (opened && transport.hasBegun) passOn({ type: 'reconnected' }, httpCall)
       if (opened) return opened
       await sleep(OPENING_MS, undefined, { signal })
     }
@@ -46,11 +46,11 @@ export async function openForStream<R>(exchange: Exchange, open: () => Promise<R
 
 /** Runs until the client goes away, or the server or the queue closes. Then it holds no claim, and rejects with the reason. */
 export async function stream(context: Context, { credit = 1, autoAck = false }): Promise<never> {
-  const { open, exchange } = context
+  const { open, httpCall } = context
   open.assertOpen()
-  exchange.beginEvents()
-  const events = { isObserved: false, emit: (event: SourceEvent) => passOn(event, exchange) }
-  const options = { ...consumerOptions(open, { signal: exchange.signal }), leavesProcess: true }
+  httpCall.beginEvents()
+  const events = { isObserved: false, emit: (event: SourceEvent) => passOn(event, httpCall) }
+  const options = { ...consumerOptions(open, { signal: httpCall.signal }), leavesProcess: true }
   const consumer = new Consumer(open, options, events)
   if (open.hints.outage) consumer.onHint({ kind: 'down', error: open.hints.outage })
   const unsettled = new Credit(context, credit)
@@ -75,7 +75,7 @@ async function nextClaim(consumer: Consumer<unknown>): Promise<Claim | undefined
 }
 
 /** Sends the events that a subscriber must know. Returns false for those of which the process must warn too. */
-function passOn(event: SourceEvent, { transport }: Exchange): boolean {
+function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
   const send = (data: object) => transport.send(formatEvent(event.type, data))
   if (event.type === 'reconnecting') send({ message: describeSafely(event.error, transport) })
   if (event.type === 'reconnected') send({})
@@ -105,8 +105,8 @@ class Credit {
   }
 
   async #watch(id: string, token: string, claimedAt: number): Promise<void> {
-    const { open, exchange } = this.context
-    const { settled } = exchange.shared
+    const { open, httpCall } = this.context
+    const { settled } = httpCall.shared
     const watch = new AbortController()
     const { signal } = watch
     const end = () => watch.abort()

@@ -26,10 +26,10 @@ export function encodeToken({ id, token, attempt, isReported }: ClaimToken): str
 /** Checks only the shape. The store decides whether the claim is live. */
 export function decodeToken(encoded: string): ClaimToken {
   try {
-    const [id, token, attempt, mark] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
+    const [id, token, attempt, reportFlag] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
     name(id, 'id')
     integer(1)(attempt, 'attempt')
-    const reported = mark === 1 && id.startsWith(STEP) && { isReported: true as const }
+    const reported = reportFlag === 1 && id.startsWith(STEP) && { isReported: true as const }
     if (typeof token === 'string' && token.length <= MAX_TOKEN_LENGTH) return { id, token, attempt, ...reported }
   } catch {
     // All bad tokens get the same error. It shows none, because a client may have sent its key by mistake.

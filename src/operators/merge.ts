@@ -156,7 +156,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
     else this.assignLanesSoon()
   }
 
-  /** Waits one turn of the program, so that all branches that are ready in it take part. */
+  /** Waits one tick, so that all branches that are ready in it take part. */
   assignLanesSoon(): void {
     if (this.#willAssign) return
     this.#willAssign = true

@@ -1,5 +1,5 @@
 /**
- * Reports the numbers of `stats()` for each queue of a store, when the SDK collects.
+ * Reports the counters of `stats()` for each queue of a store, when the SDK collects.
  */
 import { type BatchObservableResult, diag, type Meter, metrics, type Observable, ValueType } from '@opentelemetry/api'
 import type { Backend, QueueStats } from '../contract/driver.js'
@@ -18,7 +18,7 @@ const DEPTHS = {
   delayed: 'The messages whose delay is not over',
   claimed: 'The messages that consumers hold',
   dead: 'The dead letters',
-  limited: 'The ready messages that a limit, a rest or the pause of a key holds back',
+  limited: 'The ready messages that a limit, a cooldown or the pause of a key holds back',
 } as const
 const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
 
@@ -28,7 +28,7 @@ export interface QueueObserver extends Disposable {
 }
 
 /**
- * Reports the numbers of `stats()` for all queues of a store as metrics. Reads the store only when the SDK collects, and
+ * Reports the counters of `stats()` for all queues of a store as metrics. Reads the store only when the SDK collects, and
  * changes nothing there. Call it in one process for each store.
  *
  * While the store does not answer, it reports no number of a queue, and `millrace.store.up` is 0.

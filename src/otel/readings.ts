@@ -23,7 +23,7 @@ interface Reading {
 }
 
 /** The answers so far. */
-interface Round {
+interface Poll {
   readonly queues: QueueReading[]
   readonly errors: unknown[]
   isOver: boolean
@@ -44,7 +44,7 @@ export class Readings {
     this.#store = new StoreReader(backend, { readsAtOnce: AT_ONCE, follow: (name) => ({ name, readAt: 0 }) })
   }
 
-  /** Never rejects. Calls at the same time share one round. */
+  /** Never rejects. Calls at the same time share one poll. */
   read(): Promise<Reading> {
     this.#reading ??= this.#read().finally(() => {
       this.#reading = undefined
@@ -53,31 +53,31 @@ export class Readings {
   }
 
   async #read(): Promise<Reading> {
-    const round: Round = { queues: [], errors: [], isOver: false }
-    // An open driver keeps the connection for the whole round.
-    const reading = onDriver(this.backend, '', () => this.#readAll(round))
-      .catch((error) => round.errors.push(error))
+    const poll: Poll = { queues: [], errors: [], isOver: false }
+    // An open driver keeps the connection for the whole poll.
+    const reading = onDriver(this.backend, '', () => this.#readAll(poll))
+      .catch((error) => poll.errors.push(error))
       .then(() => {
-        round.isOver = true
+        poll.isOver = true
       })
     await waitAtMost(this.#store.clock, READ_BOUND_MS, reading)
-    if (!round.isOver) round.errors.push(new BackendUnavailableError(`no answer within ${READ_BOUND_MS} ms`))
-    round.isOver = true
-    const queues = round.queues.filter(({ isEphemeral }) => !isEphemeral)
-    const ephemeral = round.queues.filter(({ isEphemeral }) => isEphemeral)
+    if (!poll.isOver) poll.errors.push(new BackendUnavailableError(`no answer within ${READ_BOUND_MS} ms`))
+    poll.isOver = true
+    const queues = poll.queues.filter(({ isEphemeral }) => !isEphemeral)
+    const ephemeral = poll.queues.filter(({ isEphemeral }) => isEphemeral)
     this.#hasHadEphemeral ||= ephemeral.length > 0
     // A part of the sum would be a wrong number.
-    if (this.#hasHadEphemeral && round.errors.length === 0) queues.push(sumOf(ephemeral))
-    return { queues, errors: round.errors }
+    if (this.#hasHadEphemeral && poll.errors.length === 0) queues.push(sumOf(ephemeral))
+    return { queues, errors: poll.errors }
   }
 
-  async #readAll(round: Round): Promise<void> {
-    await this.#store.beginRound()
+  async #readAll(poll: Poll): Promise<void> {
+    await this.#store.beginPoll()
     // The oldest reading comes first. Otherwise a slow store would never show its last queues.
     const queues = [...this.#store.queues.values()].sort((one, other) => one.readAt - other.readAt)
-    const read = async (queue: Followed) => round.isOver || round.queues.push(await this.#readOne(queue))
+    const read = async (queue: Followed) => poll.isOver || poll.queues.push(await this.#readOne(queue))
     await Promise.all(
-      queues.map((queue) => this.#store.inSlot(() => read(queue)).catch((error) => round.errors.push(error))),
+      queues.map((queue) => this.#store.withPermit(() => read(queue)).catch((error) => poll.errors.push(error))),
     )
   }
 

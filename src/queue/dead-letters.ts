@@ -2,7 +2,7 @@ import type { StoredDeadLetter } from '../contract/driver.js'
 import { callable, name } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { changeLetters, courseOverAll, type DeadLetterVerb } from './dead-course.js'
+import { changeLetters, type DeadLetterVerb, scanOfAll } from './dead-scan.js'
 import { tryDecode } from './listing.js'
 import { pages } from './paging.js'
 
@@ -58,7 +58,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   async #applyToAll(verb: DeadLetterVerb, filter: DeadLetterFilter<T> = () => true): Promise<number> {
     callable(filter, 'filter')
     const isChosen = async (stored: StoredDeadLetter) => filter(await this.#letter(stored))
-    return (await courseOverAll(this.#queue, { verb, isChosen, fillsFreeRoom: false })).run()
+    return (await scanOfAll(this.#queue, { verb, isChosen, fillsFreeRoom: false })).run()
   }
 
   async #letter(stored: StoredDeadLetter): Promise<DeadLetter<T>> {

@@ -24,7 +24,7 @@ export type Latency = string | { readonly request?: number; readonly reply?: num
 export type Latencies = Partial<Record<Verb, Latency | readonly Latency[]>>
 
 /** When something happens to a call, in frames after it. */
-export interface Course {
+export interface CallTiming {
   /** When the store runs the call. Absent if the call never reaches it. */
   readonly runsAt?: number
   /** When the caller gets the answer or the error. Absent if it gets neither. */
@@ -32,12 +32,12 @@ export interface Course {
   readonly fails: boolean
 }
 
-const AT_ONCE: Course = { runsAt: 0, endsAt: 0, fails: false }
+const AT_ONCE: CallTiming = { runsAt: 0, endsAt: 0, fails: false }
 
-/** Returns the course of the `nth` call, from 0. */
-export function courseOf(latency: Latency | readonly Latency[] | undefined, nth: number): Course {
+/** Returns the timing of the `nth` call, from 0. */
+export function timingOf(latency: Latency | readonly Latency[] | undefined, nth: number): CallTiming {
   if (latency === undefined) return AT_ONCE
-  if (isList(latency)) return courseOf(latency[Math.min(nth, latency.length - 1)], nth)
+  if (isList(latency)) return timingOf(latency[Math.min(nth, latency.length - 1)], nth)
   if (typeof latency === 'string') return parse(latency)
   const { request = 0, reply = 0 } = latency
   return { runsAt: request, endsAt: request + reply, fails: false }
@@ -47,17 +47,17 @@ function isList(latency: Latency | readonly Latency[]): latency is readonly Late
   return Array.isArray(latency)
 }
 
-function parse(marbles: string): Course {
-  const course: { runsAt?: number; endsAt?: number; fails: boolean } = { fails: false }
+function parse(marbles: string): CallTiming {
+  const timing: { runsAt?: number; endsAt?: number; fails: boolean } = { fails: false }
   for (const { frame, notification } of TestScheduler.parseMarbles(marbles, undefined, undefined, false, true)) {
     const { kind } = notification
     if (kind === 'C') continue
-    const mark = kind === 'E' ? '#' : (notification as { readonly value: unknown }).value
-    if (mark === 's') course.runsAt = frame
-    else if (mark === 'r' || mark === '#') course.endsAt = frame
+    const symbol = kind === 'E' ? '#' : (notification as { readonly value: unknown }).value
+    if (symbol === 's') timing.runsAt = frame
+    else if (symbol === 'r' || symbol === '#') timing.endsAt = frame
     else throw new InvalidOptionError('latencies', marbles, "a marble string of 's', 'r' and '#'")
-    course.fails ||= mark === '#'
+    timing.fails ||= symbol === '#'
   }
-  if (course.endsAt !== undefined && !course.fails) course.runsAt ??= 0
-  return course
+  if (timing.endsAt !== undefined && !timing.fails) timing.runsAt ??= 0
+  return timing
 }

@@ -15,7 +15,7 @@ import type {
 import { BackendUnavailableError } from '../contract/errors.js'
 import type { MemoryBackend } from '../sources/memory/backend.js'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.js'
-import { type Course, courseOf, type Latencies } from './latency.js'
+import { type CallTiming, type Latencies, timingOf } from './latency.js'
 
 /** The life of a claim in the form of `expectSubscriptions`: from its grant to its end in the store. */
 export interface ClaimWindow {
@@ -168,7 +168,7 @@ export function recordingBackend(
     const call: Call = (verb, run, request) => {
       const nth = made.get(verb) ?? 0
       made.set(verb, nth + 1)
-      return travel(scheduler, courseOf(latencies[verb], nth), async () => {
+      return travel(scheduler, timingOf(latencies[verb], nth), async () => {
         // The listener may cancel the consumer. So it must not run inside the call that sends the request.
         if (record.onStep) await undefined
         record.onStep?.('before', verb)
@@ -192,10 +192,10 @@ export function recordingBackend(
   }
 }
 
-/** Runs a call in the store and answers the caller, each in the frame of its course. */
+/** Runs a call in the store and answers the caller, each in the frame of its timing. */
 async function travel<T>(
   scheduler: SchedulerLike,
-  { runsAt, endsAt, fails }: Course,
+  { runsAt, endsAt, fails }: CallTiming,
   run: () => Promise<T>,
 ): Promise<T> {
   /** Waits for so many frames, or for ever without a number. */

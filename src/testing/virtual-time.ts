@@ -1,7 +1,7 @@
 /**
  * Virtual time in which native promises work.
  *
- * A frame first runs its scheduled actions. Then the event loop turns, so that promises settle. They may schedule more actions
+ * A frame first runs its scheduled actions. Then the event loop runs, so that promises settle. They may schedule more actions
  * for the same frame. When nothing is left to do, time jumps to the next frame with an action.
  */
 import type { Observable } from 'rxjs'
@@ -13,14 +13,14 @@ import { performanceTimestampProvider } from 'rxjs/internal/scheduler/performanc
 import { timeoutProvider } from 'rxjs/internal/scheduler/timeoutProvider'
 import { TestScheduler } from 'rxjs/testing'
 import { setDefaultScheduler } from '../contract/default-scheduler.js'
-import { loadDiagnosis } from '../queue/diagnose.js'
+import { loadDiagnosis } from '../diagnose.js'
 import { Expectations } from './expectations.js'
 
 type SubscriptionWindows = Parameters<TestScheduler['expectSubscriptions']>[0]
 type Expectation<T> = ReturnType<typeof TestScheduler.prototype.expectObservable<T>>
 
 /** How many real immediates may follow each other within a frame. */
-const MAX_TURNS = 10
+const MAX_TICKS = 10
 /** How long a test may wait for something that takes real time. */
 const REAL_TIME_LIMIT_MS = 1_000
 
@@ -120,7 +120,7 @@ export class VirtualTime extends TestScheduler {
     let busyAt = performance.now()
     for (;;) {
       this.flush()
-      await turn()
+      await settlePromises()
       if (state === 'failed') return void (await result)
       const next = this.#nextFrame()
       if (next <= this.frame || this.#resume(next)) continue
@@ -154,11 +154,11 @@ export class VirtualTime extends TestScheduler {
   }
 }
 
-/** Turns the event loop until all promises have settled, also those that wait for real immediates. */
-async function turn(): Promise<void> {
-  let turns = 0
+/** Runs the event loop until all promises have settled, also those that wait for real immediates. */
+async function settlePromises(): Promise<void> {
+  let ticks = 0
   do {
     await new Promise((resolve) => yieldToEventLoop(resolve))
-    turns += 1
-  } while (turns < MAX_TURNS && process.getActiveResourcesInfo().includes('Immediate'))
+    ticks += 1
+  } while (ticks < MAX_TICKS && process.getActiveResourcesInfo().includes('Immediate'))
 }

@@ -33,7 +33,7 @@ export type { Closure, DoContext, DoOptions, JsonRun, Run, StepOptions, StepTarg
 export type { RunState } from './runs/record.js'
 export type { ScheduleOptions } from './schedules/options.js'
 export { type ListedSchedule, Schedules, type SchedulesOptions, type ScheduleTarget } from './schedules/schedules.js'
-export type { ScheduleEvent } from './schedules/tick.js'
+export type { ScheduleEvent } from './schedules/timer-handler.js'
 export { Task, type TaskOutcome } from './task.js'
 export type { WorkflowWorkOptions } from './worker.js'
 export { type Started, Workflow, type WorkflowOptions } from './workflow.js'

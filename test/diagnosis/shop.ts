@@ -46,7 +46,7 @@ export function workOn<I, O>(workflow: Workflow<I, O>, work: Parameters<Workflow
   return workflow
 }
 
-/** Starts runs of one kind, and fulfils when each has had its first turn. */
+/** Starts runs of one kind, and fulfils when each has had its first activation. */
 export async function startAll(order: Workflow<string>, kind: string, count: number): Promise<void> {
   const ids = Array.from({ length: count }, (_, at) => `${kind}-${at}`)
   for (const id of ids) await order.start(kind, { id })

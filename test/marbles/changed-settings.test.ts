@@ -21,7 +21,7 @@ it.each([
   }),
 )
 
-it('two calls of configure in one turn both take effect, and the second one wins', () =>
+it('two calls of configure in one tick both take effect, and the second one wins', () =>
   marbles(async ({ testQueue }) => {
     const queue = testQueue<string>('')
     await Promise.all([

@@ -44,7 +44,7 @@ it('starts the next message of a key when the last one is acked', () =>
 it('lets only the key of a message rest after a RetryAfter', () =>
   marbles(({ testQueue, expectSubscriptions }) => {
     const arrivals = '   (aAb)'
-    const claimsOfA1 = ['^!', '------^!'] // fails at frame 1, and rests for five frames
+    const claimsOfA1 = ['^!', '------^!'] // fails at frame 1, and cools down for five frames
     const claimOfA2 = '  -------^!'
     const claimOfB = '   -^!'
 

@@ -86,7 +86,7 @@ describe('eight lanes with a backlog', () => {
       expect(results.join('')).toBe('abcdefghz')
     }))
 
-  it('never hold more than eight claims, at whatever step of a turn their handlers end', () =>
+  it('never hold more than eight claims, at whatever step of a tick their handlers end', () =>
     fc.assert(
       fc.asyncProperty(fc.array(fc.nat(5), { minLength: 20, maxLength: 20 }), (steps) =>
         marbles(async ({ testQueue }) => {

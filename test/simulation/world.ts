@@ -11,8 +11,8 @@ import { Random } from '../workload/random.js'
 
 /** The store's clock shows this when a run begins. It is small, so that a history is easy to read. */
 const EPOCH = 1_000_000
-/** Node runs all promises between two callbacks of `setImmediate`. Many callbacks in one turn save its system calls. */
-const EVENTS_PER_TURN = 64
+/** Node runs all promises between two callbacks of `setImmediate`. Many callbacks in one tick save its system calls. */
+const EVENTS_PER_TICK = 64
 const { setImmediate: realImmediate } = timers
 
 export class Process {
@@ -67,7 +67,7 @@ class World {
       goesOn &&= !isOver() && this.#runNextEvent()
     }
     while (goesOn) {
-      for (let left = EVENTS_PER_TURN; left > 0; left--) realImmediate(step)
+      for (let left = EVENTS_PER_TICK; left > 0; left--) realImmediate(step)
       await new Promise((resolve) => realImmediate(resolve))
     }
   }

@@ -42,7 +42,7 @@ export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** One turn of the event loop. */
+/** One tick of the event loop. */
 export function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }

@@ -83,7 +83,11 @@ it('declares no parameter in a test, which a runner would take for a callback', 
 
 it('registers only the scenarios that the filter chooses', () => {
   const waiting = registered({ filter: ({ part, waits }) => part === 'messages' && waits })
-  expect([RULED_OUT, RUNS, 'a rest ends by itself'].map((title) => waiting.has(title))).toEqual([true, false, false])
+  expect([RULED_OUT, RUNS, 'a cooldown ends by itself'].map((title) => waiting.has(title))).toEqual([
+    true,
+    false,
+    false,
+  ])
 })
 
 /** Plays one scenario on the fake clock, which the suite takes for a real one. Returns the `briefMs` of each try, and the end. */

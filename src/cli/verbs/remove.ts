@@ -15,7 +15,7 @@ interface RemoveOptions extends OutputOptions {
 }
 
 export function addRemove(program: Command): void {
-  verb(program, 'remove', 'delete an empty queue or workflow, with its settings and numbers')
+  verb(program, 'remove', 'delete an empty queue or workflow, with its settings and counters')
     .argument('<queue>', `a queue, or ${WORKFLOW}NAME`)
     .option('--force', 'also delete its messages or its runs')
     .option(...YES)

@@ -1,5 +1,5 @@
 /**
- * Prints the numbers of all queues, and below them the troubles of queues and workflows.
+ * Prints the counters of all queues, and below them the troubles of queues and workflows.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
@@ -52,7 +52,7 @@ interface Report {
   readonly workflows: readonly { readonly workflow: string; readonly findings: readonly WorkflowFinding[] }[]
 }
 
-/** The earlier rounds of `--watch` for one queue. */
+/** The earlier polls of `--watch` for one queue. */
 interface History {
   readonly queue: string
   samples: readonly Sample[]
@@ -87,13 +87,13 @@ async function status(backend: Backend, options: StatusOptions): Promise<void> {
 
 /** Reads all queues side by side, so the time between two samples passes only once. */
 async function readStore(store: StoreReader<History>, options: StatusOptions): Promise<Report> {
-  await store.beginRound()
-  const { backend, names, inSlot } = store
+  await store.beginPoll()
+  const { backend, names, withPermit } = store
   const read = (history: History) =>
-    options.watch ? inSlot(() => sampleAgain(store, history)) : diagnose(store, history.queue)
+    options.watch ? withPermit(() => sampleAgain(store, history)) : diagnose(store, history.queue)
   const readWorkflow = async (workflow: string) => ({
     workflow,
-    findings: await inSlot(() => diagnoseWorkflow(backend, workflow)),
+    findings: await withPermit(() => diagnoseWorkflow(backend, workflow)),
   })
   const [queues, workflows] = await Promise.all([
     Promise.all(options.workflows ? [] : [...store.queues.values()].map(read)),
@@ -104,9 +104,9 @@ async function readStore(store: StoreReader<History>, options: StatusOptions): P
 
 /** Reads from the driver, because a `Queue` would need the codec. */
 function diagnose(store: StoreReader<History>, queue: string): Promise<Status> {
-  const { backend, inSlot } = store
+  const { backend, withPermit } = store
   return onDriver(backend, queue, async (driver) => {
-    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => inSlot(() => read(driver)), {
+    const { stats, settings, findings } = await diagnoseQueue(queue, (read) => withPermit(() => read(driver)), {
       readStats: (driver, before) => store.readStats(driver, before),
     })
     return { queue, ...stats, settings, findings }
@@ -128,8 +128,8 @@ function sampleAgain(store: StoreReader<History>, history: History): Promise<Sta
 function textOf(report: Report, { workflows, url }: StatusOptions): string {
   const troubles = troublesOf(report, url)
   if (workflows) return troubles || 'No workflow is in trouble.'
-  const numbers = report.queues.length === 0 ? 'The store has no queues.' : tableOf(report.queues)
-  return [numbers, troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
+  const counters = report.queues.length === 0 ? 'The store has no queues.' : tableOf(report.queues)
+  return [counters, troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
 }
 
 /** The gravest comes first. No line begins with the name of a queue, because scripts find a row of the table by it. */
@@ -162,7 +162,7 @@ function tableOf(found: readonly Status[]): string {
   return table(head, rows)
 }
 
-/** The records of workflows and schedules are no messages that wait, so they get no numbers. */
+/** The records of workflows and schedules are no messages that wait, so they get no counters. */
 function othersIn(names: readonly string[]): string[] {
   const line = (title: string, prefix: string, verb: string) => {
     const found = namesWith(prefix, names).map(shellWord)

@@ -7,7 +7,7 @@
 import type { DeadLetter } from '../../contract/queue.js'
 import { printable } from '../../contract/safe-text.js'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
-import { courseOverAll, type DeadLetterVerb } from '../../queue/dead-course.js'
+import { type DeadLetterVerb, scanOfAll } from '../../queue/dead-scan.js'
 import type { Queue } from '../../queue.js'
 import { type ErrorFilter, fitsError, lineOf } from '../matching.js'
 import { LetterGroups } from './groups.js'
@@ -47,14 +47,14 @@ export class Chosen {
   /** Changes the letters that this object has counted. Fulfils with their number, also if an `error` has ended the work. */
   async change(queue: Queue, verb: DeadLetterVerb): Promise<{ count: number; error?: unknown }> {
     const isSelected = this.#selection?.filter()
-    const course = await courseOverAll(openQueueOf(queue) as OpenQueue<unknown>, {
+    const scan = await scanOfAll(openQueueOf(queue) as OpenQueue<unknown>, {
       verb,
       fillsFreeRoom: true,
       isChosen: (letter) => this.#fits(letter) && isSelected?.(letter) === true,
     })
-    return course.run().then(
+    return scan.run().then(
       (count) => ({ count }),
-      (error) => ({ count: course.count, error }),
+      (error) => ({ count: scan.count, error }),
     )
   }
 

@@ -12,14 +12,14 @@ export function failing(facts: Facts): Finding | undefined {
 
 function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined {
   if (!deaths || stats.dead === 0 || deaths.at <= now - LATELY_MS) return undefined
-  const doMostDie = trend !== undefined && trend.died >= FEW && 2 * trend.died >= trend.finished
+  const doMostFailForGood = trend !== undefined && trend.died >= FEW && 2 * trend.died >= trend.finished
   const when = `${deaths.count > 1 ? 'in the last hour, the latest ' : ''}${age(deaths.at, now)} ago`
   const died = deaths.isPartial
     ? `${countIs(stats.dead, 'message')} dead, and the latest died ${age(deaths.at, now)} ago`
     : `${count(deaths.count, 'message')} died ${when}`
   return {
     code: 'failing',
-    severity: doMostDie ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
+    severity: doMostFailForGood ? 'alarm' : now - deaths.at < 10 * MINUTE_MS ? 'warning' : 'note',
     sentence: `${died}. ${errorOf(deaths)}`,
     remedy: {
       text: 'Mend the cause, and then requeue the dead letters.',

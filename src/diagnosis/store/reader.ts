@@ -1,25 +1,25 @@
 /**
- * Reads all queues of a store, round after round, for the command, the dashboard and OpenTelemetry. It follows the queues that
+ * Reads all queues of a store, again and again, for the command, the dashboard and OpenTelemetry. It follows the queues that
  * come and go, and limits the reads that run at once.
  *
- * Listing the names is costly: Redis walks all its keys, and etcd takes a request for each queue. So a list serves several rounds.
+ * Listing the names is costly: Redis walks all its keys, and etcd takes a request for each queue. So a list serves several polls.
  */
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { Backend, QueueDriver, QueueStats } from '../../contract/driver.js'
 import { holdsRecords } from '../../contract/names.js'
-import { type InSlot, slots } from './slots.js'
+import { semaphore, type WithPermit } from './semaphore.js'
 
 /** A list that has taken longer serves for `AGE_FACTOR` times as long, up to `MAX_AGE_MS`. */
 const SLOW_LIST_MS = 250
 const AGE_FACTOR = 5
 const MAX_AGE_MS = 60_000
-/** After this time a round goes on with the last names, and a later round gets the new ones. */
+/** After this time a poll goes on with the last names, and a later poll gets the new ones. */
 const MAX_WAIT_MS = 1_000
 const CATCH_UP_MS = 1_000
 /** Each store moves more due messages than this in one request, if it has them. */
 const MANY_MOVED = 100
 
-/** `State` is what the caller remembers of one queue from round to round. */
+/** `State` is what the caller remembers of one queue from poll to poll. */
 interface ReaderOptions<State> {
   /** The requests of workers wait behind these reads. */
   readonly readsAtOnce: number
@@ -33,7 +33,7 @@ export class StoreReader<State> {
   /** Sorted, with those of workflows and schedules. */
   names: readonly string[] = []
   queues: ReadonlyMap<string, State> = new Map()
-  readonly inSlot: InSlot
+  readonly withPermit: WithPermit
   readonly clock: Clock
   #listed: readonly string[] = []
   #listing: Promise<void> | undefined
@@ -46,16 +46,16 @@ export class StoreReader<State> {
     readonly options: ReaderOptions<State>,
   ) {
     this.clock = clockOf(backend.scheduler)
-    this.inSlot = slots(options.readsAtOnce)
+    this.withPermit = semaphore(options.readsAtOnce)
   }
 
-  /** Makes the next round list the names anew. */
+  /** Makes the next poll list the names anew. */
   expire(): void {
     this.#listedAt = -Infinity
   }
 
   /** Updates `names` and `queues`. Rejects if the store refuses the names. */
-  async beginRound(): Promise<void> {
+  async beginPoll(): Promise<void> {
     // Without a queue, only the list shows whether the store is up.
     if (this.queues.size === 0 || this.clock.now() - this.#listedAt >= this.#maxAgeMs) {
       this.#listing ??= this.#list().finally(() => {

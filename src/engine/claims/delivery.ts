@@ -213,7 +213,7 @@ export function withOnly<V>(value: V, deliveries: readonly DeliveryHandle<unknow
   return value.filter((member) => !(member instanceof DeliveryHandle) || deliveries.includes(member)) as V
 }
 
-/** Returns the value without deliveries that are over, or `undefined` if none is left. User code must get it in this turn. */
+/** Returns the value without deliveries that are over, or `undefined` if none is left. User code must get it in this tick. */
 export function show<V>(value: V) {
   const deliveries = deliveriesOf(value)
   if (value instanceof DeliveryHandle) return value.tryDeliver() ? { value, deliveries } : undefined

@@ -51,8 +51,8 @@ export interface FailedDelivery extends Delivery<unknown> {
 }
 
 export type Decision =
-  /** `restMs`: the handler has thrown a `RetryAfter`. */
-  | { readonly kind: 'release'; readonly restMs?: number }
+  /** `cooldownMs`: the handler has thrown a `RetryAfter`. */
+  | { readonly kind: 'release'; readonly cooldownMs?: number }
   /** `again`: run the handler again under the same claim. */
   | { readonly kind: 'again' | 'requeue'; readonly delayMs: number }
   | { readonly kind: 'dead-letter'; readonly to: ForwardTarget<never> | undefined }
@@ -86,8 +86,8 @@ export function withStack(delivery: FailedDelivery, command: Command, error: unk
 /** Lets the policies decide. `run` counts the runs of the handler under this claim. Without it, no handler can run again. */
 export async function decide(delivery: FailedDelivery, error: unknown, run?: number): Promise<Decision> {
   const { held, policies } = delivery
-  const restMs = cooldownMsOf(error)
-  if (restMs !== undefined) return { kind: 'release', restMs }
+  const cooldownMs = cooldownMsOf(error)
+  if (cooldownMs !== undefined) return { kind: 'release', cooldownMs }
   if (isCancelled(held)) return { kind: 'release' }
   for (const { when, to } of policies.deadLetters ?? [])
     if (await callPolicy(delivery, () => when(error, delivery))) return { kind: 'dead-letter', to }
@@ -152,16 +152,16 @@ function nextAfter(delivery: FailedDelivery, decision: Decision): Failure['next'
 }
 
 /** Where the store cannot let the queue rest, only the message waits. */
-function releaseCommand({ held }: FailedDelivery, restMs?: number): Command {
-  if (restMs === undefined) return RELEASE
-  if (held.queue.backend.features.claimLimits) return { kind: 'release', delivered: true, restMs }
-  return { kind: 'requeue', delayMs: restMs, countAttempt: false }
+function releaseCommand({ held }: FailedDelivery, cooldownMs?: number): Command {
+  if (cooldownMs === undefined) return RELEASE
+  if (held.queue.backend.features.claimLimits) return { kind: 'release', delivered: true, restMs: cooldownMs }
+  return { kind: 'requeue', delayMs: cooldownMs, countAttempt: false }
 }
 
 async function commandFor(delivery: FailedDelivery, error: unknown, decision: Decision): Promise<Command> {
   report(delivery, error, decision)
   const reason = describeReason(error)
-  if (decision.kind === 'release') return releaseCommand(delivery, decision.restMs)
+  if (decision.kind === 'release') return releaseCommand(delivery, decision.cooldownMs)
   if (decision.kind !== 'dead-letter') return { kind: 'requeue', delayMs: decision.delayMs, countAttempt: true, reason }
   return decision.to ? moveCommand(delivery, decision.to, reason) : { kind: 'dead-letter', reason }
 }

@@ -87,7 +87,7 @@ export class Renewals {
 
   /** Finds out whether the caller has committed its own ack: after a rollback the claim can still be renewed. */
   async confirm(claim: HeldClaim): Promise<void> {
-    // Waits for the end of this turn. By then a synchronous transaction has ended.
+    // Waits for the end of this tick. By then a synchronous transaction has ended.
     await undefined
     if (!claim.isHeld) return
     try {

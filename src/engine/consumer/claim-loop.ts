@@ -63,7 +63,7 @@ export class ClaimLoop {
   async #claim(): Promise<void> {
     const { calls, until } = this
     const { queue, options, workload } = this.context
-    // Waits for the end of this turn, so that one claim serves all lanes that become free in it.
+    // Waits for the end of this tick, so that one claim serves all lanes that become free in it.
     await undefined
     if (calls.wanted <= 0) return
     const max = calls.claimant.admit(this.#share)

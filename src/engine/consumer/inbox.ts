@@ -84,7 +84,7 @@ export class Inbox<T> {
     return false
   }
 
-  /** Waits only for an asynchronous schema. Otherwise all messages are delivered in this turn. */
+  /** Waits only for an asynchronous schema. Otherwise all messages are delivered in this tick. */
   #deliverAll(granted: readonly HeldClaim[], from = 0): Promise<void> | undefined {
     for (let at = from; at < granted.length; at += 1) {
       const decoding = this.#decode(granted[at] as HeldClaim)

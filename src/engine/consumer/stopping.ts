@@ -55,7 +55,7 @@ export class Stopping {
     const { workload } = this.context
     workload.enter('stopping')
     releaseNewestFirst(workload.claims.filter(({ isSeen }) => !isSeen))
-    // A step without work awaits nothing. Otherwise an abort would reach the handlers a turn late.
+    // A step without work awaits nothing. Otherwise an abort would reach the handlers a tick late.
     if (this.#hasOpenWork && this.#bounds.drainMs > 0) await this.#wait('drainMs')
     for (const claim of workload.claims) if (claim.isHeld) claim.abort(cancelled)
     if (this.#hasOpenWork && this.#bounds.graceMs > 0) await this.#wait('graceMs')
@@ -86,7 +86,7 @@ export class Stopping {
     return this.context.queue.clock.now()
   }
 
-  /** In steps of 10 ms, so that the releases of one turn have the same bound, and share one call. */
+  /** In steps of 10 ms, so that the releases of one tick have the same bound, and share one call. */
   get #settleBoundMs(): number {
     return Math.min(SETTLE_BOUND_MS, Math.max(0, 10 * Math.ceil((this.#deadline - this.#now) / 10)))
   }

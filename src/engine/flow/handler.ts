@@ -191,7 +191,7 @@ export class Work<V, R> {
     const [first = deliveries[0]] = unsettled
     if (!first) throw error
     const decision = await decide(first, error, run)
-    if (decision.kind === 'release' && decision.restMs !== undefined) this.#retryAfter = error
+    if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
     if (unsettled.length === 0) report(first, error, decision)
     else if (decision.kind === 'again') {
       await reportAndPause(unsettled, error, decision.delayMs)

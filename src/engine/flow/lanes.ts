@@ -13,7 +13,7 @@ import type { Reader, Result } from '../async/reader.js'
 import { show } from '../claims/delivery.js'
 import type { Scope } from '../consumer/scope.js'
 import { type End, Work } from './handler.js'
-import { OrderedResults, type Slot } from './ordered-results.js'
+import { OrderedResults, type ResultBuffer } from './ordered-results.js'
 import { asFlow, type BaseFlow, DerivedFlow } from './rxjs.js'
 
 /** What an operator emits: the values of the handler, or how each delivery ended. */
@@ -77,8 +77,8 @@ class Lanes<V, R, O> implements Reader<O> {
   async #runLane(): Promise<void> {
     const { ofValue, ofEnd } = this.emissions
     let requestedEarly: Promise<Result<V>> | undefined
-    let slot: Slot<O> | undefined
-    const emit = (result: O) => (slot ? this.#orderedResults?.add(slot, result) : this.#emit(result))
+    let buffer: ResultBuffer<O> | undefined
+    const emit = (result: O) => (buffer ? this.#orderedResults?.add(buffer, result) : this.#emit(result))
     const observer = {
       ended: this.#ending.signal,
       onValue: (result: R) => ofValue && emit(ofValue(result)),
@@ -86,7 +86,7 @@ class Lanes<V, R, O> implements Reader<O> {
       onSettling: () => {
         if (!this.#observer || this.#results.hasEnded) return
         // The lane is not free before the results of earlier messages are emitted.
-        if (slot && !this.#orderedResults?.isFirst(slot)) return
+        if (buffer && !this.#orderedResults?.isFirst(buffer)) return
         // One is enough. After a failed batch this is called for each of its members.
         requestedEarly ??= this.source.next()
         requestedEarly.catch(() => {})
@@ -103,9 +103,9 @@ class Lanes<V, R, O> implements Reader<O> {
       if (done) return
       const shown = show(value)
       if (!shown) continue
-      slot = this.#orderedResults?.begin()
+      buffer = this.#orderedResults?.begin()
       await new Work(this.handler, this.options, observer, this.#index++, shown.deliveries).run(shown.value)
-      if (slot) await this.#orderedResults?.end(slot)
+      if (buffer) await this.#orderedResults?.end(buffer)
     }
   }
 

@@ -1,7 +1,7 @@
 import { type Deferred, deferred } from '../async/deferred.js'
 
 /** The results of one value, until those of all earlier values are emitted. */
-export interface Slot<O> {
+export interface ResultBuffer<O> {
   readonly results: O[]
   readonly emitted: Deferred<void>
   isOver: boolean
@@ -10,32 +10,32 @@ export interface Slot<O> {
 /** Emits results in the order in which their handlers began. */
 export class OrderedResults<O> {
   /** The first one emits its results at once. */
-  readonly #slots: Slot<O>[] = []
+  readonly #buffers: ResultBuffer<O>[] = []
 
   constructor(readonly emit: (result: O) => void) {}
 
-  begin(): Slot<O> {
-    const slot: Slot<O> = { results: [], emitted: deferred(), isOver: false }
-    this.#slots.push(slot)
-    return slot
+  begin(): ResultBuffer<O> {
+    const buffer: ResultBuffer<O> = { results: [], emitted: deferred(), isOver: false }
+    this.#buffers.push(buffer)
+    return buffer
   }
 
-  isFirst(slot: Slot<O>): boolean {
-    return slot === this.#slots[0]
+  isFirst(buffer: ResultBuffer<O>): boolean {
+    return buffer === this.#buffers[0]
   }
 
-  add(slot: Slot<O>, result: O): void {
-    if (this.isFirst(slot)) this.emit(result)
-    else slot.results.push(result)
+  add(buffer: ResultBuffer<O>, result: O): void {
+    if (this.isFirst(buffer)) this.emit(result)
+    else buffer.results.push(result)
   }
 
   /** Call this when the handler has ended. Fulfils when its results are emitted. */
-  end(slot: Slot<O>): Promise<void> {
-    slot.isOver = true
-    while (this.#slots[0]?.isOver) {
-      this.#slots.shift()?.emitted.resolve()
-      for (const result of this.#slots[0]?.results.splice(0) ?? []) this.emit(result)
+  end(buffer: ResultBuffer<O>): Promise<void> {
+    buffer.isOver = true
+    while (this.#buffers[0]?.isOver) {
+      this.#buffers.shift()?.emitted.resolve()
+      for (const result of this.#buffers[0]?.results.splice(0) ?? []) this.emit(result)
     }
-    return slot.emitted.promise
+    return buffer.emitted.promise
   }
 }

@@ -57,7 +57,7 @@ async function iterate<R>(iterator: AnyIterator<R>, signal: AbortSignal, emit: (
   return false
 }
 
-/** Waits one turn, so that the handler's own listeners run first. */
+/** Waits one tick, so that the handler's own listeners run first. */
 function whenAborted(signal: AbortSignal, work: () => void): void {
   if (signal.aborted) queueMicrotask(work)
   else signal.addEventListener('abort', () => queueMicrotask(work), { once: true })

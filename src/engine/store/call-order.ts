@@ -2,11 +2,11 @@
  * Lets the calls that a program makes on one queue object take effect in the order in which it made them.
  *
  * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call that
- * runs alone. From their start on, `changes.ts` keeps them in order. A running consumer does not come here, so nothing
+ * runs alone. From their start on, `ordered-calls.ts` keeps them in order. A running consumer does not come here, so nothing
  * holds up its claims, renewals and settlements.
  */
 import { deferred } from '../async/deferred.js'
-import { Changes } from './changes.js'
+import { OrderedCalls } from './ordered-calls.js'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
 
 export interface Conditions {
@@ -40,7 +40,7 @@ interface Place {
 const ignore = () => {}
 
 export class CallOrder {
-  readonly #changes: Changes
+  readonly #orderedCalls: OrderedCalls
   readonly #queue: QueueState
   #first: Place | undefined
   #last: Place | undefined
@@ -48,7 +48,7 @@ export class CallOrder {
   #preparing = 0
 
   constructor(context: CallContext, queue: QueueState) {
-    this.#changes = new Changes(context)
+    this.#orderedCalls = new OrderedCalls(context)
     this.#queue = queue
   }
 
@@ -88,7 +88,7 @@ export class CallOrder {
    */
   alone<R>(task: (send: Send) => Promise<R>): Promise<R> {
     const run = async (boundMs: () => number) => {
-      while (this.#changes.last) await this.#changes.last.answer.catch(ignore)
+      while (this.#orderedCalls.last) await this.#orderedCalls.last.answer.catch(ignore)
       return task((verb) => this.#change(verb, boundMs()))
     }
     return this.#inTurn(this.#queue.whenReady(), run, true)
@@ -96,16 +96,16 @@ export class CallOrder {
 
   #change<R>(verb: Verb<R>, boundMs: number): Promise<R> {
     const error = this.#queue.closedError()
-    return error ? Promise.reject(error) : this.#changes.send(verb, boundMs)
+    return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs)
   }
 
   /** Reads again if it may have overtaken an earlier change. */
   #read<R>(verb: Verb<R>, options: CallOptions): Promise<R> {
-    const { last, stalls } = this.#changes
+    const { last, stalls } = this.#orderedCalls
     const { request } = this.#queue
     if (!last) return request(verb, options)
     return request(verb, options).then(async (answer) => {
-      if (!this.#changes.isStalled && this.#changes.stalls === stalls) return answer
+      if (!this.#orderedCalls.isStalled && this.#orderedCalls.stalls === stalls) return answer
       await last.answer.catch(ignore)
       return request(verb, options)
     })
@@ -126,10 +126,10 @@ export class CallOrder {
     run: (boundMs: () => number) => Promise<R>,
     isAlone = false,
   ): Promise<R> {
-    const { clock } = this.#changes.context
+    const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
     // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
-    const boundMs = () => CALL_BOUND_MS - (this.#changes.gaveUpAt >= madeAt ? clock.now() - madeAt : 0)
+    const boundMs = () => CALL_BOUND_MS - (this.#orderedCalls.gaveUpAt >= madeAt ? clock.now() - madeAt : 0)
     const { promise, resolve, reject } = deferred<R>()
     const goOn = () => {
       place.isHeldUp = false

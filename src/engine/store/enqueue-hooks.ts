@@ -53,7 +53,7 @@ class HookCall implements EnqueueCall {
 /**
  * Calls `store` inside the middleware. Fulfils with its answer. Rejects with its error, or with that of a middleware.
  *
- * `onThrow` gets an error that a middleware throws synchronously, in the same turn.
+ * `onThrow` gets an error that a middleware throws synchronously, in the same tick.
  */
 export async function passEnqueue(
   queue: HookedQueue,
@@ -122,7 +122,7 @@ export function passAhead(
   return promise
 }
 
-/** For a call that returns at once. Throws, and stores nothing, unless every middleware calls `next()` in this turn. */
+/** For a call that returns at once. Throws, and stores nothing, unless every middleware calls `next()` in this tick. */
 export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (passed: Entries) => Enqueued): Enqueued {
   const tooLate = () =>
     new MiddlewareError('enqueueIn() returns at once, but an async middleware has refused the message, or still waits')

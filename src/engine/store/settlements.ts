@@ -1,5 +1,5 @@
 /**
- * Sends the settlements of one turn of the program as one store call.
+ * Sends the settlements of one tick as one store call.
  */
 import type { SettleCommand, SettleResult } from '../../contract/driver.js'
 import {

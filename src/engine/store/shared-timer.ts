@@ -2,7 +2,7 @@
  * One timer for all store calls of a queue that wait for their first answer.
  *
  * Nearly every call is answered long before it is due, and a native timer costs more than a call to the memory backend. So
- * the timer is set only for calls that outlast their turn of the program. When it fires, they get timers of their own.
+ * the timer is set only for calls that outlast their tick. When it fires, they get timers of their own.
  */
 
 import { inBackground } from '../../contract/background.js'
@@ -11,7 +11,7 @@ import { Alarm, type Clock } from '../../contract/clock.js'
 interface Timed {
   readonly dueAt: number
   /** Its index among the calls of the timer, or -1. Only the timer writes it. */
-  slot: number
+  timerIndex: number
   onDue(): void
   setOwnTimer(): void
 }
@@ -21,7 +21,7 @@ export class SharedTimer {
   readonly #calls: Timed[] = []
   readonly #clock: Clock
   readonly #alarm: Alarm
-  /** The earliest instant among the calls of this turn. `undefined` before the first of them. */
+  /** The earliest instant among the calls of this tick. `undefined` before the first of them. */
   #dueAt: number | undefined
 
   constructor(clock: Clock) {
@@ -32,16 +32,16 @@ export class SharedTimer {
   add(call: Timed): void {
     const before = this.#dueAt
     this.#dueAt = before === undefined || this.#calls.length === 0 ? call.dueAt : Math.min(before, call.dueAt)
-    if (call.slot === -1) call.slot = this.#calls.push(call) - 1
+    if (call.timerIndex === -1) call.timerIndex = this.#calls.push(call) - 1
     if (before === undefined) this.#clock.afterMicrotasks(this.#setAlarm)
   }
 
   delete(call: Timed): void {
-    if (call.slot === -1) return
+    if (call.timerIndex === -1) return
     const last = this.#calls.pop() as Timed
-    if (last !== call) this.#calls[call.slot] = last
-    last.slot = call.slot
-    call.slot = -1
+    if (last !== call) this.#calls[call.timerIndex] = last
+    last.timerIndex = call.timerIndex
+    call.timerIndex = -1
     if (this.#calls.length === 0) this.#alarm.stop()
   }
 
@@ -53,7 +53,7 @@ export class SharedTimer {
   #onTime(): void {
     const now = this.#clock.now()
     for (const call of [...this.#calls]) {
-      if (call.slot === -1) continue
+      if (call.timerIndex === -1) continue
       this.delete(call)
       if (call.dueAt <= now) call.onDue()
       else call.setOwnTimer()

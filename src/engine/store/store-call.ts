@@ -52,7 +52,7 @@ export class StoreCall<T> {
   readonly answer: Promise<T>
   /** When the last try was sent. */
   sentAt: number
-  slot = -1
+  timerIndex = -1
   protected readonly token: RequestToken
   readonly #context: CallContext
   readonly #verb: Verb<T>

@@ -9,7 +9,7 @@ import { printable } from '../../contract/safe-text.js'
 import { describeReason } from '../reporting/describe.js'
 
 /** The first byte of a stored reason. No JSON text begins with it. */
-const ERROR_MARK = 0
+const ERROR_PREFIX = 0
 
 /** Throws a `PayloadError` for a value that JSON would change, and a `LimitError` for one that is too large. */
 export function encodeResult(result: unknown, field: 'result' | 'progress' | 'input' | 'value' = 'result'): Uint8Array {
@@ -27,7 +27,7 @@ export function encodeResult(result: unknown, field: 'result' | 'progress' | 'in
 }
 
 export function encodeResultError(error: unknown): Uint8Array {
-  return Buffer.concat([Buffer.of(ERROR_MARK), Buffer.from(describeReason(error))])
+  return Buffer.concat([Buffer.of(ERROR_PREFIX), Buffer.from(describeReason(error))])
 }
 
 /** For a result that no caller has asked to store. So its fault is no failure. */
@@ -46,7 +46,7 @@ export function decodeResult(stored: Uint8Array): { readonly result: unknown; re
 
 /** Why a result could not be stored. `undefined` if the bytes are the result. */
 export function resultErrorIn(stored: Uint8Array): string | undefined {
-  return stored[0] === ERROR_MARK ? Buffer.from(stored.subarray(1)).toString('utf8') : undefined
+  return stored[0] === ERROR_PREFIX ? Buffer.from(stored.subarray(1)).toString('utf8') : undefined
 }
 
 /** A value inside JSON. With `isEncoded`, `result` is an `EncodedValue`. */

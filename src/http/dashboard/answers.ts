@@ -19,7 +19,7 @@ export interface Overview {
   readonly workflows: readonly WorkflowSummary[]
 }
 
-/** A queue that cannot be read has an `error` and no numbers. */
+/** A queue that cannot be read has an `error` and no counters. */
 export type QueueSummary = { readonly name: string; readonly topic?: string; readonly group?: string } & (
   | { readonly error: string }
   | {
@@ -134,7 +134,7 @@ export interface DeadGroups {
 }
 
 export interface DeadGroup {
-  /** The first line of the error, with a mark in place of each number and id. */
+  /** The first line of the error, with a `#` in place of each number and id. */
   readonly error: string
   readonly count: number
   readonly firstDeadAt: number

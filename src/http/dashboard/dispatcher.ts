@@ -8,16 +8,16 @@ import { name as nameRule } from '../../contract/options.js'
 import { Queue } from '../../queue.js'
 import { ACTIONS } from '../actions.js'
 import { Refusal } from '../errors.js'
-import { type Exchange, formatJson } from '../exchange.js'
 import { Gateway } from '../gateway.js'
 import { withoutQuotes } from '../hidden-quotes.js'
+import { formatJson, type HttpCall } from '../http-call.js'
 import { allowOrigin, checkMethod, groupOf, requestOf, routerOf } from '../input/access.js'
 import { readArguments } from '../input/arguments.js'
 import type { HttpAction } from '../options.js'
 import { insideOf } from '../queues.js'
 import type { Transport } from '../transport/transport.js'
 import { beginDocument } from './documents.js'
-import { checkHost, checkSite, securityHeaders } from './guards.js'
+import { checkHost, checkSite, SECURITY_HEADERS } from './guards.js'
 import { metricsOf } from './monitor/metrics.js'
 import { Monitor } from './monitor/monitor.js'
 import { type Place, placeOf, withLinksFrom } from './mount-path.js'
@@ -33,12 +33,12 @@ interface Endpoint {
   readonly method: 'GET' | 'POST'
   readonly changes: boolean
   readonly consumes?: boolean
-  readonly answer: (call: Call) => Promise<object | undefined>
+  readonly answer: (call: RoutedCall) => Promise<object | undefined>
 }
 
 /** A request that has passed all guards. */
-interface Call {
-  readonly exchange: Exchange
+interface RoutedCall {
+  readonly httpCall: HttpCall
   readonly access: DashboardAccess
   readonly place: Place
   /** The `:name` of the path, and below `/queues` what it stands for. */
@@ -52,7 +52,6 @@ export class Dispatcher {
   readonly #gateway: Gateway
   readonly #queues: StoreQueues
   readonly #monitor: Monitor
-  readonly #headers = securityHeaders()
   readonly #route = routerOf(this.#endpoints().map((endpoint) => [endpoint.path, endpoint]))
   #closed: Promise<void> | undefined
 
@@ -64,12 +63,12 @@ export class Dispatcher {
 
   /** `original` is the path before a framework has shortened it. Never rejects. */
   async answer(request: Request, transport: Transport, original: string | undefined): Promise<void> {
-    for (const [name, value] of await this.#headers) transport.setHeader(name, value)
-    await this.#gateway.answer(transport, async (exchange) => {
+    for (const [name, value] of Object.entries(SECURITY_HEADERS)) transport.setHeader(name, value)
+    await this.#gateway.answer(transport, async (httpCall) => {
       const { allowHosts = [], basePath = '' } = this.options
       checkHost(transport, allowHosts)
-      if (allowOrigin(exchange)) return undefined
-      return this.#dispatch(request, placeOf(request.url, original, basePath), exchange)
+      if (allowOrigin(httpCall)) return undefined
+      return this.#dispatch(request, placeOf(request.url, original, basePath), httpCall)
     })
   }
 
@@ -83,7 +82,7 @@ export class Dispatcher {
   #endpoints(): Endpoint[] {
     const actions = Object.entries(ACTIONS).map(([key, { method, consumes = false }]): Endpoint => {
       const action = key as HttpAction
-      const answer = (call: Call) => this.#runAction(action, call)
+      const answer = (call: RoutedCall) => this.#runAction(action, call)
       return {
         path: `/queues/:name/${action}`,
         action,
@@ -95,33 +94,33 @@ export class Dispatcher {
     })
     return [
       ...actions,
-      ...ROUTES.map((route) => ({ ...route, answer: (call: Call) => this.#runRoute(route, call) })),
+      ...ROUTES.map((route) => ({ ...route, answer: (call: RoutedCall) => this.#runRoute(route, call) })),
       { ...READ, path: '/metrics', action: 'metrics', answer: (call) => this.#sendMetrics(call) },
       { ...READ, path: '/', action: 'page', answer: sendFile },
       { ...READ, path: '/:name{[a-z-]+\\.[a-z]+}', action: 'page', answer: sendFile },
     ]
   }
 
-  async #dispatch({ method, headers }: Request, place: Place, exchange: Exchange): Promise<object | undefined> {
+  async #dispatch({ method, headers }: Request, place: Place, httpCall: HttpCall): Promise<object | undefined> {
     const { found: endpoint, name: decoded } = this.#route(place.path)
     if (!endpoint) throw unknownPath()
     // No URL keeps the names `.` and `..`, so they stand behind a comma. The comma of any other name is `%2C`.
     const name = /^\/\w+\/,(\.\.?)\//.exec(place.path)?.[1] ?? decoded
     const { action, changes, path } = endpoint
-    checkMethod(exchange, action, endpoint)
-    if (changes) checkSite(exchange.transport, exchange.shared.options.allowOrigins)
+    checkMethod(httpCall, action, endpoint)
+    if (changes) checkSite(httpCall.transport, httpCall.shared.options.allowOrigins)
     const request = requestOf({ url: place.url, method, headers })
     const nameBelow = (prefix: string) => (path.startsWith(`${prefix}/:name`) ? name : undefined)
     const target = nameBelow('/queues') === undefined ? undefined : targetOf(name, groupOf(request))
     const [workflow, schedules] = [nameBelow('/workflows'), nameBelow('/schedules')]
     if (!target && name !== '') nameRule(name, 'the name in the path')
     const access = { request, action, changes, queue: target?.queue, group: target?.group, workflow, schedules }
-    await this.#admit(access, endpoint, exchange)
+    await this.#admit(access, endpoint, httpCall)
     if (action !== 'page') this.#queues.stayConnected()
-    return endpoint.answer({ exchange, access, place, name: target?.name ?? name, target })
+    return endpoint.answer({ httpCall, access, place, name: target?.name ?? name, target })
   }
 
-  async #admit(access: DashboardAccess, { action, changes, consumes }: Endpoint, { signal }: Exchange): Promise<void> {
+  async #admit(access: DashboardAccess, { action, changes, consumes }: Endpoint, { signal }: HttpCall): Promise<void> {
     const { authorize, readOnly, hidePayloads } = this.options
     const where = access.queue === undefined ? '' : ` on queue ${describeValue(access.queue)}`
     if ((await abortable(signal, Promise.resolve(authorize({ ...access })))) !== true)
@@ -132,30 +131,30 @@ export class Dispatcher {
       throw new Refusal('FORBIDDEN', `this server hides payloads, and ${action} would show one`)
   }
 
-  #runAction(action: HttpAction, { exchange, access, target }: Call): Promise<object | undefined> {
+  #runAction(action: HttpAction, { httpCall, access, target }: RoutedCall): Promise<object | undefined> {
     const { queue, group } = target as Target
-    const find = () => this.#queues.find(target as Target, action, exchange)
-    return this.#gateway.runAction(exchange, { request: access.request, action, queue, group }, async () => find)
+    const find = () => this.#queues.find(target as Target, action, httpCall)
+    return this.#gateway.runAction(httpCall, { request: access.request, action, queue, group }, async () => find)
   }
 
-  async #runRoute(route: Route, call: Call): Promise<object | undefined> {
-    const { exchange, access, name } = call
-    const { signal } = exchange
+  async #runRoute(route: Route, call: RoutedCall): Promise<object | undefined> {
+    const { httpCall, access, name } = call
+    const { signal } = httpCall
     const { backend, readOnly = false, hidePayloads = false } = this.options
-    const args = (await readArguments(exchange, access, route)) as never
+    const args = (await readArguments(httpCall, access, route)) as never
     const queue = () => abortable(signal, this.#openQueue(call))
-    const context = { backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue, exchange }
+    const context = { backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue, httpCall }
     if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
     const running = route.run(context, args)
     // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
     const invalidate = () => call.target && this.#monitor.invalidate(name)
     const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
-    return body && beginDocument(exchange, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
+    return body && beginDocument(httpCall, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
   }
 
-  async #openQueue({ exchange, access, target }: Call): Promise<Queue> {
+  async #openQueue({ httpCall, access, target }: RoutedCall): Promise<Queue> {
     const { group } = access
-    const found = await this.#queues.find(target as Target, access.action, exchange)
+    const found = await this.#queues.find(target as Target, access.action, httpCall)
     if (found instanceof Queue !== (group === undefined)) {
       const is = found instanceof Queue ? 'a queue, and has no groups' : 'a topic. Name one of its groups'
       throw new Refusal('NOT_FOUND', `${describeValue(found.name)} is ${is}`)
@@ -165,19 +164,19 @@ export class Dispatcher {
     return queue
   }
 
-  async #sendMetrics({ exchange }: Call): Promise<object | undefined> {
-    const { contentType, text } = await abortable(exchange.signal, metricsOf(this.#monitor))
-    return beginDocument(exchange, contentType, Buffer.from(text))
+  async #sendMetrics({ httpCall }: RoutedCall): Promise<object | undefined> {
+    const { contentType, text } = await abortable(httpCall.signal, metricsOf(this.#monitor))
+    return beginDocument(httpCall, contentType, Buffer.from(text))
   }
 }
 
-async function sendFile({ exchange, place, name }: Call): Promise<object | undefined> {
+async function sendFile({ httpCall, place, name }: RoutedCall): Promise<object | undefined> {
   const file = (await pageFiles())[`/${name}`]
   if (!file) throw unknownPath()
   // The browser keeps the file, and asks each time whether its tag still holds. No shared cache may skip `authorize`.
-  exchange.transport.setHeader('cache-control', 'private, no-cache, no-transform')
+  httpCall.transport.setHeader('cache-control', 'private, no-cache, no-transform')
   const body = name === '' ? withLinksFrom(place, file.body) : file.body
-  return beginDocument(exchange, file.contentType, Buffer.from(body))
+  return beginDocument(httpCall, file.contentType, Buffer.from(body))
 }
 
 function unknownPath(): Refusal {

@@ -6,16 +6,16 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 
 /** A smaller body fits into one packet. */
 const MIN_COMPRESSED_BYTES = 1_400
 
 /** Writes the head, and fulfils with the body. */
-export async function beginDocument(exchange: Exchange, type: string, bytes: Buffer): Promise<Buffer | undefined> {
-  const { transport } = exchange
+export async function beginDocument(httpCall: HttpCall, type: string, bytes: Buffer): Promise<Buffer | undefined> {
+  const { transport } = httpCall
   const { 'if-none-match': known, 'accept-encoding': codings = '' } = transport.headers
-  if (transport.method === 'POST') return exchange.begin(200, bytes, { 'content-type': type })
+  if (transport.method === 'POST') return httpCall.begin(200, bytes, { 'content-type': type })
   const tag = `"${createHash('sha256').update(bytes).digest('base64url')}"`
   const headers = { etag: `W/${tag}`, vary: 'accept-encoding, origin' }
   if (known?.includes(tag)) {
@@ -24,7 +24,7 @@ export async function beginDocument(exchange: Exchange, type: string, bytes: Buf
   }
   const acceptsGzip = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(codings)
   if (!transport.mayCompress || !acceptsGzip || bytes.length < MIN_COMPRESSED_BYTES)
-    return exchange.begin(200, bytes, { ...headers, 'content-type': type })
+    return httpCall.begin(200, bytes, { ...headers, 'content-type': type })
   const compressed = await promisify(gzip)(bytes)
-  return exchange.begin(200, compressed, { ...headers, 'content-type': type, 'content-encoding': 'gzip' })
+  return httpCall.begin(200, compressed, { ...headers, 'content-type': type, 'content-encoding': 'gzip' })
 }

@@ -3,36 +3,27 @@
  * cannot tell the operator from a page that the operator visits.
  */
 import { isIP } from 'node:net'
-import { Hono } from 'hono'
-import { secureHeaders } from 'hono/secure-headers'
 import { describeValue, InvalidOptionError } from '../../contract/errors.js'
 import type { Rule } from '../../contract/options.js'
 import { Refusal } from '../errors.js'
 import type { Head } from '../transport/transport.js'
 
-const [NONE, SELF] = [["'none'"], ["'self'"]]
-
-/** The middleware adds its headers to a finished `Response`, and a stream has none. So it runs once, on an empty one. */
-export async function securityHeaders(): Promise<Headers> {
-  const middleware = secureHeaders({
-    contentSecurityPolicy: {
-      defaultSrc: NONE,
-      scriptSrc: SELF,
-      styleSrc: SELF,
-      imgSrc: SELF,
-      connectSrc: SELF,
-      baseUri: NONE,
-      formAction: NONE,
-      frameAncestors: NONE,
-    },
-    xFrameOptions: 'DENY',
-    // These bind the whole host, which belongs to the application.
-    strictTransportSecurity: false,
-    originAgentCluster: false,
-    // Over plain HTTP a browser ignores it, and logs an error.
-    crossOriginOpenerPolicy: false,
-  })
-  return (await new Hono().get('/', middleware, (context) => context.body(null, 204)).request('/')).headers
+/**
+ * Three usual headers are left out. `Strict-Transport-Security` and `Origin-Agent-Cluster` bind the whole host, which belongs to
+ * the application. Over plain HTTP a browser ignores `Cross-Origin-Opener-Policy`, and logs an error.
+ */
+export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
+  'content-security-policy':
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+  'cross-origin-resource-policy': 'same-origin',
+  'referrer-policy': 'no-referrer',
+  'x-content-type-options': 'nosniff',
+  'x-dns-prefetch-control': 'off',
+  'x-download-options': 'noopen',
+  'x-frame-options': 'DENY',
+  'x-permitted-cross-domain-policies': 'none',
+  'x-xss-protection': '0',
 }
 
 export const hostsRule: Rule = (value, field) => {

@@ -4,7 +4,7 @@
  */
 import type { Backend } from '../../contract/driver.js'
 import type { Queue } from '../../queue.js'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 import type { Signature } from '../input/arguments.js'
 import type { Monitor } from './monitor/monitor.js'
 import type { OperatingAction } from './options.js'
@@ -18,7 +18,7 @@ export interface Route extends Signature {
   readonly summary: string
   /** The route writes to the store, so `readOnly` refuses it. A POST that only counts does not. */
   readonly changes: boolean
-  /** The route writes events to the `exchange`, and fulfils with no body. It must hide quotes in errors itself. */
+  /** The route writes events to the `httpCall`, and fulfils with no body. It must hide quotes in errors itself. */
   readonly streams?: true
   /** Fulfils with the JSON body of a 200. An `Encoded` in it keeps its text. Throw a `Refusal` for another status. */
   run(context: RouteContext, args: never): Promise<object | undefined>
@@ -32,7 +32,7 @@ export interface RouteContext {
    * `@topic/news/mail`, and never that of the records of a workflow or of schedules. The store may not have it.
    */
   readonly name: string
-  readonly exchange: Exchange
+  readonly httpCall: HttpCall
   readonly readOnly: boolean
   /** No payload, header, progress, log or result may leave, and no search may read one. */
   readonly hidePayloads: boolean

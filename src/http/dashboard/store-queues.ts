@@ -13,7 +13,7 @@ import { anyCodec, exists, onDriver } from '../../diagnosis/open.js'
 import { Queue } from '../../queue.js'
 import { Topic } from '../../topic.js'
 import { Refusal } from '../errors.js'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 import { insideOf } from '../queues.js'
 import type { DashboardAction, DashboardOptions } from './options.js'
 
@@ -76,7 +76,7 @@ export class StoreQueues {
   }
 
   /** Fulfils with the queue or the topic, which stays open until the request has its answer. */
-  async find(target: Target, action: DashboardAction, exchange: Exchange): Promise<Queue | Topic> {
+  async find(target: Target, action: DashboardAction, httpCall: HttpCall): Promise<Queue | Topic> {
     const creates = action === 'push' || action === 'receive' || action === 'stream'
     // A removal closes the object of its queue.
     const last = this.#entries.get(target.name)
@@ -88,7 +88,7 @@ export class StoreQueues {
     this.#entries.delete(name)
     this.#entries.set(name, entry)
     entry.users += 1
-    void exchange.finished.then(() => {
+    void httpCall.finished.then(() => {
       entry.users -= 1
       // The request was refused. Another process may still create the queue with another codec.
       if (entry.users === 0 && !insideOf(entry.opened).isReady) this.#forget(name, entry)

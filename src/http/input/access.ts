@@ -4,7 +4,7 @@
 import { TrieRouter } from 'hono/router/trie-router'
 import { getPathNoStrict, tryDecodeURIComponent } from 'hono/utils/url'
 import { Refusal } from '../errors.js'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 
 /** How long a browser may remember the answer to its preflight. */
 const PREFLIGHT_SECONDS = '7200'
@@ -21,7 +21,7 @@ export function routerOf<T>(entries: readonly (readonly [path: string, entry: T]
 
 /** HEAD may stand for GET, except where it would consume messages that the server never sends. */
 export function checkMethod(
-  { transport }: Exchange,
+  { transport }: HttpCall,
   action: string,
   { method, consumes }: { readonly method: string; readonly consumes?: boolean },
 ): void {
@@ -58,7 +58,7 @@ function checkEscapes({ pathname, search }: URL): void {
 }
 
 /** Lets a page of an allowed origin read the response. Returns true if it has answered a preflight, which has no key. */
-export function allowOrigin({ transport, shared }: Exchange): boolean {
+export function allowOrigin({ transport, shared }: HttpCall): boolean {
   const { allowOrigins } = shared.options
   const { origin, 'access-control-request-headers': headers = '' } = transport.headers
   if (origin === undefined) return false

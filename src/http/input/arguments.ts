@@ -8,7 +8,7 @@ import { describeValue, InvalidOptionError, PayloadError } from '../../contract/
 import { parseExactly } from '../../contract/exact-json.js'
 import { name as nameRule, type Rule } from '../../contract/options.js'
 import { Refusal } from '../errors.js'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 import { decodeText, readBody } from './body.js'
 import { membersOf } from './json.js'
 import { refuseRounded } from './taken-body.js'
@@ -39,14 +39,14 @@ export const base64: Rule = (value, field) => {
     throw new InvalidOptionError(field, value, 'standard base64 with padding and without line breaks')
 }
 
-export async function readArguments(exchange: Exchange, access: Access, signature: Signature): Promise<Arguments> {
+export async function readArguments(httpCall: HttpCall, access: Access, signature: Signature): Promise<Arguments> {
   const { action, request, group } = access
   const { method, rules, needs } = signature
   if (group !== undefined) checkHidden(nameRule, group, 'query.group')
   const isPost = method === 'POST'
   const query = fromQuery(new URL(request.url).searchParams, isPost ? 'query' : action, isPost ? {} : rules)
-  const args = isPost ? fromBody(await readBody(exchange), request, action, rules) : query
-  if (isPost) refuseRounded(exchange.transport, args)
+  const args = isPost ? fromBody(await readBody(httpCall), request, action, rules) : query
+  if (isPost) refuseRounded(httpCall.transport, args)
   if (needs && needs.filter((name) => name in args).length !== 1)
     throw new Refusal('INVALID_OPTION', `${action} needs ${needs.length > 1 ? 'either ' : ''}${needs.join(' or ')}`)
   return args

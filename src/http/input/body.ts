@@ -7,7 +7,7 @@ import { describeValue, LimitError } from '../../contract/errors.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
 import { busyError, Refusal } from '../errors.js'
-import type { Exchange } from '../exchange.js'
+import type { HttpCall } from '../http-call.js'
 import type { Head } from '../transport/transport.js'
 import { restoreBody } from './taken-body.js'
 
@@ -15,22 +15,22 @@ import { restoreBody } from './taken-body.js'
 const MIN_CHUNK_BYTES = 256
 
 /** Fulfils with the body, decompressed. It counts towards `maxBufferedBytes` until the request has its answer. */
-export async function readBody(exchange: Exchange): Promise<Buffer> {
-  const { transport, shared } = exchange
+export async function readBody(httpCall: HttpCall): Promise<Buffer> {
+  const { transport, shared } = httpCall
   const { maxBodyBytes } = shared.options
   const announced = Number(transport.headers['content-length'] ?? 0)
   if (announced > maxBodyBytes) throw new LimitError('maxBodyBytes', maxBodyBytes, announced)
-  if (!shared.incoming.hasRoom(exchange, announced)) throw busyError(shared.incoming.maxBytes)
-  const sent = transport.takenBody ? restoreBody(transport) : await readChunks(exchange)
+  if (!shared.incoming.hasRoom(httpCall, announced)) throw busyError(shared.incoming.maxBytes)
+  const sent = transport.takenBody ? restoreBody(transport) : await readChunks(httpCall)
   if (sent.length > maxBodyBytes) throw new LimitError('maxBodyBytes', maxBodyBytes, sent.length)
   const body = decompress(sent, transport.headers, maxBodyBytes)
-  if (!shared.incoming.tryHold(exchange, body.length)) throw busyError(shared.incoming.maxBytes)
+  if (!shared.incoming.tryHold(httpCall, body.length)) throw busyError(shared.incoming.maxBytes)
   return body
 }
 
 /** Counts the bytes as they come, because a chunked body announces no length. */
-async function readChunks(exchange: Exchange): Promise<Buffer> {
-  const { transport, signal, shared } = exchange
+async function readChunks(httpCall: HttpCall): Promise<Buffer> {
+  const { transport, signal, shared } = httpCall
   const { maxBodyBytes, bodyTimeoutMs } = shared.options
   const { promise, resolve, reject } = deferred()
   const chunks: Uint8Array[] = []
@@ -44,7 +44,7 @@ async function readChunks(exchange: Exchange): Promise<Buffer> {
     size += chunk.length
     held += Math.max(chunk.length, MIN_CHUNK_BYTES)
     if (size > maxBodyBytes) reject(new LimitError('maxBodyBytes', maxBodyBytes, size))
-    else if (shared.incoming.tryHold(exchange, held)) chunks.push(chunk)
+    else if (shared.incoming.tryHold(httpCall, held)) chunks.push(chunk)
     else reject(busyError(shared.incoming.maxBytes))
   }
   const forget = onAbort(signal, () => reject(signal.reason))

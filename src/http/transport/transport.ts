@@ -1,5 +1,5 @@
 /**
- * The little that an exchange needs of a server: `node.ts` has it from Node's request and response, `fetch.ts` from a `Request`.
+ * The little that an `HttpCall` needs of a server: `node.ts` has it from Node's request and response, `fetch.ts` from a `Request`.
  */
 
 /** The path with its query, and the headers by their names in lower case. */

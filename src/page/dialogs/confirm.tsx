@@ -37,7 +37,7 @@ export function confirmCancelRun(workflow: string, id: string): void {
 }
 
 export function confirmRemove(kind: 'queue' | 'workflow', name: string): void {
-  const text = `The store deletes ${quoted(queueTitle(name))}, with its settings, numbers and history. A running worker or producer makes it again. ${FINAL}`
+  const text = `The store deletes ${quoted(queueTitle(name))}, with its settings, counters and history. A running worker or producer makes it again. ${FINAL}`
   const force = createRef<HTMLInputElement>()
   const choice = (
     <label>

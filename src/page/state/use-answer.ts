@@ -26,8 +26,8 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
   readonly change?: number
 }
 
-/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or with a new `round`. */
-export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round = 0): Answer<T> {
+/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or with a new `reloads`. */
+export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', reloads = 0): Answer<T> {
   const source = `${useCell(key)} ${url}`
   const [last, setLast] = useState<Reading<T>>({ source })
   const change = useCell(changes)
@@ -43,7 +43,7 @@ export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', round 
     }
     void read()
     return () => left.abort()
-  }, [source, mode, change, round])
+  }, [source, mode, change, reloads])
 
   const reading = last.source === source ? last : { source }
   useOutage(reading.error?.isOutage === true)

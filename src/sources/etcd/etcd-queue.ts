@@ -9,7 +9,7 @@
  *   keyspace/format.ts    notices an old format, and applies additions
  *   records.ts            names the keys, and encodes their values
  *
- * This file stores the head: the numbers, the settings, and the next instant at which time changes a message.
+ * This file stores the head: the counters, the settings, and the next instant at which time changes a message.
  */
 import { UnsupportedError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'

@@ -1,9 +1,9 @@
 /**
  * Hints for the consumers of one queue, from one watch.
  *
- *   the head changes     consumers get the news in it, and the store updates its replica
+ *   the head changes     consumers get the changes in it, and the store updates its replica
  *   a marker goes        the lease of a process has ended, so its claims have expired
- *   the line changes     another process has written, so it may be our turn
+ *   the wait list moves  another process has written, so it may be our turn
  *
  * Events are lost while the watch is down. So consumers read the queue each time that it starts.
  */
@@ -79,14 +79,14 @@ export class EtcdHints {
       onStart: () => {
         this.#isWatching = true
         this.store.recoverSoon()
-        this.store.line.isWatched = true
+        this.store.waitList.isWatched = true
         this.board.hints.next({ kind: 'up' })
       },
       onChange: (changed, isPut) => this.#onChange(changed, isPut),
       onEnd: (error) => {
         this.#restartTimer = this.clock.after(RESTART_MS, () => this.#watch(), { unref: true })
         const wasDown = this.#isWatching === false
-        this.store.line.isWatched = false
+        this.store.waitList.isWatched = false
         this.#isWatching = false
         if (!wasDown) this.board.hints.next({ kind: 'down', error })
       },
@@ -97,15 +97,15 @@ export class EtcdHints {
     this.#restartTimer?.stop()
     this.#cancelWake()
     this.#stopWatch?.()
-    this.store.line.isWatched = false
+    this.store.waitList.isWatched = false
     this.#isWatching = undefined
   }
 
   #onChange({ key, value, revision }: KeyValue, isPut: boolean): void {
-    const { head, markers, line } = this.store.keys
+    const { head, markers, waitList } = this.store.keys
     if (key === head && isPut) this.#publish({ key, value, revision })
     else if (key === head) this.#removalRevision = revision
-    else if (key.startsWith(line)) this.store.line.onChange(key, revision)
+    else if (key.startsWith(waitList)) this.store.waitList.onChange(key, revision)
     else if (key.startsWith(markers) && !isPut && revision !== this.#removalRevision)
       this.store.onLeaseGone(key.slice(markers.length))
   }
@@ -118,7 +118,7 @@ export class EtcdHints {
       this.#order.update(changes.by, fence)
       this.board.publish({ ...changes, isReady: false }, storeNow(this.clock))
       if (ready === 0) this.#cancelWake()
-      else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.line.turnMs)
+      else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.waitList.turnMs)
     } catch {
       // A newer version has written the head. The consumers read the queue and get the error.
       this.board.hints.next({ kind: 'ready' })

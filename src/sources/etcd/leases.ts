@@ -96,7 +96,7 @@ export class Leases {
     return kept && Math.floor(storeTimeOf(kept.until))
   }
 
-  /** Counts from the answer of etcd. From the request, a lease would always be worn on a slow line. */
+  /** Counts from the answer of etcd. From the request, a lease would always be worn on a slow network. */
   isWorn(id: string, at: number): boolean {
     const kept = this.#live.get(id)
     if (!kept?.isKeptAlive) return false

@@ -1,5 +1,5 @@
 /**
- * `Plan` collects the reads and writes of one transaction. `Known` has the values that the plan rests on.
+ * `Plan` collects the reads and writes of one transaction. `Known` has the values that the plan depends on.
  *
  * A plan never waits for etcd. If a step reads an unknown key, the plan answers that it is absent. Then it depends:
  *
@@ -158,7 +158,7 @@ export class Plan {
     return this.#unknown.size === 0 && this.#assumedAbsent.size <= MAX_ASSUMED_ABSENT
   }
 
-  /** Whether the plan rests only on values that etcd has shown, and on queues whose heads it has just compared. */
+  /** Whether the plan depends only on values that etcd has shown, and on queues whose heads it has just compared. */
   isConfirmedBy(compared: ReadonlySet<string>): boolean {
     return this.#unknown.size + this.#assumedAbsent.size === 0 && [...this.heads].every((head) => compared.has(head))
   }

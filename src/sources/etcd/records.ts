@@ -33,14 +33,14 @@ export function isStartOfMarkers(key: string): boolean {
 
 export class Keys {
   readonly root: string
-  /** The numbers and settings. Every change of the queue writes this key. */
+  /** The counters and settings. Every change of the queue writes this key. */
   readonly head: string
-  /** The start of the keys that a process watches: the head, the markers and the line. */
+  /** The start of the keys that a process watches: the head, the markers and the wait list. */
   readonly watched: string
   /** One key for each lease, which etcd deletes when the lease ends. */
   readonly markers: string
   /** One key for each process that waits for its turn to write. */
-  readonly line: string
+  readonly waitList: string
   /** One key for each process, with its claims. */
   readonly holders: string
   /** Two keys that mark a queue of the old format. */
@@ -52,7 +52,7 @@ export class Keys {
     this.watched = `${this.root}w/`
     this.head = `${this.watched}head`
     this.markers = this.root + MARKERS
-    this.line = `${this.watched}line/`
+    this.waitList = `${this.watched}line/`
     this.holders = `${this.root}s/`
     this.oldMeta = `${this.watched}meta`
     this.oldArrivals = `${this.watched}arrivals`

@@ -60,7 +60,7 @@ export class Replica {
 
   /**
    * Applies the changes of other processes, and skips those that do not follow the revision that we know. Must not be
-   * called while a transaction is under way, because its plan rests on the old values.
+   * called while a transaction is under way, because its plan depends on the old values.
    */
   applyChanges(): void {
     const pending = this.#pending

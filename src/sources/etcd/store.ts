@@ -4,7 +4,7 @@
  * A step is a function that reads and changes the queue at once, as if it were in memory. So the store first runs the
  * steps on the values that it knows. Their reads and writes are the plan of one transaction:
  *
- *     wait for our turn to write  ◀───────────────────┐   writer-line.ts
+ *     wait for our turn to write  ◀───────────────────┐   wait-list.ts
  *        ▼                                            │
  *     run the steps on the known values               │   planning.ts, plan.ts, replica.ts
  *        ├── a value is unknown: read it ─────────────┤
@@ -37,7 +37,7 @@ import { Plan } from './plan.js'
 import { MAX_TXN_BYTES, type PendingStep, type Planned, planSteps } from './planning.js'
 import { decodeHolder, type HeadChanges, Keys } from './records.js'
 import { Replica } from './replica.js'
-import { WriterLine } from './writer-line.js'
+import { WaitList } from './wait-list.js'
 
 const MAX_TXN_STEPS = 500
 /** Other processes may change the queue faster than this one reads it. After so many conflicts, a read needs a turn too. */
@@ -48,8 +48,8 @@ const RECOVER_WATCHED_MS = 10_000
 const RECOVER_SPREAD_MS = 60
 const FIRST_PAUSE_MS = 20
 const MAX_PAUSE_MS = 1_000
-/** A process without work leaves the line after this time, because others wait for it. */
-const IDLE_IN_LINE_MS = 5
+/** A process without work leaves the wait list after this time, because others wait for it. */
+const IDLE_IN_WAIT_LIST_MS = 5
 /** How long a close waits for etcd to delete the keys and leases of this process. They do no harm if they stay. */
 const CLEAN_UP_MS = 2_000
 
@@ -65,7 +65,7 @@ interface Tries {
 export class Store {
   readonly keys: Keys
   readonly leases: Leases
-  readonly line: WriterLine
+  readonly waitList: WaitList
   /** Names this process in its claims. */
   readonly holder = randomBytes(6).toString('hex')
   readonly #replica: Replica
@@ -91,7 +91,7 @@ export class Store {
     this.keys = new Keys(queue)
     this.#replica = new Replica(this.keys, this.holder)
     this.leases = new Leases(client, clock, onLeaseState)
-    this.line = new WriterLine(this.keys, this.holder, clock)
+    this.waitList = new WaitList(this.keys, this.holder, clock)
   }
 
   run<T>(step: Step<T>, signal?: AbortSignal): Promise<T> {
@@ -103,7 +103,7 @@ export class Store {
 
   /** Whether steps wait while other processes write. In an outage they wait for etcd, perhaps for ever. */
   get isCompeting(): boolean {
-    return this.#loop !== undefined && this.line.hasRivals && !this.#outage
+    return this.#loop !== undefined && this.waitList.hasRivals && !this.#outage
   }
 
   /** Makes the next step look for claims of dead processes. */
@@ -131,14 +131,14 @@ export class Store {
     this.#sweepTimer?.stop()
     await waitInClose(this.clock, boundMs, Promise.resolve(this.#loop))
     const isReachable = !this.#outage
-    const leaving = isReachable && this.#leaveLine()
+    const leaving = isReachable && this.#leaveWaitList()
     this.#isClosed = true
     const leftovers = { replica: this.#replica, leases: this.leases, hasWritten: this.#txnNumber > 0, isReachable }
     await waitInClose(this.clock, CLEAN_UP_MS, Promise.allSettled([leaving, cleanUp(this.client, leftovers)]))
   }
 
   async #runAll(): Promise<void> {
-    // Steps of the same turn of the event loop share a transaction.
+    // Steps of the same tick of the event loop share a transaction.
     await this.clock.yieldToEventLoop()
     while (this.#pending.length > 0) {
       const steps = this.#pending.splice(0, MAX_TXN_STEPS)
@@ -147,7 +147,8 @@ export class Store {
     }
     this.#loop = undefined
     this.#scheduleSweep()
-    if (this.line.isInLine) this.clock.after(IDLE_IN_LINE_MS, () => this.#loop ?? this.#leaveLine(), { unref: true })
+    if (this.waitList.isInWaitList)
+      this.clock.after(IDLE_IN_WAIT_LIST_MS, () => this.#loop ?? this.#leaveWaitList(), { unref: true })
   }
 
   /** Runs and answers the first steps, as many as fit in one transaction. Returns the others. */
@@ -156,13 +157,13 @@ export class Store {
     let remaining = steps
     this.#replica.known.forgetMarkers()
     const now = this.clock.now()
-    const isRecovering = now > this.#recoveredAt + (this.line.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
+    const isRecovering = now > this.#recoveredAt + (this.waitList.isWatched ? RECOVER_WATCHED_MS : RECOVER_MS)
     if (isRecovering) this.#recoveredAt = now
-    const { holder, leases, line, clock } = this
-    const newPlan = () => new Plan(this.#replica.known, holder, leases, isRecovering, line.others, storeNow(clock))
+    const { holder, leases, waitList, clock } = this
+    const newPlan = () => new Plan(this.#replica.known, holder, leases, isRecovering, waitList.others, storeNow(clock))
     try {
       for (;;) {
-        await line.awaitTurn()
+        await waitList.awaitTurn()
         remaining = this.#rejectAborted(remaining)
         if (remaining.length === 0) return []
         this.#replica.applyChanges()
@@ -208,15 +209,15 @@ export class Store {
     const { plan } = planned
     if (plan.bytes > MAX_TXN_BYTES) throw new LimitError('etcd max-request-bytes', MAX_TXN_BYTES, plan.bytes)
     this.#txnNumber += 1
-    const { line } = this
+    const { waitList } = this
     const { changes } = plan
     const prefetches = [...plan.prefetches.values()]
     const rereads = [{ get: this.#replica.ownRecord }, ...tries.reads.values()]
-    const onCommit = [...changes, ...prefetches, ...(plan.removal ? [] : line.opsOnCommit), line.readOp]
-    const onConflict = [...rereads, ...line.opsOnConflict, line.readOp]
+    const onCommit = [...changes, ...prefetches, ...(plan.removal ? [] : waitList.opsOnCommit), waitList.readOp]
+    const onConflict = [...rereads, ...waitList.opsOnConflict, waitList.readOp]
     const reply = await this.#send(plan, onCommit, onConflict).catch((error) => this.#onRefusal(error, planned))
     if (!reply) return false
-    this.#updateLine(reply)
+    this.#updateWaitList(reply)
     if (reply.succeeded) {
       this.#replica.onCommit(plan, reply.revision)
       this.#replica.onRead(prefetches, reply.found.slice(changes.length))
@@ -234,16 +235,16 @@ export class Store {
     if (!plan.isConfirmedBy(tries.compared)) {
       const missing = plan.isComplete ? [] : plan.missing
       const rereads = [...tries.reads.values()]
-      const onConflict = needsTurn ? [...rereads, ...this.line.opsOnConflict, this.line.readOp] : rereads
+      const onConflict = needsTurn ? [...rereads, ...this.waitList.opsOnConflict, this.waitList.readOp] : rereads
       const reply = await this.#txn(plan, missing, onConflict)
       for (const head of plan.heads) tries.compared.add(head)
       if (reply.succeeded) this.#replica.onRead(missing, reply.found)
       else this.#onConflict(tries, rereads, reply)
-      if (!reply.succeeded && needsTurn) this.#updateLine(reply)
+      if (!reply.succeeded && needsTurn) this.#updateWaitList(reply)
       if (!reply.succeeded || !plan.isComplete) return false
     }
-    // Only a commit moves a process to the end of the line. So the others would go on waiting for a reader.
-    if (needsTurn) await this.#leaveLine()
+    // Only a commit moves a process to the end of the wait list. So the others would go on waiting for a reader.
+    if (needsTurn) await this.#leaveWaitList()
     return true
   }
 
@@ -253,9 +254,9 @@ export class Store {
     this.#replica.onRead(rereads, found)
   }
 
-  #updateLine({ found, succeeded }: TxnReply): void {
-    this.line.update(found.at(-1) ?? [], succeeded)
-    if (this.line.hasRivals && !this.#isClosed) this.watchBriefly()
+  #updateWaitList({ found, succeeded }: TxnReply): void {
+    this.waitList.update(found.at(-1) ?? [], succeeded)
+    if (this.waitList.hasRivals && !this.#isClosed) this.watchBriefly()
   }
 
   /** Repeats a transaction until etcd answers. etcd stores it only once, because that changes the compared heads. */
@@ -316,7 +317,7 @@ export class Store {
     try {
       const sentAt = this.clock.now()
       const reply = await this.#openClient().txn(plan.compares, success, failure)
-      this.line.recordDuration(this.clock.now() - sentAt)
+      this.waitList.recordDuration(this.clock.now() - sentAt)
       this.#outage = undefined
       return reply
     } catch (error) {
@@ -339,11 +340,11 @@ export class Store {
     return remaining
   }
 
-  async #leaveLine(): Promise<void> {
-    if (this.#isClosed || !this.line.isInLine) return
-    this.line.forgetPlaces()
+  async #leaveWaitList(): Promise<void> {
+    if (this.#isClosed || !this.waitList.isInWaitList) return
+    this.waitList.forgetPlaces()
     try {
-      await this.client().txn([], [this.line.leaveOp], [])
+      await this.client().txn([], [this.waitList.leaveOp], [])
     } catch {
       // Our place stays, and the next writer removes it.
     }

@@ -31,7 +31,7 @@ import * as listings from './calls/listings.js'
 import { refusalIn } from './calls/refusals.js'
 import * as replies from './calls/replies.js'
 import * as requests from './calls/requests.js'
-import { named, whole } from './calls/requests.js'
+import { generalStep, whole } from './calls/requests.js'
 import { labelOf } from './calls/tokens.js'
 import { arrayIn, type Fields, fieldIn, numberIn, type Reply, textIn } from './calls/wire.js'
 
@@ -109,7 +109,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   sweep(limit: number) {
-    return this.#request({ ...named('sweep', { limit: whole(limit) }), decode: replies.sweepReply, messages: limit })
+    return this.#request({
+      ...generalStep('sweep', { limit: whole(limit) }),
+      decode: replies.sweepReply,
+      messages: limit,
+    })
   }
 
   /** Hints have their own connection. `up` must not overtake the reply to a claim, whose cancel it may have missed. */
@@ -123,11 +127,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   stats() {
-    return this.#request({ ...named('stats_of'), decode: replies.statsIn })
+    return this.#request({ ...generalStep('stats_of'), decode: replies.statsIn })
   }
 
   usedBytes() {
-    return this.#request({ ...named('used_bytes'), decode: (reply) => numberIn(fieldIn(reply, 'bytes')) })
+    return this.#request({ ...generalStep('used_bytes'), decode: (reply) => numberIn(fieldIn(reply, 'bytes')) })
   }
 
   async list(state: StoredMessage['state'], page: Page) {
@@ -142,7 +146,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
 
   lastDeadLetters(limit: number) {
     const decode = (reply: Reply) => listings.pageIn(reply, listings.storedDeadLetter).items
-    return this.#request({ ...named('last_dead_letters', { limit: whole(limit) }), decode, messages: limit })
+    return this.#request({ ...generalStep('last_dead_letters', { limit: whole(limit) }), decode, messages: limit })
   }
 
   async finished(page: HistoryPage): Promise<PagedHistory> {
@@ -150,7 +154,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   }
 
   trimHistory(): Promise<boolean> {
-    return this.#request({ ...named('trim_history'), decode: (reply) => fieldIn(reply, 'hasMore') === 1 })
+    return this.#request({ ...generalStep('trim_history'), decode: (reply) => fieldIn(reply, 'hasMore') === 1 })
   }
 
   requeueDead(ids: readonly string[], token: RequestToken) {
@@ -163,60 +167,60 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
 
   purge(states: readonly PurgeState[], limit: number, token: RequestToken) {
     const decode = (reply: Reply) => numberIn(fieldIn(reply, 'purged'))
-    return this.#request({ ...named('purge', { states, limit: whole(limit) }), decode, token, messages: limit })
+    return this.#request({ ...generalStep('purge', { states, limit: whole(limit) }), decode, token, messages: limit })
   }
 
   pause(key?: string) {
-    return this.#request({ ...named('set_paused', { isPaused: true, key }), decode: () => {} })
+    return this.#request({ ...generalStep('set_paused', { isPaused: true, key }), decode: () => {} })
   }
 
   resume(key?: string) {
-    return this.#request({ ...named('set_paused', { isPaused: false, key }), decode: () => {} })
+    return this.#request({ ...generalStep('set_paused', { isPaused: false, key }), decode: () => {} })
   }
 
   cancel(id: string, token: RequestToken) {
-    return this.#request({ ...named('cancel', { id }), decode: (reply) => textIn(reply) as CancelReply, token })
+    return this.#request({ ...generalStep('cancel', { id }), decode: (reply) => textIn(reply) as CancelReply, token })
   }
 
   retry(id: string, token: RequestToken) {
-    return this.#request({ ...named('retry', { id }), decode: (reply) => textIn(reply) as RetryReply, token })
+    return this.#request({ ...generalStep('retry', { id }), decode: (reply) => textIn(reply) as RetryReply, token })
   }
 
   outcome(id: string, watch: boolean) {
-    return this.#request({ ...named('outcome_of', { id, watch }), decode: replies.storedOutcome })
+    return this.#request({ ...generalStep('outcome_of', { id, watch }), decode: replies.storedOutcome })
   }
 
   explain(id: string) {
-    return this.#request({ ...named('explain', { id }), decode: listings.explanationIn })
+    return this.#request({ ...generalStep('explain', { id }), decode: listings.explanationIn })
   }
 
   inspect(id: string) {
-    return this.#request({ ...named('inspect', { id }), decode: listings.inspectedIn })
+    return this.#request({ ...generalStep('inspect', { id }), decode: listings.inspectedIn })
   }
 
   read(ids: readonly string[]) {
     const decode = (reply: Reply) => replies.payloadsIn(reply, ids.length)
-    return this.#request({ ...named('read_payloads', { ids }), decode, messages: ids.length })
+    return this.#request({ ...generalStep('read_payloads', { ids }), decode, messages: ids.length })
   }
 
   groups() {
     const nameIn = (prefix: Reply) => this.queue + unescaped(textIn(prefix).slice(this.#batcher.queue.prefix.length))
-    return this.#request({ ...named('groups'), decode: (reply) => arrayIn(reply).map(nameIn) })
+    return this.#request({ ...generalStep('groups'), decode: (reply) => arrayIn(reply).map(nameIn) })
   }
 
   removeGroup(queue: string, token: RequestToken) {
     const decode = (reply: Reply) => fieldIn(reply, 'existed') === 1
-    return this.#request({ ...named('remove_group', { prefix: this.#host.prefixOf(queue) }), decode, token })
+    return this.#request({ ...generalStep('remove_group', { prefix: this.#host.prefixOf(queue) }), decode, token })
   }
 
   remove(): Promise<boolean> {
-    return this.#request({ ...named('remove'), decode: (reply) => fieldIn(reply, 'isRemoved') === 1 })
+    return this.#request({ ...generalStep('remove'), decode: (reply) => fieldIn(reply, 'isRemoved') === 1 })
   }
 
   /** Lets the server delete the queue later if it has no messages. Waits a moment for the replies that are on their way. */
   override async close(): Promise<void> {
     const mayExpire = this.#isUser && this.#batcher.isOpened && !this.#batcher.isTransient
-    if (mayExpire) this.#request({ ...named('begin_idle'), decode: () => {} }).catch(() => {})
+    if (mayExpire) this.#request({ ...generalStep('begin_idle'), decode: () => {} }).catch(() => {})
     await this.#batcher.sent()
     if (this.#host.isConnected) await waitAtMost(this.#host.clock, CLOSE_MS, this.#batcher.answered())
     await super.close()
@@ -252,14 +256,17 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     }
     this.#isUser ||= verb !== 'read_settings'
     const wasOpened = batcher.isOpened
-    const stored = await this.#request({ ...named(verb, requests.settingsOf(settings, batcher.queue.topic)), decode })
+    const stored = await this.#request({
+      ...generalStep(verb, requests.settingsOf(settings, batcher.queue.topic)),
+      decode,
+    })
     if (batcher.isOpened && !wasOpened) await this.#host.names.add(this.queue)
     return stored
   }
 
   #changeDead(verb: string, ids: readonly string[], token: RequestToken): Promise<readonly boolean[]> {
     const decode = (reply: Reply) => arrayIn(reply, ids.length).map((each) => each === 1)
-    return this.#request({ ...named(verb, { ids }), decode, token, messages: ids.length })
+    return this.#request({ ...generalStep(verb, { ids }), decode, token, messages: ids.length })
   }
 
   #onRemarks({ isHintRefused, isMadeAgain }: Fields): void {

@@ -4,7 +4,7 @@
 import type { Backend, QueueDriver } from '../../contract/driver.js'
 import { turn } from './wait.js'
 
-/** A few turns of the microtask queue, now and then one of the event loop. */
+/** A few ticks of the microtask queue, now and then one of the event loop. */
 export async function gap(random: () => number): Promise<void> {
   if (random() < 0.1) return turn()
   for (let left = Math.floor(random() * 6); left > 0; left -= 1) await undefined

@@ -27,8 +27,8 @@ export interface Time {
   stopwatch(): () => number
   /** Waits for a promise. On a fake clock it fails if that takes longer than `ms`. */
   within<T>(ms: number, what: string, promise: PromiseLike<T>): Promise<T>
-  /** Fails if an event came before `leastMs`. On a fake clock it also fails if the event came after `mostMs`. */
-  assertTook(tookMs: number, leastMs: number, mostMs?: number): void
+  /** Fails if an event came before `minMs`. On a fake clock it also fails if the event came after `maxMs`. */
+  assertTook(tookMs: number, minMs: number, maxMs?: number): void
   /** Fails if the promise settles within `ms`. */
   stays(ms: number, what: string, promise: PromiseLike<unknown>): Promise<void>
   /** Checks that the condition holds all the time for `ms`. */
@@ -69,9 +69,9 @@ export function timeOf(isFake: boolean, briefMs: number, leaseStepMs: number): T
       assert.ok(!isFake || clock() <= ms, `${what}: after ${clock()} ms, not within ${ms} ms`)
       return value
     },
-    assertTook(tookMs, leastMs, mostMs = leastMs) {
-      assert.ok(tookMs >= leastMs - (isFake ? 0 : ROUNDING_MS), `too early: after ${tookMs} ms of ${leastMs} ms`)
-      assert.ok(!isFake || tookMs <= mostMs, `too late: after ${tookMs} ms of ${mostMs} ms`)
+    assertTook(tookMs, minMs, maxMs = minMs) {
+      assert.ok(tookMs >= minMs - (isFake ? 0 : ROUNDING_MS), `too early: after ${tookMs} ms of ${minMs} ms`)
+      assert.ok(!isFake || tookMs <= maxMs, `too late: after ${tookMs} ms of ${maxMs} ms`)
     },
   }
 }
@@ -99,7 +99,7 @@ export async function steadily(briefMs: number, probe: () => Promise<unknown>, s
   throw new TooSlow(`the machine stalled for ${Math.round(longestMs)} ms`, { cause: result.reason })
 }
 
-/** Waits for one turn of the event loop. */
+/** Waits for one tick of the event loop. */
 export async function turn(): Promise<void> {
   await setImmediate()
 }

@@ -59,7 +59,7 @@ export interface Session {
 
 type Entry = readonly [
   ...[id: string, priority: number, size: number, arrivedAt: number, arrival: string, attempt: number],
-  ...[deliveryCount: number, expiresAt: number, diesOnExpiry: 0 | 1, hasMoved: 0 | 1, ...errors: string[]],
+  ...[deliveryCount: number, expiresAt: number, deadLettersOnExpiry: 0 | 1, hasMoved: 0 | 1, ...errors: string[]],
 ]
 
 interface Header {
@@ -154,9 +154,9 @@ function split(stored: Buffer): readonly [Header, Buffer] {
 
 /** The message of an entry, without its place. */
 export function messageOf(entry: Entry, stored: Buffer, arrivedAt: number): Message {
-  const [id, priority, , , , attempt, deliveryCount, expiresAt, diesOnExpiry, , ...errors] = entry
+  const [id, priority, , , , attempt, deliveryCount, expiresAt, deadLettersOnExpiry, , ...errors] = entry
   const [{ enqueuedAt, key, headers }, bytes] = split(stored)
-  const whenExpired = diesOnExpiry ? 'dead-letter' : 'drop'
+  const whenExpired = deadLettersOnExpiry ? 'dead-letter' : 'drop'
   const message = newMessage(
     { id, priority, bytes, delayMs: 0, whenExpired, ...(key && { key }), ...(headers && { headers }) },
     enqueuedAt,

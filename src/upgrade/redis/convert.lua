@@ -17,7 +17,7 @@ local records, payloads, work, head = KEYS[firstOldKey], KEYS[firstOldKey + 1], 
 local perStep, bytesPerStep = 500, 8 * 1024 * 1024
 -- The states of an old record. From `done` on it is an outcome, in the order of today's kinds.
 local delayed, claimed, dead, done = 1, 2, 3, 4
-local isTaken, isCancelled, diesOnExpiry = 1, 2, 8
+local isTaken, isCancelled, deadLettersOnExpiry = 1, 2, 8
 -- An old arrival is 11 hexadecimal digits of time, and 8 that count.
 local noArrival = string.rep('0', 19)
 
@@ -142,7 +142,7 @@ local function move_message(old, payload)
   if old.state == claimed and bit.band(old.flags, isTaken) ~= 0 then return QueueStore.count(queue, 'dropped') end
   local message = { id = old.id, kind = old.state == dead and DEAD or LIVE, priority = old.priority, attempt = old.attempt,
     deliveries = old.deliveries, enqueuedAt = old.enqueuedAt, payload = payload, headerSize = old.size - #payload,
-    diesOnExpiry = bit.band(old.flags, diesOnExpiry) ~= 0, meta = meta_of(old), more = { errors = old.extra.errors } }
+    deadLettersOnExpiry = bit.band(old.flags, deadLettersOnExpiry) ~= 0, meta = meta_of(old), more = { errors = old.extra.errors } }
   message.id = free_id(message)
   if not message.id then queue[ENQUEUED] = queue[ENQUEUED] - 1
   elseif old.state == dead then store_dead(old, message)

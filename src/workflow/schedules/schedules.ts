@@ -2,15 +2,15 @@
  * Schedules: messages that come at fixed times. A schedule is a delayed message that stores itself again, so it needs no leader.
  * Each of its times is a *slot*.
  *
- *   schedules.ts   the calls of the application
- *   store.ts       the records of a schedule
- *   tick.ts        the handler of a due timer
- *   due.ts         which due slots are sent
- *   timetable.ts   the slots of a schedule, through changes of its timing
- *   timing.ts      the slots of a cron pattern or an interval
- *   dialects.ts    advice for the patterns of other schedulers
- *   target.ts      the messages, and the calls to their queue
- *   options.ts     the options, and their rules
+ *   schedules.ts      the calls of the application
+ *   store.ts          the records of a schedule
+ *   timer-handler.ts  the handler of a due timer
+ *   due.ts            which due slots are sent
+ *   timetable.ts      the slots of a schedule, through changes of its timing
+ *   timing.ts         the slots of a cron pattern or an interval
+ *   dialects.ts       advice for the patterns of other schedulers
+ *   target.ts         the messages, and the calls to their queue
+ *   options.ts        the options, and their rules
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Observable } from 'rxjs'
@@ -40,7 +40,7 @@ import { otherMeaningOf } from './dialects.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import { type Definition, type Schedule, ScheduleStore } from './store.js'
 import { callOf, callTarget, messageOf, slotId } from './target.js'
-import { type ScheduleEvent, tick } from './tick.js'
+import { handleTimer, type ScheduleEvent } from './timer-handler.js'
 import { Timetable } from './timetable.js'
 import { NEVER } from './timing.js'
 
@@ -234,7 +234,7 @@ export class Schedules implements AsyncDisposable {
     const checked = checkOptions(options, 'work', sinkOptions)
     const handle = async (timer: unknown) => {
       // Otherwise middleware would write the trace of this call into each slot.
-      const events = await inBackground(() => tick(this.name, this.#store, timer as DeliveryHandle<unknown>))
+      const events = await inBackground(() => handleTimer(this.name, this.#store, timer as DeliveryHandle<unknown>))
       for (const event of events) this.#events.emit(event)
     }
     return consume(this.#store.records.source(), handle, { ...WORKING, ...checked })

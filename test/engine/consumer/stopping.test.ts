@@ -93,7 +93,7 @@ describe('stopping', () => {
       expect(elapsed()).toBe(0)
     }))
 
-  it.each(WAYS)('a cancel in the turn of the claim releases the message that is granted after it (%s)', (way) =>
+  it.each(WAYS)('a cancel in the tick of the claim releases the message that is granted after it (%s)', (way) =>
     marbles(async (helpers) => {
       const queue = helpers.testQueue('-----a', undefined, { latencies: { claim: '--r' } })
       helpers.expectSubscriptions(queue.claimsOf('a')).toBe(['-----^-!', '--------^-!'])

@@ -140,7 +140,7 @@ async function warningsDuring(work: () => Promise<void>): Promise<string[]> {
   process.on('warning', note)
   try {
     await work()
-    // Node emits warnings a turn later.
+    // Node emits warnings a tick later.
     await turn()
     return names
   } finally {

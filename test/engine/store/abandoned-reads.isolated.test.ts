@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { type FaultyBackend, faultyBackend } from 'millrace/testing'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { loadDiagnosis } from '../../../src/queue/diagnose.js'
+import { loadDiagnosis } from '../../../src/diagnose.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 
 // The fake clock would not wait for this import.
@@ -74,7 +74,7 @@ const CALLERS: Record<string, (setting: Setting) => Promise<unknown>> = {
       setting.breakDown('renew')
       return delivery.extend(60_000)
     }),
-  async 'the turn of a run'({ backend, signal, breakDown }) {
+  async 'an activation of a run'({ backend, signal, breakDown }) {
     const [workflow, task] = [new Workflow<string>('order', { backend }), new Task<string>('mail', { backend })]
     await workflow.start('a')
     await workflow.status('a')

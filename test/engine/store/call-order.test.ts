@@ -50,7 +50,7 @@ describe('the calls of one queue object', () => {
     }),
   )
 
-  it.each(['fail-request', 'drop-request'] as const)('do not overtake a single %s of the same turn', (kind) =>
+  it.each(['fail-request', 'drop-request'] as const)('do not overtake a single %s of the same tick', (kind) =>
     marbles(async (helpers) => {
       const { queue, backend } = queueIn(helpers)
       await queue.stats()

@@ -135,7 +135,7 @@ describe('a queue that closes', () => {
       expect(await delivery?.ack()).toBe('stale')
     }))
 
-  it('a wait that meets a close in one turn settles', () =>
+  it('a wait that meets a close in one tick settles', () =>
     onFakeClock(async () => {
       const { queue } = memoryQueue()
       const waiting = queue.receive()

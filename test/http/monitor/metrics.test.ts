@@ -52,7 +52,7 @@ it.each([15_000, 60_000, 300_000])('has the right findings in each scrape, at on
   const { make, scrape, pass } = scraper()
   const [left, healthy] = [await make('left'), await make('healthy')]
   await left.add(1)
-  for (let round = 0; round < 4; round += 1) {
+  for (let poll = 0; poll < 4; poll += 1) {
     pass(stepMs)
     await healthy.add(20)
     await healthy.finish(20)
@@ -151,7 +151,7 @@ it('keeps odd names as text', async () => {
   ])
 })
 
-it('counts the runs by state, also right after a round for the page', async () => {
+it('counts the runs by state, also right after a poll for the page', async () => {
   const backend = memoryBackend()
   await outage(backend, { a: 'down', b: 'down', c: 'down' })
   const monitor = new Monitor(backend)

@@ -35,7 +35,7 @@ describe('the overview', () => {
     const { make, names, pass, open } = watchMemory()
     await make('brief', { ephemeral: { idleMs: 4_000 } })
     const seen: string[][] = []
-    for (let round = 0; round < 4; round += 1) {
+    for (let poll = 0; poll < 4; poll += 1) {
       seen.push(await names())
       await make('new')
       pass(2_000)
@@ -86,17 +86,17 @@ describe('the overview', () => {
     expect(await names()).toEqual(['a', 'b', 'c'])
   })
 
-  it('shows a change that was made during a round', async () => {
+  it('shows a change that was made during a poll', async () => {
     const { make, monitor, backend, codesOf } = watchMemory()
     const worker = await make('q')
     const stats = backend.inject({ verb: 'stats', kind: 'hold-reply' })
-    const round = monitor.overview()
+    const poll = monitor.overview()
     await stats.reached
     await worker.driver.pause()
     monitor.invalidate('q')
     const codes = codesOf('q')
     stats.release()
-    await round
+    await poll
     expect(await codes).toEqual(['paused'])
   })
 })
@@ -132,7 +132,7 @@ describe('the load on the store', () => {
   it('has the details of a quiet queue twice a minute, and the list ten times', async () => {
     const { monitor, make, countOf, lists, pass } = watchMemory()
     await (await make('q')).add(1, { delayMs: HOUR_MS })
-    for (let round = 0; round < 30; round += 1) {
+    for (let poll = 0; poll < 30; poll += 1) {
       await monitor.overview()
       pass(2_000)
     }
@@ -144,9 +144,9 @@ describe('the load on the store', () => {
     const worker = await make('q')
     await worker.add(200)
     const slow = await worker.hold(1)
-    const work = async (rounds: number) => {
+    const work = async (polls: number) => {
       let codes: string[] = []
-      for (let round = 0; round < rounds; round += 1) {
+      for (let poll = 0; poll < polls; poll += 1) {
         await worker.finish(5)
         pass(2_000)
         codes = await codesOf('q')
@@ -162,27 +162,27 @@ describe('the load on the store', () => {
     expect(await work(1)).not.toContain('stuck')
   })
 
-  it('answers with the counts of all queues when their details take long, and goes on in the next rounds', async () => {
+  it('answers with the counts of all queues when their details take long, and goes on in the next polls', async () => {
     const { monitor, make, backend, pass, awaiting } = watchMemory()
     for (let index = 0; index < 170; index += 1) await (await make(`q${index}`)).driver.pause()
-    const countAfterSlowRound = async (read: () => Promise<unknown>) => {
+    const countAfterSlowPoll = async (read: () => Promise<unknown>) => {
       const settings = backend.inject({ verb: 'settings', kind: 'hold-reply', times: 50 })
-      const round = read()
+      const poll = read()
       await settings.reached
       pass(300)
       settings.release()
-      await awaiting(round)
+      await awaiting(poll)
       const { queues } = await monitor.overview()
       pass(2_000)
       expect(queues.filter((queue) => 'stats' in queue && queue.stats.paused)).toHaveLength(170)
       return queues.filter((queue) => 'stats' in queue && queue.isDiagnosed && queue.findings.length === 1).length
     }
-    expect(await countAfterSlowRound(() => monitor.overview())).toBe(50)
-    expect(await countAfterSlowRound(() => monitor.overview())).toBe(100)
-    expect(await countAfterSlowRound(() => monitor.scrape())).toBe(170)
+    expect(await countAfterSlowPoll(() => monitor.overview())).toBe(50)
+    expect(await countAfterSlowPoll(() => monitor.overview())).toBe(100)
+    expect(await countAfterSlowPoll(() => monitor.scrape())).toBe(170)
   })
 
-  it('shows a new dead letter in the next round', async () => {
+  it('shows a new dead letter in the next poll', async () => {
     const { make, codesOf, pass } = watchMemory()
     const worker = await make('q')
     await codesOf('q')

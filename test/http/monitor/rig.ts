@@ -88,15 +88,15 @@ function watch(store: Backend, scheduler: SchedulerLike) {
   return { store, backend, monitor, lists, open, make, names, summaryOf, codesOf, countOf }
 }
 
-/** Watches a real store. The monitor's clock runs ahead, so that no test waits for the next round. */
+/** Watches a real store. The monitor's clock runs ahead, so that no test waits for the next poll. */
 export function watchAhead(store: Backend, schedule: SchedulerLike['schedule']) {
   let aheadMs = 0
   const rig = watch(store, { now: () => Date.now() + aheadMs, schedule })
-  const nextRound = () => {
+  const nextPoll = () => {
     aheadMs += 6_000
     return rig.monitor.overview()
   }
-  return { ...rig, nextRound }
+  return { ...rig, nextPoll }
 }
 
 /** Watches a store in memory, in virtual time. */

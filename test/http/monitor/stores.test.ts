@@ -30,14 +30,14 @@ describe.each(KINDS)('on %s', (kind) => {
 
   it('finds troubles, and changes nothing in the store', async () => {
     const store = empty(kind)
-    const { make, monitor, nextRound, codesOf } = watchStore(store.backend())
+    const { make, monitor, nextPoll, codesOf } = watchStore(store.backend())
     const [worker] = [await make('troubled'), await make('idle')]
     await worker.add(3)
     await worker.kill('Error: no')
     await worker.driver.pause()
     const before = await store.dump()
-    await nextRound()
-    await nextRound()
+    await nextPoll()
+    await nextPoll()
     expect([await codesOf('troubled'), await codesOf('idle')]).toEqual([['paused', 'failing'], []])
     await expect(monitor.history('none')).rejects.toThrow('there is no queue "none"')
     await monitor.close()
@@ -54,12 +54,12 @@ it('makes no SQLite file', async () => {
 describe('on a Redis server of its own', () => {
   it('gives a queue with a key of the wrong type its error', async () => {
     const server = await freshServer()
-    const { make, nextRound } = watchStore(backendOn(server.url))
+    const { make, nextPoll } = watchStore(backendOn(server.url))
     for (const name of ['damaged', 'sound']) await (await make(name)).add(1)
     const redis = inspect(server)
     const [ready = ''] = await redis.keys('*{damaged}:ready')
     await redis.set(ready, 'text')
-    expect((await nextRound()).queues).toMatchObject([
+    expect((await nextPoll()).queues).toMatchObject([
       { name: 'damaged', error: expect.stringContaining(ready) },
       { name: 'sound', stats: { ready: 1 } },
     ])

@@ -135,7 +135,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
     network.delay(100)
     const far = rig.queue(rig.backend(`http://127.0.0.1:${network.port}`))
     await far.enqueueAll(idsOf(10).map(() => ({ payload: LARGE })))
-    // So far only the far process has a record. Its place in the line has the same name.
+    // So far only the far process has a record. Its place in the wait list has the same name.
     const [record = ''] = await server.gateway.keys(`millrace/${far.name}/s/`)
     const cancel = new AbortController()
     let replaced = 0
@@ -167,11 +167,11 @@ describe('a process far from etcd, beside two near ones that write without a pau
       expect((await far.stats()).ready).toBeGreaterThan(0)
     }))
 
-  it('gives up its place in the line when it has read', () =>
+  it('gives up its place in the wait list when it has read', () =>
     besideNearOnes(async (far, farPlace) => {
-      const isInLine = async () => (await server.gateway.keys(farPlace)).length > 0
+      const isInWaitList = async () => (await server.gateway.keys(farPlace)).length > 0
       let isLooking = true
-      const looking = until('it stands in the line', isInLine).finally(() => {
+      const looking = until('it stands in the line', isInWaitList).finally(() => {
         isLooking = false
       })
       // A lucky read needs no turn.
@@ -179,7 +179,7 @@ describe('a process far from etcd, beside two near ones that write without a pau
         while (isLooking) await far.stats()
       }
       await Promise.all([looking, read()])
-      expect(await isInLine()).toBe(false)
+      expect(await isInWaitList()).toBe(false)
     }))
 
   it('gets its turn to claim and to ack', () =>

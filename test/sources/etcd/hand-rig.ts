@@ -21,7 +21,7 @@ export const LEASE_MS = 300_000
 /** Turns to claim and first pauses between tries are at most so long. Polls, restarts of a watch and timeouts are longer. */
 const SHORT_MS = 200
 /** After so many turns without a call, no step is about to send one. */
-const CALM_TURNS = 3
+const CALM_TICKS = 3
 
 /** Starts a server for the tests of one file, and a rig that cleans up after each test. */
 export async function startHandRig(): Promise<{ readonly server: EtcdServer; readonly rig: HandRig }> {
@@ -39,7 +39,7 @@ export class HandRig extends Rig {
     const connect = (options: IOptions) => this.#connect(options)
     const backend = new EtcdBackend(
       (clock) => new EtcdClient(connect, { hosts }, prefix, clock),
-      withRealLine(this.clock),
+      withRealWaitList(this.clock),
     )
     return Object.assign(backend, { scheduler: schedulerOf(this.clock) })
   }
@@ -81,7 +81,7 @@ export class HandRig extends Rig {
   }
 
   async #calm(): Promise<void> {
-    for (let turns = 0; turns < CALM_TURNS; turns += 1) {
+    for (let turns = 0; turns < CALM_TICKS; turns += 1) {
       await turn()
       if (this.#calls.size > 0) turns = -1
       await Promise.allSettled(this.#calls)
@@ -117,16 +117,16 @@ function firstAnswerOf(reply: object): Promise<unknown> | undefined {
 }
 
 /**
- * Lets the wait in the writer line run in real time. Otherwise each call of a test could hang behind an idle process. This wait is
+ * Lets the wait in the wait list run in real time. Otherwise each call of a test could hang behind an idle process. This wait is
  * the only short timer that keeps the process alive, and no result depends on its length.
  */
-function withRealLine(hand: HandClock): Clock {
+function withRealWaitList(hand: HandClock): Clock {
   const after: Clock['after'] = (ms, work, options) =>
     (options?.unref || ms > SHORT_MS ? hand : REAL_CLOCK).after(ms, work)
   return { ...REAL_CLOCK, now: () => hand.now(), random: hand.random, after }
 }
 
-/** The engine takes its time from the scheduler of a backend. Work without a delay runs in the next turn. */
+/** The engine takes its time from the scheduler of a backend. Work without a delay runs in the next tick. */
 function schedulerOf(clock: HandClock): SchedulerLike {
   const schedule = (work: () => void, delayMs = 0) => {
     const timer = delayMs > 0 ? clock.after(delayMs, work) : undefined

@@ -153,7 +153,7 @@ describe('one message', () => {
   })
 })
 
-describe('requests of one turn', () => {
+describe('requests of one tick', () => {
   it('are split into several transactions: thousands of calls, some of them large', async () => {
     const queue = proxied()
     const large = 'x'.repeat(200 * KIB)

@@ -137,7 +137,7 @@ describe('the order of a batch', () => {
     },
   )
 
-  it('is that of the calls, for many batches of one turn', async () => {
+  it('is that of the calls, for many batches of one tick', async () => {
     const queue = rig.queue(rig.backend(server.url))
     const ids = reversed(0, 600)
     const calls: Promise<unknown>[] = []

@@ -92,7 +92,7 @@ describe('a time to live', () => {
 })
 
 describe('leases', () => {
-  it('of two extensions in one turn leave the claim live', async () => {
+  it('of two extensions in one tick leave the claim live', async () => {
     const [queue, other] = rig.pair(server.url)
     await queue.enqueue('a')
     const delivery = await queue.receive()
@@ -211,7 +211,7 @@ describe('a transaction', () => {
     expect(handled).toBe(101)
   })
 
-  it('that has no room for the result of one ack confirms the other acks of its turn', async () => {
+  it('that has no room for the result of one ack confirms the other acks of its tick', async () => {
     const [queue] = rig.pair(server.url)
     await queue.enqueueAll([{ payload: 'large' }, { payload: 'plain' }])
     const [large, plain] = [await queue.receive(), await queue.receive()]
@@ -219,7 +219,7 @@ describe('a transaction', () => {
     expect(answers).toEqual(['LimitError', 'settled'])
   })
 
-  it('that refuses one request stores the others of its turn', async () => {
+  it('that refuses one request stores the others of its tick', async () => {
     const [queue] = rig.pair(server.url, { limits: { maxLength: 2 } })
     const enqueued = await Promise.allSettled(['a', 'b', 'c'].map((id) => queue.enqueue(id, { id })))
     expect(enqueued.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])

@@ -52,7 +52,7 @@ class Game {
 
   run<T>(work: (queue: QueueStore) => T): T {
     const reply = runStep(this.queue, work)
-    if (this.queue.keyQueues) this.#checkLines(this.queue.keyQueues)
+    if (this.queue.keyQueues) this.#checkKeyQueues(this.queue.keyQueues)
     return reply
   }
 
@@ -138,7 +138,7 @@ class Game {
     }
   }
 
-  #checkLines(keyQueues: KeyQueueStore): void {
+  #checkKeyQueues(keyQueues: KeyQueueStore): void {
     const counts: Record<string, Record<string, number>> = {}
     for (const state of ['ready', 'claimed', 'delayed'] as const) {
       for (const each of this.queue.list(state, ALL)) {

@@ -223,7 +223,7 @@ describe('two sentinels, of which the first is silent', async () => {
     await queue.close({ graceMs: 0 })
     const leaving = rig.queue(rig.backend(sentinel.options))
     const answer = leaving.enqueue('b').catch(({ name }: Error) => name)
-    // The backend begins to connect in this turn.
+    // The backend begins to connect in this tick.
     await turn()
     await leaving.close({ graceMs: 0 })
     expect(await answer).toBe('ClosedError')

@@ -8,7 +8,7 @@ function realUptime(): number {
   return performance.now()
 }
 
-/** Replaces the monotonic clock until the result is disposed. Each reading adds `stepMs`. With 0, a turn is one transaction. */
+/** Replaces the monotonic clock until the result is disposed. Each reading adds `stepMs`. With 0, a tick is one transaction. */
 export function stepClock(stepMs: number): Disposable {
   let now = realUptime()
   return vi.spyOn(performance, 'now').mockImplementation(() => {

@@ -1,4 +1,4 @@
-/** The requests of one turn are one transaction, and a request that fails does not disturb the others. */
+/** The requests of one tick are one transaction, and a request that fails does not disturb the others. */
 import { readFileSync } from 'node:fs'
 import { BackendError, LimitError } from 'millrace'
 import { describe, expect, it } from 'vitest'
@@ -41,7 +41,7 @@ async function poisoned(kind: keyof typeof POISON): Promise<{ client: Client; pa
   return { client, path }
 }
 
-/** Sends 54 requests in one turn. Returns the answer to the last one, the stats. */
+/** Sends 54 requests in one tick. Returns the answer to the last one, the stats. */
 async function sendMany(client: Client, claim: Claim) {
   const asked = [
     ...Array.from({ length: 50 }, (_, index) => client.enqueue(`${index}`)),
@@ -53,8 +53,8 @@ async function sendMany(client: Client, claim: Claim) {
   return (await Promise.all<unknown>(asked)).at(-1)
 }
 
-/** Counts the commits for a turn with many requests. */
-async function commitsOfTurn(stepMs: number): Promise<number> {
+/** Counts the commits for a tick with many requests. */
+async function commitsOfTick(stepMs: number): Promise<number> {
   const path = freshPath()
   const client = clientOn(path)
   await client.enqueue('a', 'b')
@@ -65,11 +65,11 @@ async function commitsOfTurn(stepMs: number): Promise<number> {
   return commits(path) - before
 }
 
-describe('one turn of the event loop', () => {
-  it('is one transaction for all of its requests', async () => expect(await commitsOfTurn(0)).toBe(1))
+describe('one tick of the event loop', () => {
+  it('is one transaction for all of its requests', async () => expect(await commitsOfTick(0)).toBe(1))
 
   it('is split if it takes too long, and new requests come after the rest', async () =>
-    expect(await commitsOfTurn(2)).toBeGreaterThan(20))
+    expect(await commitsOfTick(2)).toBeGreaterThan(20))
 
   it('writes nothing if it changes nothing', async () => {
     const path = freshPath()

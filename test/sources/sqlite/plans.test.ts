@@ -58,12 +58,12 @@ async function useEverything(path: string): Promise<void> {
   await client.enqueue('j')
   await client.stats()
   await driver.configure({ history: { keepMs: 3_600_000, maxMessages: 1 } })
-  await useLines(client)
+  await useKeyQueues(client)
   for (const filter of [{}, { id: 'k1' }, { key: 'k' }]) await driver.finished?.({ ...filter, limit: 1 })
 }
 
 /** Lets keys take turns. */
-async function useLines(client: Client): Promise<void> {
+async function useKeyQueues(client: Client): Promise<void> {
   const { driver } = client
   await driver.configure({ ageing: null, perKey: { concurrency: 1, whenFailed: 'wait' } })
   await client.enqueue({ id: 'k1', key: 'k' }, { id: 'k2', key: 'k' })

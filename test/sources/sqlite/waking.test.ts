@@ -32,14 +32,14 @@ async function pair(): Promise<{ backend: Backend; here: Client; beside: Client;
 }
 
 describe('in one process', () => {
-  it('a consumer gets the message in the turn of its enqueue or the next one, without reading the file', async () => {
+  it('a consumer gets the message in the tick of its enqueue or the next one, without reading the file', async () => {
     const { here, beside } = await pair()
     const hints = await listening(here)
     await beside.enqueue('a')
     expect(hints).toEqual([{ kind: 'ready' }])
   })
 
-  it('a wait ends within a few turns of the event loop', async () => {
+  it('a wait ends within a few ticks of the event loop', async () => {
     const { backend } = await pair()
     const waiter = queueOn(backend)
     await waiter.stats()

@@ -1,5 +1,5 @@
 /**
- * The numbers of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
+ * The counters of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
  *
  * The points lie in a ring of typed arrays. So a queue takes 15 kB from its first sample on, and never more.
  */
@@ -86,9 +86,9 @@ export class History {
   }
 
   #addPoint(sample: Sample): void {
-    const slot = this.#pointsAdded % MAX_POINTS
-    this.#instants[slot] = sample.at
-    this.#values.set(valuesOf(sample, this.#lastPoint), slot * COLUMNS.length)
+    const position = this.#pointsAdded % MAX_POINTS
+    this.#instants[position] = sample.at
+    this.#values.set(valuesOf(sample, this.#lastPoint), position * COLUMNS.length)
     this.#pointsAdded += 1
     this.#lastPoint = sample
   }
@@ -97,9 +97,9 @@ export class History {
   #points(): Point[] {
     const length = Math.min(this.#pointsAdded, MAX_POINTS)
     return Array.from({ length }, (_, index) => {
-      const slot = (this.#pointsAdded - length + index) % MAX_POINTS
-      const values = this.#values.subarray(slot * COLUMNS.length, (slot + 1) * COLUMNS.length)
-      return { at: this.#instants[slot] as number, values }
+      const position = (this.#pointsAdded - length + index) % MAX_POINTS
+      const values = this.#values.subarray(position * COLUMNS.length, (position + 1) * COLUMNS.length)
+      return { at: this.#instants[position] as number, values }
     })
   }
 }

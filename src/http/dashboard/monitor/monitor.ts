@@ -1,14 +1,14 @@
 /**
- * Watches a store for all tabs and scrapes together. A request starts a round if the last one is old, and all requests share it.
+ * Watches a store for all tabs and scrapes together. A request starts a poll if the last one is old, and all requests share it.
  * So the monitor has no timer, and a store that has no visitor gets no load. Its parts, in reading order:
  *
  *   monitor.ts           decides when to read, and makes the answers
- *   sampler.ts           one round over all queues and workflows
+ *   sampler.ts           one poll over all queues and workflows
  *   watched-queue.ts     the sample and the findings of one queue
  *   watched-workflow.ts  the findings of one workflow
  *   run-counts.ts        the number of its runs in each state
  *   history.ts           the last hour of one queue
- *   totals.ts            the numbers that only rise
+ *   totals.ts            the counters that only rise
  *   watchdog.ts          ends reads when the store is silent
  *   outage-probe.ts      notices when the store goes down or comes back
  *   metrics.ts           the same in the text format of Prometheus
@@ -27,8 +27,8 @@ import { Sampler, type Scope } from './sampler.js'
 import type { Totals } from './totals.js'
 import type { Reading, WatchedQueue } from './watched-queue.js'
 
-const ROUND_MS = 2_000
-/** However long a round takes, the store rests for so long after it. */
+const POLL_MS = 2_000
+/** However long a poll takes, the store gets no read for so long after it. */
 const MIN_PAUSE_MS = 1_000
 /** The view of one queue shows the progress of its claims, so its details are never older than this. */
 const VIEWED_DETAILS_MS = 1_500
@@ -86,7 +86,7 @@ export class Monitor {
     return { ...queue.reading, settings: details.settings, series: queue.history.series(), claims }
   }
 
-  /** Waits for a second round if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */
+  /** Waits for a second poll if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */
   async scrape(): Promise<Scrape> {
     await this.#refresh(true)
     if (this.#queues.some(({ reading, error }) => !error && !reading?.isDiagnosed)) {
@@ -105,7 +105,7 @@ export class Monitor {
 
   /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */
   invalidate(name: string): void {
-    // Changes pile up while no tab is open. The next round reads the counts of the others too.
+    // Changes pile up while no tab is open. The next poll reads the counts of the others too.
     if (this.#changed.size < MAX_CHANGED) this.#changed.add(name)
   }
 
@@ -122,7 +122,7 @@ export class Monitor {
     await this.#sampler.close()
   }
 
-  /** A name from the end of a round has its first sample in the next. */
+  /** A name from the end of a poll has its first sample in the next. */
   get #queues(): WatchedQueue[] {
     return [...this.#sampler.queues.values()].filter(({ isNew }) => !isNew)
   }
@@ -160,8 +160,8 @@ export class Monitor {
       () => undefined,
       (error: Error) => error,
     )
-    // Counted from the last due time. Otherwise a tab that polls a little early would get every second round only.
-    if (isWhole) this.#dueAt = Math.max(this.#dueAt + ROUND_MS, this.#clock.now() + MIN_PAUSE_MS)
+    // Counted from the last due time. Otherwise a tab that polls a little early would get every second poll only.
+    if (isWhole) this.#dueAt = Math.max(this.#dueAt + POLL_MS, this.#clock.now() + MIN_PAUSE_MS)
     this.#updating = undefined
   }
 }

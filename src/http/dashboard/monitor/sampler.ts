@@ -1,7 +1,7 @@
 /**
  * Reads a whole store: which queues and workflows it has, and how each of them does.
  *
- * The counts of all queues come first. The details follow while there is time, and the next rounds go on with the rest. So
+ * The counts of all queues come first. The details follow while there is time, and the next polls go on with the rest. So
  * a thousand troubled queues do not hold up the answer.
  */
 
@@ -17,7 +17,7 @@ import { WatchedWorkflow } from './watched-workflow.js'
 
 const LIST_AGE_MS = 5_000
 const READS_AT_ONCE = 50
-/** After this time, and after the first `READS_AT_ONCE` queues, a round begins to read no more details. */
+/** After this time, and after the first `READS_AT_ONCE` queues, a poll begins to read no more details. */
 const DETAILS_BUDGET_MS = 250
 
 /** The reads of an update, besides the list. */
@@ -33,7 +33,7 @@ export interface Scope {
 export class Sampler {
   /** Sorted by name. */
   workflows: ReadonlyMap<string, WatchedWorkflow> = new Map()
-  /** The sum of all ephemeral queues since the first round, also of those that are gone. */
+  /** The sum of all ephemeral queues since the first poll, also of those that are gone. */
   ephemeralTotals: Totals = NO_TOTALS
   readonly #backend: Backend
   readonly #clock: Clock
@@ -117,7 +117,7 @@ export class Sampler {
     for (const queue of this.queues.values()) {
       const stats = queue.reading?.stats
       if (!stats) continue
-      // The totals of the first round do not count. Otherwise they would look like a burst after each start of the server.
+      // The totals of the first poll do not count. Otherwise they would look like a burst after each start of the server.
       queue.counted ??= this.#hasSampled ? NO_TOTALS : stats
       if (!queue.isEphemeral) continue
       this.ephemeralTotals = addGrowth(this.ephemeralTotals, queue.counted, stats)
@@ -127,7 +127,7 @@ export class Sampler {
 
   /** Begins to watch the new names, and forgets those that are gone. */
   async #follow(): Promise<void> {
-    await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.store.beginRound()))
+    await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.store.beginPoll()))
     const [{ names }, { workflows }] = [this.store, this]
     const workflowOf = (name: string) => workflows.get(name) ?? new WatchedWorkflow(name, this.#backend)
     this.workflows = new Map(names.filter((name) => name.startsWith(WORKFLOW)).map((name) => [name, workflowOf(name)]))
@@ -138,7 +138,7 @@ export class Sampler {
     read: (item: T, watchdog: Watchdog, index: number) => Promise<void>,
   ): Promise<void> {
     await withWatchdog(this.#clock, (watchdog) =>
-      Promise.all(items.map((item, index) => this.store.inSlot(() => read(item, watchdog, index)))),
+      Promise.all(items.map((item, index) => this.store.withPermit(() => read(item, watchdog, index)))),
     )
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The numbers of a queue that only rise, unless the store makes the queue anew.
+ * The counters of a queue that only rise, unless the store makes the queue anew.
  */
 import type { QueueStats } from '../../../contract/driver.js'
 

@@ -1,12 +1,13 @@
 /**
  * One queue under watch: its driver, its history and its findings.
  *
- * Each round reads the counts, which is one request. The details read up to a hundred messages, so later rounds use them
+ * Each poll reads the counts, which is one request. The details read up to a hundred messages, so later polls use them
  * again. But old details only confirm findings. If the findings would change, the queue is undiagnosed until it has new details.
  */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Backend, QueueDriver, QueueStats } from '../../../contract/driver.js'
-import type { Finding } from '../../../contract/finding.js'
+import type { Finding, FindingCode } from '../../../contract/finding.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
 import type { StoreReader } from '../../../diagnosis/store/reader.js'
@@ -27,7 +28,7 @@ export interface Reading extends Sample {
 /** The last details, the sample that they belong to, and the codes of the findings that they gave. */
 interface Checked extends Sample {
   readonly details: Details
-  readonly codes: string
+  readonly codes: readonly FindingCode[]
 }
 
 export class WatchedQueue {
@@ -109,7 +110,9 @@ export class WatchedQueue {
     const isKept = ({ code }: Finding) => checked.codes.includes(code) && (isSame || code !== 'stuck')
     const findings = all.filter(isKept)
     const isConfirmed =
-      findings.length === all.length && codesOf(all) === checked.codes && sample.stats.dead === checked.stats.dead
+      findings.length === all.length &&
+      isDeepStrictEqual(codesOf(all), checked.codes) &&
+      sample.stats.dead === checked.stats.dead
     const maxAgeMs = isSame && sample.stats.claimed === 0 ? QUIET_DETAILS_MS : DETAILS_MS
     this.reading = { ...sample, findings, isDiagnosed: isConfirmed && this.#hasTrend(sample) }
     this.needsDetails ||= !isConfirmed || sample.at - checked.at >= maxAgeMs
@@ -132,9 +135,6 @@ function isSameCounts(one: QueueStats, other: QueueStats): boolean {
   return names.every((name) => one[name] === other[name]) && isSameTotals(one, other)
 }
 
-function codesOf(findings: readonly Finding[]): string {
-  return findings
-    .map(({ code }) => code)
-    .sort()
-    .join()
+function codesOf(findings: readonly Finding[]): FindingCode[] {
+  return findings.map(({ code }) => code).sort()
 }

@@ -1,5 +1,5 @@
 /**
- * One workflow under watch. Its diagnosis reads a sample of the runs, so it serves for several rounds.
+ * One workflow under watch. Its diagnosis reads a sample of the runs, so it serves for several polls.
  */
 import type { Backend } from '../../../contract/driver.js'
 import type { WorkflowFinding } from '../../../contract/finding.js'

@@ -1,11 +1,11 @@
 /**
- * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a course.
+ * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a scan.
  */
 import type { Page, Paged } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
 import { fitsError } from '../../../diagnosis/matching.js'
-import { DeadCourse, type DeadLetterVerb, type Place } from '../../../queue/dead-course.js'
+import { DeadLetterScan, type DeadLetterVerb, type Place } from '../../../queue/dead-scan.js'
 import { insideOf } from '../../queues.js'
 import type { DeadSelection, DeadStep } from '../answers.js'
 import type { RouteContext } from '../route.js'
@@ -67,20 +67,20 @@ async function runStep(context: RouteContext, selection: DeadSelection, verb?: D
   const isChosen = ({ reason, deadAt }: Candidate) =>
     deadAt !== undefined && deadAt <= diedUntil && fitsError(reason, selection)
   const start = given ?? { unread: unique?.length ?? (await scan.open.request((driver) => driver.stats())).dead }
-  const course = new DeadCourse(scan.open, { verb, read, isChosen, fillsFreeRoom: true }, start)
+  const letterScan = new DeadLetterScan(scan.open, { verb, read, isChosen, fillsFreeRoom: true }, start)
   try {
-    await course.run(limit, () => scan.isSpent)
+    await letterScan.run(limit, () => scan.isSpent)
   } catch (error) {
     // The client must learn of the letters that have changed. Its next step meets the error again.
-    if (course.count === 0 || context.signal.aborted) throw error
+    if (letterScan.count === 0 || context.signal.aborted) throw error
   }
-  const { count, lastDeadAt, place } = course
+  const { count, lastDeadAt, place } = letterScan
   const isDone = place.unread <= 0
   const rest = !isDone && { after: encodeCursor(listing, place) }
   return { count, ...(lastDeadAt !== undefined && { lastDeadAt }), ...rest, isDone }
 }
 
-/** A page ends with an id that names no dead letter. So a course that stops within a page has passed only letters that it has changed. */
+/** A page ends with an id that names no dead letter. So a scan that stops within a page has passed only letters that it has changed. */
 async function readByIds(scan: Scan, ids: readonly string[]): Promise<Paged<Candidate>> {
   const items: Candidate[] = []
   for (const id of ids) {

@@ -52,11 +52,11 @@ function endOf({ name: step, end }: StepStatus, show: (result: unknown) => Conte
 }
 
 export async function streamRun(context: RouteContext, { id }: { id: string }): Promise<undefined> {
-  const { backend, name, exchange, signal } = context
+  const { backend, name, httpCall, signal } = context
   // `workflow.outcome` would need the codec of the workflow.
   const record = await onRecords(backend, name, (records) => readRecord(records, id, signal))
   const state = record ? (record.end?.state ?? 'pending') : 'unknown'
-  return onWorkflow(backend, name, (workflow) => sendRunEvents(exchange, { workflow, id, state }))
+  return onWorkflow(backend, name, (workflow) => sendRunEvents(httpCall, { workflow, id, state }))
 }
 
 export function giveValue(verb: 'send' | 'post'): Route['run'] {

@@ -52,7 +52,7 @@ export class Scan {
   async spend(page: readonly { readonly bytes?: Uint8Array }[]): Promise<void> {
     this.messages += page.length
     for (const { bytes } of page) this.#bytes += bytes?.byteLength ?? 0
-    // The memory backend answers without a turn of the event loop. Other requests, and the abort of this one, need a turn.
+    // The memory backend answers without a tick of the event loop. Other requests, and the abort of this one, need a tick.
     await yieldToEventLoop(undefined, { signal: this.signal })
   }
 

@@ -52,7 +52,7 @@ function summaryOf(overview: Overview | undefined): string {
 function Lists({ overview, steady, query }: { overview: Overview; steady: Overview; query: Query }) {
   const { filter = '' } = query
   const entries = useMemo(() => entriesOf(steady, filter), [steady, filter])
-  const numbers = useMemo(() => new Map(overview.queues.map((queue) => [queue.name, queue])), [overview])
+  const summaries = useMemo(() => new Map(overview.queues.map((queue) => [queue.name, queue])), [overview])
   const rows = Math.max(ROWS, Number(query['rows']) || 0)
   const shown = entries.slice(0, rows)
   const troubled = shown.filter(isTroubled)
@@ -63,7 +63,7 @@ function Lists({ overview, steady, query }: { overview: Overview; steady: Overvi
     <>
       {troubled.length > 0 && (
         <Card key="troubled" title="Needs attention" hint={count(troubledCount)}>
-          <QueueTable label="Queues that need attention" entries={troubled} numbers={numbers} />
+          <QueueTable label="Queues that need attention" entries={troubled} summaries={summaries} />
         </Card>
       )}
       {others.length > 0 && (
@@ -72,7 +72,7 @@ function Lists({ overview, steady, query }: { overview: Overview; steady: Overvi
           title={troubled.length > 0 ? 'Other queues' : 'All queues'}
           hint={count(entries.length - troubledCount)}
         >
-          <QueueTable label="Queues without findings" entries={others} numbers={numbers} />
+          <QueueTable label="Queues without findings" entries={others} summaries={summaries} />
         </Card>
       )}
       {entries.length > rows && (

@@ -1,4 +1,4 @@
-/** The rows of the overview. Each has its numbers on the first line, and its findings below. */
+/** The rows of the overview. Each has its counters on the first line, and its findings below. */
 import { Fragment } from 'preact'
 import type { QueueSummary } from '../../../http/dashboard/answers.js'
 import { labelOf, Statement, Statements } from '../../parts/findings.js'
@@ -10,23 +10,23 @@ import { sentence } from '../../text/format.js'
 import type { Label } from '../../text/labels.js'
 import { type Entry, isTroubled } from './order.js'
 
-const NUMBERS = ['Ready', 'Oldest', 'At work', 'Delayed', 'Dead']
+const COUNTER_TITLES = ['Ready', 'Oldest', 'At work', 'Delayed', 'Dead']
 
 interface TableProps {
   label: string
   /** Their order and their findings stay while the user aims at a row. */
   entries: readonly Entry[]
   /** These are always the newest. */
-  numbers: ReadonlyMap<string, QueueSummary>
+  summaries: ReadonlyMap<string, QueueSummary>
 }
 
-export function QueueTable({ label, entries, numbers }: TableProps) {
+export function QueueTable({ label, entries, summaries }: TableProps) {
   return (
     <table class="queues" aria-label={label}>
       <thead>
         <tr>
           <th scope="col">Name</th>
-          {NUMBERS.map((title) => (
+          {COUNTER_TITLES.map((title) => (
             <th key={title} scope="col" class="number">
               {title}
             </th>
@@ -43,7 +43,7 @@ export function QueueTable({ label, entries, numbers }: TableProps) {
         {entries.map((entry, index) => (
           <Fragment key={`${entry.kind} ${entry.name}`}>
             {entry.topic !== undefined && entry.topic !== entries[index - 1]?.topic && <TopicRow topic={entry.topic} />}
-            <Row entry={entry} queue={entry.kind === 'queue' ? numbers.get(entry.name) : undefined} />
+            <Row entry={entry} queue={entry.kind === 'queue' ? summaries.get(entry.name) : undefined} />
           </Fragment>
         ))}
       </tbody>
@@ -75,7 +75,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
         <span class={isWordShown ? 'badge' : 'unseen'}>{word}</span>
         {kind === 'workflow' && <span class="kind">Workflow</span>}
       </th>
-      {queue && 'stats' in queue ? <Numbers {...queue} /> : <td colSpan={6} class="blank" />}
+      {queue && 'stats' in queue ? <Counters {...queue} /> : <td colSpan={6} class="blank" />}
       <td class="statements">
         {error !== undefined && (
           <div>
@@ -96,7 +96,7 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
   return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
 }
 
-function Numbers({ name, stats, arrivals, finishes }: Extract<QueueSummary, { stats: object }>) {
+function Counters({ name, stats, arrivals, finishes }: Extract<QueueSummary, { stats: object }>) {
   const values = [
     <Count key="ready" value={stats.ready} />,
     <Age key="oldest" ms={stats.oldestReadyAgeMs} />,
@@ -106,7 +106,7 @@ function Numbers({ name, stats, arrivals, finishes }: Extract<QueueSummary, { st
   ]
   return (
     <>
-      {NUMBERS.map((title, index) => (
+      {COUNTER_TITLES.map((title, index) => (
         <td key={title} class="number" data-title={title}>
           {values[index]}
         </td>

@@ -1,4 +1,4 @@
-/** One queue: its findings, numbers, charts, claims, settings and messages. */
+/** One queue: its findings, counters, charts, claims, settings and messages. */
 
 import type { QueueHistory } from '../../../http/dashboard/answers.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
@@ -48,7 +48,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
         {(history, steady) => (
           <>
             {(steady.findings.length > 0 || !answer.error) && <Diagnosis {...steady} />}
-            <Numbers queue={queue} stats={history.stats} />
+            <Counters queue={queue} stats={history.stats} />
             <Charts series={history.series} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
@@ -75,8 +75,8 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
   )
 }
 
-function Numbers({ queue, stats }: { queue: string; stats: QueueHistory['stats'] }) {
-  const numbers = Object.entries({
+function Counters({ queue, stats }: { queue: string; stats: QueueHistory['stats'] }) {
+  const counters = Object.entries({
     Ready: <Count value={stats.ready} />,
     Oldest: <Age ms={stats.oldestReadyAgeMs} />,
     'At work': <Count value={stats.claimed} />,
@@ -85,8 +85,8 @@ function Numbers({ queue, stats }: { queue: string; stats: QueueHistory['stats']
     Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
   })
   return (
-    <dl class="card numbers">
-      {numbers.map(([title, value]) => (
+    <dl class="card counters">
+      {counters.map(([title, value]) => (
         <div key={title}>
           <dt>{title}</dt>
           <dd>{value}</dd>

@@ -16,7 +16,7 @@ const DEADLINE_MS = 2_000
 const SHORT_DEADLINE_MS = 600
 /** A call gets time to move its bytes at 4 Mbit/s. */
 const BYTES_PER_MS = 500
-/** Each timeout doubles the deadlines, up to this factor. The line may be slower, or the reply larger than expected. */
+/** Each timeout doubles the deadlines, up to this factor. The network may be slower, or the reply larger than expected. */
 const MAX_STRETCH = 64
 /** A connection takes a few round trips. A longer wait would delay the next try, and the end of a program that has given up. */
 const MAX_CONNECT_MS = 2_400
@@ -37,7 +37,7 @@ export class Cluster {
   readonly #members: readonly Member[]
   readonly #deadlineMs: number
   /** Begins at random, so that the processes spread over the members. */
-  #turn: number
+  #memberIndex: number
   readonly #onLeave = new Set<() => void>()
   #stretch = 1
   #timedOutAt = Number.NEGATIVE_INFINITY
@@ -53,7 +53,7 @@ export class Cluster {
     this.#members = members.map((own) => new Member(connect(own), options.auth))
     this.#name = `the etcd server at ${members.map(({ hosts }) => hosts.replace(/^\w+:\/\//, '')).join(' or ')}`
     this.#deadlineMs = members.length > 1 ? SHORT_DEADLINE_MS : DEADLINE_MS
-    this.#turn = Math.floor(clock.random() * members.length)
+    this.#memberIndex = Math.floor(clock.random() * members.length)
   }
 
   /**
@@ -74,7 +74,7 @@ export class Cluster {
   /** Sends the next calls to the next member. */
   leaveMember(): void {
     if (this.#members.length === 1) return
-    this.#turn += 1
+    this.#memberIndex += 1
     for (const listener of [...this.#onLeave]) listener()
   }
 
@@ -98,15 +98,15 @@ export class Cluster {
 
   async #try<T>(send: Send<T>, { bytes = 0, maxDeadlineMs = Number.POSITIVE_INFINITY }: Terms): Promise<T> {
     const { length } = this.#members
-    const turn = this.#turn
+    const memberIndex = this.#memberIndex
     const stretch = this.clock.now() < this.#timedOutAt + STRETCHED_MS ? this.#stretch : 1
     const ms = stretch * (this.#deadlineMs + Math.ceil(bytes / BYTES_PER_MS))
     try {
-      return await (this.#members[turn % length] as Member).send(send, Math.min(ms, maxDeadlineMs))
+      return await (this.#members[memberIndex % length] as Member).send(send, Math.min(ms, maxDeadlineMs))
     } catch (error) {
       if (isTimeout(error) && ms <= maxDeadlineMs) this.#onTimeout(error, stretch)
       // Calls that fail together leave their member once. Otherwise they would come round to it again.
-      if (!isLasting(error) && turn === this.#turn) this.leaveMember()
+      if (!isLasting(error) && memberIndex === this.#memberIndex) this.leaveMember()
       throw error
     }
   }

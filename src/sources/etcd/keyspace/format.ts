@@ -11,7 +11,7 @@ export type Addition = (plan: Plan, keys: Keys) => void
 /** Append only: a queue stores how many of them it has. */
 export const ADDITIONS: readonly Addition[] = []
 
-/** The count stands among the numbers of the head, because every release keeps unknown keys there. */
+/** The count stands among the counters of the head, because every release keeps unknown keys there. */
 export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { additions?: number }): void {
   for (const add of ADDITIONS.slice(counters.additions)) {
     add(plan, keys)
@@ -20,7 +20,7 @@ export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { ad
 }
 
 /**
- * Whether a queue has keys of format 1. An upgrade raises the digit of `w/meta`. A queue for which no process named a setting
+ * Whether a queue has keys of format 1. An upgrade raises the digit of `w/meta`. A queue for which no process gave a setting
  * has only `w/arrivals`.
  */
 export function hasOldFormat(get: (key: string) => Buffer | undefined, { oldMeta, oldArrivals }: Keys): boolean {

@@ -46,7 +46,7 @@ export class Messages {
   constructor(
     readonly keys: Keys,
     readonly plan: Plan,
-    /** The numbers before the plan. */
+    /** The counters before the plan. */
     readonly stored: Readonly<Counters>,
     front = keys.rows('ready'),
   ) {

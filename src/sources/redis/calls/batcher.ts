@@ -1,5 +1,5 @@
 /**
- * Collects the requests of one queue object in one turn of the event loop, and sends them in order with few calls.
+ * Collects the requests of one queue object in one tick of the event loop, and sends them in order with few calls.
  */
 import type { RequestToken } from '../../../contract/driver.js'
 import { BackendError, BackendUnavailableError } from '../../../contract/errors.js'
@@ -71,7 +71,7 @@ export class Batcher {
     this.#keys = keysOf(queue.prefix)
   }
 
-  /** Adds a step to the calls of this turn. */
+  /** Adds a step to the calls of this tick. */
   run<T>(step: ScriptStep<T>): Promise<T> {
     return new Promise<unknown>((resolve, reject) => {
       // A promise is several times cheaper than `queueMicrotask`, which creates an async resource for each call.
@@ -79,7 +79,7 @@ export class Batcher {
     }) as Promise<T>
   }
 
-  /** Fulfils when all steps of this turn were sent, if there is a connection. */
+  /** Fulfils when all steps of this tick were sent, if there is a connection. */
   async sent(): Promise<void> {
     await NOW
   }

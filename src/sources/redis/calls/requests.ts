@@ -35,7 +35,7 @@ export interface Encoded {
 type Attach = (bytes: Uint8Array) => number
 
 /** A step with named arguments. */
-export function named(verb: string, args: object | ((attach: Attach) => object) = {}): Encoded {
+export function generalStep(verb: string, args: object | ((attach: Attach) => object) = {}): Encoded {
   const all: Argument[] = ['']
   all[0] = jsonOf(typeof args === 'function' ? args((bytes: Uint8Array) => all.push(argumentOf(bytes)) - 1) : args)
   return { verb, args: all }
@@ -83,7 +83,7 @@ export function enqueue(batch: readonly NewMessage[]): Encoded {
   const isPlain = batch.every((message) => isPlainMessage(message, priority)) && areDistinct(batch)
   const meta = isPlain && first ? metaOf(first) : undefined
   if (!isPlain || batch.some((message) => message !== first && metaOf(message) !== meta))
-    return named('enqueue', (attach) => ({ batch: batch.map((message) => sourceOf(message, attach)) }))
+    return generalStep('enqueue', (attach) => ({ batch: batch.map((message) => sourceOf(message, attach)) }))
   const args: Argument[] = [priority]
   for (const { id } of batch) args.push(id)
   for (const { bytes } of batch) args.push(argumentOf(bytes))
@@ -124,8 +124,8 @@ function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object 
 /** `label` is that of the claims, if they stay in this process. */
 export function claim(request: ClaimRequest, leaseMs: number, label: string, queue: string): Encoded {
   const max = whole(request.max)
-  if (request.leavesProcess) return named('claim', { max, leaseMs, labels: randomLabelsOf(request) })
-  if (queue.startsWith(WORKFLOW)) return named('claim', { max, leaseMs, label, wantsHeads: true })
+  if (request.leavesProcess) return generalStep('claim', { max, leaseMs, labels: randomLabelsOf(request) })
+  if (queue.startsWith(WORKFLOW)) return generalStep('claim', { max, leaseMs, label, wantsHeads: true })
   return { verb: 'fast_claim', args: [max, leaseMs, label] }
 }
 
@@ -153,7 +153,9 @@ export function carriedBy(command: SettleCommand): readonly CarriedMessage[] {
 
 /** `keysAt` returns the index of a queue's first key. */
 export function settle(commands: readonly SettleCommand[], keysAt: (queue: string) => number): Encoded {
-  return named('settle', (attach) => ({ commands: commands.map((command) => commandOf(command, keysAt, attach)) }))
+  return generalStep('settle', (attach) => ({
+    commands: commands.map((command) => commandOf(command, keysAt, attach)),
+  }))
 }
 
 function commandOf(command: SettleCommand, keysAt: (queue: string) => number, attach: Attach): object {
@@ -192,7 +194,7 @@ function logOf({ lines, written }: NewLines): object {
 }
 
 export function renew(renewals: readonly Renewal[]): Encoded {
-  return named('renew', (attach) => ({
+  return generalStep('renew', (attach) => ({
     renewals: renewals.map((renewal) => ({
       claim: claimNameOf(renewal),
       leaseMs: whole(renewal.leaseMs),
@@ -216,7 +218,7 @@ export function list(verb: string, { after = '', limit, dueFrom }: Page, state?:
   const position = after === '' ? first : CURSOR.exec(after)?.groups
   if (!position) throw new InvalidOptionError('after', after, 'the cursor of a page of this listing')
   const { fence, score, member }: Record<string, string | undefined> = position
-  return named(verb, (attach) => ({
+  return generalStep(verb, (attach) => ({
     state,
     limit: whole(limit),
     after: {
@@ -229,7 +231,7 @@ export function list(verb: string, { after = '', limit, dueFrom }: Page, state?:
 
 export function listFinished(page: HistoryPage): Encoded {
   const { id, key, limit } = page
-  return named('list_finished', {
+  return generalStep('list_finished', {
     ...(id === undefined ? { key } : { id }),
     limit: whole(limit),
     from: firstNumberOf(page),

@@ -83,7 +83,7 @@ export class Sentinels {
       if (mayHaveMissed) this.#catchingUp = this.#catchUp(timeouts)
     }
     const [value] = await Promise.all([reply, this.#catchingUp])
-    // After a stall, a reply of the old master may be read before an older event. The second turn reads all sockets again.
+    // After a stall, a reply of the old master may be read before an older event. The second tick reads all sockets again.
     await this.clock.yieldToEventLoop()
     await this.clock.yieldToEventLoop()
     return value

@@ -48,7 +48,7 @@ const FIELDS = [
   ...Object.keys(COUNTERS),
 ]
 
-/** The bits of `FLAGS`: the features that few queues use. Add no higher bit: release 57a0385 would take it for `HAS_LINES`. */
+/** The bits of `FLAGS`: the features that few queues use. Add no higher bit: release 57a0385 would take it for `HAS_KEY_QUEUES`. */
 const FLAGS = {
   HAS_NOTES: 1,
   IS_BOUNDED: 2,
@@ -62,7 +62,7 @@ const FLAGS = {
   /** The queue has `maxClaimed`, a rate or a cooldown. */
   HAS_GATE: 512,
   /** The keys of its messages take turns. */
-  HAS_LINES: 1024,
+  HAS_KEY_QUEUES: 1024,
 }
 
 /** The formats for `struct.pack`. All but the answers belong to the stored format, and never change. */
@@ -83,10 +83,10 @@ const LAYOUTS = {
   ARRIVAL_SIZE: 8,
   /** An outcome: its kind, whether it has a result or a reason, and the time of the end. Then comes that text. */
   OUTCOME_LAYOUT: '<BBd',
-  /** The end of the queue's cooldown, the last turn of a key, the ready messages in closed lines, the lines in `:opening`. */
+  /** The end of the queue's cooldown, the last turn of a key, the ready messages in closed key queues, the key queues in `:opening`. */
   GATE_LAYOUT: '<dddd',
-  /** A line: its turn, its ready, claimed and waiting messages, whether it is paused, its cooldown, and when it opens. */
-  LINE_LAYOUT: '<ddddBdd',
+  /** A key queue: its turn, its ready, claimed and waiting messages, whether it is paused, its cooldown, and when it opens. */
+  KEY_QUEUE_LAYOUT: '<ddddBdd',
   /** A session: the lowest request number that it may repeat, the highest that has an answer, and the time of its last call. */
   ANSWERS_LAYOUT: '<ddd',
   ANSWERS_SIZE: 24,
@@ -117,7 +117,7 @@ export const CONSTANTS = {
   ...LAYOUTS,
   ...KINDS,
   TRANSIENT: FLAGS.IS_EPHEMERAL + FLAGS.IS_GROUP,
-  CLAIM_LIMITS: FLAGS.HAS_GATE + FLAGS.HAS_LINES,
+  CLAIM_LIMITS: FLAGS.HAS_GATE + FLAGS.HAS_KEY_QUEUES,
   FORMAT: VERSION,
   NEW_COUNTERS: Object.values(COUNTERS),
   /** The totals that have fields of their own, because few messages count in them. */
@@ -151,7 +151,7 @@ export const CONSTANTS = {
   MAX_PER_STEP,
   /** A change of the ageing or of the turns moves at most this many messages. It blocks the server for 0.2 s. */
   MAX_ARRANGED: 20_000,
-  MAX_UPKEEP_ROUNDS: 5,
+  MAX_UPKEEP_PASSES: 5,
   MAX_SEARCHED,
   /** Each process that waits on a queue gets all its hints. So they carry only short results. */
   MAX_HINTED_BYTES: 1_024,
@@ -160,8 +160,8 @@ export const CONSTANTS = {
   MAX_EXPIRY_MS: 1e13,
   ANSWERS_KEPT_MS: 7_200_000,
   IDLE_SETTINGS_KEPT_MS: 30 * 24 * 3_600_000,
-  /** Lines that only remember a cooldown or a start are deleted together, so that consumers do not wake for each of them. */
-  FORGET_LINES_EVERY_MS: 10_000,
+  /** Key queues that only remember a cooldown or a start are deleted together, so that consumers do not wake for each of them. */
+  FORGET_KEY_QUEUES_EVERY_MS: 10_000,
   ERRORS_KEPT,
   LOG_LINES_KEPT,
   /** Redis deletes a history so long after the time of its newest message. A live worker comes first, and does not block the server. */

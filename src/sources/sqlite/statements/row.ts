@@ -38,7 +38,7 @@ const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount 
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 /** Apart from `CLAIM`, because a new claim has not read the log. */
 const SET_LOG = 'UPDATE millrace_messages SET log = ? WHERE seq = ?'
-const DIE = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
+const DEAD_LETTER = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
   headers = NULL, bytes = NULL, log = NULL`
@@ -57,7 +57,8 @@ export function update(statements: Statements, message: StoredRow): void {
     if (message.log) statements.of(SET_LOG).run(JSON.stringify(message.log), seq)
   } else if (ending) {
     const { number, at, reason = null, attempts = 0, result = null } = ending
-    if (state === 'dead') statements.of(DIE).run(number, at, reason, attempts, errorsOf(message), stackOf(ending), seq)
+    if (state === 'dead')
+      statements.of(DEAD_LETTER).run(number, at, reason, attempts, errorsOf(message), stackOf(ending), seq)
     else statements.of(END).run(STATES.indexOf(state), number, at, reason, result, seq)
   } else {
     statements.of(WAIT).run(...waitingValues(message), seq)

@@ -158,12 +158,12 @@ const DEATHS: Readonly<Record<string, Death>> = {
   },
 }
 
-async function keepsEverything(bench: Bench, die: Death): Promise<void> {
+async function keepsEverything(bench: Bench, makeDeadLetter: Death): Promise<void> {
   const queue = bench.queue({ maxDeliveries: 2 })
   await queue.enqueueAll([MESSAGE])
   const first = await receive(queue)
   assert.equal(await first.requeue({ reason: 'the first failure' }), 'settled')
-  const reason = await die(queue)
+  const reason = await makeDeadLetter(queue)
   const [letter, ...others] = await all((await bench.peer(queue)).deadLetters)
   assert.ok(letter)
   assert.deepEqual(others, [])
@@ -250,9 +250,9 @@ export const deadLetters: Concern = {
     scenario('a requeued dead letter reaches a waiting consumer', wakesWaiters),
     scenario('a purge deletes a dead letter and frees its id, and returns false for an unknown id', purgesForGood),
     scenario('a message that is not dead cannot be requeued or purged as a dead letter', onlyTheDead),
-    ...Object.entries(DEATHS).map(([how, die]) =>
+    ...Object.entries(DEATHS).map(([how, makeDeadLetter]) =>
       scenario(`a message that died ${how} keeps its payload, its options and its failures`, (bench) =>
-        keepsEverything(bench, die),
+        keepsEverything(bench, makeDeadLetter),
       ),
     ),
     waitingScenario('a message that died by an ended lease keeps its payload, its options and its failures', (bench) =>

@@ -81,7 +81,7 @@ export const depths: Concern = {
 
     ...[1, 2, 3].map((seed) =>
       alone(
-        waitingScenario(`the counts add up at every instant of a random course (seed ${seed})`, (bench) =>
+        waitingScenario(`the counts add up at every instant of a random sequence (seed ${seed})`, (bench) =>
           workout(bench, seed),
         ),
       ),

@@ -56,9 +56,9 @@ export const inspecting: Concern = {
           (delivery, reason) => delivery.requeue({ reason }),
         ]
         await queue.enqueue('a', { id: 'a' })
-        for (const die of deaths) {
+        for (const makeDeadLetter of deaths) {
           for (const [reason, stack] of [[error, 'at ship (ü.js:1:2)\nat run (b.js:3:4)'], ['Error: no']]) {
-            await die(await nextNow(queue), reason)
+            await makeDeadLetter(await nextNow(queue), reason)
             const letter = await driver.inspect?.('a')
             assert.ok(letter?.state === 'dead')
             assert.deepEqual([letter.reason, letter.errors, letter.stack], ['Error: no', ['Error: no'], stack])

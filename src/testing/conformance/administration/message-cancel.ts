@@ -14,7 +14,7 @@ export const messageCancel: Concern = {
   name: 'cancelling a message',
   scenarios: [
     scenario('a waiting message that is cancelled is never delivered', async (bench) => {
-      const queue = await named(bench, ['a', 'b', 'c'])
+      const queue = await queueWith(bench, ['a', 'b', 'c'])
       const peer = await bench.peer(queue)
       assert.equal(await peer.cancel('b'), 'cancelled')
       assert.deepEqual(await drainPayloads(queue), ['a', 'c'])
@@ -31,7 +31,7 @@ export const messageCancel: Concern = {
     }),
 
     scenario('a cancel aborts the signal of a running message, which ends as cancelled', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       const peer = await bench.peer(queue)
       const reasons: unknown[] = []
       const handler = async ({ signal }: Delivery<string>) => {
@@ -52,7 +52,7 @@ export const messageCancel: Concern = {
 
     ...(['requeue', 'release', 'deadLetter', 'fail'] as const).map((settle) =>
       scenario(`a running message that was cancelled ends as cancelled after a ${settle}`, async (bench) => {
-        const queue = await named(bench, ['a'])
+        const queue = await queueWith(bench, ['a'])
         const delivery = await nextNow(queue)
         assert.equal(await queue.cancel('a'), 'cancelling')
         assert.equal(await (settle === 'requeue' ? delivery.requeue() : delivery[settle]('given up')), 'settled')
@@ -62,7 +62,7 @@ export const messageCancel: Concern = {
     ),
 
     scenario('a running message that was cancelled and is still acked is done', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       const delivery = await nextNow(queue)
       assert.equal(await queue.cancel('a'), 'cancelling')
       await soon('the signal aborts', aborted(delivery.signal))
@@ -72,7 +72,7 @@ export const messageCancel: Concern = {
     }),
 
     waitingScenario('a cancelled message whose consumer dies is not delivered again', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       const peer = await bench.peer(queue)
       await crashOnce(bench, queue, async () => assert.equal(await peer.cancel('a'), 'cancelling'))
       assert.deepEqual(await soon('the lease ends', peer.outcome('a')), { state: 'cancelled' })
@@ -81,7 +81,7 @@ export const messageCancel: Concern = {
     }),
 
     scenario('cancelling a message that has ended answers finished, and changes nothing', async (bench) => {
-      const queue = await named(bench, ['done', 'dead', 'cancelled'])
+      const queue = await queueWith(bench, ['done', 'dead', 'cancelled'])
       await (await nextNow(queue)).ack('kept')
       await (await nextNow(queue)).deadLetter('kept too')
       assert.equal(await queue.cancel('cancelled'), 'cancelled')
@@ -98,14 +98,14 @@ export const messageCancel: Concern = {
     }),
 
     scenario('a cancel whose answer is lost is repeated, and gets its first answer', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       bench.backend.inject({ verb: 'cancel', kind: 'fail-reply' })
       assert.equal(await soon('the cancel', queue.cancel('a')), 'cancelled')
       await assertDepth(queue, { cancelledTotal: 1, ready: 0 })
     }),
 
     scenario('cancelling a running message twice is the same as once', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       const delivery = await nextNow(queue)
       assert.equal(await queue.cancel('a'), 'cancelling')
       assert.equal(await queue.cancel('a'), 'cancelling')
@@ -114,7 +114,7 @@ export const messageCancel: Concern = {
     }),
 
     scenario('a cancel does not touch the other messages of its consumer', async (bench) => {
-      const queue = await named(bench, ['a', 'b'])
+      const queue = await queueWith(bench, ['a', 'b'])
       const [a, b] = [await nextNow(queue), await nextNow(queue)]
       await queue.cancel('a')
       await soon('the signal aborts', aborted(a.signal))
@@ -160,7 +160,7 @@ export const messageCancel: Concern = {
     }),
 
     scenario('a cancelled message frees its id at once, whether it was waiting or running', async (bench) => {
-      const queue = await named(bench, ['claimed', 'ready'])
+      const queue = await queueWith(bench, ['claimed', 'ready'])
       await queue.enqueue('delayed', { id: 'delayed', delayMs: 60_000 })
       const held = await nextNow(queue)
       for (const id of ['delayed', 'ready', 'claimed']) await queue.cancel(id)
@@ -177,7 +177,7 @@ export const messageCancel: Concern = {
   ],
 }
 
-async function named(bench: Bench, ids: readonly string[]) {
+async function queueWith(bench: Bench, ids: readonly string[]) {
   const queue = bench.queue()
   await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
   return queue

@@ -28,7 +28,7 @@ export const removing: Concern = {
   needs: havingVerb('remove'),
   scenarios: [
     scenario(
-      'a removed queue loses its name, settings, pause, numbers and ids, and its object is closed',
+      'a removed queue loses its name, settings, pause, counters and ids, and its object is closed',
       async (bench) => {
         const [queue, other] = [bench.queue({ limits: { maxLength: 1 } }), bench.queue()]
         await Promise.all([queue.enqueue('a', { id: 'a' }), other.enqueue('b')])

@@ -17,7 +17,7 @@ export const retrying: Concern = {
   needs: havingVerb('retry'),
   scenarios: [
     scenario('a retry in another process aborts the signal of a claim, whose ack is stale', async (bench) => {
-      const queue = await named(bench, ['a', 'b', 'c'])
+      const queue = await queueWith(bench, ['a', 'b', 'c'])
       const [a, b] = [await nextNow(queue), await nextNow(queue)]
       assert.equal(await (await bench.peer(queue)).retry('a'), 'reclaimed')
       await soon('the signal aborts', aborted(a.signal))
@@ -29,7 +29,7 @@ export const retrying: Concern = {
     }),
 
     scenario('a handler that hangs for ever loses its message to a retry, and then its lane', async (bench) => {
-      const queue = await named(bench, ['a', 'b'], { maxDeliveries: 1 })
+      const queue = await queueWith(bench, ['a', 'b'], { maxDeliveries: 1 })
       const began = gate()
       const runs: unknown[] = []
       const handler = ({ id, attempt, deliveryCount }: Delivery<string>) => {
@@ -49,7 +49,7 @@ export const retrying: Concern = {
     }),
 
     scenario('a message is ready at once after each of many retries, and has no error', async (bench) => {
-      const queue = await named(bench, ['a'], { maxDeliveries: 1 })
+      const queue = await queueWith(bench, ['a'], { maxDeliveries: 1 })
       for (const _ of range(12)) {
         await nextNow(queue)
         assert.equal(await queue.retry('a'), 'reclaimed')
@@ -92,7 +92,7 @@ export const retrying: Concern = {
     }),
 
     scenario('a retry does not end a pause', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       await nextNow(queue)
       await queue.pause()
       assert.equal(await queue.retry('a'), 'reclaimed')
@@ -100,7 +100,7 @@ export const retrying: Concern = {
     }),
 
     scenario('a retry whose answer is lost is repeated, and spares the next claim', async (bench) => {
-      const queue = await named(bench, ['a'])
+      const queue = await queueWith(bench, ['a'])
       const client = await bench.client()
       const peer = await bench.peer(queue, { backend: client })
       await nextNow(queue)
@@ -172,7 +172,7 @@ export const retrying: Concern = {
       scenario(
         `a retry of ${id} ends the claim of a, and its follow-up takes the place at once`,
         async (bench) => {
-          const queue = await named(bench, ['a'])
+          const queue = await queueWith(bench, ['a'])
           const first = await nextNow(queue)
           await queue.enqueue('newer', { id: 'a', ifExists: 'again', delayMs: HOUR_MS })
           assert.equal(await queue.retry(id), 'reclaimed')
@@ -187,7 +187,7 @@ export const retrying: Concern = {
   ],
 }
 
-async function named(bench: Bench, ids: readonly string[], options: Partial<QueueOptions<string>> = {}) {
+async function queueWith(bench: Bench, ids: readonly string[], options: Partial<QueueOptions<string>> = {}) {
   const queue = bench.queue({ leaseMs: HOUR_MS, ...options })
   await queue.enqueueAll(ids.map((id) => ({ id, payload: id })))
   return queue

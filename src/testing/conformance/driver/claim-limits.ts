@@ -227,7 +227,7 @@ const RATES: readonly Scenario[] = [
   ),
 ]
 
-const RESTS: readonly Scenario[] = [
+const COOLDOWNS: readonly Scenario[] = [
   limited('a release with `restMs` lets the queue rest, and counts no attempt', {}, async (stage) => {
     await put(stage, ['a1', 'b1'])
     await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: HOUR_MS })
@@ -239,7 +239,7 @@ const RESTS: readonly Scenario[] = [
     assert.deepEqual([claim?.id, claim?.attempt, claim?.deliveryCount], ['a1', 1, 2])
   }),
 
-  waiting('if keys take turns, only the key of the message rests', TURNS, async (stage, time) => {
+  waiting('if keys take turns, only the key of the message has a cooldown', TURNS, async (stage, time) => {
     await put(stage, ['a1', 'a2', 'b1'])
     const [first, , second] = await stage.claim(3)
     await stage.settle(first as Claim, { kind: 'release', delivered: true, restMs: HOUR_MS })
@@ -252,7 +252,7 @@ const RESTS: readonly Scenario[] = [
     assert.deepEqual(await claimIds(stage), ['a1', 'a2'])
   }),
 
-  waiting('a rest ends by itself', {}, async (stage, time) => {
+  waiting('a cooldown ends by itself', {}, async (stage, time) => {
     await put(stage, ['a1'])
     const { nextDueMs = 0 } = await time.briefly(async () => {
       await stage.settle(await stage.one(), { kind: 'release', delivered: true, restMs: time.briefMs })
@@ -308,5 +308,5 @@ const CHANGES: readonly Scenario[] = [
 export const claimLimits: Concern = {
   name: 'limits on claims',
   needs: having('claimLimits'),
-  scenarios: [...TURNS_OF_KEYS, ...CONCURRENCY, ...MAX_CLAIMED, ...RATES, ...RESTS, ...PAUSES, ...CHANGES],
+  scenarios: [...TURNS_OF_KEYS, ...CONCURRENCY, ...MAX_CLAIMED, ...RATES, ...COOLDOWNS, ...PAUSES, ...CHANGES],
 }

@@ -1,7 +1,7 @@
 /**
  * The test bench for one row of `lifecycle.ts`: a queue with one message, and a driver without an engine.
  *
- * `endsIn` checks where the message is in the end. It looks at the numbers, at the outcome, at the id, and at the charge:
+ * `endsIn` checks where the message is in the end. It looks at the counters, at the outcome, at the id, and at the charge:
  * the limits are set so that one more probe just fits.
  */
 
@@ -137,10 +137,10 @@ export class Stage<B extends Bench = Bench> {
 
   /** Checks these counts, and that all others are 0. */
   async has(expected: Partial<QueueStats>): Promise<void> {
-    const { oldestReadyAgeMs, paused, ...numbers } = await this.driver.stats()
-    const zeros = Object.fromEntries(Object.keys(numbers).map((name) => [name, 0]))
-    assert.deepEqual(numbers, { ...zeros, ...expected })
-    assertConserved({ oldestReadyAgeMs, paused, ...numbers })
+    const { oldestReadyAgeMs, paused, ...counters } = await this.driver.stats()
+    const zeros = Object.fromEntries(Object.keys(counters).map((name) => [name, 0]))
+    assert.deepEqual(counters, { ...zeros, ...expected })
+    assertConserved({ oldestReadyAgeMs, paused, ...counters })
   }
 
   /** Checks that the queue charges for exactly `count` messages and their bytes. */

@@ -243,7 +243,7 @@ export const limits: Concern = {
     }),
 
     scenario(
-      'an id that one message frees by dropping another can be used by the next, also in one turn',
+      'an id that one message frees by dropping another can be used by the next, also in one tick',
       async (bench) => {
         const queue = await full(bench, { maxLength: 3, whenFull: 'dropOldest' }, ['a', 'b', 'c'])
         // While the first request is on its way, a backend may join the others into one.

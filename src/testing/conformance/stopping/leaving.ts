@@ -92,7 +92,7 @@ async function interleave(
     late = produce()
     if (random() < 0.5) await gap(random)
   }
-  // A server may take longer than a few turns. So some consumers get the time of a few calls for their message.
+  // A server may take longer than a few ticks. So some consumers get the time of a few calls for their message.
   if (random() < 0.2) await Promise.race([done, roundTrips(producer)])
   cancel()
   if (!late && random() < 0.3) late = produce()

@@ -67,6 +67,6 @@ const CASES: Readonly<Record<string, () => Promise<unknown>>> = {
 }
 
 await CASES[what]?.()
-// Node emits a warning a turn after `emitWarning`.
+// Node emits a warning a tick after `emitWarning`.
 await setImmediate()
 process.send?.(warnings, () => process.exit())

@@ -14,7 +14,7 @@ export async function block(queue: Queue<string>, leaseMs: number): Promise<void
   if (delivery === undefined) throw new Error('nothing came')
   await new Promise((resolve) => process.send?.({ held: delivery.id } satisfies Blocked, resolve))
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2 * leaseMs)
-  // One turn of the event loop is enough to abort the signal, before the handler settles.
+  // One tick of the event loop is enough to abort the signal, before the handler settles.
   await new Promise((resolve) => setTimeout(resolve, 1))
   const { aborted, reason } = delivery.signal
   say({ aborted, why: reason?.why })

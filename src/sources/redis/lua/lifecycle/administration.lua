@@ -5,10 +5,10 @@
 function Administration.set_paused(queue, args)
   if args.isPaused then Transient.end_idle(queue) end
   if args.key then
-    if not QueueStore.has(queue, HAS_LINES) then return nil, { kind = 'key', key = args.key } end
-    return Lines.change_line(queue, args.key, function(line)
-      line.isPaused = args.isPaused
-      if not args.isPaused then line.cooldownEndsAt = 0 end
+    if not QueueStore.has(queue, HAS_KEY_QUEUES) then return nil, { kind = 'key', key = args.key } end
+    return KeyQueues.change_key_queue(queue, args.key, function(keyQueue)
+      keyQueue.isPaused = args.isPaused
+      if not args.isPaused then keyQueue.cooldownEndsAt = 0 end
     end)
   end
   QueueStore.set_flag(queue, IS_PAUSED, args.isPaused)

@@ -3,8 +3,8 @@
 -- Takes the members of the first ready messages. Ends those whose time to live is over instead.
 local function take_first(queue, max)
   local taken = {}
-  -- Expired messages may come first. If the rounds find only those, the reply says that more is due now.
-  for _ = 1, MAX_UPKEEP_ROUNDS do
+  -- Expired messages may come first. If the passes find only those, the reply says that more is due now.
+  for _ = 1, MAX_UPKEEP_PASSES do
     local members = #taken < max and call('ZRANGE', queue[READY_KEY], 0, max - #taken - 1) or {}
     if not members[1] then break end
     local expiries = {}
@@ -28,7 +28,7 @@ local function take_ready(queue, max, fence)
   if QueueStore.has(queue, IS_PAUSED) then return {} end
   if not QueueStore.has(queue, CLAIM_LIMITS) then return take_first(queue, max) end
   local room = math.min(max, (Gate.room_of(queue)))
-  local taken = QueueStore.has(queue, HAS_LINES) and Lines.take_in_turn(queue, room, fence) or take_first(queue, room)
+  local taken = QueueStore.has(queue, HAS_KEY_QUEUES) and KeyQueues.take_in_turn(queue, room, fence) or take_first(queue, room)
   local rate = #taken > 0 and Gate.rate_of_queue(queue)
   if rate then Gate.add_starts(queue, NO_KEY, rate, fence, #taken) end
   return taken
@@ -90,7 +90,7 @@ function Claiming.claim(queue, request)
 end
 
 -- Adds to the log of a claimed message, and writes its record. Skips the lines that the log has seen.
-function Claiming.add_lines(queue, message, claim, new)
+function Claiming.append_log(queue, message, claim, new)
   local log, fence = message.more.log or { lines = {} }, sub(claim, 1, FENCE_DIGITS)
   local lines, unseen = log.lines, new.written - (log.fence == fence and log.written or 0)
   if unseen <= 0 then return end
@@ -108,7 +108,7 @@ local function renew(queue, renewal)
   QueueStore.update_next_due_at(queue, leaseEnd)
   queue[MAX_LEASE_MS] = math.max(queue[MAX_LEASE_MS], renewal.leaseMs)
   local message = renewal.log and QueueStore.message_of(queue, CLAIMED_KEY, claim)
-  if message then Claiming.add_lines(queue, message, claim, renewal.log) end
+  if message then Claiming.append_log(queue, message, claim, renewal.log) end
   if renewal.progress then Notes.write(queue, id, 'progress', { claim, Wire.attachment(renewal.progress) }) end
   return { state = Notes.read(queue, id).isCancelled and 'cancelled' or 'renewed', leaseExpiresAt = leaseEnd }
 end

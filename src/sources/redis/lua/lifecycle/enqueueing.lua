@@ -106,13 +106,13 @@ function Enqueueing.make_room(queue, charge, isChecked)
   return oldest, refusal
 end
 
--- Call it after the new messages have arrived. Otherwise their key could be without a line for a moment, and lose its turn.
+-- Call it after the new messages have arrived. Otherwise their key could be without a key queue for a moment, and lose its turn.
 function Enqueueing.drop_oldest(queue, oldest)
   for _, message in ipairs(oldest) do QueueStore.drop(queue, message, 'dropped') end
 end
 
 -- Ends a copy that was stored although it does not fit.
-local function turn_away(queue, message, limit)
+local function reject_copy(queue, message, limit)
   QueueStore.detach(queue, message)
   if QueueStore.has(queue, IS_EPHEMERAL) or QueueStore.settings(queue).limits.whenFull == 'dropOldest' then
     return QueueStore.drop(queue, message, 'dropped')
@@ -121,7 +121,7 @@ local function turn_away(queue, message, limit)
   QueueStore.dead_letter(queue, message, 'the queue had no room for it within ' .. limit, 0)
 end
 
--- Stores a batch in order, as its statuses say. With `exceededLimit` it turns each message away. Returns the reply.
+-- Stores a batch in order, as its statuses say. With `exceededLimit` it rejects each message. Returns the reply.
 local function store_all(queue, batch, statuses, oldest, exceededLimit)
   if QueueStore.has(queue, IS_IDLE) then Transient.end_idle(queue) end
   local isUsual, outcomes = true, {}
@@ -139,7 +139,7 @@ local function store_all(queue, batch, statuses, oldest, exceededLimit)
   end
   for i, source in ipairs(exceededLimit and batch or {}) do
     local message = statuses[i] ~= 'duplicate' and QueueStore.read(queue, source.id)
-    if message and message.kind == LIVE then turn_away(queue, message, exceededLimit) end
+    if message and message.kind == LIVE then reject_copy(queue, message, exceededLimit) end
   end
   if outcomes[1] then Outcomes.blank(queue, outcomes) end
   Enqueueing.drop_oldest(queue, oldest)

@@ -1,5 +1,5 @@
 -- Holds ready messages back: at `maxClaimed`, at a rate, and during a cooldown. The keys of messages have gates of their
--- own, see `lines.lua`.
+-- own, see `key-queues.lua`.
 --
 -- A hold says why no message can start: it has the `limit`, and the instant `endsAt`. That is `NEVER` if only a settlement,
 -- a resume or another setting can end it.
@@ -7,12 +7,12 @@
 -- Except in `key_for`, a `key` is that of a message here, not one of Redis.
 
 -- The gate of the queue: the end of its cooldown, the last turn in which a key had a message claimed, how many ready
--- messages stand in closed lines, and how many lines wait for an instant.
+-- messages stand in closed key queues, and how many key queues wait for an instant.
 function Gate.of(queue)
   if not queue.gate then
     local stored = call('HGET', queue[QUEUE_KEY], 'gate') or pack_struct(GATE_LAYOUT, 0, 0, 0, 0)
-    local cooldownEndsAt, turn, heldBack, timedLines = unpack_struct(GATE_LAYOUT, stored)
-    queue.gate = { cooldownEndsAt = cooldownEndsAt, turn = turn, heldBack = heldBack, timedLines = timedLines, stored = stored }
+    local cooldownEndsAt, turn, heldBack, timedKeyQueues = unpack_struct(GATE_LAYOUT, stored)
+    queue.gate = { cooldownEndsAt = cooldownEndsAt, turn = turn, heldBack = heldBack, timedKeyQueues = timedKeyQueues, stored = stored }
   end
   return queue.gate
 end
@@ -94,13 +94,13 @@ end
 -- a message, and none while limits hold all messages back.
 function Gate.save(queue)
   local gate = Gate.of(queue)
-  if gate.needsRecount then Lines.recount(queue) end
+  if gate.needsRecount then KeyQueues.recount(queue) end
   local isHeldBack, ready = Gate.is_held_back(queue)
   if isHeldBack then queue[MADE_READY] = false
   elseif ready > 0 and not QueueStore.has(queue, IS_PAUSED) then queue[MADE_READY] = true end
   if gate.cooldownEndsAt <= now then gate.cooldownEndsAt = 0 end
   QueueStore.set_flag(queue, HAS_GATE, gate.cooldownEndsAt > 0 or Gate.is_needed(QueueStore.settings(queue)))
-  local packed = pack_struct(GATE_LAYOUT, gate.cooldownEndsAt, gate.turn, gate.heldBack, gate.timedLines)
+  local packed = pack_struct(GATE_LAYOUT, gate.cooldownEndsAt, gate.turn, gate.heldBack, gate.timedKeyQueues)
   if packed == gate.stored then return end
   if QueueStore.has(queue, CLAIM_LIMITS) then call('HSET', queue[QUEUE_KEY], 'gate', packed)
   else call('HDEL', queue[QUEUE_KEY], 'gate') end

@@ -2,7 +2,7 @@
 --
 --   id, kind, priority, attempt, enqueuedAt, payload, size, headerSize
 --   deliveries     how many of its claims have ended
---   diesOnExpiry   whether it becomes a dead letter when its time to live ends
+--   deadLettersOnExpiry   whether it becomes a dead letter when its time to live ends
 --   arrival        its position among the messages of its priority, packed so that Redis sorts it
 --   meta           its key and headers as JSON, or empty
 --   more           the fields that few messages have: ttl, errors, returns, log, and of a dead letter reason, stack, attempts, at
@@ -24,7 +24,7 @@ function Message.new_message(source)
     size = #payload + headerSize,
     headerSize = headerSize,
     deliveries = 0,
-    diesOnExpiry = source.whenExpired == 'dead-letter',
+    deadLettersOnExpiry = source.whenExpired == 'dead-letter',
     meta = source.meta or '',
     more = { ttl = source.ttlMs },
   }
@@ -32,7 +32,7 @@ end
 
 function Message.encode(message)
   local more = next(message.more) and cmsgpack.pack(message.more) or ''
-  local head = pack_struct(MESSAGE_LAYOUT, message.kind, message.diesOnExpiry and 1 or 0, message.priority, message.attempt,
+  local head = pack_struct(MESSAGE_LAYOUT, message.kind, message.deadLettersOnExpiry and 1 or 0, message.priority, message.attempt,
     message.deliveries, message.enqueuedAt, message.headerSize, #message.meta, #more)
   return head .. message.meta .. more .. message.payload .. message.arrival
 end
@@ -47,7 +47,7 @@ function Message.decode(id, record)
     local kind, hasDetail, endedAt, detailAt = unpack_struct(OUTCOME_LAYOUT, record)
     return { id = id, kind = kind, endedAt = endedAt, detail = hasDetail == 1 and sub(record, detailAt) or nil }
   end
-  local kind, diesOnExpiry, priority, attempt, deliveries, enqueuedAt, headerSize, metaSize, moreSize, metaAt =
+  local kind, deadLettersOnExpiry, priority, attempt, deliveries, enqueuedAt, headerSize, metaSize, moreSize, metaAt =
     unpack_struct(MESSAGE_LAYOUT, record)
   local moreAt, payloadAt = metaAt + metaSize, metaAt + metaSize + moreSize
   local payload = sub(record, payloadAt, -ARRIVAL_SIZE - 1)
@@ -61,7 +61,7 @@ function Message.decode(id, record)
     size = #payload + headerSize,
     headerSize = headerSize,
     deliveries = deliveries,
-    diesOnExpiry = diesOnExpiry == 1,
+    deadLettersOnExpiry = deadLettersOnExpiry == 1,
     arrival = sub(record, -ARRIVAL_SIZE),
     meta = sub(record, metaAt, moreAt - 1),
     more = moreSize == 0 and {} or cmsgpack.unpack(sub(record, moreAt, payloadAt - 1)),

@@ -1,4 +1,4 @@
--- Reads a queue, and moves its messages between the sets. Each move keeps the counters and the lines right.
+-- Reads a queue, and moves its messages between the sets. Each move keeps the counters and the key queues right.
 --
 -- A `set` is the index of its key in the queue, such as `READY_KEY`.
 
@@ -103,7 +103,7 @@ function QueueStore.message_of(queue, set, member)
   for _, each in ipairs({ READY_KEY, DELAYED_KEY, CLAIMED_KEY, DEAD_KEY, EXPIRING_KEY, ARRIVALS_KEY }) do
     call('ZREM', queue[each], member)
   end
-  if has(queue, HAS_LINES) then Lines.recount_later(queue) end
+  if has(queue, HAS_KEY_QUEUES) then KeyQueues.recount_later(queue) end
   QueueStore.count(queue, 'dropped')
 end
 
@@ -148,9 +148,9 @@ end
 
 function QueueStore.write(queue, message) call('HSET', queue[MESSAGES_KEY], message.id, Message.encode(message)) end
 
--- Counts a message in its line that has left `message.leftSet`, and is now in another set or in none.
-local function update_line(queue, message, set)
-  if has(queue, HAS_LINES) then Lines.move_in_line(queue, message, set) end
+-- Counts a message in its key queue that has left `message.leftSet`, and is now in another set or in none.
+local function update_key_queue(queue, message, set)
+  if has(queue, HAS_KEY_QUEUES) then KeyQueues.move_in_key_queue(queue, message, set) end
 end
 
 -- Removes a message from the ready or delayed ones. Returns from which set, or nil if it was in neither.
@@ -178,7 +178,7 @@ function QueueStore.restore(queue, message)
     QueueStore.set_flag(queue, HAS_TTLS, true)
     QueueStore.update_next_due_at(queue, expiresAt)
   end
-  update_line(queue, message, READY_KEY)
+  update_key_queue(queue, message, READY_KEY)
   queue[MADE_READY] = true
   return 'ready'
 end
@@ -186,7 +186,7 @@ end
 -- Makes a message ready at an instant, in the position of its arrival. Does not write its record.
 function QueueStore.restore_later(queue, message, dueAt)
   call('ZADD', queue[DELAYED_KEY], dueAt, Message.member_of(message))
-  update_line(queue, message, DELAYED_KEY)
+  update_key_queue(queue, message, DELAYED_KEY)
   QueueStore.update_next_due_at(queue, dueAt)
   return 'delayed'
 end
@@ -210,7 +210,7 @@ function QueueStore.add(queue, message, delayMs, replaced, isFollowUp)
   if replaced and replaced.kind == DEAD then call('ZREM', queue[DEAD_KEY], replaced.id) end
   if replaced and replaced.kind == LIVE then
     QueueStore.detach(queue, replaced)
-    update_line(queue, replaced)
+    update_key_queue(queue, replaced)
     queue[BYTES] = queue[BYTES] - replaced.size
   end
   queue[BYTES] = queue[BYTES] + message.size
@@ -221,7 +221,7 @@ end
 local function delete(queue, message, result)
   if message.kind == LIVE then queue[BYTES] = queue[BYTES] - message.size end
   call('HDEL', queue[MESSAGES_KEY], message.id)
-  update_line(queue, message)
+  update_key_queue(queue, message)
   Notes.forget(queue, message.id)
   if not Message.timeout_of(message.id) then return end
   local isShort = result and #result <= MAX_HINTED_BYTES
@@ -253,7 +253,7 @@ function QueueStore.finish(queue, message, kind, total, detail)
   queue[BYTES], queue[OUTCOME_ROOM] = queue[BYTES] - message.size, queue[OUTCOME_ROOM] - 1
   call('HSET', queue[MESSAGES_KEY], message.id, Message.encode_outcome(kind, now, detail))
   call('RPUSH', queue[ENDED_KEY], message.id)
-  update_line(queue, message)
+  update_key_queue(queue, message)
   Notes.forget(queue, message.id)
   trim_outcomes(queue)
   if queue[HISTORY] then History.keep_finished(queue, message.id, Message.encode(message), kind, message.claim, detail) end
@@ -274,7 +274,7 @@ function QueueStore.dead_letter(queue, message, reason, attempts, stack)
   message.more.stack = stack
   QueueStore.write(queue, message)
   call('ZADD', queue[DEAD_KEY], call('HINCRBY', queue[QUEUE_KEY], 'deaths', 1), message.id)
-  update_line(queue, message)
+  update_key_queue(queue, message)
   Notes.forget(queue, message.id)
 end
 

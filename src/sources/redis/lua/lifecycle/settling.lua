@@ -9,9 +9,9 @@ local function end_claim(queue, message, command)
     QueueStore.finish(queue, message, DONE, 'acked', Wire.attachment(command.result))
     return 'acked'
   elseif kind == 'release' then
-    if command.restMs then Lines.cool_down(queue, message, command.restMs) end
+    if command.restMs then KeyQueues.start_cooldown(queue, message, command.restMs) end
     if command.delivered then return Upkeep.return_uncounted(queue, message, 0) end
-    if QueueStore.has(queue, CLAIM_LIMITS) then Lines.remove_start_of(queue, message, command.claim) end
+    if QueueStore.has(queue, CLAIM_LIMITS) then KeyQueues.remove_start_of(queue, message, command.claim) end
     return QueueStore.restore(queue, message)
   elseif kind == 'requeue' then
     if not command.countAttempt then return Upkeep.return_uncounted(queue, message, command.delayMs) end
@@ -70,7 +70,7 @@ local function settle(queue, command)
   local leaseEnd = QueueStore.find_claim(queue, command.claim)
   local message = leaseEnd and QueueStore.message_of(queue, CLAIMED_KEY, command.claim)
   if not message then return 'stale' end
-  if command.log then Claiming.add_lines(queue, message, command.claim, command.log) end
+  if command.log then Claiming.append_log(queue, message, command.claim, command.log) end
   local isCancelled = command.kind ~= 'ack' and Notes.read(queue, message.id).isCancelled
   if command.carry and not isCancelled then return forward(queue, message, command, leaseEnd) end
   QueueStore.detach_claim(queue, message, command.claim)

@@ -9,7 +9,7 @@ end
 
 -- Returns a message to the queue. A delay costs it its position, unless it keeps the place of its key.
 local function put_back(queue, message, delayMs)
-  if delayMs > 0 and not (QueueStore.has(queue, HAS_LINES) and Lines.keeps_place(queue, message)) then
+  if delayMs > 0 and not (QueueStore.has(queue, HAS_KEY_QUEUES) and KeyQueues.keeps_place(queue, message)) then
     return QueueStore.arrive(queue, message, delayMs)
   end
   QueueStore.write(queue, message)
@@ -41,7 +41,7 @@ end
 
 -- Ends a detached message that no consumer has claimed within its time to live.
 function Upkeep.expire(queue, message)
-  if message.diesOnExpiry then return QueueStore.dead_letter(queue, message, 'its time to live ran out', 0) end
+  if message.deadLettersOnExpiry then return QueueStore.dead_letter(queue, message, 'its time to live ran out', 0) end
   QueueStore.finish(queue, message, EXPIRED, 'expired')
 end
 
@@ -89,7 +89,7 @@ local function move_due(queue, set, limit, move)
   return #members
 end
 
--- Ends up to `limit` leases, delays and times to live whose time has come, and opens lines. Returns how many.
+-- Ends up to `limit` leases, delays and times to live whose time has come, and opens key queues. Returns how many.
 function Upkeep.do_what_is_due(queue, limit)
   local moved, nextDueAt = move_due(queue, CLAIMED_KEY, limit, end_lease), NEVER
   moved = moved + move_due(queue, DELAYED_KEY, limit - moved, end_delay)
@@ -97,7 +97,7 @@ function Upkeep.do_what_is_due(queue, limit)
   if QueueStore.has(queue, HAS_NOTES) then nextDueAt = FollowUps.check_follow_ups(queue) end
   local timedKeys = { queue[CLAIMED_KEY], queue[DELAYED_KEY], queue[EXPIRING_KEY] }
   if QueueStore.has(queue, CLAIM_LIMITS) then
-    moved = moved + Lines.do_what_is_due_in_lines(queue, limit - moved)
+    moved = moved + KeyQueues.sweep_key_queues(queue, limit - moved)
     timedKeys[#timedKeys + 1] = QueueStore.key_for(queue, 'opening')
     local hold = Gate.hold_on_queue(queue)
     if hold and call('ZCARD', queue[READY_KEY]) > 0 then nextDueAt = math.min(nextDueAt, hold.endsAt) end
@@ -117,7 +117,7 @@ function Upkeep.catch_up(queue, isNewEnqueue)
   Upkeep.do_what_is_due(queue, MAX_PER_STEP)
 end
 
--- The time until the next message or line is due, or false.
+-- The time until the next message or key queue is due, or false.
 function Upkeep.next_due_of(queue) return queue[NEXT_DUE_AT] ~= NEVER and math.max(0, queue[NEXT_DUE_AT] - now) end
 
 function Upkeep.sweep(queue, args)

@@ -20,7 +20,7 @@ end
 -- Why a ready message waits, and how many others come before it.
 local function wait_of(queue, message, rank)
   local ahead, hold = rank, nil
-  if QueueStore.has(queue, HAS_LINES) then ahead, hold = Lines.position_of(queue, message) end
+  if QueueStore.has(queue, HAS_KEY_QUEUES) then ahead, hold = KeyQueues.position_of(queue, message) end
   hold = hold or QueueStore.has(queue, CLAIM_LIMITS) and Gate.hold_on_queue(queue)
   if QueueStore.has(queue, IS_PAUSED) or hold and hold.limit == 'pause' then return { state = 'paused', ahead = ahead } end
   if not hold then return { state = 'ready', ahead = ahead } end
@@ -162,7 +162,7 @@ end
 -- The id of the oldest claim of a ready message's key, or else of its next retry, if the key has no room for another message.
 -- Lua reads a message only with its payload. So the search also ends at the size of a page.
 local function blocker_of(queue, message)
-  local set = QueueStore.has(queue, HAS_LINES) and Lines.blocking_set_of(queue, message)
+  local set = QueueStore.has(queue, HAS_KEY_QUEUES) and KeyQueues.blocking_set_of(queue, message)
   if not set then return nil end
   local bytes = 0
   for i, entry in ipairs(entries_of(queue, set, { limit = MAX_SEARCHED })) do

@@ -13,7 +13,7 @@ local function place_anew(queue)
   end
 end
 
-local function has_lines(settings) return settings.perKey or settings.rate and settings.rate.perKey end
+local function has_key_queues(settings) return settings.perKey or settings.rate and settings.rate.perKey end
 
 -- The refusal if changed settings exclude each other, or if the change would block the server for too long.
 local function check_changes(queue, changes)
@@ -22,25 +22,25 @@ local function check_changes(queue, changes)
   local wanted = {}
   for name, setting in pairs(QueueStore.settings(queue)) do wanted[name] = setting end
   for name, text in pairs(changes) do wanted[name] = QueueStore.decode_setting(text) end
-  if not has_lines(wanted) then return nil end
+  if not has_key_queues(wanted) then return nil end
   if wanted.ageing then return { kind = 'exclusive', ageing = cjson.encode(wanted.ageing) } end
   if not (changes.perKey or changes.rate) then return nil end
-  local hasKeyQueues = QueueStore.has(queue, HAS_LINES)
+  local hasKeyQueues = QueueStore.has(queue, HAS_KEY_QUEUES)
   local count = hasKeyQueues and call('HLEN', QueueStore.key_for(queue, 'lines')) or QueueStore.length(queue)
   if count > MAX_ARRANGED then return { kind = 'order', setting = 'perKey', count = count, max = MAX_ARRANGED } end
 end
 
--- Applies changed settings to the gate and to all lines. `before` are the settings until now.
+-- Applies changed settings to the gate and to all key queues. `before` are the settings until now.
 local function apply_claim_limits(queue, before, changes)
-  local settings, hadKeyQueues = QueueStore.settings(queue), QueueStore.has(queue, HAS_LINES)
-  QueueStore.set_flag(queue, HAS_LINES, has_lines(settings))
+  local settings, hadKeyQueues = QueueStore.settings(queue), QueueStore.has(queue, HAS_KEY_QUEUES)
+  QueueStore.set_flag(queue, HAS_KEY_QUEUES, has_key_queues(settings))
   -- The end of the call stores the gate, or deletes it if no limit is left.
   if hadKeyQueues or Gate.is_needed(settings) then QueueStore.set_flag(queue, HAS_GATE, true) end
   if before.rate and not (settings.rate and settings.rate.perKey == before.rate.perKey) then
     call('UNLINK', QueueStore.key_for(queue, 'starts'))
   end
-  if hadKeyQueues ~= QueueStore.has(queue, HAS_LINES) then Lines.recount(queue)
-  elseif hadKeyQueues and (changes.perKey or changes.rate) then Lines.rearrange_lines(queue) end
+  if hadKeyQueues ~= QueueStore.has(queue, HAS_KEY_QUEUES) then KeyQueues.recount(queue)
+  elseif hadKeyQueues and (changes.perKey or changes.rate) then KeyQueues.rearrange_key_queues(queue) end
 end
 
 -- Stores the settings that the queue does not have yet. With `isReplacing`, stores all. Returns the refusal, if any.

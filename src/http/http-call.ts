@@ -38,7 +38,7 @@ export interface Context {
   /** Only `push` can get a topic in its place. */
   readonly queue: Queue
   readonly open: OpenQueue<unknown>
-  readonly exchange: Exchange
+  readonly httpCall: HttpCall
 }
 
 export function formatJson(body: object): Buffer {
@@ -49,7 +49,7 @@ export function formatEvent(type: string, data: object): Buffer {
   return Buffer.from(`event: ${type}\ndata: ${stringify(data)}\n\n`)
 }
 
-export class Exchange {
+export class HttpCall {
   /** The warnings of the request's queue, once the server knows it. */
   warnings: Warnings | undefined
   /** The request is for an event stream. The path decides, because a request may fail before the server finds its route. */
@@ -75,7 +75,7 @@ export class Exchange {
   }
 
   /** Answers with the body that `work` gives, or with its error. Then frees all that the request holds. */
-  async run(work: (exchange: Exchange) => Promise<object | undefined>): Promise<void> {
+  async run(work: (httpCall: HttpCall) => Promise<object | undefined>): Promise<void> {
     try {
       this.signal.throwIfAborted()
       const body = await work(this)

@@ -9,8 +9,8 @@
 import { type CallContext, NO_CONTEXT, StoreCall, type Verb } from './store-call.js'
 
 /** The changes that have not ended, as a list that is linked in both directions. */
-export class Changes {
-  last: Change<unknown> | undefined
+export class OrderedCalls {
+  last: OrderedCall<unknown> | undefined
   isStalled = false
   /** Rises whenever a try fails or stays silent. */
   stalls = 0
@@ -20,33 +20,33 @@ export class Changes {
   constructor(readonly context: CallContext) {}
 
   send<R>(verb: Verb<R>, boundMs: number): Promise<R> {
-    const change = new Change(this, verb, boundMs)
+    const change = new OrderedCall(this, verb, boundMs)
     change.send()
     return change.answer
   }
 }
 
-class Change<T> extends StoreCall<T> {
-  static override readonly specimen: unknown = new this(new Changes(NO_CONTEXT), async () => {}, 0)
-  readonly #changes: Changes
-  #before: Change<unknown> | undefined
-  #behind: Change<unknown> | undefined
+class OrderedCall<T> extends StoreCall<T> {
+  static override readonly specimen: unknown = new this(new OrderedCalls(NO_CONTEXT), async () => {}, 0)
+  readonly #orderedCalls: OrderedCalls
+  #before: OrderedCall<unknown> | undefined
+  #behind: OrderedCall<unknown> | undefined
   /** The last try named a change before it, and may have failed only for that reason. */
   #wasBehind = false
 
-  constructor(changes: Changes, verb: Verb<T>, boundMs: number) {
-    super(changes.context, verb, boundMs)
-    this.#changes = changes
-    this.#before = changes.last
-    changes.last = this as Change<unknown>
-    if (this.#before) this.#before.#behind = changes.last
+  constructor(orderedCalls: OrderedCalls, verb: Verb<T>, boundMs: number) {
+    super(orderedCalls.context, verb, boundMs)
+    this.#orderedCalls = orderedCalls
+    this.#before = orderedCalls.last
+    orderedCalls.last = this as OrderedCall<unknown>
+    if (this.#before) this.#before.#behind = orderedCalls.last
   }
 
   override send(): void {
     const before = this.#before
     this.#wasBehind = before !== undefined
     if (!before) super.send()
-    else if (this.#changes.isStalled) this.suspend()
+    else if (this.#orderedCalls.isStalled) this.suspend()
     else {
       const { session, seq, floor } = this.token
       super.send({ session, seq, floor, after: before.token.seq })
@@ -66,20 +66,20 @@ class Change<T> extends StoreCall<T> {
   }
 
   protected override onEnd(isAnswered: boolean): void {
-    const changes = this.#changes
+    const orderedCalls = this.#orderedCalls
     const before = this.#before
     const behind = this.#behind
     if (before) before.#behind = behind
     if (behind) behind.#before = before
-    else changes.last = before
-    changes.gaveUpAt = isAnswered ? Number.NEGATIVE_INFINITY : changes.context.clock.now()
-    if (before || !changes.isStalled) return
-    changes.isStalled = !isAnswered && behind !== undefined
-    for (let next = behind; next; next = changes.isStalled ? undefined : next.#behind) next.send()
+    else orderedCalls.last = before
+    orderedCalls.gaveUpAt = isAnswered ? Number.NEGATIVE_INFINITY : orderedCalls.context.clock.now()
+    if (before || !orderedCalls.isStalled) return
+    orderedCalls.isStalled = !isAnswered && behind !== undefined
+    for (let next = behind; next; next = orderedCalls.isStalled ? undefined : next.#behind) next.send()
   }
 
   #stall(): void {
-    this.#changes.isStalled = true
-    this.#changes.stalls += 1
+    this.#orderedCalls.isStalled = true
+    this.#orderedCalls.stalls += 1
   }
 }

@@ -28,7 +28,7 @@ interface Plan {
   readonly events: readonly ScheduleEvent[]
 }
 
-/** One try of a tick. */
+/** One try to handle a timer. */
 interface Try {
   readonly now: number
   readonly maxSlots: number
@@ -38,7 +38,7 @@ interface Try {
 const NOTHING: Plan = { carry: [], events: [] }
 
 /** Fulfils with the events of the ack. `schedules` is the name of the `Schedules`. */
-export async function tick(schedules: string, store: ScheduleStore, timer: DeliveryHandle<unknown>) {
+export async function handleTimer(schedules: string, store: ScheduleStore, timer: DeliveryHandle<unknown>) {
   const now = claimedAtOf(timer.held.claim)
   for (let maxSlots = MAX_SLOTS; ; ) {
     let plan = NOTHING

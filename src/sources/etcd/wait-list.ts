@@ -1,17 +1,17 @@
 /**
- * The line in which processes wait for their turn to write to one queue.
+ * The wait list in which processes wait for their turn to write to one queue.
  *
  * Each transaction compares the head of the queue. If several processes write at once, one commits and the others have
- * a conflict. The line saves them from more conflicts:
+ * a conflict. The wait list saves them from more conflicts:
  *
- *   after a conflict  the process enters the line, if it has a watch
- *   in the line       it sends its transaction when all processes ahead of it have written
- *   after a commit    it goes to the end of the line, or leaves if it is the only one there
+ *   after a conflict  the process enters the wait list, if it has a watch
+ *   in the wait list  it sends its transaction when all processes ahead of it have written
+ *   after a commit    it goes to the end of the wait list, or leaves if it is the only one there
  *
  * Only a watch shows when the others have written. A process without consumers has none, so it tries again at
  * once. If that does not help, it starts a watch.
  *
- * A process that has waited too long writes out of turn, and removes the first of the line. That is safe, because the
+ * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
  * head decides. A process far from etcd needs longer than the others, so each place says how long to wait for it.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
@@ -25,19 +25,19 @@ const MIN_TURN_MS = 3
 /** A slower transaction was held up by an outage. It must not make the processes wait longer for each other. */
 const MAX_TXN_MS = 50
 
-export class WriterLine {
+export class WaitList {
   /** Whether a watch shows when other processes write. Without it a process cannot wait for the one ahead. */
   isWatched = false
   readonly #prefix: string
-  /** The name of our key in the line. */
+  /** The name of our key in the wait list. */
   readonly #own: string
-  /** The key that is our place in the line. */
+  /** The key that is our place in the wait list. */
   #place: KeyValue | undefined
-  /** The places ahead of ours, the first of the line first. */
+  /** The places ahead of ours, the first of the wait list first. */
   #ahead: readonly KeyValue[] = []
   /** The revisions of places that have changed since our last wait. The watch may be faster than an answer. */
   readonly #changed = new Map<string, number>()
-  /** How many other processes are in the line. */
+  /** How many other processes are in the wait list. */
   others = 0
   /** The place of a process that did not write in time. Most likely it is gone. */
   #overdue: string | undefined
@@ -53,33 +53,33 @@ export class WriterLine {
     holder: string,
     readonly clock: Clock,
   ) {
-    this.#prefix = keys.line
-    this.#own = keys.line + holder
+    this.#prefix = keys.waitList
+    this.#own = keys.waitList + holder
   }
 
-  get isInLine(): boolean {
+  get isInWaitList(): boolean {
     return this.#place !== undefined
   }
 
-  /** Whether others stand in the line, or our last two transactions had conflicts. The process then needs a watch. */
+  /** Whether others stand in the wait list, or our last two transactions had conflicts. The process then needs a watch. */
   get hasRivals(): boolean {
     return this.others > 0 || this.#conflicts > 1
   }
 
-  /** Reads the line. Must be the last operation of a transaction, because the store passes the last result to `update`. */
+  /** Reads the wait list. Must be the last operation of a transaction, because the store passes the last result to `update`. */
   get readOp(): Get {
     return { get: this.#prefix, end: endOf(this.#prefix) }
   }
 
-  /** Moves to the end of the line, or leaves it if no other process is there. */
+  /** Moves to the end of the wait list, or leaves it if no other process is there. */
   get opsOnCommit(): Op[] {
     const removals = this.#overdue === undefined ? [] : [{ delete: this.#overdue }]
-    if (!this.isInLine) return removals
+    if (!this.isInWaitList) return removals
     return [...removals, this.others > 0 ? this.#enterOp : this.leaveOp]
   }
 
   get opsOnConflict(): Op[] {
-    return this.isInLine || !this.isWatched ? [] : [this.#enterOp]
+    return this.isInWaitList || !this.isWatched ? [] : [this.#enterOp]
   }
 
   get leaveOp(): Op {
@@ -118,7 +118,7 @@ export class WriterLine {
       .sort((a, b) => a.revision - b.revision)
   }
 
-  /** This process leaves the line. */
+  /** This process leaves the wait list. */
   forgetPlaces(): void {
     this.update([], true)
   }
@@ -136,7 +136,7 @@ export class WriterLine {
     else wait.timer = this.clock.after(wait.ms, wait.end)
   }
 
-  /** Fulfils when all processes ahead have written, or when the line has stood still for longer than any of them needs. */
+  /** Fulfils when all processes ahead have written, or when the wait list has stood still for longer than any of them needs. */
   async awaitTurn(): Promise<void> {
     this.#changed.clear()
     if (this.#ahead.length === 0 || !this.isWatched) return

@@ -1,7 +1,7 @@
 /**
  * Counts, requeues or purges dead letters page by page, for the library, the command and the routes.
  *
- * New dead letters come last, also requeued ones that die again. So a course reads only as many letters as there were at its
+ * New dead letters come last, also requeued ones that die again. So a scan reads only as many letters as there were at its
  * start, and never meets a letter twice.
  */
 import { sizeOf } from '../contract/ceilings.js'
@@ -12,14 +12,14 @@ import { PAGE_SIZE } from './paging.js'
 
 export type DeadLetterVerb = 'requeueDead' | 'purgeDead'
 
-/** The driver's cursor, and how many letters the course may still read. */
+/** The driver's cursor, and how many letters the scan may still read. */
 export interface Place {
   readonly after?: string | undefined
   readonly unread: number
 }
 
 interface Plan<Letter> {
-  /** Without a verb the course only counts. */
+  /** Without a verb the scan only counts. */
   readonly verb: DeadLetterVerb | undefined
   /** A requeue fills the queue up to its limit, and drops no message. Otherwise each page arrives as an `enqueueAll` would. */
   readonly fillsFreeRoom: boolean
@@ -27,7 +27,7 @@ interface Plan<Letter> {
   isChosen(letter: Letter): unknown
 }
 
-export class DeadCourse<T, Letter extends { readonly id: string; readonly deadAt?: number }> {
+export class DeadLetterScan<T, Letter extends { readonly id: string; readonly deadAt?: number }> {
   count = 0
   lastDeadAt: number | undefined
 
@@ -37,7 +37,7 @@ export class DeadCourse<T, Letter extends { readonly id: string; readonly deadAt
     public place: Place,
   ) {}
 
-  /** Fulfils with `count`. After a rejection, `count` and `place` say how far the course has come. */
+  /** Fulfils with `count`. After a rejection, `count` and `place` say how far the scan has come. */
   async run(limit = Number.POSITIVE_INFINITY, isSpent = () => false): Promise<number> {
     do await this.#takePage(limit - this.count, Math.min(PAGE_SIZE, this.place.unread))
     while (this.place.unread > 0 && this.count < limit && !isSpent())
@@ -76,14 +76,14 @@ export class DeadCourse<T, Letter extends { readonly id: string; readonly deadAt
   }
 }
 
-/** Prepares a course over all present dead letters. */
-export async function courseOverAll<T>(
+/** Prepares a scan over all present dead letters. */
+export async function scanOfAll<T>(
   queue: OpenQueue<T>,
   plan: Omit<Plan<StoredDeadLetter>, 'read'>,
-): Promise<DeadCourse<T, StoredDeadLetter>> {
+): Promise<DeadLetterScan<T, StoredDeadLetter>> {
   const { dead } = await queue.call((driver) => driver.stats())
   const read = (page: Page) => queue.call((driver) => driver.deadLetters(page))
-  return new DeadCourse(queue, { ...plan, read }, { unread: dead })
+  return new DeadLetterScan(queue, { ...plan, read }, { unread: dead })
 }
 
 /** Fulfils with how many of the ids were dead letters. */

@@ -1,13 +1,16 @@
-import type { Finding } from '../contract/finding.js'
-import { deferred } from '../engine/async/deferred.js'
-import { cancelled, onAbort } from '../engine/async/signals.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
+/**
+ * Connects `queue.diagnose()` to `diagnosis/`. It stands beside `queue.ts`, because `queue/` must not import the diagnosis.
+ */
+import type { Finding } from './contract/finding.js'
+import { deferred } from './engine/async/deferred.js'
+import { cancelled, onAbort } from './engine/async/signals.js'
+import type { OpenQueue } from './engine/store/open-queue.js'
 
-let loading: Promise<typeof import('../diagnosis/sampling.js')> | undefined
+let loading: Promise<typeof import('./diagnosis/sampling.js')> | undefined
 
 /** Loads the diagnosis at its first use, because most workers never need it. */
 export function loadDiagnosis(): NonNullable<typeof loading> {
-  loading ??= import('../diagnosis/sampling.js')
+  loading ??= import('./diagnosis/sampling.js')
   return loading
 }
 

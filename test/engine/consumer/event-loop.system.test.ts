@@ -6,12 +6,12 @@ import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
 import { scaled } from '../../support/scale.js'
 
-/** Many times `FEW`. A consumer that never lets the loop turn handles all of them before the first timer. */
+/** Many times `FEW`. A consumer that never lets the loop run handles all of them before the first timer. */
 const MESSAGES = scaled(50_000)
 const TIMERS = 5
 const FEW = 5_000
 
-it('timers and aborts get their turn while messages are handled without a wait', async () => {
+it('timers and aborts get through while messages are handled without a wait', async () => {
   const queue = new Queue<number>('busy', { backend: memoryBackend() })
   const batch = Array.from({ length: 50_000 }, (_, payload) => ({ payload }))
   for (let stored = 0; stored < MESSAGES; stored += batch.length) await queue.enqueueAll(batch)

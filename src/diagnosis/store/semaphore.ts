@@ -1,7 +1,7 @@
-/** Runs `work` when one of a fixed number of slots is free, in the order of the calls. */
-export type InSlot = <T>(work: () => Promise<T>) => Promise<T>
+/** Runs `work` when one of a fixed number of permits is free, in the order of the calls. */
+export type WithPermit = <T>(work: () => Promise<T>) => Promise<T>
 
-export function slots(count: number): InSlot {
+export function semaphore(count: number): WithPermit {
   const waiting: (() => void)[] = []
   let free = count
   return async (work) => {

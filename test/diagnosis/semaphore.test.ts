@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { slots } from '../../src/diagnosis/store/slots.js'
+import { semaphore } from '../../src/diagnosis/store/semaphore.js'
 
-it('runs so many at once, and frees the slot of a failure too', async () => {
-  const inSlot = slots(2)
+it('runs so many at once, and frees the permit of a failure too', async () => {
+  const withPermit = semaphore(2)
   const seen: number[] = []
   let running = 0
   async function fail() {
@@ -11,6 +11,6 @@ it('runs so many at once, and frees the slot of a failure too', async () => {
     running -= 1
     throw new Error('down')
   }
-  for (const _ of [1, 2]) await Promise.allSettled([1, 2, 3, 4, 5].map(() => inSlot(fail)))
+  for (const _ of [1, 2]) await Promise.allSettled([1, 2, 3, 4, 5].map(() => withPermit(fail)))
   expect([seen.length, Math.max(...seen)]).toEqual([10, 2])
 })

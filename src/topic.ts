@@ -25,7 +25,7 @@ export interface TopicSourceOptions extends SourceOptions {
 }
 
 /**
- * A named topic in memory, in SQLite or on Redis. It takes the options of a queue, and they apply to each of its groups.
+ * A named topic on any backend but etcd. It takes the options of a queue, and they apply to each of its groups.
  *
  * The constructor does no I/O. It throws `UnsupportedError` if the backend has no `features.topics`. The methods refuse bad
  * arguments and reject as those of a `Queue` do.

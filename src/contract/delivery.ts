@@ -3,6 +3,7 @@
  */
 // TypeScript knows `AsyncDisposable` only with this library, and the projects of users may not name it.
 /// <reference lib="esnext.disposable" preserve="true" />
+import type { SqlTransaction } from './driver.js'
 import type { EnqueueOptions, ForwardTarget } from './entry.js'
 
 /**
@@ -88,6 +89,22 @@ export interface Delivery<T> extends AsyncDisposable {
    * ```
    */
   ackIn(connection: object, result?: unknown): Settlement
+  /**
+   * Acks inside your own transaction on PostgreSQL. The ack is committed or rolled back with that transaction.
+   *
+   * Fulfils with `'settled'` if the ack is part of the transaction. After any other answer, roll back. Rejects with the error of
+   * your connection, and with `UnsupportedError` on another backend.
+   *
+   * After a rollback you can settle the delivery again. If the handler just returns, the attempt has failed.
+   *
+   * @example
+   * ```ts
+   * await client.query('BEGIN')
+   * await client.query('INSERT INTO parcels VALUES ($1)', [delivery.payload.sku])
+   * await client.query((await delivery.ackWithin(client)) === 'settled' ? 'COMMIT' : 'ROLLBACK')
+   * ```
+   */
+  ackWithin(transaction: SqlTransaction, result?: unknown): Promise<Settlement>
   /**
    * Reports that the attempt has failed. The failure policies of the pipeline decide what happens. Without any, the message
    * is tried again after a growing delay, until it becomes a dead letter after `maxDeliveries` attempts.

@@ -331,12 +331,18 @@ function headerMsOf(header: string): number {
   return Date.parse(/:\d\d \d{4}$/.test(header) ? `${header} GMT` : header) - Date.now()
 }
 
-/** A loop was left, or an `await using` scope ended, before its delivery was settled. The attempt has failed. */
+/**
+ * A loop was left, or an `await using` scope ended, before its delivery was settled. Or the transaction of an `ackWithin` was rolled
+ * back, and no other settlement followed. The attempt has failed.
+ */
 export class UnsettledError extends MillraceError {
   readonly code = 'ERR_MILLRACE_UNSETTLED'
 
-  constructor(readonly id: string) {
-    super(`message ${describeName(id)} was left unsettled: call delivery.ack() when its work is done`)
+  constructor(
+    readonly id: string,
+    detail = 'call delivery.ack() when its work is done',
+  ) {
+    super(`message ${describeName(id)} was left unsettled: ${detail}`)
   }
 }
 

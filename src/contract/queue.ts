@@ -129,7 +129,7 @@ export type GroupOptions = Pick<
   'maxDeliveries' | 'limits' | 'retention' | 'ageing' | 'perKey' | 'rate' | 'history'
 >
 
-/** `enqueueIn` returns at once, so it takes no signal. */
+/** An enqueue in your own transaction takes no signal: a rollback cancels it. */
 export type EnqueueInOptions = Omit<EnqueueOptions, 'signal'>
 
 export interface RequestOptions extends Pick<EnqueueOptions, 'priority' | 'key' | 'headers'> {

@@ -176,6 +176,9 @@ export const enqueueOptions = {
   signal: abortSignal,
 } satisfies Rules<EnqueueOptions>
 
+const { signal: _, ...withoutSignal } = enqueueOptions
+export const enqueueInOptions = withoutSignal
+
 export const requestOptions = {
   timeoutMs: number(1, DAY_MS),
   signal: abortSignal,

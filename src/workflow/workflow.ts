@@ -5,7 +5,7 @@
  */
 
 import type { Codec } from '../contract/codec.js'
-import type { Backend, EnqueueStatus } from '../contract/driver.js'
+import type { Backend, EnqueueStatus, SqlTransaction } from '../contract/driver.js'
 import { UnsupportedError } from '../contract/errors.js'
 import type { Released, Summary } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
@@ -25,6 +25,7 @@ import type { ReceiveOptions, RemoveOptions } from '../contract/queue.js'
 import * as rules from '../contract/rules.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
+import { enqueueWithin } from '../queue/enqueue-within.js'
 import { remove } from '../queue/remove.js'
 import { abandonRuns } from './abandon.js'
 import { postValue, requestRetry, sendValue } from './messaging.js'
@@ -73,6 +74,7 @@ const RULES = {
   checkMs: duration(1),
   codec: rules.codec,
 } satisfies Rules<WorkflowOptions>
+const START_RULES = { id: runId, timeoutMs: duration(1) }
 const WORK_RULES = {
   ...rules.sinkOptions,
   concurrency: integer(1),
@@ -87,7 +89,7 @@ const LIST_RULES = {
 const backendRule = has('a backend', 'open', 'queues')
 
 /**
- * A workflow with an input `I` and a result `O`, in memory, in SQLite or on Redis.
+ * A workflow with an input `I` and a result `O`, on any backend but etcd.
  *
  * The constructor does no I/O. It throws `UnsupportedError` if the backend cannot have workflows. The methods refuse bad
  * arguments and reject as those of a `Queue` do. Only `work` needs the function, so any process can call the others.
@@ -155,7 +157,7 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
    * more than 1 MiB. After a `BackendUnavailableError` the run may be stored or not: start it again with the same `id`.
    */
   async start(input: I, options: { readonly id?: string; readonly timeoutMs?: number } = {}): Promise<Started> {
-    checkOptions(options, 'start', { id: runId, timeoutMs: duration(1) })
+    checkOptions(options, 'start', START_RULES)
     const { id = this.#records.queue.session.nextId() } = options
     const first = firstRecord(storeValue(input, 'input', this.#host.codec), options.timeoutMs)
     for (;;) {
@@ -165,6 +167,24 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
       const present = await this.#read(id)
       if (present) return { id, status: present.digest === first.digest ? 'duplicate' : 'conflict' }
     }
+  }
+
+  /**
+   * Starts a run inside your own transaction on PostgreSQL. The run exists only after the commit.
+   *
+   * Fulfils and rejects as `queue.enqueueWithin` does. If a run has this `id` already, the commit starts no second run.
+   */
+  async startWithin(
+    transaction: SqlTransaction,
+    input: I,
+    options: { readonly id?: string; readonly timeoutMs?: number } = {},
+  ): Promise<Pick<Started, 'id'>> {
+    checkOptions(options, 'startWithin', START_RULES)
+    const { id = this.#records.queue.session.nextId() } = options
+    const first = firstRecord(storeValue(input, 'input', this.#host.codec), options.timeoutMs)
+    const origin = { hooked: this.#records, messages: [messageForRun(id, id, first)] }
+    await enqueueWithin(this.#records.queue, transaction, [{ id, payload: first.input }], origin)
+    return { id }
   }
 
   /**
@@ -353,7 +373,7 @@ function checkBackend(backend: Backend, queue: string): void {
   backendRule(backend, 'WorkflowOptions.backend')
   const refuse = (why: string) =>
     new UnsupportedError(backend.name, 'workflows', `the ${backend.name} backend has no workflows: ${why}`)
-  if (!backend.features.claimLimits) throw refuse('they need `perKey`, which memory, SQLite and Redis have')
+  if (!backend.features.claimLimits) throw refuse('they need `perKey`, which memory, SQLite, PostgreSQL and Redis have')
   if (backend.canReach?.(queue, `${queue}/other`) === false)
     throw refuse('on a cluster, give it a hashTag, so that one step can change several queues')
 }

@@ -8,20 +8,27 @@ import { PayloadError } from '../../contract/errors.js'
 import { wantsReport } from '../../contract/names.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import { encodeResult, wrapEncoded } from '../store/stored-result.js'
+import type { Command } from './commands.js'
 import type { HeldClaim } from './held-claim.js'
 
 /** Throws or rejects if the result cannot be stored. The claim is then still held. */
 export function ackWith(held: HeldClaim, result: unknown): Promise<Settlement> {
+  const ack = ackCommand(held, result)
+  return typeof ack === 'function' ? held.settleAfter(ack) : held.settle(ack)
+}
+
+/** Returns a function if the result needs the codec, which may be async. */
+export function ackCommand(held: HeldClaim, result: unknown): Command | (() => Promise<Command>) {
   try {
-    return held.settle({ kind: 'ack', result: encodeResult(result) })
+    return { kind: 'ack', result: encodeResult(result) }
   } catch (error) {
     const { codec } = (held.queue as OpenQueue<unknown>).options
     if (!codec || !wantsReport(held.claim) || !(error instanceof PayloadError)) throw error
-    return held.settleAfter(async () => {
+    return async () => {
       const bytes = await encodeExactly(codec, result).catch(() => undefined)
       if (!bytes) throw error
       return { kind: 'ack', report: { state: 'done', ...wrapEncoded(codec.name, bytes) } }
-    })
+    }
   }
 }
 

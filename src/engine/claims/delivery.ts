@@ -3,6 +3,7 @@
  */
 import { fromOtherCopy } from '../../contract/checks.js'
 import type { Delivery, RequeueOptions, Settlement } from '../../contract/delivery.js'
+import type { SqlTransaction } from '../../contract/driver.js'
 import { CancelledError, InvalidOptionError, PipelineError, UnsettledError } from '../../contract/errors.js'
 import { boolean, checkOptions, delay, duration } from '../../contract/options.js'
 import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
@@ -14,7 +15,7 @@ import { ACK, RELEASE } from './commands.js'
 import { fail, type Policies, withStack } from './failure.js'
 import { forwardCommand } from './forward.js'
 import type { HeldClaim } from './held-claim.js'
-import { ackIn } from './own-transaction.js'
+import { ackIn, ackWithin } from './own-transaction.js'
 import type { Renewals } from './renewals.js'
 
 const NO_HEADERS: Readonly<Record<string, string>> = Object.freeze({})
@@ -91,6 +92,10 @@ export class DeliveryHandle<T> implements Delivery<T> {
     return settlement
   }
 
+  ackWithin = (transaction: SqlTransaction, result?: unknown): Promise<Settlement> => {
+    return ackWithin(this, transaction, result)
+  }
+
   fail = async (error: unknown): Promise<Settlement> => {
     return fail(this, error)
   }
@@ -138,6 +143,7 @@ export class DeliveryHandle<T> implements Delivery<T> {
   /** User code has left the delivery unsettled. The attempt has failed, unless the consumer was cancelled. */
   async [Symbol.asyncDispose](): Promise<void> {
     const { held } = this
+    if (held.ackWatch) return void (await held.ackWatch.failAttempt().catch((error) => held.reporter.onError(error)))
     // If the caller has committed its ack, the store answers the release with `'stale'`, and the message stays acked.
     if (held.isAckedInTransaction || held.isStopping) held.revoke(RELEASE)
     if (this.settled) return

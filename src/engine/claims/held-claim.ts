@@ -13,11 +13,12 @@ import { hasKeyQueues } from '../../contract/checks.js'
 import { claimedAtOf, type Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
-import { CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
+import { CancelledError, LeaseLostError, MessageCancelledError, SettlementUnknownError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
+import type { AckState, AckWatch } from './ack-watch.js'
 import { ACK, type Command, endOf, forClaim, withLog } from './commands.js'
 import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
 import { isEndedWithClaim } from './end-signal.js'
@@ -50,6 +51,7 @@ export class HeldClaim {
   /** The store did not confirm the settlement in time. */
   #isUnknown = false
   #isAckedInTransaction = false
+  #ackWatch: AckWatch | undefined
   #payload: unknown
   #settling: Promise<Settlement> | undefined
   #abortReason: AbortReason | undefined
@@ -114,7 +116,12 @@ export class HeldClaim {
 
   /** `delivery.settled`: user code has called a settlement, or the claim has ended. */
   get isSettled(): boolean {
-    return !this.#canSettle || this.#isAckedInTransaction
+    return !this.#canSettle || this.#isAckedInTransaction || Boolean(this.#ackWatch?.isOpen)
+  }
+
+  /** Follows the last `ackWithin` of this run of the handler. */
+  get ackWatch(): AckWatch | undefined {
+    return this.#ackWatch
   }
 
   /** User code has acked the message in its own transaction. The engine does not know yet whether that was committed. */
@@ -223,6 +230,7 @@ export class HeldClaim {
 
   /** Settles the claim, unless it is settled or lost. */
   settle(command: Command): Promise<Settlement> {
+    if (this.#ackWatch?.isOpen) return this.#ackWatch.settleIfEnded(() => this.settle(command))
     if (!this.#canSettle) return Promise.resolve(this.#answer())
     this.#settling = this.#send(command)
     return this.#settling
@@ -230,6 +238,7 @@ export class HeldClaim {
 
   /** Settles the claim with a command that is still being prepared. Meanwhile its lease is renewed. */
   settleAfter(prepare: () => Promise<Command>): Promise<Settlement> {
+    if (this.#ackWatch?.isOpen) return this.#ackWatch.settleIfEnded(() => this.settleAfter(prepare))
     if (!this.#canSettle) return Promise.resolve(this.#answer())
     this.#isPreparing = true
     const prepared = prepare().finally(() => {
@@ -258,6 +267,24 @@ export class HeldClaim {
     this.#isAckedInTransaction = false
   }
 
+  /** Acks in a transaction that ends later. The claim stays held until then. */
+  async settleWithin(ack: () => AckWatch): Promise<Settlement> {
+    if (this.isSettled) return this.#answer()
+    this.#ackWatch = ack()
+    return (await this.#ackWatch.acking) ? 'settled' : 'stale'
+  }
+
+  onTransactionEnded(state: AckState): void {
+    if (state === 'committed') this.#onSettled('acked', this.isStopping)
+    else if (state === 'stale') this.lose('taken')
+  }
+
+  /** The handler has failed. Waits for the end of its transaction, which must not count against its next run. */
+  async forgetTransaction(): Promise<void> {
+    await this.#ackWatch?.whenEnded()
+    this.#ackWatch = undefined
+  }
+
   /** Takes the message away from user code, whose settlements answer `'stale'` from now on. Settles it with `command`. */
   revoke(command?: Command): void {
     if (!this.isHeld) return
@@ -268,6 +295,7 @@ export class HeldClaim {
   /** Releases the message, although user code may still hold the delivery. */
   release(): void {
     if (!this.isHeld) return
+    if (this.#ackWatch?.isOpen) return void this.#releaseIfEnded(this.#ackWatch)
     this.reporter.emit({ type: 'released', id: this.claim.id })
     this.revoke({ kind: 'release', delivered: this.#isSeen })
   }
@@ -311,6 +339,13 @@ export class HeldClaim {
     const { id, enqueuedAt } = this.claim
     const leftMs = enqueuedAt + timeoutOf(id) - claimedAtOf(this.claim) + ROUNDING_MS
     return this.queue.clock.after(leftMs, () => this.isHeld && this.abort(new MessageCancelledError(id)))
+  }
+
+  /** No release can undo the ack in an open transaction. After a later rollback, the end of the lease brings the message back. */
+  async #releaseIfEnded(watch: AckWatch): Promise<void> {
+    await watch.check(this.#workload.settleBoundMs?.())
+    if (watch.isOpen) this.#onUnknown(new SettlementUnknownError('the transaction of an ackWithin() is still open'))
+    else this.release()
   }
 
   async #send(command: Command): Promise<Settlement> {
@@ -374,7 +409,8 @@ export class HeldClaim {
 
   /** The store says that the claim is not live: the caller's own transaction has acked it, or another consumer has it. */
   #onStale(): void {
-    if (this.#isAckedInTransaction && !this.isLeaseOverdue) this.#onSettled('acked', false)
+    if (this.#ackWatch?.isOpen) void this.#ackWatch.check().then(() => this.lose('taken'))
+    else if (this.#isAckedInTransaction && !this.isLeaseOverdue) this.#onSettled('acked', false)
     else this.lose('taken')
   }
 
@@ -387,6 +423,7 @@ export class HeldClaim {
     this.#state = 'over'
     this.#endedAs = as
     this.#requestTimer?.stop()
+    this.#ackWatch?.enter('stale')
     this.#over?.resolve()
     report?.()
     this.#workload.onClaimEnded(this, this.#leaveIfDone())

@@ -2,13 +2,25 @@
  * Enqueues and acks inside the caller's own transaction.
  */
 import type { Settlement } from '../../contract/delivery.js'
-import type { NewMessage, OwnTransaction, QueueDriver } from '../../contract/driver.js'
-import { InvalidOptionError, UnsupportedError } from '../../contract/errors.js'
+import type {
+  AsyncTransactions,
+  NewMessage,
+  OwnTransaction,
+  PendingAck,
+  QueueDriver,
+  SettleCommand,
+  SqlTransaction,
+} from '../../contract/driver.js'
+import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors.js'
 import type { Enqueued, Entry } from '../../contract/queue.js'
 import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
 import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
-import { forClaim, withLog } from './commands.js'
+import { AckWatch } from './ack-watch.js'
+import { ackCommand } from './ack-with.js'
+import { ACK, forClaim, withLog } from './commands.js'
+import type { AnyQueue } from './context.js'
+import { type FailedDelivery, fail } from './failure.js'
 import type { HeldClaim } from './held-claim.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
@@ -34,6 +46,46 @@ export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | 
   return held.settleInTransaction(() => verbs.settle(connection, withLog(command, held.lease)))
 }
 
+export async function ackWithin(
+  delivery: FailedDelivery,
+  transaction: SqlTransaction,
+  result: unknown,
+): Promise<Settlement> {
+  const { held, id } = delivery
+  const verbs = asyncVerbsOf(held.queue, transaction)
+  const ack = result === undefined ? ACK : ackCommand(held, result)
+  const send = async (): Promise<PendingAck | undefined> => {
+    const command = forClaim(typeof ack === 'function' ? await ack() : ack, held.claim, held.queue)
+    return verbs.ack(transaction, withLog(command, held.lease) as SettleCommand & { kind: 'ack' })
+  }
+  const failAttempt = (): Promise<Settlement> =>
+    fail(delivery, new UnsettledError(id, 'the transaction of its ackWithin() was rolled back'))
+  if (held.ackWatch?.isOpen) await held.ackWatch.checkVia(transaction)
+  return held.settleWithin(() => new AckWatch(held, send(), failAttempt))
+}
+
+export function asyncVerbsOf(
+  { driver, backend }: Pick<AnyQueue, 'driver' | 'backend'>,
+  transaction: SqlTransaction,
+): AsyncTransactions {
+  if (!driver.asyncTransactions) throw unsupported(driver, backend.name, 'asyncTransactions')
+  if (typeof transaction?.query === 'function') return driver.asyncTransactions
+  const expected = 'a client of pg, or the result of fromDrizzle, fromKysely or fromPrisma of millrace/postgres'
+  throw new InvalidOptionError('transaction', transaction, expected)
+}
+
+/** Names the methods of the other kind of transaction, if the backend has that kind. */
+function unsupported(driver: QueueDriver, backend: string, feature: string): UnsupportedError {
+  const others = driver.ownTransaction
+    ? 'enqueueIn() and ackIn()'
+    : driver.asyncTransactions && 'enqueueWithin() and ackWithin()'
+  return new UnsupportedError(
+    backend,
+    feature,
+    others && `the ${backend} backend does not support ${feature}: it has ${others}`,
+  )
+}
+
 function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly codec?: unknown }): InvalidOptionError {
   if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
   return new InvalidOptionError(
@@ -44,7 +96,7 @@ function notAtOnce({ schema, codec }: { readonly schema?: unknown; readonly code
 }
 
 function verbsOf(driver: QueueDriver, backend: string, connection: object): OwnTransaction {
-  if (driver.ownTransaction === undefined) throw new UnsupportedError(backend, 'ownTransactions')
+  if (driver.ownTransaction === undefined) throw unsupported(driver, backend, 'ownTransactions')
   if (typeof connection !== 'object' || connection === null)
     throw new InvalidOptionError('connection', connection, 'a connection of the backend')
   return driver.ownTransaction

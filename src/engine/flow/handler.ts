@@ -186,6 +186,9 @@ export class Work<V, R> {
   }
 
   async #onFailure(value: V, deliveries: Deliveries, error: unknown, run: number): Promise<void> {
+    // A handler may throw after its commit. Its message is acked then, and must not run again.
+    if (deliveries.some(({ held }) => held.ackWatch))
+      await Promise.all(deliveries.map(({ held }) => held.forgetTransaction()))
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = deliveries.filter((delivery) => !unsettled.includes(delivery))
     const [first = deliveries[0]] = unsettled
@@ -217,6 +220,7 @@ export class Work<V, R> {
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
     const ack: Settle = (delivery) => {
       const { held } = delivery
+      if (held.ackWatch) return held.ackWatch.finish()
       if (value === undefined) return held.settle(ACK)
       const { storeResult } = this.options
       if (storeResult || (!this.#isBatch && isAwaited(delivery))) return ackWithResult(delivery, value)

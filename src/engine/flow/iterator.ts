@@ -76,7 +76,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     for (const delivery of this.#given) {
       // The body is done with this delivery. After a stop, nobody would settle it any more.
       if (delivery.held.isStopping) delivery.held.release()
-      if (delivery.settled) this.#given.delete(delivery)
+      delivery.held.ackWatch?.finishLater()
+      if (delivery.settled || delivery.held.ackWatch) this.#given.delete(delivery)
       else {
         delivery.held.setInLoop(false)
         this.scope.expectSettlement()

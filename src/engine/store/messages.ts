@@ -67,11 +67,15 @@ type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'key' | 'headers' | '
 type KnownEntry = AllFields<Entry<unknown>, Passed | 'payload' | 'signal'>
 type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'whenExpired' | 'isCopy'>
 
-function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Array): KnownMessage {
-  const { options, settings } = queue
+export function checkSize<T>({ options, settings }: OpenQueue<T>, encoded: Uint8Array): void {
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes
   if (maxPayloadBytes !== undefined && encoded.byteLength > maxPayloadBytes)
     throw new LimitError('maxPayloadBytes', maxPayloadBytes, encoded.byteLength)
+}
+
+function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Array): KnownMessage {
+  const { options } = queue
+  checkSize(queue, encoded)
   const { ifExists, priority = 0, delayMs = 0, key, headers, ttlMs = options.ttlMs } = entry
   if (ifExists === 'again') requireFeature(queue.backend, 'followUps')
   const id = entry.id ?? queue.session.nextId()

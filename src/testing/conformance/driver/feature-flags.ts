@@ -24,6 +24,16 @@ async function noOwnTransactions(bench: Bench): Promise<void> {
   assert.equal(await delivery.ack(), 'settled')
 }
 
+async function noAsyncTransactions(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  const transaction = { query: () => assert.fail('the transaction got a statement') }
+  await assert.rejects(queue.enqueueWithin(transaction, 'a'), unsupported('asyncTransactions'))
+  await queue.enqueue('a')
+  const delivery = await nextNow(queue)
+  await assert.rejects(delivery.ackWithin(transaction), unsupported('asyncTransactions'))
+  assert.equal(await delivery.ack(), 'settled')
+}
+
 /** Refuses the settings before it sends anything. A `RetryAfter` lets only its own message wait. */
 async function noClaimLimits(bench: Bench): Promise<void> {
   const rate = { limit: 1, perMs: 1_000 }
@@ -62,6 +72,11 @@ export const featureFlags: Concern = {
       'a backend without own transactions refuses them with an error that names the feature',
       noOwnTransactions,
       lacking('ownTransactions'),
+    ),
+    scenario(
+      'a backend without asynchronous transactions refuses them with an error that names the feature',
+      noAsyncTransactions,
+      lacking('asyncTransactions'),
     ),
     scenario(
       'a backend without limits on claims refuses them with an error that names the feature',

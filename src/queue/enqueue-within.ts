@@ -1,0 +1,59 @@
+/**
+ * Enqueues inside a caller's transaction on a SQL server.
+ *
+ * These calls bypass the order and the repeats of the queue's other calls. Those need a connection of the pool, and the caller may
+ * hold the last one.
+ */
+
+import type { NewMessage, SqlTransaction } from '../contract/driver.js'
+import type { Enqueued, Entry } from '../contract/queue.js'
+import { asyncVerbsOf } from '../engine/claims/own-transaction.js'
+import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
+import type { HookedQueue } from '../engine/store/hooks.js'
+import { checkSize, confirmCodec, prepare } from '../engine/store/messages.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+
+type Entries = readonly Entry<unknown>[]
+
+/** The last call on each transaction. The next call waits for it, so that the messages keep the order of the calls. */
+const lastCalls = new WeakMap<SqlTransaction, Promise<unknown>>()
+
+/** A workflow has its own middleware, and makes its own messages. */
+interface Origin {
+  readonly hooked: HookedQueue
+  readonly messages: readonly NewMessage[]
+}
+
+export async function enqueueWithin<T>(
+  queue: OpenQueue<T>,
+  transaction: SqlTransaction,
+  entries: Entries,
+  origin?: Origin,
+): Promise<Pick<Enqueued, 'id'>[]> {
+  queue.assertUsable()
+  const verbs = asyncVerbsOf(queue, transaction)
+  if (entries.length === 0) return []
+  const prepared = Promise.all(origin?.messages ?? entries.map(async (entry) => prepare(queue, entry)))
+  // A middleware may refuse the entries before `store` awaits this.
+  prepared.catch(() => {})
+  const isCodecGuessed = !origin && queue.codec === undefined
+
+  const store = async (passed: Entries): Promise<Enqueued[]> => {
+    const messages = await prepared
+    if (!queue.settings) queue.adoptSettings(await verbs.settings(transaction, queue.proposedSettings))
+    if (isCodecGuessed) for (const { payload } of entries) confirmCodec(queue, payload)
+    for (const { bytes } of messages) checkSize(queue, bytes)
+    await verbs.enqueue(transaction, withHeaders(messages, passed), queue.proposedSettings)
+    return messages.map(({ id }) => ({ id, status: 'enqueued' }))
+  }
+  const stored = await passEnqueue(origin?.hooked ?? queue, { entries }, (passed) =>
+    inOrder(transaction, () => store(passed)),
+  )
+  return stored.map(({ id }) => ({ id }))
+}
+
+function inOrder<R>(transaction: SqlTransaction, call: () => Promise<R>): Promise<R> {
+  const running = lastCalls.get(transaction)?.then(call, call) ?? call()
+  lastCalls.set(transaction, running)
+  return running
+}

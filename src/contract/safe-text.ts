@@ -16,9 +16,10 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\
 const SECRET_FIELD = /pass|pwd?$|secret|(?:access|api|auth)_?(?:token|key)|auth$|credential|privateKey|tls$/i
 const SECRET_PARAMETER = /((?:password|passphrase|access_token)(?:=|":\s?))(.*?)(?=&\w+=|$)/gis
 /** An `@` behind such a parameter belongs to its value. */
-const PARAMETER_WITH_TEXT = /[?&](?:keyPrefix|hashTag|connectionName|ca|cert|key|(?:sentinel)?(?:username|password))=/i
+const PARAMETER_WITH_TEXT =
+  /[?&](?:keyPrefix|hashTag|connectionName|user|application_name|ca|cert|key|(?:sentinel|ssl)?(?:username|password))=/i
 /** The beginning of a URL of a store. Its password may hold any character, also one that a URL forbids. */
-const STORE_URL = /\b(?:redis|valkey|etcd|unix)s?(?:[+-]\w{1,8})?:(?:\/+|(?=[^:@]{0,256}:))/i
+const STORE_URL = /\b(?:redis|valkey|etcd|unix|postgres(?:ql)?)s?(?:[+-]\w{1,8})?:(?:\/+|(?=[^:@]{0,256}:))/i
 /** The beginning of any other URL. One with a port and a path has no user, whatever its path holds. */
 const OTHER_URL = /:\/\/(?=[^:/?#]{0,256}:(?!\d{1,5}[/?#]))/
 /** The end of `user:password@host:6379`. Without the port it may be an id such as `user:ada@example.com`. */

@@ -6,6 +6,8 @@ describe('a command to copy', () => {
     ['sqlite:jobs.db', 'sqlite:jobs.db'],
     ['redis://ada@10.0.0.1:6379/2', 'redis://ada@10.0.0.1:6379/2'],
     ['redis://:secret@10.0.0.1', 'redis://:PASSWORD@10.0.0.1'],
+    ['postgres://ada:12/secret@db/shop', 'postgres://ada:PASSWORD@db/shop'],
+    ['postgresql://db:5432?user=a@b&password=se@cret', "'postgresql://db:5432?user=a@b&password=PASSWORD'"],
     ['etcd://ada:secret@a:2379,b:2379/shop/', 'etcd://ada:PASSWORD@a:2379,b:2379/shop/'],
     ['redis://a:6379?hashTag=t&password=secret', "'redis://a:6379?hashTag=t&password=PASSWORD'"],
   ])('names %s without its password', (url, shown) => {

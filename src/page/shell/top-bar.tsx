@@ -15,7 +15,12 @@ const SECTIONS = {
   workflows: ['Workflows', links.workflows()],
   schedules: ['Schedules', links.schedules()],
 } as const
-const STORES: Readonly<Record<string, string>> = { sqlite: 'SQLite', redis: 'Redis', memory: 'Memory' }
+const STORES: Readonly<Record<string, string>> = {
+  sqlite: 'SQLite',
+  postgres: 'PostgreSQL',
+  redis: 'Redis',
+  memory: 'Memory',
+}
 const LOGO = new URL('icon.svg', import.meta.url).href
 
 export type Section = keyof typeof SECTIONS

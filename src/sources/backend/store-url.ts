@@ -30,6 +30,7 @@ const STORES = {
   sqlite: /^(?:sqlite3?|file)$/,
   redis: /^(?:(?:redis|valkey)s?(?:[+-](?:cluster|sentinel))?|(?:(?:redis|valkey)\+)?unix)$/,
   etcd: /^etcds?$/,
+  postgres: /^postgres(?:ql)?$/,
 }
 
 export const UNSET = 'has the word undefined in it. Is an environment variable not set?'
@@ -64,7 +65,7 @@ export function schemeOf(text: string): string {
 /** The backend whose URLs have this scheme. */
 export function storeOf(url: string): keyof typeof STORES | undefined {
   const scheme = schemeOf(unwrapped(url))
-  return (['sqlite', 'redis', 'etcd'] as const).find((store) => STORES[store].test(scheme))
+  return (Object.keys(STORES) as (keyof typeof STORES)[]).find((store) => STORES[store].test(scheme))
 }
 
 /** Splits `scheme://user:password@host:port,host:port/rest`. */

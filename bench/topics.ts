@@ -1,5 +1,5 @@
 // Publishes to ten groups, and a million inboxes that are made and left: in memory and on Redis.
-import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises'
+import { setTimeout as sleep, setImmediate as tick } from 'node:timers/promises'
 import { type Backend, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
@@ -77,7 +77,7 @@ async function leaveInboxes(backend: Backend): Promise<Sample> {
   const sample = await timed(INBOXES, async () => {
     for (let made = 0; made < INBOXES; made += AT_ONCE) {
       await Promise.all(Array.from({ length: AT_ONCE }, (_, index) => leave(made + index)))
-      await turn()
+      await tick()
     }
   })
   while ((await server.admin.dbsize()) > 0) await sleep(IDLE_MS)

@@ -6,7 +6,7 @@ import { faultyBackend } from 'millrace/testing'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
 import { watchMemory } from '../http/monitor/rig.js'
-import { gate, turn } from '../support/wait.js'
+import { gate, tick } from '../support/wait.js'
 
 beforeEach(() => void vi.stubEnv('MILLRACE_KEY', undefined))
 afterEach(() => {
@@ -105,7 +105,7 @@ describe('its store', () => {
     const backend = faultyBackend(store)
     const server = await started({}, backend)
     const wait = async (seconds: number) => {
-      for (let at = 0; at < 2 * seconds; at += 1) await turn().then(() => pass(500))
+      for (let at = 0; at < 2 * seconds; at += 1) await tick().then(() => pass(500))
     }
     return { ...server, backend, wait, lines: () => server.errors.mock.calls.map(([line]) => line) }
   }

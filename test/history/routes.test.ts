@@ -1,4 +1,4 @@
-/** The history in the routes of the dashboard. `http/routes/course.ts` checks that `hidePayloads` covers it. */
+/** The history in the routes of the dashboard. `http/routes/tour.ts` checks that `hidePayloads` covers it. */
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
 import { operatorOf, storeOf } from '../http/routes/operator.js'

@@ -5,7 +5,7 @@ import { type Fault, faultyBackend } from 'millrace/testing'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { expectStats, queueOn } from '../support/queues.js'
 import { startRedis } from '../support/servers/redis-server.js'
-import { gate, turn, until } from '../support/wait.js'
+import { gate, tick, until } from '../support/wait.js'
 import { served, socketPair, untilNoConsumer, untilWaiting } from './client.js'
 
 const redis = await startRedis()
@@ -102,7 +102,7 @@ async function cutAndCheck(stage: Stage, cut: (typeof CUTS)[number]) {
   const warn = vi.spyOn(process, 'emitWarning')
   if (cut === 'the server closes') {
     const closed = server.close()
-    await turn()
+    await tick()
     stage.resume()
     await closed
     await expectStats(other, { claimed: 0 })
@@ -112,7 +112,7 @@ async function cutAndCheck(stage: Stage, cut: (typeof CUTS)[number]) {
     await until('the server has seen the end', () => accepted.closed)
     stage.resume()
   }
-  await turn()
+  await tick()
   await untilNoConsumer(queue)
   await stage.enqueue()
   await until('no claim is left', async () => (await other.stats()).claimed === 0)

@@ -6,12 +6,12 @@ import { it } from 'vitest'
 import { scaled } from '../support/scale.js'
 import { failsAfter, frames, pipelined, takes } from './handlers.js'
 
-const course = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')
+const sequence = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')
 /** The store answers in the end. Otherwise the consumer would have to abandon messages. */
-const courses = fc
-  .tuple(fc.array(course, { maxLength: 4 }), fc.constantFrom('r', '-s-r', '--r'))
+const sequences = fc
+  .tuple(fc.array(sequence, { maxLength: 4 }), fc.constantFrom('r', '-s-r', '--r'))
   .map(([first, last]) => [...first, last])
-const latencies = fc.record({ claim: courses, settle: courses, settings: courses, renew: courses })
+const latencies = fc.record({ claim: sequences, settle: sequences, settings: sequences, renew: sequences })
 
 const few = fc.tuple(
   fc.constantFrom('ab', 'a-b--c', '(abc)', 'ab-(cd)', '--a(bc)', '(abcde)'),

@@ -2,7 +2,7 @@
 import type { Delivery, Settlement } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { turn } from '../support/wait.js'
+import { tick } from '../support/wait.js'
 import { frames } from './handlers.js'
 
 const CANCELS = ['abort', 'unsubscribe', 'stop'] as const
@@ -68,7 +68,7 @@ describe.each([
   it('the first call decides, whatever follows in its frame', async () => {
     for (const order of ORDERS) {
       const expected = order[0] === 'ack' ? ACKED : order[0] === 'requeue' ? REQUEUED : CANCELLED
-      expect(await play(order, settle, turn), order.join(', ')).toEqual(expected)
+      expect(await play(order, settle, tick), order.join(', ')).toEqual(expected)
     }
   })
 

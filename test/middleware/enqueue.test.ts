@@ -20,7 +20,7 @@ import { served } from '../http/client.js'
 import { frames } from '../marbles/handlers.js'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats } from '../support/queues.js'
-import { gate, turn, until } from '../support/wait.js'
+import { gate, tick, until } from '../support/wait.js'
 import { all } from '../workflow/world.js'
 import { backendOfTest, refusing, stamping, withHeader } from './kit.js'
 
@@ -240,7 +240,7 @@ describe('while a middleware waits before next', () => {
     ))
 
   it('the payload is stored as it was at the call', async () => {
-    const queue = queueWith({ enqueue: ({ entries }, next) => turn().then(() => next(entries)) })
+    const queue = queueWith({ enqueue: ({ entries }, next) => tick().then(() => next(entries)) })
     const payload = { n: 1 }
     const storing = queue.enqueue(payload)
     payload.n = 2
@@ -304,7 +304,7 @@ describe('enqueueIn', () => {
   it('throws when a middleware waits, and stores nothing later', async () => {
     const late = gate<unknown>()
     const { queue, db } = outbox([
-      { enqueue: ({ entries }, next) => turn().then(() => next(entries).catch(late.open) as never) },
+      { enqueue: ({ entries }, next) => tick().then(() => next(entries).catch(late.open) as never) },
     ])
     await queue.stats()
     expect(() => queue.enqueueIn(db, 1)).toThrow(MiddlewareError)

@@ -25,7 +25,7 @@ import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats } from '../support/queues.js'
-import { gate, turn } from '../support/wait.js'
+import { gate, tick } from '../support/wait.js'
 import { aborted, all } from '../workflow/world.js'
 import { backendOfTest } from './kit.js'
 
@@ -76,7 +76,7 @@ describe('work wraps each kind of handler, which runs in the context of next', (
       await next()
       log.push('ends')
     }, 'ab')
-    await start(source, () => turn().then(() => void log.push(`handles in ${storage.getStore()}`)))
+    await start(source, () => tick().then(() => void log.push(`handles in ${storage.getStore()}`)))
     storage.disable()
     expect(log).toEqual(['a', 'b'].flatMap((id) => ['orders begins in undefined', `handles in ${id}`, 'ends']))
     await expectStats(queue, { ackedTotal: 2 })
@@ -143,7 +143,7 @@ describe('the end of work', () => {
   it.each<[string, Work, string]>([
     ['a synchronous throw', () => JSON.parse(''), 'JSON'],
     ['a forgotten await', async (_, next) => void next(), 'no'],
-    ['a forgotten await before a long wait', (_, next) => void next() ?? turn().then(turn), 'no'],
+    ['a forgotten await before a long wait', (_, next) => void next() ?? tick().then(tick), 'no'],
     ['a catch that is not awaited', async (_, next) => void next().catch(() => {}), 'no'],
     ['a second call of next', (_, next) => next().catch(next), 'middleware[0].work called next() twice'],
     ['a return of next itself', (_, next) => next as never, 'middleware[0].work returned a function'],
@@ -151,7 +151,7 @@ describe('the end of work', () => {
   ])('fails the attempt after %s', async (_, work, text) => {
     const { queue, source } = await filled(work)
     let runs = 0
-    const errors = await errorsOf(source, () => turn().then(() => ++runs && fails()))
+    const errors = await errorsOf(source, () => tick().then(() => ++runs && fails()))
     expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining(text)])
     expect(runs).toBeLessThan(2)
     await expectStats(queue, { delayed: 1 })

@@ -2,7 +2,7 @@ import { batch, collect, type Delivery, filter, mergeMap, pipe, run } from 'mill
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, filled } from '../support/queues.js'
-import { turn, until } from '../support/wait.js'
+import { tick, until } from '../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -76,7 +76,7 @@ describe('batch', () => {
     const batches: Delivery<number>[][] = []
     const subscription = pipe(source, batch({ size: 2, withinMs: 5 })).subscribe((ds) => batches.push(ds))
     await until('the first came', () => batches.length === 1)
-    await turn()
+    await tick()
     await expectStats(queue, { claimed: 2, ready: 2 })
     await Promise.all(batches[0]?.map((d) => d.ack()) ?? [])
     await until('the second came', () => batches.length === 2)

@@ -2,7 +2,7 @@ import { type Backoff, collect, consume, type Failure, mergeMap, pipe, retryInPl
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { gate, turn } from '../support/wait.js'
+import { gate, tick } from '../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -51,7 +51,7 @@ describe('failure policies', () => {
       }, 1),
     ).subscribe()
     await failed.promise
-    await turn()
+    await tick()
     subscription.unsubscribe()
     expect(await source.stop()).toMatchObject({ released: 1 })
     expect(await queue.tryReceive()).toMatchObject({ attempt: 1 })

@@ -3,7 +3,7 @@ import { map, NEVER, of, take, throwError, timer } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { gate, turn } from '../support/wait.js'
+import { gate, tick } from '../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -36,7 +36,7 @@ describe('mergeMap', () => {
           running += 1
           most = Math.max(most, running)
           expect((await queue.stats()).claimed).toBeLessThanOrEqual(3)
-          await turn()
+          await tick()
           running -= 1
         }, 3),
       ),
@@ -214,7 +214,7 @@ describe('mergeMap', () => {
       }, 2),
     )[Symbol.asyncIterator]()
     expect(await iterator.next()).toMatchObject({ value: 0 })
-    await turn()
+    await tick()
     expect(started).toBeLessThanOrEqual(4)
     await iterator.return?.()
     await expectStats(queue, { claimed: 0 })

@@ -10,7 +10,7 @@ import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
-import { gate, turn } from '../support/wait.js'
+import { gate, tick } from '../support/wait.js'
 import { aborted, all } from '../workflow/world.js'
 import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from './sdk.js'
 
@@ -33,7 +33,7 @@ describe('one message', () => {
     // Later than the middleware, as in a program whose modules make their queues.
     const { spans } = startSdk()
     await inSpan('checkout', () => orders.enqueue(1, { id: 'seven' }))
-    await drain(orders, () => turn().then(() => inSpan('charge', () => {})))
+    await drain(orders, () => tick().then(() => inSpan('charge', () => {})))
     const names = ['checkout', 'send orders', 'process orders', 'charge']
     const chain = await Promise.all(names.map(async (name) => (await spans(name))[0]))
     expect(chain.slice(1).map(parentOf)).toEqual(chain.slice(0, -1).map(idOf))
@@ -282,7 +282,7 @@ describe('a delivery without a handler', () => {
     const orders = new Queue('orders', traced())
     await orders.enqueue(1)
     for await (const delivery of orders.source({ until: 'empty' })) {
-      await context.with(contextOf(delivery), () => inSpan('ship', turn))
+      await context.with(contextOf(delivery), () => inSpan('ship', tick))
       expect(ended().map(({ name }) => name)).not.toContain('process orders')
       await delivery.ack()
     }

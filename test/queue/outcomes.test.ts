@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { frames } from '../marbles/handlers.js'
 import { onFakeClock } from '../support/fake-clock.js'
 import { memoryQueue } from '../support/queues.js'
-import { turn } from '../support/wait.js'
+import { tick } from '../support/wait.js'
 
 type Hints = ReturnType<ReturnType<Backend['open']>['arrivals']>
 
@@ -71,7 +71,7 @@ it('a wait for the outcome of a purged or finished message settles', () =>
     const { queue } = memoryQueue()
     await queue.enqueue('a', { id: 'a' })
     const removed = queue.outcome('a')
-    await turn()
+    await tick()
     await queue.cancel('a')
     expect(await removed).toEqual({ state: 'cancelled' })
     await queue.enqueue('b', { id: 'b' })

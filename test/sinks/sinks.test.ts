@@ -15,7 +15,7 @@ import { map, of, throwError } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
-import { gate, turn, until } from '../support/wait.js'
+import { gate, tick, until } from '../support/wait.js'
 
 const NOTHING = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, released: 0, settledDuringGrace: 0, abandoned: 0 }
 
@@ -55,7 +55,7 @@ describe('run', () => {
         mergeMap(() => 1, 1),
       ),
     )
-    await turn()
+    await tick()
     stop.abort()
     expect(await running).toEqual(NOTHING)
   })
@@ -93,7 +93,7 @@ describe('the other sinks', () => {
   it('drain ends when no message is ready or claimed by it', async () => {
     const { queue } = memoryQueue<number>()
     await queue.enqueueAll([{ payload: 1 }, { payload: 2 }, { payload: 3, delayMs: 60_000 }])
-    expect(await drain(pipe(queue.source(), mergeMap(turn, 2)))).toEqual({ ...NOTHING, acked: 2 })
+    expect(await drain(pipe(queue.source(), mergeMap(tick, 2)))).toEqual({ ...NOTHING, acked: 2 })
   })
 
   it('drain waits while a queue with messages is paused', async () => {
@@ -109,7 +109,7 @@ describe('the other sinks', () => {
     ).then(() => {
       done = true
     })
-    await turn()
+    await tick()
     expect(done).toBe(false)
     await queue.resume()
     await draining
@@ -176,7 +176,7 @@ describe('the other sinks', () => {
       await delivery.ack()
     })
     await until('the first is there', () => seen.length === 1)
-    await turn()
+    await tick()
     await expectStats(queue, { claimed: 1, ready: 1 })
     hold.open()
     await done

@@ -6,7 +6,7 @@
 import { type Backend, Queue } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
-import { STORES } from '../support/course/stores.js'
+import { STORES } from '../support/differential/stores.js'
 import { until } from '../support/wait.js'
 
 const LONG_LEASE_MS = 60_000

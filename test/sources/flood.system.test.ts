@@ -2,7 +2,7 @@ import { Queue } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { nextNow } from '../../src/testing/conformance/steps.js'
 import { range } from '../../src/testing/conformance/wait.js'
-import { STORES } from '../support/course/stores.js'
+import { STORES } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
 
 const FLOOD = scaled(2_000)

@@ -2,7 +2,7 @@ import { Topic } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
 import { CEILINGS } from '../../src/contract/ceilings.js'
 import { range } from '../../src/testing/conformance/wait.js'
-import { STORES } from '../support/course/stores.js'
+import { STORES } from '../support/differential/stores.js'
 
 // SQLite shares the rule with memory, but counts all groups for each new one. So a lower ceiling tests its count.
 it.each([

@@ -18,7 +18,7 @@ export interface Life {
   stop(): Promise<unknown>
 }
 
-export type Course = (life: Life) => Promise<readonly unknown[]>
+export type Sequence = (life: Life) => Promise<readonly unknown[]>
 
 /** All answers, and everything that the store holds at the end. */
 export interface Account {
@@ -29,14 +29,14 @@ export interface Account {
   readonly hit: number
 }
 
-/** Plays a course of calls in which the replies to the k-th call and to some after it are lost. */
-export async function lived(fresh: () => Promise<Life>, course: Course, k?: number, lost = 1): Promise<Account> {
+/** Plays a sequence of calls in which the replies to the k-th call and to some after it are lost. */
+export async function lived(fresh: () => Promise<Life>, sequence: Sequence, k?: number, lost = 1): Promise<Account> {
   const life = await fresh()
   const drops = Array.from({ length: k === undefined ? 0 : lost }, (_, more) => life.lose((k as number) + more))
   let hit = 0
   for (const { dropped } of drops) void dropped.then(() => (hit += 1))
   try {
-    const answers = await course(life)
+    const answers = await sequence(life)
     const calls = life.calls()
     const stats = await Promise.all([life.queue.stats(), life.other.stats()])
     return { answers, stats: stats.map((each) => ({ ...each, oldestReadyAgeMs: 0 })), calls, hit }
@@ -47,12 +47,12 @@ export async function lived(fresh: () => Promise<Life>, course: Course, k?: numb
   }
 }
 
-/** Checks for every k that the course ends like one without losses. */
-export async function expectSameWithAnyLost(fresh: () => Promise<Life>, course: Course, lost = 1): Promise<void> {
+/** Checks for every k that the sequence ends like one without losses. */
+export async function expectSameWithAnyLost(fresh: () => Promise<Life>, sequence: Sequence, lost = 1): Promise<void> {
   // The first run may make more calls, because the server learns its scripts.
-  await lived(fresh, course)
-  const whole = await lived(fresh, course)
-  await expectSameAs(whole, fresh, course, placesIn(whole, lost), lost)
+  await lived(fresh, sequence)
+  const whole = await lived(fresh, sequence)
+  await expectSameAs(whole, fresh, sequence, placesIn(whole, lost), lost)
 }
 
 /** Which replies to lose, and how many after each. */
@@ -60,11 +60,11 @@ export function placesIn(whole: Account, lost: number): number[] {
   return Array.from({ length: whole.calls - lost + 1 }, (_, index) => index + 1)
 }
 
-/** Checks for each of these k that the course ends like one without losses. */
+/** Checks for each of these k that the sequence ends like one without losses. */
 export async function expectSameAs(
   whole: Account,
   fresh: () => Promise<Life>,
-  course: Course,
+  sequence: Sequence,
   ks: readonly number[],
   lost: number,
 ): Promise<void> {
@@ -72,11 +72,11 @@ export async function expectSameAs(
   expect(placesIn(whole, lost).length).toBeGreaterThan(3)
   let hits = 0
   await inGroups(ks, 8, async (k) => {
-    const { answers, stats, hit } = await lived(fresh, course, k, lost)
+    const { answers, stats, hit } = await lived(fresh, sequence, k, lost)
     hits += Math.min(hit, 1)
     expect({ k, answers, stats }).toEqual({ k, answers: whole.answers, stats: whole.stats })
   })
-  // Calls that are sent together count as one, so a course may make fewer calls than the first one did.
+  // Calls that are sent together count as one, so a sequence may make fewer calls than the first one did.
   expect(hits).toBeGreaterThan(0.8 * ks.length)
 }
 
@@ -216,5 +216,5 @@ async function stopping(life: Life) {
   return [enqueued, summary, taken, stopped, ready]
 }
 
-/** Courses that together make every call of a driver. */
-export const COURSES = { entering, settling, deadLettering, flowing, stopping } as const
+/** Sequences that together make every call of a driver. */
+export const SEQUENCES = { entering, settling, deadLettering, flowing, stopping } as const

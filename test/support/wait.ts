@@ -43,6 +43,6 @@ export async function withoutTimers<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** One tick of the event loop. */
-export function turn(): Promise<void> {
+export function tick(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }

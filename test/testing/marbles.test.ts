@@ -4,7 +4,7 @@ import { marbles } from 'millrace/testing'
 import { defer, delay, firstValueFrom, NEVER, of, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { takes } from '../marbles/handlers.js'
-import { turn } from '../support/wait.js'
+import { tick } from '../support/wait.js'
 
 describe('a marble test', () => {
   it('begins at the instant startAt, and still counts its frames from 0', () =>
@@ -54,8 +54,8 @@ describe('a marble test', () => {
       const queue = testQueue('-a-b|')
       const work = async ({ payload }: Delivery<string>) => {
         for (let step = 0; step < 100; step += 1) await undefined
-        await turn()
-        await turn()
+        await tick()
+        await tick()
         return payload
       }
 
@@ -69,7 +69,7 @@ describe('a marble test', () => {
       const note = (what: string) => log.push(`${scheduler.frame} ${what}`)
       scheduler.schedule(() => note('next frame'), 3)
       scheduler.schedule(() => {
-        void turn().then(() => scheduler.schedule(() => note('planned by a promise')))
+        void tick().then(() => scheduler.schedule(() => note('planned by a promise')))
       }, 2)
     })
     expect(log).toEqual(['2 planned by a promise', '3 next frame'])

@@ -20,9 +20,9 @@ async function supervise(kind: string, id: string) {
   onTestFinished(() => backend.close().then(() => server?.stop()))
   const flow = new Workflow('lethal', { backend })
   await flow.start(null, { id })
-  const resting = until(() => flow.status(id).then((status) => status?.end ?? status?.blocked))
+  const halted = until(() => flow.status(id).then((status) => status?.end ?? status?.blocked))
   for (let deaths = 0; ; deaths += 1) {
-    const end = await Promise.race([resting, new Child(program, [url, log]).end().catch(() => {})])
+    const end = await Promise.race([halted, new Child(program, [url, log]).end().catch(() => {})])
     if (end) return { flow, end, deaths, log }
   }
 }

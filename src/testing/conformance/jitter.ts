@@ -2,11 +2,11 @@
  * A backend whose requests and answers take a random time, as over a network, so that a cancel can come in between.
  */
 import type { Backend, QueueDriver } from '../../contract/driver.js'
-import { turn } from './wait.js'
+import { tick } from './wait.js'
 
 /** A few ticks of the microtask queue, now and then one of the event loop. */
 export async function gap(random: () => number): Promise<void> {
-  if (random() < 0.1) return turn()
+  if (random() < 0.1) return tick()
   for (let left = Math.floor(random() * 6); left > 0; left -= 1) await undefined
 }
 

@@ -100,7 +100,7 @@ export async function steadily(briefMs: number, probe: () => Promise<unknown>, s
 }
 
 /** Waits for one tick of the event loop. */
-export async function turn(): Promise<void> {
+export async function tick(): Promise<void> {
   await setImmediate()
 }
 

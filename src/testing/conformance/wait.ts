@@ -8,9 +8,9 @@ import type { QueuedMessage } from '../../contract/queue.js'
 import type { Queue } from '../../queue.js'
 import { conserved } from '../conserved.js'
 import type { FaultyBackend, Verb } from '../faulty-backend.js'
-import { soon, turn } from './time.js'
+import { soon, tick } from './time.js'
 
-export { soon, turn, until } from './time.js'
+export { soon, tick, until } from './time.js'
 
 /**
  * Starts a consumer, and fulfils when the backend has answered its first claim. On an empty queue the consumer waits then.
@@ -21,7 +21,7 @@ export async function startWaiting<T>(backend: FaultyBackend, start: () => T): P
   const started = start()
   await soon('the first claim', fault.reached)
   fault.release()
-  await turn()
+  await tick()
   return started
 }
 
@@ -29,7 +29,7 @@ export async function startWaiting<T>(backend: FaultyBackend, start: () => T): P
 export async function roundTrips<T>(queue: Queue<T>): Promise<void> {
   for (const _ of range(2)) {
     await queue.size()
-    await turn()
+    await tick()
   }
 }
 

@@ -3,7 +3,7 @@ import { mergeMap as rxMergeMap } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../../support/fake-clock.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate, turn, until } from '../../support/wait.js'
+import { gate, tick, until } from '../../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -18,7 +18,7 @@ describe('credit', () => {
       rxMergeMap(() => hold.promise, 4),
     ).subscribe()
     await until('the credit is used', async () => (await queue.stats()).claimed === 4)
-    await turn()
+    await tick()
     await expectStats(queue, { claimed: 4, ready: 9_996 })
     subscription.unsubscribe()
     await source.stop({ graceMs: 0 })
@@ -35,7 +35,7 @@ describe('credit', () => {
     })
     const subscription = source.subscribe()
     await until('the credit is used', () => story.includes('credit-limited'))
-    await turn()
+    await tick()
     expect(story).toEqual(['delivered', 'delivered', 'credit-limited'])
     subscription.unsubscribe()
     await source.stop({ graceMs: 0 })

@@ -1,7 +1,7 @@
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock } from '../../support/fake-clock.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -26,7 +26,7 @@ describe('the iterator of a source', () => {
     const { queue } = memoryQueue()
     const iterator = queue.source()[Symbol.asyncIterator]()
     const nexts = [iterator.next(), iterator.next(), iterator.next()]
-    await turn()
+    await tick()
     await iterator.return?.()
     expect(await Promise.all(nexts)).toEqual(Array.from({ length: 3 }, () => ({ done: true, value: undefined })))
     await queue.enqueue('a')

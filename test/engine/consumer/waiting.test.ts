@@ -3,7 +3,7 @@ import { BackendUnavailableError } from 'millrace'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
 import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate, turn } from '../../support/wait.js'
+import { gate, tick } from '../../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -12,7 +12,7 @@ describe('waiting and cancelling', () => {
     const { queue } = memoryQueue()
     const stop = new AbortController()
     const waiting = queue.receive({ signal: stop.signal })
-    await turn()
+    await tick()
     stop.abort()
     await expect(waiting).rejects.toThrow('cancelled')
     await queue.enqueue('a')
@@ -91,7 +91,7 @@ describe('waiting and cancelling', () => {
     backend.inject({ verb: '*', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
     expect(backend.calls).toEqual([])
     queue.source()
-    await turn()
+    await tick()
     expect(backend.calls).toEqual([])
   })
 

@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events'
 import { aroundEach, describe, expect, it } from 'vitest'
 import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
 import { memoryQueue } from '../../support/queues.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 aroundEach(onFakeClock)
 
@@ -10,7 +10,7 @@ describe('waking', () => {
   it('a waiting consumer gets a delayed message in time, without another enqueue', async () => {
     const { queue } = memoryQueue()
     const waiting = queue.receive()
-    await turn()
+    await tick()
     const elapsed = stopwatch()
     await queue.enqueue('later', { delayMs: 60 })
     await waiting
@@ -22,11 +22,11 @@ describe('waking', () => {
     const sources = Array.from({ length: 200 }, () => queue.source())
     const nexts = sources.map((source) => source[Symbol.asyncIterator]())
     const pending = nexts.map((iterator) => iterator.next().then(({ value }) => value?.ack()))
-    await turn()
+    await tick()
     const before = backend.calls.filter((verb) => verb === 'claim').length
     await queue.enqueue('a')
     await Promise.race(pending)
-    await turn()
+    await tick()
     const claims = backend.calls.filter((verb) => verb === 'claim').length - before
     expect(claims).toBeLessThanOrEqual(3)
     await Promise.all(nexts.map((iterator) => iterator.return?.()))
@@ -39,7 +39,7 @@ describe('waking', () => {
       const stop = new AbortController()
       const first = queue.take({ signal: stop.signal }).catch(() => undefined)
       const second = queue.take()
-      await turn()
+      await tick()
       const offering = queue.enqueue(String(round))
       stop.abort()
       await offering

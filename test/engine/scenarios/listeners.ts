@@ -9,7 +9,7 @@ import type { Backend, BackendOwner } from '../../../src/contract/driver.js'
 import type { Queue } from '../../../src/queue.js'
 import { controlled } from '../../../src/testing/conformance/consumers/concurrency.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
-import { range, rejectsAsCancelled, soon, turn, until } from '../../../src/testing/conformance/wait.js'
+import { range, rejectsAsCancelled, soon, tick, until } from '../../../src/testing/conformance/wait.js'
 
 async function abortedBefore(bench: Bench): Promise<void> {
   const queue = bench.queue()
@@ -23,7 +23,7 @@ async function abortedBefore(bench: Bench): Promise<void> {
   await rejectsAsCancelled(queue.enqueueAll([{ payload: 'x' }], { signal }), reason)
   await rejectsAsCancelled(queue.source({ signal })[Symbol.asyncIterator]().next(), reason)
   await rejectsAsCancelled(new Promise((_, reject) => queue.source({ signal }).subscribe({ error: reject })), reason)
-  await turn()
+  await tick()
   assert.deepEqual(bench.backend.calls, [], 'the backend was called')
   assert.equal(getEventListeners(signal, 'abort').length, 0)
 }
@@ -136,12 +136,12 @@ async function warningsDuring(work: () => Promise<void>): Promise<string[]> {
   const names: string[] = []
   const note = ({ name }: Error) => names.push(name)
   // The warnings of the scenario before this one may still be on their way.
-  await turn()
+  await tick()
   process.on('warning', note)
   try {
     await work()
     // Node emits warnings a tick later.
-    await turn()
+    await tick()
     return names
   } finally {
     process.off('warning', note)

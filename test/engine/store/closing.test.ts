@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { frames } from '../../marbles/handlers.js'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { expectStats, memoryQueue, queueOn } from '../../support/queues.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 /** Uses a queue in every way but a stream. */
 async function use(queue: Queue<string>): Promise<unknown[]> {
@@ -115,7 +115,7 @@ describe('a queue that closes', () => {
       await queue.pause()
       await queue.enqueue('a')
       const waiting = queue.receive()
-      await turn()
+      await tick()
       await expectStats(queue, { ready: 1, claimed: 0, paused: true })
       await queue.resume()
       expect((await waiting)?.payload).toBe('a')

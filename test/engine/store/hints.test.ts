@@ -8,7 +8,7 @@ import { hinted } from '../../../src/testing/conformance/hinted.js'
 import { frames } from '../../marbles/handlers.js'
 import { onFakeClock } from '../../support/fake-clock.js'
 import { queueOn } from '../../support/queues.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 /** How long a message may wait for the slow poll when no hint comes. */
 const POLL_MS = 2_000
@@ -155,7 +155,7 @@ describe('hints that do not come', () => {
       const round = async (index: number) => {
         const own = new AbortController()
         const subscription = queue.source({ signal: own.signal }).subscribe({ error: (error) => ends.push(error.name) })
-        if (index % 2 === 0) await turn()
+        if (index % 2 === 0) await tick()
         if (index % 3 === 0) own.abort()
         else subscription.unsubscribe()
         return getEventListeners(own.signal, 'abort').length
@@ -164,10 +164,10 @@ describe('hints that do not come', () => {
         expect(await round(index)).toBe(0)
         expect(hints.live).toBe(0)
       }
-      await turn()
+      await tick()
       expect(ends).toEqual(Array.from({ length: 334 }, () => 'AbortError'))
       const waiting = queue.receive({ signal: stop.signal })
-      await turn()
+      await tick()
       const before = hints.opened
       for (let index = 0; index < 1_000; index += 1) await round(index)
       expect(hints.opened).toBe(before)

@@ -1,6 +1,6 @@
 import { BackendError, BackendUnavailableError, ClosedError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 import { HOUR_MS, MINUTE_MS, watchMemory } from './rig.js'
 
 describe('the overview', () => {
@@ -41,7 +41,7 @@ describe('the overview', () => {
       pass(2_000)
     }
     expect(seen).toEqual([['brief'], ['brief'], ['brief'], ['new']])
-    await turn()
+    await tick()
     expect([...open]).toEqual(['', 'new'])
   })
 
@@ -228,15 +228,15 @@ describe('failures', () => {
     backend.queues = () => new Promise((resolve) => scheduler.schedule(() => resolve(store.queues()), 4_000))
     await expect(awaiting(names())).rejects.toThrow(BackendUnavailableError)
     pass(2_000)
-    await turn()
+    await tick()
     expect(await awaiting(names())).toEqual(['a'])
     pass(MINUTE_MS)
-    await turn()
+    await tick()
     await make('b')
     pass(MINUTE_MS)
     expect(await awaiting(names())).toEqual(['a'])
     pass(4_000)
-    await turn()
+    await tick()
     expect(await awaiting(names())).toEqual(['a', 'b'])
   })
 

@@ -9,7 +9,7 @@ import type { QueueSummary } from '../../../src/http/dashboard/answers.js'
 import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
 import { message } from '../../sources/memory/harness.js'
 import { DriverClient } from '../../support/driver-client.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 3_600_000
@@ -115,7 +115,7 @@ export function watchMemory() {
       isSettled = true
     }
     promise.then(settle, settle)
-    for (await turn(); !isSettled; await turn()) pass(100)
+    for (await tick(); !isSettled; await tick()) pass(100)
     return promise
   }
   return { ...watch(memoryBackend({ scheduler }), scheduler), scheduler, pass, awaiting }

@@ -4,7 +4,7 @@ import type { DashboardOptions } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { refusal } from '../client.js'
 import { opened } from './mounts.js'
 
@@ -36,7 +36,7 @@ describe.each([
     const leaving = new AbortController()
     const reader = (await send(path, body, { signal: leaving.signal })).body?.getReader()
     await untilClaimed(1)
-    await turn()
+    await tick()
     if (chunks > 0) await reader?.read()
     if (cut === 'the request aborts') leaving.abort()
     else await (cut === 'the body is cancelled' ? reader?.cancel() : ops.close())
@@ -75,7 +75,7 @@ it('a stream claims one message more than its reader has taken', async () => {
   await untilClaimed(1)
   await reader?.read()
   await untilClaimed(2)
-  await turn()
+  await tick()
   expect(await queue.stats()).toMatchObject({ claimed: 2 })
   await reader?.cancel()
   await untilClaimed(1)

@@ -2,7 +2,7 @@ import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { onFakeClock, pass } from '../../support/fake-clock.js'
 import { expectStats, queueOn } from '../../support/queues.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 import { refusal } from '../client.js'
 import { bury, operatorOf, storeOf, times } from './operator.js'
 
@@ -127,10 +127,10 @@ it.each([['dead-groups'], ['search?text=b'], ['purge-dead', { all: true }]])(
     const answer = send(`/queues/q/${path}`, body, request.signal)
     await read.reached
     request.abort()
-    await turn()
+    await tick()
     read.release()
     await answer
-    for (let turns = 0; turns < 10; turns += 1) await turn()
+    for (let ticks = 0; ticks < 10; ticks += 1) await tick()
     expect(callsOf('deadLetters')).toBe(1)
     await expectStats(queue, { dead: 300 })
   },

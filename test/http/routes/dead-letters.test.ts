@@ -98,7 +98,7 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     },
   )
 
-  it('refuses an empty or a double selection, and a cursor of another course', async () => {
+  it('refuses an empty or a double selection, and a cursor of another scan', async () => {
     const { queue, ask, call } = await setUp(mixed(3))
     const { after } = await ask('/queues/q/count-dead', { all: true, limit: 1 })
     const empty = [{}, { text: '' }, { error: '' }, { ids: [] }, { ids: [''] }, { all: false }, { text: null }]

@@ -5,9 +5,9 @@ import { ACTIONS } from '../../../src/http/actions.js'
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
 import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
 import { VERSION } from '../../../src/http/dashboard/version.js'
-import { takeCourse } from './course.js'
 import { argumentsOf, OPERATIONS, resolved } from './described.js'
 import { operatorOf, storeOf } from './operator.js'
+import { takeTour } from './tour.js'
 
 const SERVED = [
   ...Object.entries(ACTIONS).map(([action, each]) => ({ ...each, action, path: `/queues/:name/${action}` })),
@@ -81,4 +81,4 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
 })
 
 // The routes shape their answers themselves, and the conformance suite holds each store to the same contract.
-it('each route answers as the OpenAPI file says, on memory', () => takeCourse(storeOf('memory')))
+it('each route answers as the OpenAPI file says, on memory', () => takeTour(storeOf('memory')))

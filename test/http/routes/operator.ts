@@ -53,7 +53,7 @@ export function operatorOf(backend: Backend, options: Partial<DashboardOptions> 
     if (status !== 200) throw new Error(`${request[0]}: status ${status}, ${body.message}`)
     return body
   }
-  /** Takes all steps of a course through the dead letters. */
+  /** Takes all steps of a scan through the dead letters. */
   async function steps(path: string, selection: DeadSelection, between = async () => {}): Promise<DeadStep[]> {
     const taken: DeadStep[] = [await ask(path, selection)]
     for (let last = taken[0]; last && !last.isDone; last = taken.at(-1)) {

@@ -6,7 +6,7 @@ import { scaled } from '../../support/scale.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { followed } from '../../support/traffic.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
 import { isUnary, keysIn, rangesIn } from './rig.js'
 
@@ -241,7 +241,7 @@ describe('waiting', () => {
     const queue = rig.queue(rig.backend(own.url))
     for (let round = 0; round < 1_000; round += 1) {
       const subscription = queue.source().subscribe({ error: () => {} })
-      if (round % 3 === 0) await turn()
+      if (round % 3 === 0) await tick()
       if (round % 50 === 0) await rig.pass(5)
       subscription.unsubscribe()
     }

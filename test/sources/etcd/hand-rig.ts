@@ -13,7 +13,7 @@ import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
 import { EtcdClient } from '../../../src/sources/etcd/client/client.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 /** etcd ends a lease by its own clock. This one outlasts each test. */
@@ -81,9 +81,9 @@ export class HandRig extends Rig {
   }
 
   async #calm(): Promise<void> {
-    for (let turns = 0; turns < CALM_TICKS; turns += 1) {
-      await turn()
-      if (this.#calls.size > 0) turns = -1
+    for (let ticks = 0; ticks < CALM_TICKS; ticks += 1) {
+      await tick()
+      if (this.#calls.size > 0) ticks = -1
       await Promise.allSettled(this.#calls)
     }
   }
@@ -131,7 +131,7 @@ function schedulerOf(clock: HandClock): SchedulerLike {
   const schedule = (work: () => void, delayMs = 0) => {
     const timer = delayMs > 0 ? clock.after(delayMs, work) : undefined
     const action = new Subscription(() => timer?.stop())
-    if (!timer) void turn().then(() => action.closed || work())
+    if (!timer) void tick().then(() => action.closed || work())
     return action
   }
   return { now: () => clock.now(), schedule } as SchedulerLike

@@ -7,7 +7,7 @@ import { pause } from '../../support/real-time.js'
 import type { Finished } from '../../support/rig.js'
 import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { Rig, revokeLeases } from './rig.js'
 
 /** A member may notice the end of a lease this late. It checks twice a second. */
@@ -110,7 +110,7 @@ describe.concurrent('a lease that etcd does not grant', () => {
       const each = rig.queue(rig.backend(server.url), { leaseMs: 60_000 }, queue.name)
       const cancel = new AbortController()
       const receiving = each.receive({ signal: cancel.signal }).catch(() => undefined)
-      for (let turns = 0; turns < round * 4; turns += 1) await turn()
+      for (let ticks = 0; ticks < round * 4; ticks += 1) await tick()
       cancel.abort()
       await receiving
       await each.close({ graceMs: 0 })

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest'
 import {
   type Account,
-  COURSES,
-  type Course,
   expectSameAs,
   type Life,
   lived,
   placesIn,
+  SEQUENCES,
+  type Sequence,
 } from '../../support/lost-replies.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
@@ -36,35 +36,35 @@ function lifeWith(loss: Loss): () => Promise<Life> {
   }
 }
 
-const wholes = new Map<Course, Promise<Account>>()
+const wholes = new Map<Sequence, Promise<Account>>()
 
-/** Returns the results of a course without losses. */
-function wholeOf(course: Course): Promise<Account> {
-  const known = wholes.get(course) ?? lived(lifeWith('cut'), course)
-  wholes.set(course, known)
+/** Returns the results of a sequence without losses. */
+function wholeOf(sequence: Sequence): Promise<Account> {
+  const known = wholes.get(sequence) ?? lived(lifeWith('cut'), sequence)
+  wholes.set(sequence, known)
   return known
 }
 
-async function expectSame(loss: Loss, course: Course, lost = 1): Promise<void> {
-  const whole = await wholeOf(course)
-  await expectSameAs(whole, lifeWith(loss), course, placesIn(whole, lost), lost)
+async function expectSame(loss: Loss, sequence: Sequence, lost = 1): Promise<void> {
+  const whole = await wholeOf(sequence)
+  await expectSameAs(whole, lifeWith(loss), sequence, placesIn(whole, lost), lost)
 }
 
 describe('after the reply to a transaction is lost with its connection,', () => {
-  it.each(Object.entries(COURSES))('%s has the same results', (_, course) => expectSame('cut', course))
+  it.each(Object.entries(SEQUENCES))('%s has the same results', (_, sequence) => expectSame('cut', sequence))
 })
 
-// The store repeats a transaction in one place, whatever its steps are. So each other kind of loss needs only one course.
+// The store repeats a transaction in one place, whatever its steps are. So each other kind of loss needs only one sequence.
 describe('after etcd stores a transaction but answers that it is unavailable,', () => {
-  it('entering has the same results', () => expectSame('refusal', COURSES.entering))
+  it('entering has the same results', () => expectSame('refusal', SEQUENCES.entering))
 })
 
 describe('after the replies to a transaction and to the next two are lost,', () => {
-  it('settling has the same results', () => expectSame('cut', COURSES.settling, 3))
+  it('settling has the same results', () => expectSame('cut', SEQUENCES.settling, 3))
 })
 
 describe('a transaction that gets no answer', () => {
-  it('ends at our own deadline, and is sent again: deadLettering', () => expectSame('silence', COURSES.deadLettering))
+  it('ends at our own deadline, and is sent again: deadLettering', () => expectSame('silence', SEQUENCES.deadLettering))
 })
 
 describe.concurrent('a lease whose grant got no answer', () => {

@@ -5,7 +5,7 @@ import type { DriverClient } from '../../support/driver-client.js'
 import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { followed, nameOf } from '../../support/traffic.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
 import { isUnary, isWrite, revokeLeases, unpolled, urlOf } from './rig.js'
@@ -168,7 +168,7 @@ describe('a transaction', () => {
     const enqueuing = enqueue('b', silenced).catch(nameOf)
     const closing = silenced.driver.close()
     for (const ms of [800, 2_000]) {
-      await turn()
+      await tick()
       expect(rig.clock.delays).toEqual([ms])
       rig.clock.advance(ms)
     }

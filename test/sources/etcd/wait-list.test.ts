@@ -3,7 +3,7 @@ import type { KeyValue } from '../../../src/sources/etcd/client/client.js'
 import { Keys } from '../../../src/sources/etcd/records.js'
 import { WaitList } from '../../../src/sources/etcd/wait-list.js'
 import { HandClock } from '../../support/hand-clock.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 const keys = new Keys('orders')
 let clock: HandClock
@@ -28,7 +28,7 @@ function waitIn(...places: KeyValue[]): (ms: number) => Promise<boolean> {
   })
   return (ms) => {
     clock.advance(ms)
-    return turn().then(() => isTurn)
+    return tick().then(() => isTurn)
   }
 }
 

@@ -189,10 +189,10 @@ const steps = fc.array(
 )
 
 it('keeps its limits, counts its key queues, and can always go on', () => {
-  const play = (chosen: Limits, course: readonly (readonly [Verb, ...unknown[]])[]) => {
+  const play = (chosen: Limits, sequence: readonly (readonly [Verb, ...unknown[]])[]) => {
     const game = new Game()
     game.configure(chosen)
-    for (const [verb, ...values] of course) (game[verb] as (...values: unknown[]) => void)(...values)
+    for (const [verb, ...values] of sequence) (game[verb] as (...values: unknown[]) => void)(...values)
     game.drain()
   }
   fc.assert(fc.property(limits, steps, play), { seed: 1, numRuns: scaled(100), includeErrorInReport: true })

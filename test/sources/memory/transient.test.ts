@@ -4,16 +4,16 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { VirtualTimeScheduler } from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { all, turn } from '../../../src/testing/conformance/wait.js'
+import { all, tick } from '../../../src/testing/conformance/wait.js'
 
 function inVirtualTime() {
   const scheduler = new VirtualTimeScheduler()
   const advanceTo = async (ms: number) => {
-    await turn()
+    await tick()
     scheduler.maxFrames = ms
     scheduler.flush()
     scheduler.frame = ms
-    await turn()
+    await tick()
   }
   return { backend: memoryBackend({ scheduler }), advanceTo }
 }

@@ -7,7 +7,7 @@ import { eventsOf } from '../../support/events.js'
 import { pause } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
 import { tour, VERBS } from './tour.js'
 
@@ -49,7 +49,7 @@ describe('a cluster', () => {
     await queue.driver.configure({ maxDeliveries: 3 })
     await queue.enqueue('a')
     await (await cluster.nodeOf('{listed}')).command('CLIENT', 'KILL', 'TYPE', 'normal')
-    await turn()
+    await tick()
     expect(await backend.queues()).toContain('listed')
   })
 

@@ -2,7 +2,7 @@
 import { Cluster, Redis } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 
 export const TARGETS = [
   ['a URL', ({ url }: RedisServer) => url],
@@ -18,7 +18,7 @@ export async function closeEarly<B extends Backend>(make: () => B, onClosed?: (b
     const queue = new Queue<string>(`early-${round}`, { backend })
     if (round % 2 === 1) queue.source().subscribe({ error: () => {} })
     if (round % 4 > 1) queue.enqueue('a').catch(() => {})
-    for (let turns = 0; turns < round % 8; turns += 1) await turn()
+    for (let ticks = 0; ticks < round % 8; ticks += 1) await tick()
     await queue.close({ graceMs: 0 })
     await backend.close()
     onClosed?.(backend)

@@ -5,7 +5,7 @@ import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { startRedis } from '../../support/servers/redis-server.js'
-import { turn, withoutTimers } from '../../support/wait.js'
+import { tick, withoutTimers } from '../../support/wait.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf, untilLater } from './harness.js'
 import { startLiar } from './rig.js'
 
@@ -52,7 +52,7 @@ describe('a server that has lost everything', () => {
       calls.push(queue.enqueue(id, { id }))
       if (index % 7 === 0) calls.push(redis.script('FLUSH'))
       // Some calls begin between the first and the last answer that the script is unknown.
-      if (index % 3 > 0) await turn()
+      if (index % 3 > 0) await tick()
     }
     await Promise.all(calls)
     expect(await new Client(backendOn(server.url), queue.name).drain()).toEqual(ids)

@@ -9,7 +9,7 @@ import { targetOf } from '../../../src/sources/redis/connection/target.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { type RedisServer, type RedisServerOptions, startRedis } from '../../support/servers/redis-server.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 
 /** Starts a server for one test. It is stopped when the test ends. */
@@ -52,9 +52,9 @@ export function watched<T>(promise: PromiseLike<T> | T): { isSettled: boolean; r
 /** Checks that a call settles after exactly so many milliseconds of the clock. Returns its value or its error. */
 export async function settledAfter<T>(clock: HandClock, ms: number, call: PromiseLike<T>): Promise<T | Error> {
   const state = watched(call)
-  await turn()
+  await tick()
   clock.advance(ms - 1)
-  await turn()
+  await tick()
   expect(state.isSettled).toBe(false)
   clock.advance(1)
   return state.result

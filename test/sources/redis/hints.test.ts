@@ -7,7 +7,7 @@ import { withoutPoll } from '../../support/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { connects, followed } from '../../support/traffic.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { backendByHand } from './harness.js'
 import { Rig, urlOf } from './rig.js'
 
@@ -31,7 +31,7 @@ it('a cancel aborts the signal, although it came before the subscription, and th
   passSubscription()
   // The server confirms subscriptions in their order.
   await firstValueFrom(new DriverClient(backend, 'later').driver.arrivals())
-  await turn()
+  await tick()
   passReply()
 
   const delivery = await receiving

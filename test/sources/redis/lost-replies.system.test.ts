@@ -2,7 +2,7 @@
 import { Redis } from 'ioredis'
 import { drain, mergeMap, pipe } from 'millrace'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { COURSES, expectSameWithAnyLost, type Life, lived } from '../../support/lost-replies.js'
+import { expectSameWithAnyLost, type Life, lived, SEQUENCES } from '../../support/lost-replies.js'
 import { inGroups } from '../../support/rig.js'
 import { type RedisProxy, startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
@@ -40,14 +40,14 @@ async function freshLife(): Promise<Life & { readonly proxy: RedisProxy }> {
 
 describe('after the reply to any one call is lost,', () => {
   it('enqueues, cancels and purges are done once, and get the same answers', () =>
-    expectSameWithAnyLost(freshLife, COURSES.entering))
+    expectSameWithAnyLost(freshLife, SEQUENCES.entering))
 
   it('claims and settlements are done once, and get the same answers', () =>
-    expectSameWithAnyLost(freshLife, COURSES.settling))
+    expectSameWithAnyLost(freshLife, SEQUENCES.settling))
 
-  it('dead letters are requeued and purged once', () => expectSameWithAnyLost(freshLife, COURSES.deadLettering))
+  it('dead letters are requeued and purged once', () => expectSameWithAnyLost(freshLife, SEQUENCES.deadLettering))
 
-  it('a pipeline handles each message once, and ends', () => expectSameWithAnyLost(freshLife, COURSES.flowing))
+  it('a pipeline handles each message once, and ends', () => expectSameWithAnyLost(freshLife, SEQUENCES.flowing))
 
   it('ten lanes with two claims on their way handle each message once', () =>
     inGroups([1, 2, 3, 4, 5, 6, 7, 8], 4, async (nth) => {
@@ -69,20 +69,20 @@ describe('after the reply to any one call is lost,', () => {
       expect(await queue.stats()).toMatchObject({ ackedTotal: 60, claimed: 0 })
     }))
 
-  it('a stop releases all claims', () => expectSameWithAnyLost(freshLife, COURSES.stopping))
+  it('a stop releases all claims', () => expectSameWithAnyLost(freshLife, SEQUENCES.stopping))
 })
 
 describe('after the reply to any call and to the next two is lost,', () => {
-  it.each(Object.entries(COURSES))('%s has the same results', (_, course) =>
-    expectSameWithAnyLost(freshLife, course, 3),
+  it.each(Object.entries(SEQUENCES))('%s has the same results', (_, sequence) =>
+    expectSameWithAnyLost(freshLife, sequence, 3),
   )
 })
 
 describe('on a server that forgets its scripts all the time,', () => {
-  const { stopping: _, ...courses } = COURSES
+  const { stopping: _, ...sequences } = SEQUENCES
 
-  it.each(Object.entries(courses))('%s has the same results, also with lost replies', async (_, course) => {
-    const { answers, stats } = await lived(freshLife, course)
+  it.each(Object.entries(sequences))('%s has the same results, also with lost replies', async (_, sequence) => {
+    const { answers, stats } = await lived(freshLife, sequence)
     let isOver = false
     const forgetting = (async () => {
       const client = new Redis(server.url)
@@ -91,7 +91,7 @@ describe('on a server that forgets its scripts all the time,', () => {
     })()
     try {
       await inGroups([undefined, 1, 4, 7, 10, 13], 3, async (k) => {
-        const forgotten = await lived(freshLife, course, k, 2)
+        const forgotten = await lived(freshLife, sequence, k, 2)
         expect({ k, answers: forgotten.answers, stats: forgotten.stats }).toEqual({ k, answers, stats })
       })
     } finally {

@@ -2,7 +2,7 @@ import { BackendError, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
-import { gate, turn } from '../../support/wait.js'
+import { gate, tick } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, untilLater } from './harness.js'
 
@@ -164,7 +164,7 @@ describe('a server that may evict keys', () => {
     const seen = warnings()
     const backend = backendOn(server.url)
     for (const name of ['a', 'b']) await queueOn(backend, {}, name).enqueue('x')
-    await turn()
+    await tick()
     const ours = seen.filter((each) => (each as Error & { code?: string }).code === 'MILLRACE_REDIS_EVICTION')
     expect(ours).toHaveLength(1)
     expect(ours[0]?.message).toContain(policy)
@@ -177,7 +177,7 @@ describe('a server that may evict keys', () => {
     const server = await freshServer({ args: given })
     const seen = warnings()
     await queueOn(backendOn(server.url)).enqueue('x')
-    await turn()
+    await tick()
     expect(seen).toEqual([])
   })
 

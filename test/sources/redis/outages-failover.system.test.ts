@@ -13,7 +13,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
@@ -224,7 +224,7 @@ describe('two sentinels, of which the first is silent', async () => {
     const leaving = rig.queue(rig.backend(sentinel.options))
     const answer = leaving.enqueue('b').catch(({ name }: Error) => name)
     // The backend begins to connect in this tick.
-    await turn()
+    await tick()
     await leaving.close({ graceMs: 0 })
     expect(await answer).toBe('ClosedError')
     await until('nothing is open', () => process.getActiveResourcesInfo().length <= before)

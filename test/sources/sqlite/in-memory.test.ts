@@ -1,7 +1,7 @@
 /** A database in memory that the caller has opened, and its only connection. */
 import { BackendError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { turn } from '../../support/wait.js'
+import { tick } from '../../support/wait.js'
 import { backendOn, clientOn, connect, expectWhole, queueOn } from './rig.js'
 
 describe('a database in memory', () => {
@@ -11,10 +11,10 @@ describe('a database in memory', () => {
     await client.enqueue('a')
     database.exec('CREATE TABLE mine (a); BEGIN; INSERT INTO mine VALUES (1)')
     const asked = client.enqueue('b')
-    let turns = 0
-    while (turns < 20) {
+    let ticks = 0
+    while (ticks < 20) {
       await new Promise((resolve) => setImmediate(resolve))
-      turns += 1
+      ticks += 1
     }
     expect(database.prepare('SELECT count(*) FROM millrace_messages').pluck().get()).toBe(1)
     database.exec('ROLLBACK')
@@ -28,7 +28,7 @@ describe('a database in memory', () => {
     const database = connect(':memory:')
     database.exec('BEGIN')
     const enqueuing = clientOn(database).enqueue('a')
-    await turn()
+    await tick()
     database.exec('ROLLBACK')
     expect(await enqueuing).toEqual(['enqueued'])
   })

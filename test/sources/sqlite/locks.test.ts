@@ -3,7 +3,7 @@ import { BackendUnavailableError } from 'millrace'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
-import { turn, until, withoutTimers } from '../../support/wait.js'
+import { tick, until, withoutTimers } from '../../support/wait.js'
 import { databaseInStoppedTime } from './clocks.js'
 import { backendOn, clientOn, connect, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
@@ -165,7 +165,7 @@ describe('a lock that is held for a moment', () => {
     await client.enqueue('a')
     const holder = lock(path)
     const claiming = client.claim()
-    for (let turns = 0; turns < 10; turns += 1) await turn()
+    for (let ticks = 0; ticks < 10; ticks += 1) await tick()
     expect(await Promise.race([claiming, 'waits'])).toBe('waits')
     holder.release()
     expect((await claiming).map(({ id }) => id)).toEqual(['a'])
@@ -180,7 +180,7 @@ describe('a lock that is held for a moment', () => {
     const holder = lock(database.name)
     // The first renewal is due after a third of the lease.
     await vi.advanceTimersByTimeAsync(3_000)
-    await turn()
+    await tick()
     expect(delivery.leaseExpiresAt).toBe(leased)
     holder.release()
     // Requests run in order, so this one comes after the renewal.

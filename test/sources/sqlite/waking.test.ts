@@ -2,7 +2,7 @@
 import type { Backend } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import type { Hint } from '../../../src/contract/driver.js'
-import { turn, until } from '../../support/wait.js'
+import { tick, until } from '../../support/wait.js'
 import { stepClock } from './clocks.js'
 import { backendOn, Client, clientOn, freshPath, queueOn } from './rig.js'
 
@@ -46,16 +46,16 @@ describe('in one process', () => {
     const received = waiter.receive()
     await waiter.stats()
     await queueOn(backend).enqueue('a')
-    let turns = 0
+    let ticks = 0
     let done = false
     void received.then(() => {
       done = true
     })
-    while (!done && turns < 50) {
-      await turn()
-      turns += 1
+    while (!done && ticks < 50) {
+      await tick()
+      ticks += 1
     }
-    expect(turns).toBeLessThan(10)
+    expect(ticks).toBeLessThan(10)
     expect((await received)?.payload).toBe('a')
   })
 })

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import type { Readable, Writable } from 'node:stream'
 import { block } from '../real-time.js'
-import { turn } from '../wait.js'
+import { tick } from '../wait.js'
 
 /**
  * A shell between this process and the server. It reads from a pipe of this process. When this process ends, even by
@@ -87,7 +87,7 @@ export async function spawnGuarded(
   const exited = once(shell, 'exit').then(async ([code]) => {
     pipes.delete(shell.stdin)
     // The last output is in the pipe, but this process may not have read it yet.
-    await turn()
+    await tick()
     exitCode = code ?? 1
   })
   const pid = await pidFrom(shell)

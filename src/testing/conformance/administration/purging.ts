@@ -6,7 +6,7 @@ import { run } from '../../../sinks/run.js'
 import { whileLeased } from '../doomed.js'
 import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.js'
-import { all, range, roundTrips, turn, until } from '../wait.js'
+import { all, range, roundTrips, tick, until } from '../wait.js'
 
 /** A purge deletes and counts the messages in the named states, and no others. */
 export const purging: Concern = {
@@ -119,7 +119,7 @@ export const purging: Concern = {
         handled += 1
         if (handled === 10) purging = peer.purge()
         // Otherwise the consumers could be done before the purge begins.
-        await (handled < 100 ? turn() : purging)
+        await (handled < 100 ? tick() : purging)
       }
       await run(pipe(queue.source({ until: 'idle' }), mergeMap(handler, 5)))
       const purged = await purging

@@ -8,7 +8,7 @@ import type { Queue } from '../../../queue.js'
 import { doomed, stopRenewing, whileLeased } from '../doomed.js'
 import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, firstOf, receive } from '../steps.js'
-import { all, callsOf, turn } from '../wait.js'
+import { all, callsOf, tick } from '../wait.js'
 
 async function ackTwice(bench: Bench): Promise<void> {
   const queue = bench.queue()
@@ -77,7 +77,7 @@ async function storeCompares(bench: Bench): Promise<void> {
     const current = await receive(queue)
     assert.deepEqual([current.id, current.payload, current.attempt], ['job', 'new', 1])
     assert.equal(await settle(old), 'stale', `${verb} of the old claim`)
-    await turn()
+    await tick()
     await assertDepths(queue, { claimed: 1, purgedTotal: 1 })
     assert.equal(old.signal.aborted, true)
     assert.equal(current.signal.aborted, false)

@@ -7,7 +7,7 @@ import { getEventListeners } from 'node:events'
 import { withoutPolls } from '../hinted.js'
 import { type Bench, type Concern, scenario, steadyScenario, type WaitingBench } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { callsOf, range, roundTrips, soon, startWaiting, turn } from '../wait.js'
+import { callsOf, range, roundTrips, soon, startWaiting, tick } from '../wait.js'
 
 async function boundedWait(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
@@ -29,7 +29,7 @@ async function deregisters(bench: WaitingBench): Promise<void> {
   const peer = await bench.peer(queue)
   await queue.size()
   for (let waiter = 0; waiter < 20; waiter += 1) assert.equal(await queue.receive({ timeoutMs: 5 }), undefined)
-  await turn()
+  await tick()
   const claims = callsOf(bench.backend, 'claim')
   await peer.enqueue('late')
   await bench.pass(100)
@@ -62,7 +62,7 @@ async function arrivalInTheGap(bench: Bench, kind: 'hold-reply' | 'hold-request'
   const waiter = receive(queue)
   await soon('the claim', fault.reached)
   await peer.enqueue('in the gap')
-  await turn()
+  await tick()
   fault.release()
   const delivery = await bench.atOnce('what arrived in the gap', waiter)
   assert.deepEqual([delivery?.payload, delivery?.attempt, delivery?.deliveryCount], ['in the gap', 1, 1])
@@ -85,7 +85,7 @@ async function arrivalsForAllInTheGap(bench: Bench): Promise<void> {
   const fault = bench.backend.inject({ verb: 'claim', kind: 'hold-reply', times: 3 })
   const waiters = [0, 1, 2].map(() => receive(queue))
   await soon('the claims', fault.reached)
-  await turn()
+  await tick()
   await queue.enqueueAll([{ payload: 'a' }, { payload: 'b' }, { payload: 'c' }])
   fault.release()
   const deliveries = await bench.atOnce('one message for each waiter', Promise.all(waiters))

@@ -18,7 +18,7 @@ import {
   waitingScenario,
 } from '../kit.js'
 import { assertDepths, gate, receive } from '../steps.js'
-import { all, assertConserved, callsOf, range, soon, turn, until } from '../wait.js'
+import { all, assertConserved, callsOf, range, soon, tick, until } from '../wait.js'
 
 /** Only the dying consumer has a short lease, unless the test is about the other one. */
 async function holdsFive(bench: WaitingBench, leaseMs: number, ofOwner?: { readonly leaseMs: number }) {
@@ -162,7 +162,7 @@ async function crashAt(bench: WaitingBench, play: Play, call: number, when: 'bef
   const { owner, actor } = await setTheStage(bench, play, leaseMs)
   actor.kill({ call, when })
   play.act(actor.queue).catch(() => {})
-  await turn()
+  await tick()
   const { deliveries, dead, gone } = await findAll(owner)
   const total = play.entries.length
   const forwarded = deliveries.filter(({ payload }) => payload === 'forwarded').length

@@ -7,7 +7,7 @@ import { QueueFullError, SettingsConflictError } from '../../../contract/errors.
 import type { Queue } from '../../../queue.js'
 import { type Bench, type Concern, having, scenario, steadyScenario, waitingScenario } from '../kit.js'
 import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive } from '../steps.js'
-import { range, startWaiting, turn, until } from '../wait.js'
+import { range, startWaiting, tick, until } from '../wait.js'
 
 const ephemeral = true
 /** For queues that a test waits for. Each step of such a test must also hold if the queue has gone just before. */
@@ -159,7 +159,7 @@ export const ephemeralQueues: Concern = {
       const stored: Promise<unknown>[] = []
       for (const payload of range(100)) {
         stored.push(queue.enqueue(payload, { ttlMs: 60_000 }))
-        await turn()
+        await tick()
       }
       await Promise.all(stored)
       assert.deepEqual(await drainPayloads(queue), range(100))

@@ -8,7 +8,7 @@ import type { Queue } from '../../../queue.js'
 import type { FaultKind } from '../../faulty-backend.js'
 import { type Bench, type Concern, type Scenario, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepths, receive } from '../steps.js'
-import { assertPending, rejectsAsCancelled, soon, startWaiting, turn } from '../wait.js'
+import { assertPending, rejectsAsCancelled, soon, startWaiting, tick } from '../wait.js'
 import { WAYS, type Way } from '../ways.js'
 
 /** One scenario for each way to consume. */
@@ -34,12 +34,12 @@ async function whileParked(bench: Bench, way: Way): Promise<void> {
   const queue = bench.queue()
   const peer = await bench.peer(queue)
   const consuming = await startWaiting(bench.backend, () => way.start(queue))
-  await turn()
+  await tick()
   const calls = bench.backend.calls.length
   await bench.atOnce('the cancel', consuming.cancel())
   assert.equal(bench.backend.calls.length, calls, 'cancelling an idle consumer touches the backend')
   await enqueueTwo(peer)
-  await turn()
+  await tick()
   await untouched(peer)
   assert.deepEqual(consuming.seen, [])
 }

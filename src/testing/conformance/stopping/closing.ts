@@ -7,7 +7,7 @@ import type { Queue } from '../../../queue.js'
 import { run } from '../../../sinks/run.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { aborted, assertDepth, gate, nextNow } from '../steps.js'
-import { all, range, roundTrips, soon, turn, until } from '../wait.js'
+import { all, range, roundTrips, soon, tick, until } from '../wait.js'
 
 export const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 
@@ -46,7 +46,7 @@ export const closing: Concern = {
         const queue = bench.queue()
         const peer = await bench.peer(queue)
         const waits = range(3).map(() => queue.receive().then(identity, () => undefined))
-        await turn()
+        await tick()
         const [, , ...received] = await soon(
           'everything ends',
           Promise.all([peer.enqueueAll([{ payload: 'a' }, { payload: 'b' }]), queue.close({ graceMs: 0 }), ...waits]),
@@ -141,7 +141,7 @@ export const closing: Concern = {
           const enqueued = Promise.allSettled(ids.map((id) => queue.enqueue(id, { id })))
           if (fault) await soon('a message is stored', fault.reached)
           const closed = queue.close()
-          await turn()
+          await tick()
           if (fault) fault.release()
           await soon('the queue closes', closed)
           const answers = await soon('every enqueue ends', enqueued)

@@ -6,7 +6,7 @@ import { drain } from '../../../sinks/drain.js'
 import { run } from '../../../sinks/run.js'
 import { type Concern, scenario, waitingScenario } from '../kit.js'
 import { assertDepth, nextNow } from '../steps.js'
-import { range, roundTrips, soon, turn, until } from '../wait.js'
+import { range, roundTrips, soon, tick, until } from '../wait.js'
 
 /** A source with `until` completes at its end, and not before. */
 export const endings: Concern = {
@@ -110,7 +110,7 @@ export const endings: Concern = {
     scenario('a drain ends a flow that would not end by itself', async (bench) => {
       const queue = bench.queue()
       await queue.enqueueAll(range(12).map((n) => ({ payload: String(n) })))
-      const summary = await soon('it ends', drain(pipe(queue.source(), mergeMap(turn, 3))))
+      const summary = await soon('it ends', drain(pipe(queue.source(), mergeMap(tick, 3))))
       assert.deepEqual([summary.acked, summary.lost, summary.abandoned], [12, 0, 0])
     }),
   ],

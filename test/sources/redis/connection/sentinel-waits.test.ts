@@ -7,7 +7,7 @@ import { startSentinel } from '../../../support/servers/redis-sentinel.js'
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { RespExchange } from '../../../support/servers/resp-exchange.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { turn, until } from '../../../support/wait.js'
+import { tick, until } from '../../../support/wait.js'
 import { backendByHand, Client, settledAfter, watched } from '../harness.js'
 
 const deployment = await startSentinel({ downAfterMs: 3_600_000 })
@@ -53,7 +53,7 @@ it('a reply waits 1 s for a lost sentinel that is silent, and later replies do n
   let stats = watched(client.stats())
   await until('the client has noticed the loss', async () => {
     if (stats.isSettled) stats = watched(client.stats())
-    await turn()
+    await tick()
     return clock.delays.includes(1_000)
   })
   // Gives the reply the time to arrive.
@@ -71,7 +71,7 @@ it('a request waits 5 s for the end of a failover whose leader has died', async 
   await until('the client has heard of it', () => clock.delays.includes(5_000))
   clock.advance(1_000)
   const stats = watched(client.stats())
-  await turn()
+  await tick()
   clock.advance(3_999)
   // Other calls to both servers give the request the time to get through, if it did not wait.
   for (const server of [sentinel, deployment.master, deployment.master]) await server.command('PING')

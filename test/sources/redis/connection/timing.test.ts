@@ -3,7 +3,7 @@ import { firstValueFrom } from 'rxjs'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { named, startProxy } from '../../../support/servers/proxy.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
-import { turn, until } from '../../../support/wait.js'
+import { tick, until } from '../../../support/wait.js'
 import { backendByHand, backendOn, Client, failureOf, queueOn, settledAfter, watched } from '../harness.js'
 import { isScript } from '../rig.js'
 
@@ -75,7 +75,7 @@ describe('a silent connection', () => {
     proxy.hold('requests')
     const batch = Array.from({ length: 4 }, (_, index) => ({ id: `m${index}`, bytes: Buffer.alloc(1_000_000) }))
     const enqueuing = client.enqueue(...batch)
-    await turn()
+    await tick()
     clock.advance(500 + 2_000 + 4_000 - 1)
     proxy.resume()
     expect(await enqueuing).toEqual(batch.map(() => 'enqueued'))
@@ -111,7 +111,7 @@ describe('an attempt to connect', () => {
     expect(await failureOf(() => client.stats())).toMatchObject(saying('ECONNREFUSED'))
     await proxy.accept()
     const stats = client.stats()
-    await turn()
+    await tick()
     expect([clock.delays, proxy.connections]).toEqual([[100, 5_000], 0])
     clock.advance(100)
     expect(await stats).toMatchObject({ ready: 0 })

@@ -17,13 +17,13 @@ const gaps: number[] = []
 let handled = 0
 let last = process.cpuUsage()
 
-function turn(): void {
+function tick(): void {
   const { user, system } = process.cpuUsage(last)
   gaps.push((user + system) / 1_000)
   last = process.cpuUsage()
-  if (handled < Number(count)) setImmediate(turn)
+  if (handled < Number(count)) setImmediate(tick)
 }
-setImmediate(turn)
+setImmediate(tick)
 
 source.subscribe((delivery) => {
   handled += 1

@@ -1,15 +1,15 @@
 /**
  * Sends the same random requests to all backends. Every answer, order, number and listing must be equal.
  *
- * Shortens a course with different answers, and prints it. `MILLRACE_SCALE=100` plays a hundred times as many.
+ * Shortens a sequence with different answers, and prints it. `MILLRACE_SCALE=100` plays a hundred times as many.
  */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import type { Backend, DriverFeatures } from 'millrace'
 import { it, onTestFinished } from 'vitest'
 import type { SharedSettings } from '../../src/contract/driver.js'
-import { comparable, firstDifference } from '../support/course/comparable.js'
-import { Player } from '../support/course/player.system.js'
+import { comparable, firstDifference } from '../support/differential/comparable.js'
+import { Player } from '../support/differential/player.system.js'
 import {
   ephemeralSettings,
   historySettings,
@@ -20,15 +20,15 @@ import {
   settings,
   steps,
   topicSteps,
-} from '../support/course/steps.system.js'
-import { STORES, type StoreName } from '../support/course/stores.js'
+} from '../support/differential/steps.system.js'
+import { STORES, type StoreName } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
 
 const COMPARED = Object.keys(STORES) as readonly StoreName[]
 /** Compares the whole queues only after so many steps, because that is slow. */
 const LOOK_EVERY = 6
-/** How many courses of each kind it plays. */
-const COURSES = scaled(4)
+/** How many sequences of each kind it plays. */
+const SEQUENCES = scaled(4)
 
 it('random requests get the same answers from all backends', { timeout: scaled(200_000) }, async () => {
   const stage = await Promise.all(COMPARED.map(openStore))
@@ -41,9 +41,9 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('history'), fc.tuple(historySettings, historySteps)],
   ] as const
   for (const [players, kind] of kinds) {
-    for (const [chosen, course] of fc.sample(kind, { seed: 1, numRuns: COURSES })) {
-      const difference = await play(players, chosen, course)
-      if (difference) throw new Error(await shorten(players, chosen, course, difference))
+    for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {
+      const difference = await play(players, chosen, sequence)
+      if (difference) throw new Error(await shorten(players, chosen, sequence, difference))
     }
   }
 })
@@ -54,12 +54,12 @@ type Stage = readonly (readonly Backend[])[]
 async function shorten(
   stage: Stage,
   chosen: Partial<SharedSettings>,
-  course: readonly Step[],
+  sequence: readonly Step[],
   difference: string,
 ): Promise<string> {
   let text = difference
-  let shortest = course
-  for (const step of course.toReversed()) {
+  let shortest = sequence
+  for (const step of sequence.toReversed()) {
     const shorter = shortest.filter((each) => each !== step)
     const found = await play(stage, chosen, shorter)
     if (!found) continue
@@ -80,26 +80,26 @@ async function openStore(name: StoreName): Promise<readonly Backend[]> {
   return clients
 }
 
-let courses = 0
+let sequences = 0
 
-/** Returns the course and the first difference, or `undefined` if there is none. */
+/** Returns the sequence and the first difference, or `undefined` if there is none. */
 async function play(
   stage: Stage,
   chosen: Partial<SharedSettings>,
-  course: readonly Step[],
+  sequence: readonly Step[],
 ): Promise<string | undefined> {
-  courses += 1
+  sequences += 1
   const played: string[] = []
-  const isTopic = course.some(({ text }) => text.startsWith('publish'))
-  const queue = isTopic ? `@topic/course-${courses}/group` : `course-${courses}`
+  const isTopic = sequence.some(({ text }) => text.startsWith('publish'))
+  const queue = isTopic ? `@topic/sequence-${sequences}/group` : `sequence-${sequences}`
   const players = stage.map((clients) => new Player(queue, clients))
   try {
     await Promise.all(players.map((player) => player.open(chosen)))
-    for (const [index, { text, play: request }] of course.entries()) {
+    for (const [index, { text, play: request }] of sequence.entries()) {
       played.push(text)
       await compare('the answer', players, request)
       await Promise.all(players.map((player) => player.rest()))
-      const isTimeToLook = index === course.length - 1 || index % LOOK_EVERY === 0
+      const isTimeToLook = index === sequence.length - 1 || index % LOOK_EVERY === 0
       if (isTimeToLook) await compare('the queue', players, (player) => player.look())
     }
   } catch (error) {

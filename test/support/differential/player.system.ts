@@ -12,16 +12,16 @@ import {
 import { topicOf } from '../../../src/contract/names.js'
 import { readHistory } from '../../../src/queue/history.js'
 
-/** The number of the topic's driver, if the queues of a course are groups. */
+/** The number of the topic's driver, if the queues of a sequence are groups. */
 export const TOPIC = 2
-/** The ids that a course uses again and again. */
+/** The ids that a sequence uses again and again. */
 export const IDS = ['a', 'b', 'c', 'd', 'e'] as const
-/** Delays and leases that are longer than this do not end during a course. */
+/** Delays and leases that are longer than this do not end during a sequence. */
 const LONG_MS = 60_000
 /** Shorter than the time between two checks of follow-ups, which go on for as long as a claim lasts. */
 const SOON_MS = 2_000
 
-/** Plays the steps of a course on one backend, with two drivers of one queue. */
+/** Plays the steps of a sequence on one backend, with two drivers of one queue. */
 export class Player {
   /** All claims so far, also those that have ended. */
   readonly claims: Claim[] = []

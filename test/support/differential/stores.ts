@@ -20,7 +20,7 @@ export const STORES = {
   },
   sqlite: async (): Promise<Store> => {
     const { sqliteBackend } = await import('millrace/sqlite')
-    const folder = mkdtempSync(join(tmpdir(), 'millrace-course-'))
+    const folder = mkdtempSync(join(tmpdir(), 'millrace-sequence-'))
     const client = () => sqliteBackend(join(folder, 'queues.db'), { durability: 'normal' })
     return { client, stop: () => rmSync(folder, { recursive: true, force: true }) }
   },

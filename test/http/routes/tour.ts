@@ -1,4 +1,4 @@
-/** One course through each route of the dashboard. It holds each request and each answer to the OpenAPI file. */
+/** One tour through each route of the dashboard. It holds each request and each answer to the OpenAPI file. */
 import type { Backend } from 'millrace'
 import type { DashboardOptions } from 'millrace/http'
 import type { FaultyBackend } from 'millrace/testing'
@@ -142,7 +142,7 @@ async function steer(use: Use): Promise<void> {
   expect(answers.map(({ state }) => state)).toEqual(['retrying', 'sent', 'duplicate', 'retried', 'sent', 'cancelling'])
 }
 
-export async function takeCourse(backend: FaultyBackend): Promise<void> {
+export async function takeTour(backend: FaultyBackend): Promise<void> {
   await fill(backend)
   await startRuns(backend)
 

@@ -1,5 +1,5 @@
 /**
- * The steps of a random course. Each has a text, so that people can read a course on which backends differ.
+ * The steps of a random sequence. Each has a text, so that people can read a sequence on which backends differ.
  */
 import { inspect } from 'node:util'
 import fc from 'fast-check'
@@ -31,7 +31,7 @@ function step<T>(name: string, data: fc.Arbitrary<T>, play: (player: Player, dat
   )
 }
 
-/** Usually absent, to keep a course easy to read. */
+/** Usually absent, to keep a sequence easy to read. */
 function maybe<const T>(...values: readonly T[]): fc.Arbitrary<T | undefined> {
   const absent = { weight: 3, arbitrary: fc.constant(undefined) }
   return fc.oneof({ withCrossShrink: true }, absent, { weight: 1, arbitrary: fc.constantFrom(...values) })
@@ -186,7 +186,7 @@ const changes: fc.Arbitrary<Partial<SharedSettings>> = fc.oneof(
 )
 const configure = step('configure', changes, (player, chosen, by) => player.driver(by).configure(chosen))
 
-/** The settings with which a course begins. A backend may refuse another ageing later. */
+/** The settings with which a sequence begins. A backend may refuse another ageing later. */
 export const settings: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
   maxDeliveries,
   limits,
@@ -214,7 +214,7 @@ const COMMON: fc.WeightedArbitrary<Step>[] = [
 
 export const steps = ofSteps(...COMMON)
 
-/** Limits on claims. Their times do not end during a course. */
+/** Limits on claims. Their times do not end during a sequence. */
 const claimLimits: fc.Arbitrary<Partial<SharedSettings>> = fc.record({
   perKey: fc.constantFrom(
     null,

@@ -1,9 +1,10 @@
 /**
- * `millrace/workflow`: workflows and schedules. Both keep all their state as messages in queues, so a backend needs no code for them.
+ * `millrace/workflow`: workflows and schedules. Both keep all their state as messages in queues, so they need no tables of
+ * their own.
  *
  * A *workflow* is an async function. A *run* is one execution of it, and a *step* is a call that it awaits, such as `run.do`.
- * The store has a *record* of each run, with its open steps, and a *history* of events. After a crash a worker *replays* the run: it
- * calls the function again, and each finished step returns its stored result.
+ * The store has a *record* of each run, with its open steps, and a *history* of events. After a crash a worker *replays* the
+ * run: it calls the function again, and each finished step returns its stored result.
  *
  * A run moves only when a message arrives for it: its own record when a timer is due, the *report* of how a step's message has
  * ended, a value, or a cancel. The work on one such message is an *activation*. It ends with one ack, which *carries* the new

@@ -47,8 +47,8 @@ export interface WorkerCallOptions extends CallOptions {
 }
 
 /**
- * Sends no try once the claim is over. No token fences such a call, and a worker that was frozen may get a reply before the timer of
- * its lease fires. It would then delete what the next holder has stored.
+ * Sends no try once the claim is over. No token fences such a call, and a worker that was frozen may get a reply before the
+ * timer of its lease fires. It would then delete what the next holder has stored.
  */
 export function callWhileHeld<R>(queue: OpenQueue<unknown>, verb: Verb<R>, options: WorkerCallOptions): Promise<R> {
   const held = options.delivery?.held

@@ -286,7 +286,8 @@ export class Workflow<I = unknown, O = unknown> implements AsyncDisposable {
 
   /**
    * The stream of a run: the values that its closures emit, and the begin and the end of its steps. A late reader gets all from
-   * the start. The stream ends with the run, and at once if there is no such run. It fails with an `AbortError` when `signal` aborts.
+   * the start. The stream ends with the run, and at once if there is no such run. It fails with an `AbortError` when `signal`
+   * aborts.
    *
    * @example
    * ```ts

@@ -26,7 +26,7 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
   readonly change?: number
 }
 
-/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or with a new `reloads`. */
+/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or when `reloads` rises. */
 export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', reloads = 0): Answer<T> {
   const source = `${useCell(key)} ${url}`
   const [last, setLast] = useState<Reading<T>>({ source })

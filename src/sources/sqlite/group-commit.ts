@@ -1,5 +1,5 @@
 /**
- * Runs all steps of one iteration of the event loop in one transaction.
+ * Runs all steps of one tick of the event loop in one transaction.
  *
  * A step that refuses a request throws a `MillraceError` before it changes anything, and the others are not affected.
  * Any other error rolls the transaction back. Then the steps run again one by one, so that only the faulty step fails.

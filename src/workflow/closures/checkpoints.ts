@@ -1,8 +1,8 @@
 /**
  * A checkpoint stores the next part of the history in the middle of an activation, without the record. That takes one call.
  *
- * The number of the part is the fence, because the store refuses a second message of an id. The activation after a crash applies the
- * checkpoints to the record, and stores one itself. So the former holder of the run cannot add another.
+ * The number of the part is the fence, because the store refuses a second message of an id. The activation after a crash
+ * applies the checkpoints to the record, and stores one itself. So the former holder of the run cannot add another.
  */
 import { LeaseLostError } from '../../contract/errors.js'
 import { cancelled } from '../../engine/async/signals.js'
@@ -41,7 +41,10 @@ async function cleanUpIfStray(activation: Activation, id: string): Promise<void>
   await records.insert(cleanupOfPart(activation, id, present?.historyId === record.historyId), { signal: lanes.signal })
 }
 
-/** Begins each activation on a record that allows checkpoints. Only the first delivery of that record can be sure that there are none. */
+/**
+ * Begins each activation on a record that allows checkpoints. Only the first delivery of that record can be sure that there are
+ * none.
+ */
 export async function recoverCheckpoints(activation: Activation): Promise<void> {
   const { record, run, fullQueues, context } = activation
   const { id, deliveryCount, attempt } = context.delivery.held.claim

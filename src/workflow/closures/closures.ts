@@ -4,7 +4,7 @@
  *
  *   inline      Quick closures run inside the activation. One checkpoint stores the end of one and the start of the next.
  *   deferred    A checkpoint must follow from a stored record. So an activation with other changes leaves closures to the next one.
- *   background  Slow closures run after the ack, so that their run can take cancels and values meanwhile. The ack stores their start.
+ *   background  Slow closures run after the ack, so that their run can take cancels and values. The ack stores their start.
  *
  * An inline closure that proves slow goes on in the background. The next closure of its run then begins there.
  *

@@ -1,8 +1,9 @@
 /**
  * The attempts that one activation has begun. Their ends and their emitted values wait here as updates.
  *
- * While the activation lasts, the activation takes the updates. Afterwards the group sends them to its run as messages. Its lease is a delayed
- * message which says that all its attempts are lost. Each heartbeat delays that message again, and the last report replaces it.
+ * The activation takes the updates for as long as it lasts. Afterwards the group sends them to its run as messages. Its lease
+ * is a delayed message which says that all its attempts are lost. Each heartbeat delays that message again, and the last report
+ * replaces it.
  */
 import { type Clock, waitAtMost } from '../../contract/clock.js'
 import type { NewMessage } from '../../contract/driver.js'

@@ -5,7 +5,7 @@
  * small delayed message, its entry, and the due time of the entry is a sort key that lies millennia ahead:
  *
  *   records, markers, history … | blocked | running | stopping | undoing | done | failed | cancelled |
- *                                         newest ──▶ oldest
+ *                                           newest ──▶ oldest
  *
  * The range of due times for one state is its *band*. `unindexed.ts` finds the runs that have no entry.
  */
@@ -22,7 +22,10 @@ export const RUN_STATES = [...OPEN_STATES, 'done', 'failed', 'cancelled'] as con
 
 /** Stored entries depend on this order, and on the three numbers below. */
 export const BANDS = ['blocked', ...RUN_STATES] as const
-/** A delay counts from the ack, not from the start of its activation. At this scale an activation of 128 ms misplaces its run by 1 ms. */
+/**
+ * A delay counts from the ack, not from the start of its activation. At this scale an activation of 128 ms misplaces its run by
+ * 1 ms.
+ */
 const SCALE = 128
 /** All bands end below 2 ** 53, so each store keeps their due times exactly. */
 const BAND_WIDTH = 2 ** 49

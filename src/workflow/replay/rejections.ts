@@ -4,8 +4,9 @@
  * A function may start two branches, and await the second only after the first. If the second fails meanwhile, its promise has no
  * handler, perhaps for days. The function has made that promise, so Millrace cannot give it one.
  *
- * A listener for `unhandledRejection` would not do: it would turn off Node's default for all other errors, and the application's own
- * listener would still exit. So this file takes the event out of `process.emit`, only for the errors that a replay has thrown.
+ * A listener for `unhandledRejection` would not do: it would turn off Node's default for all other errors, and the
+ * application's own listener would still exit. So this file takes the event out of `process.emit`, only for the errors that a
+ * replay has thrown.
  */
 
 /** An error may be its own cause. */

@@ -41,7 +41,10 @@ export class Activation {
   mustReplay = false
   /** The function as this activation leaves it. */
   replay: Replay | undefined
-  /** Where the closures that are due begin: in this activation, in the next, or in the background. `closures/closures.ts` says why. */
+  /**
+   * Where the closures that are due begin: in this activation, in the next, or in the background. `closures/closures.ts` says
+   * why.
+   */
   closureMode: 'inline' | 'deferred' | 'background' = 'deferred'
   #history: History | undefined
   readonly #newEvents: string[] = []

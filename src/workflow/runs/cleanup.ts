@@ -41,7 +41,10 @@ export async function deleteRun(activation: Activation): Promise<CarriedMessage[
   return cleanupsOfHistory(activation, history, 0)
 }
 
-/** Whether a worker was lost in the middle of `deleteRun`. The entry goes before the values, so the run is whole while it has one. */
+/**
+ * Whether a worker was lost in the middle of `deleteRun`. The entry goes before the values, so the run is whole while it has
+ * one.
+ */
 export async function isHalfDeleted({ record, run, read }: Activation): Promise<boolean> {
   return record.entryDueAt !== undefined && (await read([entryId(run)]))[0] === undefined
 }

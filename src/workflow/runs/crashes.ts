@@ -1,8 +1,9 @@
 /**
  * Finds a function that kills its worker, and blocks its run.
  *
- * A crash ends the leases of all runs in the process, so a lost lease only makes a run a suspect. Suspects replay one at a time,
- * and the store has a crash marker meanwhile. An activation that finds the marker knows that the second crash came during the replay of its run.
+ * A crash ends the leases of all runs in the process, so a lost lease only makes a run a suspect. Suspects replay one at a
+ * time, and the store has a crash marker meanwhile. An activation that finds the marker knows that the second crash came during
+ * the replay of its run.
  */
 import { describeValue } from '../../contract/errors.js'
 import type { Activation } from './activation.js'

@@ -169,7 +169,10 @@ export function postedId(run: string, name: string, id: string): string {
   return POSTED + [run, name, id].map(escapePart).join('/')
 }
 
-/** A worker of version 0.3.0 needs the fields `journal` and `undos`. A run with a codec or a timeout omits them, because that worker would ignore both. */
+/**
+ * A worker of version 0.3.0 needs the fields `journal` and `undos`. A run with a codec or a timeout omits them, because that
+ * worker would ignore both.
+ */
 export function firstRecord({ result: input, isEncoded }: StoredValue, timeoutMs?: number): RunRecord {
   const digest = createHash('sha256')
     .update(JSON.stringify([input], withSortedKeys))

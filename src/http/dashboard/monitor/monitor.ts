@@ -160,7 +160,7 @@ export class Monitor {
       () => undefined,
       (error: Error) => error,
     )
-    // Counted from the last due time. Otherwise a tab that polls a little early would get every second poll only.
+    // Counted from the last due time. Otherwise a tab that asks a little early would get every second poll only.
     if (isWhole) this.#dueAt = Math.max(this.#dueAt + POLL_MS, this.#clock.now() + MIN_PAUSE_MS)
     this.#updating = undefined
   }

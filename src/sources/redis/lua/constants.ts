@@ -48,7 +48,7 @@ const FIELDS = [
   ...Object.keys(COUNTERS),
 ]
 
-/** The bits of `FLAGS`: the features that few queues use. Add no higher bit: release 57a0385 would take it for `HAS_KEY_QUEUES`. */
+/** The bits of `FLAGS`: the features that few queues use. Add no higher bit: version 0.2.0 would take it for `HAS_KEY_QUEUES`. */
 const FLAGS = {
   HAS_NOTES: 1,
   IS_BOUNDED: 2,
@@ -83,7 +83,10 @@ const LAYOUTS = {
   ARRIVAL_SIZE: 8,
   /** An outcome: its kind, whether it has a result or a reason, and the time of the end. Then comes that text. */
   OUTCOME_LAYOUT: '<BBd',
-  /** The end of the queue's cooldown, the last turn of a key, the ready messages in closed key queues, the key queues in `:opening`. */
+  /**
+   * The end of the queue's cooldown, the last turn of a key, the ready messages in closed key queues, the key queues in
+   * `:opening`.
+   */
   GATE_LAYOUT: '<dddd',
   /** A key queue: its turn, its ready, claimed and waiting messages, whether it is paused, its cooldown, and when it opens. */
   KEY_QUEUE_LAYOUT: '<ddddBdd',
@@ -164,7 +167,10 @@ export const CONSTANTS = {
   FORGET_KEY_QUEUES_EVERY_MS: 10_000,
   ERRORS_KEPT,
   LOG_LINES_KEPT,
-  /** Redis deletes a history so long after the time of its newest message. A live worker comes first, and does not block the server. */
+  /**
+   * Redis deletes a history so long after the time of its newest message. A live worker comes first, and does not block the
+   * server.
+   */
   HISTORY_EXPIRY_MARGIN_MS: 60_000,
   /** A message that came back uncounted this many times in a row has to wait before it comes back again. */
   FREE_RETURNS: 10,

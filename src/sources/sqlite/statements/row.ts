@@ -5,7 +5,7 @@ import type { AllFields } from '../../../contract/options.js'
 import { type Ending, type Message, NEVER, NO_BYTES, NO_ERRORS, type State } from '../../lifecycle/message.js'
 import type { Statements } from '../database.js'
 
-/** The number of a state in the table is its index here. The statements and the partial indexes use the counters. */
+/** The number of a state in the table is its index here. The statements and the partial indexes use these numbers. */
 export const STATES: readonly State[] = [
   'ready',
   'delayed',
@@ -92,7 +92,7 @@ function errorsOf({ errors }: Message): string | null {
   return errors.length > 0 ? JSON.stringify(errors) : null
 }
 
-/** Begins with the number of the death, because release 57a0385 leaves the column alone when the message dies again. */
+/** Begins with the number of the death, because version 0.2.0 leaves the column alone when the message dies again. */
 function stackOf({ number, stack }: Ending): string | null {
   return stack ? `${number} ${stack}` : null
 }

@@ -1,7 +1,7 @@
 -- Keeps a message back until the claim of its id has ended. `lifecycle/follow-ups.ts` explains the rules.
 --
 -- The instant of the next check is the note of the id '', which no message has. So `HAS_NOTES` is set while the queue has
--- follow-ups, also under release 57a0385, and other queues read nothing.
+-- follow-ups, also under version 0.2.0, and other queues read nothing.
 
 local function check_due_at(queue)
   if queue.followUpsDueAt == nil then queue.followUpsDueAt = Notes.read(queue, '').followUpsDueAt or false end

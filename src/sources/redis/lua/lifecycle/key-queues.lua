@@ -5,8 +5,8 @@
 --   :open     the key queues whose first message can start, by priority, turn and arrival
 --   :opening  the key queues that open later, or that are not needed later, by that instant
 --
--- An entry is a ready message in its key queue: its priority and then its member. `keyQueue.front` is the first entry if the key queue is
--- open, and '' otherwise.
+-- An entry is a ready message in its key queue: its priority and then its member. `keyQueue.front` is the first entry if the
+-- key queue is open, and '' otherwise.
 
 local key_for = QueueStore.key_for
 

@@ -2,7 +2,7 @@
 --
 --   id, kind, priority, attempt, enqueuedAt, payload, size, headerSize
 --   deliveries     how many of its claims have ended
---   deadLettersOnExpiry   whether it becomes a dead letter when its time to live ends
+--   deadLettersOnExpiry  whether it becomes a dead letter when its time to live ends
 --   arrival        its position among the messages of its priority, packed so that Redis sorts it
 --   meta           its key and headers as JSON, or empty
 --   more           the fields that few messages have: ttl, errors, returns, log, and of a dead letter reason, stack, attempts, at

@@ -127,7 +127,7 @@ end
 
 -- Deletes old answers, outcomes and finished messages, once a second at most.
 function Upkeep.tidy(queue)
-  -- Release 57a0385 leaves the check out of `NEXT_DUE_AT`.
+  -- Version 0.2.0 leaves the check out of `NEXT_DUE_AT`.
   if QueueStore.has(queue, HAS_NOTES) then FollowUps.check_follow_ups(queue) end
   Answers.forget_sessions(queue)
   queue[TIDY_AT] = Outcomes.delete_forgotten(queue, MAX_PER_STEP) and now or now + 1000

@@ -22,7 +22,7 @@ const protos = readdirSync(new URL('proto', etcd3)).map((name) => [name, readEtc
 const notice = `! The .proto files of the package etcd3.\n\n${readEtcd3('LICENSE')}`
 writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.fromEntries(protos))
 
-const page = ' The page, built from src/page. Its script begins with the licences of Preact and uPlot. '
+const page = ' The page, built from src/page. Its script begins with the licences of the packages in it. '
 writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)
 writeModule('http/dashboard/version.js', ' The version of the package. ', 'VERSION', VERSION)
 

@@ -11,4 +11,5 @@ it('names only its own files, by relative URLs', async () => {
 it('keeps the licences of the bundled packages', async () => {
   const { '/page.js': script } = await pageFiles()
   expect(script?.body).toMatch(/^\/\*! Preact\n.*?Jason Miller.*?\*\/\n\/\*! uPlot\n.*?Leon Sorokin/s)
+  expect(script?.body).toMatch(/\/\*! Preact Signals\n.*?Preact Team/s)
 })

@@ -12,7 +12,7 @@ export interface PageFile {
 }
 
 const FOLDER = new URL('../../page/', import.meta.url)
-const LICENCES = { Preact: 'preact', uPlot: 'uplot' }
+const LICENCES = { Preact: 'preact', uPlot: 'uplot', 'Preact Signals': '@preact/signals' }
 
 let files: Promise<Readonly<Record<string, PageFile>>> | undefined
 

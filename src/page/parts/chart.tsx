@@ -1,7 +1,6 @@
 /** A chart over time. uPlot draws on a canvas, so the legend is ours: it is text, and it holds the colours of the theme. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import UPlot from 'uplot'
-import { useCell } from '../state/cell.js'
 import { isDark } from '../state/theme.js'
 import { timeOfDay } from '../text/format.js'
 import { Card } from './layout.js'
@@ -39,7 +38,7 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
   const frame = useRef<HTMLDivElement>(null)
   const plot = useRef<UPlot>()
   const [pointed, setPointed] = useState<number>()
-  const theme = useCell(isDark)
+  const theme = isDark.value
 
   // The lines and the scale of a chart never change, only their values.
   useLayoutEffect(() => {

@@ -4,7 +4,6 @@ import type { Advice, AnyAction, AnyRemedy, Severity } from '../../contract/find
 import { confirmCancel, confirmCancelRun, confirmRetryRun } from '../dialogs/confirm.js'
 import { askForValue } from '../dialogs/send.js'
 import { resume, retry } from '../state/actions.js'
-import { useCell } from '../state/cell.js'
 import { address } from '../state/navigation.js'
 import { hrefOf, links } from '../text/address.js'
 import { type AnyFinding, FINDINGS, type Label, type Tone } from '../text/labels.js'
@@ -107,7 +106,7 @@ function textOf(remedy: AnyRemedy | undefined): string {
 }
 
 export function RemedyButton({ action }: { action: AnyAction }) {
-  const here = hrefOf(useCell(address).path)
+  const here = hrefOf(address.value.path)
   const link = (title: string, href: string) => (href === here ? null : <LinkButton href={href}>{title}</LinkButton>)
   switch (action.verb) {
     case 'resume':

@@ -1,7 +1,6 @@
 /** Small pieces of text: users' text, numbers, instants and badges. */
 import { escaped } from '../../contract/safe-text.js'
 import { serverNow } from '../state/api.js'
-import { useCell } from '../state/cell.js'
 import { isPaused, pausedAt, ticks } from '../state/live.js'
 import { links } from '../text/address.js'
 import { count, dateAndTime, duration, isDate, relative } from '../text/format.js'
@@ -56,9 +55,10 @@ export function None() {
 }
 
 function useNow(): number {
-  useCell(ticks)
-  const frozen = useCell(pausedAt)
-  return useCell(isPaused) ? frozen : serverNow()
+  // The read makes the component render again at each tick.
+  void ticks.value
+  const frozen = pausedAt.value
+  return isPaused.value ? frozen : serverNow()
 }
 
 /** `3 min ago`, or `in 3 min`. It counts from the present, unless `from` names another instant. */

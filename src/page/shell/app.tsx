@@ -7,7 +7,6 @@ import { Heading } from '../parts/layout.js'
 import { Empty, Loaded } from '../parts/states.js'
 import { Text } from '../parts/text.js'
 import { AboutContext } from '../state/about.js'
-import { useCell } from '../state/cell.js'
 import { refusals } from '../state/live.js'
 import { address } from '../state/navigation.js'
 import { dialog, dismiss, notices } from '../state/overlays.js'
@@ -19,8 +18,8 @@ import { TopBar } from './top-bar.js'
 
 export function App() {
   // A refusal of one queue may be the host's own rule. Only a refusal of `about` means that the key is wrong.
-  const about = useAnswer<About>('about', 'once', useCell(refusals))
-  const current = useCell(address)
+  const about = useAnswer<About>('about', 'once', refusals.value)
+  const current = address.value
   const { section, view } = viewAt(current)
   const isLocked = about.error?.isRefusal === true
   const place = hrefOf(current.path)
@@ -78,9 +77,9 @@ function Boundary({ children }: { children: ComponentChildren }) {
 function Overlays() {
   return (
     <>
-      {useCell(dialog)}
+      {dialog.value}
       <div class="notices" role="status" aria-atomic="false">
-        {useCell(notices).map((notice) => (
+        {notices.value.map((notice) => (
           <div key={notice} class={`notice ${notice[1]}`}>
             <Icon name={notice[1]} />
             <p>

@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { submitting } from '../parts/controls.js'
 import { Icon } from '../parts/icon.js'
-import { useCell } from '../state/cell.js'
 import { readAgain } from '../state/live.js'
 import { key } from '../state/navigation.js'
 import { keyIn } from '../text/address.js'
@@ -9,7 +8,7 @@ import { keyIn } from '../text/address.js'
 /** Asks for the key after the server has refused the present one. The address stays, so the view that the user wanted follows. */
 export function KeyForm() {
   const field = useRef<HTMLInputElement>(null)
-  const isWrong = useCell(key) !== ''
+  const isWrong = key.value !== ''
   useLayoutEffect(() => {
     document.title = 'Enter the key · Millrace'
     field.current?.focus()

@@ -2,7 +2,6 @@ import type { About } from '../../http/dashboard/answers.js'
 import { confirmForgetKey } from '../dialogs/confirm.js'
 import { IconButton } from '../parts/controls.js'
 import { Icon } from '../parts/icon.js'
-import { useCell } from '../state/cell.js'
 import { isPaused, outages, pausedAt, togglePause } from '../state/live.js'
 import { key } from '../state/navigation.js'
 import { isDark, toggleTheme } from '../state/theme.js'
@@ -27,8 +26,8 @@ export type Section = keyof typeof SECTIONS
 
 /** Until the server has answered `about`, the bar has only the name and the theme. */
 export function TopBar({ section, about }: { section: Section | undefined; about: About | undefined }) {
-  const [theme, icon] = useCell(isDark) ? (['light', 'sun'] as const) : (['dark', 'moon'] as const)
-  const hasKey = useCell(key) !== ''
+  const [theme, icon] = isDark.value ? (['light', 'sun'] as const) : (['dark', 'moon'] as const)
+  const hasKey = key.value !== ''
   return (
     <header class="top-bar">
       <a class="brand" href={links.queues()} title={about && `Millrace ${about.version}`}>
@@ -67,9 +66,9 @@ function Store({ store, isReadOnly }: About) {
 }
 
 function LiveSwitch() {
-  const paused = useCell(isPaused)
-  const at = useCell(pausedAt)
-  const [tone, word] = useCell(outages) > 0 ? ['alarm', 'Offline'] : ['good', 'Live']
+  const paused = isPaused.value
+  const at = pausedAt.value
+  const [tone, word] = outages.value > 0 ? ['alarm', 'Offline'] : ['good', 'Live']
   const action = paused ? 'Resume live updates' : 'Pause live updates'
   return (
     <button type="button" class={`button live ${paused ? 'warning' : tone}`} title={action} onClick={togglePause}>

@@ -1,25 +1,26 @@
 /** Decides when the page reads again, and when it may move rows. */
+
+import { signal } from '@preact/signals'
 import { serverNow } from './api.js'
-import { Cell } from './cell.js'
 
 export const POLL_MS = 2000
 /** A pointer that rests for so long aims at nothing. */
 const AIM_MS = 6000
 
-export const isPaused = new Cell(false)
-export const isHidden = new Cell(document.hidden)
+export const isPaused = signal(false)
+export const isHidden = signal(document.hidden)
 /** Counts the changes that this tab has made. After each, all views read again, also while updates are paused. */
-export const changes = new Cell(0)
+export const changes = signal(0)
 /** Counts the refusals of the server. After each, the page checks its key. */
-export const refusals = new Cell(0)
+export const refusals = signal(0)
 /** How many of the answers on the screen have failed to load. */
-export const outages = new Cell(0)
+export const outages = signal(0)
 /** True while the user is about to press a row, a link or a button. */
-export const isAiming = new Cell(false)
+export const isAiming = signal(false)
 /** Ticks while updates are live, so that `3 s ago` stays true. */
-export const ticks = new Cell(0)
+export const ticks = signal(0)
 /** The present of a paused page: when it was paused, or when it last read for a link or a change. */
-export const pausedAt = new Cell(0)
+export const pausedAt = signal(0)
 
 export function togglePause(): void {
   pausedAt.value = serverNow()

@@ -1,9 +1,11 @@
 /** The address of the tab, and the key that arrives in it. */
-import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.js'
-import { Cell, storedCell } from './cell.js'
 
-export const key = storedCell('key')
-export const address = new Cell(readAddress())
+import { signal } from '@preact/signals'
+import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.js'
+import { storedSignal } from './stored-signal.js'
+
+export const key = storedSignal('key')
+export const address = signal(readAddress())
 
 addEventListener('hashchange', () => {
   address.value = readAddress()

@@ -1,14 +1,15 @@
 /** The dialog and the notices, which lie above the view. */
+
+import { signal } from '@preact/signals'
 import type { VNode } from 'preact'
 import type { Label } from '../text/labels.js'
-import { Cell } from './cell.js'
 import { key } from './navigation.js'
 
 const NOTICE_MS = 10_000
 const MAX_NOTICES = 3
 
-export const dialog = new Cell<VNode | undefined>(undefined)
-export const notices = new Cell<readonly Label[]>([])
+export const dialog = signal<VNode | undefined>(undefined)
+export const notices = signal<readonly Label[]>([])
 
 /** Good news leaves by itself. All other notices stay until the user dismisses them. */
 export function notify(notice: Label): void {

@@ -1,10 +1,11 @@
 /** Light or dark. The page follows the system until the user chooses the other one. */
-import { Cell, storedCell } from './cell.js'
+import { signal } from '@preact/signals'
+import { storedSignal } from './stored-signal.js'
 
 const system = matchMedia('(prefers-color-scheme: dark)')
-const chosen = storedCell('theme')
+const chosen = storedSignal('theme')
 
-export const isDark = new Cell(false)
+export const isDark = signal(false)
 
 export function toggleTheme(): void {
   const wantsDark = !isDark.value
@@ -13,11 +14,10 @@ export function toggleTheme(): void {
 }
 
 function applyTheme(): void {
-  // The charts read their colours when the cell changes, so the document comes first.
+  // The charts read their colours when `isDark` changes, so the document comes first.
   document.documentElement.dataset['theme'] = chosen.value
   isDark.value = chosen.value ? chosen.value === 'dark' : system.matches
 }
 
 chosen.subscribe(applyTheme)
 system.addEventListener('change', applyTheme)
-applyTheme()

@@ -6,7 +6,6 @@
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
-import { useCell } from './cell.js'
 import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals } from './live.js'
 import { key } from './navigation.js'
 
@@ -28,9 +27,9 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
 
 /** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or when `reloads` rises. */
 export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', reloads = 0): Answer<T> {
-  const source = `${useCell(key)} ${url}`
+  const source = `${key.value} ${url}`
   const [last, setLast] = useState<Reading<T>>({ source })
-  const change = useCell(changes)
+  const change = changes.value
 
   useLayoutEffect(() => {
     const left = new AbortController()
@@ -89,7 +88,7 @@ function useSteady<T>(reading: Reading<T>): Reading<T> {
   const held = useRef(reading)
   const { source, change, data } = held.current
   const mayHold = source === reading.source && change === reading.change && data !== undefined
-  if (!(useCell(isAiming) && mayHold)) held.current = reading
+  if (!(isAiming.value && mayHold)) held.current = reading
   return held.current
 }
 

@@ -12,7 +12,8 @@ function Gate.of(queue)
   if not queue.gate then
     local stored = call('HGET', queue[QUEUE_KEY], 'gate') or pack_struct(GATE_LAYOUT, 0, 0, 0, 0)
     local cooldownEndsAt, turn, heldBack, timedKeyQueues = unpack_struct(GATE_LAYOUT, stored)
-    queue.gate = { cooldownEndsAt = cooldownEndsAt, turn = turn, heldBack = heldBack, timedKeyQueues = timedKeyQueues, stored = stored }
+    queue.gate = { cooldownEndsAt = cooldownEndsAt, turn = turn, heldBack = heldBack, timedKeyQueues = timedKeyQueues,
+      stored = stored }
   end
   return queue.gate
 end

@@ -33,8 +33,8 @@ local function read_key_queue(queue, key)
 end
 
 local function write_key_queue(queue, keyQueue)
-  local head = pack_struct(KEY_QUEUE_LAYOUT, keyQueue.turn, keyQueue.ready, keyQueue.claimed, keyQueue.waiting, keyQueue.isPaused and 1 or 0,
-    keyQueue.cooldownEndsAt, keyQueue.dueAt)
+  local head = pack_struct(KEY_QUEUE_LAYOUT, keyQueue.turn, keyQueue.ready, keyQueue.claimed, keyQueue.waiting,
+    keyQueue.isPaused and 1 or 0, keyQueue.cooldownEndsAt, keyQueue.dueAt)
   call('HSET', key_for(queue, 'lines'), keyQueue.key, head .. keyQueue.front)
 end
 

@@ -1,13 +1,14 @@
 -- A message and its record. `MESSAGE_LAYOUT` and `OUTCOME_LAYOUT` in `constants.ts` describe the bytes.
 --
 --   id, kind, priority, attempt, enqueuedAt, payload, size, headerSize
---   deliveries     how many of its claims have ended
+--   deliveries           how many of its claims have ended
 --   deadLettersOnExpiry  whether it becomes a dead letter when its time to live ends
---   arrival        its position among the messages of its priority, packed so that Redis sorts it
---   meta           its key and headers as JSON, or empty
---   more           the fields that few messages have: ttl, errors, returns, log, and of a dead letter reason, stack, attempts, at
---   leftSet        the set that it has just left; not stored
---   claim          the name of the claim that has just ended; not stored
+--   arrival              its position among the messages of its priority, packed so that Redis sorts it
+--   meta                 its key and headers as JSON, or empty
+--   more                 the fields that few messages have: ttl, errors, returns, log,
+--                        and of a dead letter reason, stack, attempts, at
+--   leftSet              the set that it has just left; not stored
+--   claim                the name of the claim that has just ended; not stored
 --
 -- The outcome of a message has only its id, its kind, `endedAt`, and the `detail`: a result or a reason.
 

@@ -2,10 +2,11 @@
  * Opens and closes queues, the same way for all backends.
  *
  *   base-backend.ts    which queues are open, and which of them gets a warning
- *   store-driver.ts    the driver for backends whose rules run in this process: memory, SQLite and etcd
+ *   store-driver.ts    the driver for backends whose rules run in this process: all but Redis
  *   store-clock.ts     the clock of memory and etcd, which follows a sleep of the host
  *   reply-cache.ts     answers a repeated request with the first reply
  *   hint-board.ts      sends hints to the listeners in this process
+ *   sorted-list.ts     keeps messages in an order, in memory
  *   old-format.ts      the error and the warning for a store of an older release
  *   client-package.ts  loads the optional package of a backend
  *   store-url.ts       splits the URL of a store into its parts

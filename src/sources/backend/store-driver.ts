@@ -37,6 +37,16 @@ const WITHDRAWN: ClaimReply = { claims: [], paused: false, withdrawn: true }
 
 export type Step<T> = (queue: QueueStore) => T
 
+/** What a step does, for a store that has a quicker way for the steps of producers and workers. */
+export type StepKind =
+  /** These steps use only messages whose ids they have. */
+  | { readonly verb: 'change' | 'renew' | 'read' }
+  | { readonly verb: 'claim'; readonly request: ClaimRequest }
+  | { readonly verb: 'sweep'; readonly limit: number }
+
+const CHANGE: StepKind = { verb: 'change' }
+const READ: StepKind = { verb: 'read' }
+
 export interface StepRunner extends BaseBackend {
   /**
    * Runs a step on a queue, in the order of the calls.
@@ -44,7 +54,7 @@ export interface StepRunner extends BaseBackend {
    * Fulfils when the changes of the step are stored. A step may run several times until that succeeds. Rejects if the
    * step throws, and then changes nothing. Rejects with the signal's reason if it aborts before the step runs.
    */
-  run<T>(queue: string, step: Step<T>, signal?: AbortSignal): Promise<T>
+  run<T>(queue: string, step: Step<T>, signal?: AbortSignal, kind?: StepKind): Promise<T>
   /** Whether each settlement is a step of its own. The store then decides how many fit into one transaction. */
   readonly hasSmallSteps?: boolean
   /** The ids of a queue whose outcome a caller waits for. When such a message ends, the runner sends a hint. */
@@ -79,11 +89,12 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   async enqueue(batch: readonly NewMessage[], token: RequestToken) {
     this.checkBatch(batch)
-    return this.#once(token, (queue) => {
+    const step = (queue: QueueStore) => {
       const statuses = planEnqueue(queue, batch)()
       for (const { id } of batch) if (isRequest(id)) this.runner.watchedIn(this.queue).add(id)
       return statuses
-    })
+    }
+    return this.#once(token, step, CHANGE)
   }
 
   claim(request: ClaimRequest): Promise<ClaimReply> {
@@ -93,26 +104,27 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
       throw error
     }
     const step = (queue: QueueStore) => claim(queue, request)
-    return this.#replies.once(token, () => this.#run(step, UPKEEP_LIMIT, signal).catch(withdraw))
+    return this.#replies.once(token, () => this.#run(step, { verb: 'claim', request }, signal).catch(withdraw))
   }
 
   /** Settles in one step. If the store refuses that, each command gets a step of its own, so that only the faulty one fails. */
   settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {
     const settleOne = (command: SettleCommand, index: number) =>
-      this.#once(token, (queue) => settle(queue, command), 1 + index).catch(asRefusal)
+      this.#once(token, (queue) => settle(queue, command), CHANGE, 1 + index).catch(asRefusal)
     if (this.runner.hasSmallSteps) return Promise.all(commands.map(settleOne))
-    return this.#once(token, (queue) => settleAll(queue, commands)).catch((error) => {
+    return this.#once(token, (queue) => settleAll(queue, commands), CHANGE).catch((error) => {
       if (commands.length === 1 || !isRefusal(error)) throw error
       return Promise.all(commands.map(settleOne))
     })
   }
 
   renew(renewals: readonly Renewal[]) {
-    return this.#run((queue) => renewals.map((renewal) => renew(queue, renewal)))
+    return this.#run((queue) => renewals.map((renewal) => renew(queue, renewal)), { verb: 'renew' })
   }
 
   sweep(limit: number) {
-    return this.#run((queue, moved) => ({ moved, ...nextDueOf(queue) }), Math.min(limit, UPKEEP_LIMIT))
+    const kind = { verb: 'sweep', limit: Math.min(limit, UPKEEP_LIMIT) } as const
+    return this.#run((queue, moved) => ({ moved, ...nextDueOf(queue) }), kind)
   }
 
   stats() {
@@ -157,7 +169,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     for (let part = 0; ; part += 1) {
       const left = limit - purged
       const step = (queue: QueueStore) => ({ count: administration.purge(queue, states, left), isFull: queue.isFull })
-      const { count, isFull } = await this.#once(token, step, part)
+      const { count, isFull } = await this.#once(token, step, undefined, part)
       purged += count
       if (!isFull || count === left) return purged
     }
@@ -172,7 +184,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   cancel(id: string, token: RequestToken) {
-    return this.#once(token, (queue) => administration.cancel(queue, id))
+    return this.#once(token, (queue) => administration.cancel(queue, id), CHANGE)
   }
 
   retry(id: string, token: RequestToken) {
@@ -183,7 +195,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     const watched = this.runner.watchedIn(this.queue)
     // Add the id before reading the outcome. Otherwise the message could end in between, without a hint.
     if (watch) watched.add(id)
-    const outcome = await this.#run((queue) => administration.outcomeOf(queue, id))
+    const outcome = await this.#run((queue) => administration.outcomeOf(queue, id), READ)
     // No hint will follow for an ended message, so its id would stay here for ever.
     if (outcome.state !== 'pending') watched.delete(id)
     return outcome
@@ -198,7 +210,7 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   }
 
   read(ids: readonly string[]) {
-    return this.#read((queue) => ids.map((id) => administration.readPayload(queue, id)))
+    return this.#read((queue) => ids.map((id) => administration.readPayload(queue, id)), READ)
   }
 
   groups() {
@@ -213,38 +225,39 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#step(administration.removeIfEmpty)
   }
 
-  #once<T>(token: RequestToken, work: (queue: QueueStore) => T, part = 0): Promise<T> {
+  #once<T>(token: RequestToken, work: (queue: QueueStore) => T, kind?: StepKind, part = 0): Promise<T> {
     const run = (checkOrder?: () => void) => {
-      if (!checkOrder) return this.#run(work)
+      if (!checkOrder) return this.#run(work, kind)
       return this.#run((queue) => {
         checkOrder()
         return work(queue)
-      })
+      }, kind)
     }
     return this.#replies.once(token, run, part)
   }
 
   /** Runs a step that only shows the queue. If that counted as a use, monitoring would keep ephemeral queues alive. */
-  #read<T>(work: (queue: QueueStore) => T): Promise<T> {
-    return this.#step((queue) => runStep(queue, work))
+  #read<T>(work: (queue: QueueStore) => T, kind?: StepKind): Promise<T> {
+    return this.#step((queue) => runStep(queue, work), kind)
   }
 
   /** Runs the upkeep of the queue and then `work`, in one step. */
-  #run<T>(work: (queue: QueueStore, moved: number) => T, limit = UPKEEP_LIMIT, signal?: AbortSignal): Promise<T> {
-    return this.#step((queue) => {
+  #run<T>(work: (queue: QueueStore, moved: number) => T, kind?: StepKind, signal?: AbortSignal): Promise<T> {
+    const step = (queue: QueueStore): T => {
       if (this.#explicitSettings && !queue.exists) administration.proposeSettings(queue, this.#explicitSettings)
       try {
-        return runStep(queue, work, limit)
+        return runStep(queue, work, kind?.verb === 'sweep' ? kind.limit : UPKEEP_LIMIT)
       } finally {
         this.#explicitSettings = queue.explicitSettings
         queue.onUse?.()
       }
-    }, signal)
+    }
+    return this.#step(step, kind, signal)
   }
 
-  #step<T>(step: Step<T>, signal?: AbortSignal): Promise<T> {
+  #step<T>(step: Step<T>, kind?: StepKind, signal?: AbortSignal): Promise<T> {
     const error = this.closedError()
-    return error ? Promise.reject(error) : this.runner.run(this.queue, step, signal)
+    return error ? Promise.reject(error) : this.runner.run(this.queue, step, signal, kind)
   }
 }
 

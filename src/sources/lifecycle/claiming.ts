@@ -84,6 +84,12 @@ function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest):
     progress: undefined,
   }
   queue.claim(message, claim, queue.leaseFor(leaseMs))
+  return claimOf(message, queue.nowRoundedUp)
+}
+
+/** A claimed message as its consumer gets it. The lease has begun at `since`. */
+export function claimOf(message: Message, since: number): Claim {
+  const claim = message.claim as ClaimRecord
   const granted: Mutable<Claim> = {
     id: message.id,
     token: claim.token,
@@ -94,7 +100,7 @@ function grantClaim(queue: QueueStore, message: Message, request: ClaimRequest):
     priority: message.priority,
     enqueuedAt: message.enqueuedAt,
     // The store may have cut the claim short, at the end of a lease that several claims share.
-    leaseMs: message.dueAt - queue.nowRoundedUp,
+    leaseMs: message.dueAt - since,
     leaseExpiresAt: message.dueAt,
   }
   if (message.key !== undefined) granted.key = message.key

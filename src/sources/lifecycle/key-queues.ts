@@ -148,6 +148,15 @@ export function rearrangeKeyQueues(queue: KeyedQueue, before: KeyQueueStore | un
   }
 }
 
+/** Sorts the open key queues in the order in which consumers claim from them. */
+export function byTurn(a: KeyQueue, b: KeyQueue): number {
+  return a.rank - b.rank || a.turn - b.turn || a.place - b.place || a.arrival - b.arrival
+}
+
+export function byDueAtAndKey(a: KeyQueue, b: KeyQueue): number {
+  return a.dueAt - b.dueAt || Number(a.key > b.key) - Number(a.key < b.key)
+}
+
 function newKeyQueue(key: string, turn: number): KeyQueue {
   const counts = { ready: 0, claimed: 0, waiting: 0 }
   const position = { isOpen: false, rank: 0, place: 0, arrival: 0, dueAt: NEVER }

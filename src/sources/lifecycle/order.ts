@@ -52,3 +52,24 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
 export function byArrival(a: Message, b: Message): number {
   return a.arrivedAt - b.arrivedAt || a.arrival - b.arrival
 }
+
+export function byPlace(a: Message, b: Message): number {
+  return a.rank - b.rank || a.place - b.place || a.arrival - b.arrival
+}
+
+export function byDueAt(a: Message, b: Message): number {
+  return a.dueAt - b.dueAt || a.arrival - b.arrival
+}
+
+export function byEnding(a: Message, b: Message): number {
+  return (a.ending?.number ?? 0) - (b.ending?.number ?? 0)
+}
+
+export function byFence(a: Message, b: Message): number {
+  return (a.claim?.fence ?? 0) - (b.claim?.fence ?? 0)
+}
+
+export function isAfter(position: readonly number[], other: readonly number[]): boolean {
+  const index = position.findIndex((value, at) => value !== other[at])
+  return index !== -1 && (position[index] as number) > (other[index] as number)
+}

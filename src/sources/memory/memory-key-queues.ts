@@ -1,15 +1,13 @@
-import { type KeyQueue, type KeyQueueStore, NO_KEY } from '../lifecycle/key-queues.js'
+import { type Compare, SortedList } from '../backend/sorted-list.js'
+import { byDueAtAndKey, byTurn, type KeyQueue, type KeyQueueStore, NO_KEY } from '../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
-import { type Compare, SortedList } from './sorted-list.js'
 
 /** The key queues of a queue in memory: the records, and the ready messages of each key. */
 export class MemoryKeyQueues implements KeyQueueStore {
   readonly #keyQueues = new Map<string, KeyQueue>()
   readonly #ready = new Map<string, SortedList<Message>>()
-  readonly #open = new SortedList<KeyQueue>(
-    (a, b) => a.rank - b.rank || a.turn - b.turn || a.place - b.place || a.arrival - b.arrival,
-  )
-  readonly #due = new SortedList<KeyQueue>((a, b) => a.dueAt - b.dueAt || compareTexts(a.key, b.key))
+  readonly #open = new SortedList<KeyQueue>(byTurn)
+  readonly #due = new SortedList<KeyQueue>(byDueAtAndKey)
 
   constructor(readonly order: Compare<Message>) {}
 
@@ -67,8 +65,4 @@ export class MemoryKeyQueues implements KeyQueueStore {
     ready?.remove(message)
     if (ready?.size === 0) this.#ready.delete(key)
   }
-}
-
-function compareTexts(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }

@@ -1,13 +1,23 @@
 import { hasKeyQueues } from '../../contract/checks.js'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
 import { HintBoard } from '../backend/hint-board.js'
+import { SortedList } from '../backend/sorted-list.js'
 import { newCounters } from '../lifecycle/counters.js'
 import { FOLLOW_UP_DUE_AT, type Message, NEVER } from '../lifecycle/message.js'
-import { byArrival, type Listed, placeOf, positionIn } from '../lifecycle/order.js'
+import {
+  byArrival,
+  byDueAt,
+  byEnding,
+  byFence,
+  byPlace,
+  isAfter,
+  type Listed,
+  placeOf,
+  positionIn,
+} from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
 import { MemoryHistory } from './memory-history.js'
 import { MemoryKeyQueues } from './memory-key-queues.js'
-import { SortedList } from './sorted-list.js'
 
 /** The other queues of the backend, as one of them sees them. */
 export interface QueueHost {
@@ -205,25 +215,4 @@ export class MemoryQueue extends QueueStore {
     if (state === 'delayed') return delayed
     return state === 'dead' ? dead : ended
   }
-}
-
-function byPlace(a: Message, b: Message): number {
-  return a.rank - b.rank || a.place - b.place || a.arrival - b.arrival
-}
-
-function byDueAt(a: Message, b: Message): number {
-  return a.dueAt - b.dueAt || a.arrival - b.arrival
-}
-
-function byEnding(a: Message, b: Message): number {
-  return (a.ending?.number ?? 0) - (b.ending?.number ?? 0)
-}
-
-function byFence(a: Message, b: Message): number {
-  return (a.claim?.fence ?? 0) - (b.claim?.fence ?? 0)
-}
-
-function isAfter(position: readonly number[], other: readonly number[]): boolean {
-  const index = position.findIndex((value, at) => value !== other[at])
-  return index !== -1 && (position[index] as number) > (other[index] as number)
 }

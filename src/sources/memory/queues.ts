@@ -2,9 +2,9 @@
  * The queues of one backend by name, and the groups of each topic. Deletes ephemeral queues when their time has come.
  */
 import { isGroup, topicOf } from '../../contract/names.js'
+import { SortedList } from '../backend/sorted-list.js'
 import { sleptMs, storeNow } from '../backend/store-clock.js'
 import { MemoryQueue, type QueueHost } from './memory-queue.js'
-import { SortedList } from './sorted-list.js'
 
 /** How often a timer looks for idle queues. Each step looks too, so the timer only frees the memory of a quiet backend. */
 const CHECK_MS = 1_000

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { SortedList } from '../../../src/sources/memory/sorted-list.js'
+import { SortedList } from '../../../src/sources/backend/sorted-list.js'
 import { scaled } from '../../support/scale.js'
 
 interface Item {

@@ -1,0 +1,143 @@
+/**
+ * The PostgreSQL backend. The shared lifecycle decides in the process, and SQL stores its rows if they have not changed meanwhile.
+ *
+ *   steps/         runs the steps of a queue. Read runner.ts first
+ *   copy/          the rows of a queue in memory, on which the lifecycle runs. Read queue-copy.ts first
+ *   sql/           the tables and their functions. Read schema.ts first
+ *   transactions/  enqueues and acks inside the transactions of callers
+ *   connection/    the pool, the listener, errors, and the check of the format
+ *   hints.ts       wakes the consumers of all processes
+ */
+import type { Observable } from 'rxjs'
+import { REAL_CLOCK } from '../../contract/clock.js'
+import type { DriverFeatures, Hint, QueueDriver, ServerAddress } from '../../contract/driver.js'
+import { BaseBackend } from '../backend/base-backend.js'
+import { waitInClose } from '../backend/store-clock.js'
+import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
+import { Database, type Target } from './connection/database.js'
+import { fromText } from './copy/rows.js'
+import { PostgresHints } from './hints.js'
+import { Runner } from './steps/runner.js'
+import { Within } from './transactions/within.js'
+
+const FEATURES: DriverFeatures = {
+  durable: true,
+  multiProcess: true,
+  exactHints: false,
+  serverTime: true,
+  ordered: true,
+  pipelined: false,
+  ownTransactions: false,
+  asyncTransactions: true,
+  claimLimits: true,
+  topics: true,
+  ephemeral: false,
+  followUps: true,
+  history: true,
+  leaseStepMs: 1,
+  maxBatch: 10_000,
+  maxBatchBytes: 64 * 1024 * 1024,
+}
+
+/** How long a close waits for the last calls, and then for the connections to end. */
+const CLOSE_MS = 800
+
+/** Lasts from the first open queue until the last one has closed. */
+interface Connection {
+  readonly database: Database
+  readonly hints: PostgresHints
+  readonly queues: Map<string, { readonly runner: Runner; drivers: number }>
+}
+
+class PostgresDriver extends StoreDriver {
+  readonly asyncTransactions: Within
+
+  constructor(backend: PostgresBackend, runner: Runner, database: Database) {
+    super(runner.queue, backend)
+    this.asyncTransactions = new Within(runner, database, (batch) => {
+      const error = this.closedError()
+      if (error) throw error
+      this.checkBatch(batch)
+    })
+  }
+}
+
+export class PostgresBackend extends BaseBackend implements StepRunner {
+  readonly name = 'postgres'
+  readonly features = FEATURES
+  readonly #target: Target
+  #connection: Connection | undefined
+
+  constructor(
+    target: Target,
+    readonly schema: string,
+    readonly server: ServerAddress | undefined,
+  ) {
+    super()
+    this.#target = target
+  }
+
+  run<T>(queue: string, step: Step<T>, signal?: AbortSignal, kind?: StepKind): Promise<T> {
+    return this.#queueOf(queue).runner.run(step, signal, kind)
+  }
+
+  hintsOf(queue: string): Observable<Hint> {
+    return this.#connect().hints.of(queue)
+  }
+
+  watchedIn(queue: string): Set<string> {
+    return this.#connect().hints.boardOf(queue).watched
+  }
+
+  override async release(driver: QueueDriver): Promise<void> {
+    const { queue, asyncTransactions } = driver as PostgresDriver
+    const { queues, hints } = this.#connect()
+    const open = this.#queueOf(queue)
+    asyncTransactions.close()
+    open.drivers -= 1
+    void Promise.resolve(open.runner.running).then(() => {
+      if (open.drivers === 0 && queues.get(queue) === open && queues.delete(queue)) hints.forget(queue)
+    })
+    await super.release(driver)
+  }
+
+  protected createDriver(queue: string): QueueDriver {
+    const open = this.#queueOf(queue)
+    open.drivers += 1
+    return new PostgresDriver(this, open.runner, this.#connect().database)
+  }
+
+  protected async queueNames(): Promise<readonly string[]> {
+    const [names = '[]'] = await this.#connect().database.select('queue_names()', [])
+    return (JSON.parse(names) as string[]).map(fromText)
+  }
+
+  protected async disconnect(): Promise<void> {
+    if (!this.#connection) return
+    const { database, hints, queues } = this.#connection
+    this.#connection = undefined
+    const answered = Promise.all([...queues.values()].map(({ runner }) => runner.running))
+    await waitInClose(
+      REAL_CLOCK,
+      CLOSE_MS,
+      answered.then(() => hints.flush()),
+    )
+    await waitInClose(REAL_CLOCK, CLOSE_MS, database.close())
+  }
+
+  /** Does no I/O: the pool connects at its first call. */
+  #connect(): Connection {
+    if (!this.#connection) {
+      const database = new Database(this.#target, this.schema)
+      this.#connection = { database, hints: new PostgresHints(database), queues: new Map() }
+    }
+    return this.#connection
+  }
+
+  #queueOf(queue: string): { readonly runner: Runner; drivers: number } {
+    const { queues, database, hints } = this.#connect()
+    const open = queues.get(queue) ?? { runner: new Runner(queue, database, hints), drivers: 0 }
+    queues.set(queue, open)
+    return open
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * The copy for an exact call. The whole lifecycle runs on a snapshot, and the server stores the change if the queue still has the
+ * snapshot's version.
+ *
+ * If a step needs a row that the snapshot lacks, the copy notes the miss and answers anything. The steps then run again on a larger
+ * snapshot.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { hasKeyQueues } from '../../../contract/checks.js'
+import { BackendError, describeValue } from '../../../contract/errors.js'
+import type { SharedSettings } from '../../../contract/settings.js'
+import type { HistoryStore } from '../../lifecycle/history.js'
+import { NO_KEY } from '../../lifecycle/key-queues.js'
+import { type Message, NEVER } from '../../lifecycle/message.js'
+import { byPlace, type Listed, positionIn } from '../../lifecycle/order.js'
+import { KeyQueueCopy } from './key-queue-copy.js'
+import { MessageLists } from './message-lists.js'
+import { type CopyHost, QueueCopy } from './queue-copy.js'
+import type { Fields, Row } from './rows.js'
+import type { ListName, Snapshot } from './snapshot.js'
+import { NO_STATE, type QueueState, settingsColumns, stateColumns, termsOf } from './state.js'
+
+export interface ExactHost extends CopyHost {
+  /** How many messages the steps may claim. */
+  readonly claims: number
+  /** The tokens of the claims that callers have acked in transactions that are still open. */
+  readonly pinned: ReadonlySet<string>
+  /** While the entries of the inbox run, no lease ends: their acks came in time. */
+  readonly isTakingOver: boolean
+  /** The steps only read messages for which nothing is due. */
+  readonly skipsUpkeep: boolean
+}
+
+const DUE: ListName = { list: 'due' }
+
+export class ExactCopy extends QueueCopy {
+  declare readonly host: ExactHost
+  watchedUntil: number
+  readonly #lists: MessageLists
+  #keyQueues: KeyQueueCopy | undefined
+  #hasNewOrder = false
+  #isRemoved = false
+
+  constructor(name: string, host: ExactHost, snapshot: Snapshot) {
+    const { counters, gate, watchedUntil } = snapshot.state
+    super(name, host, snapshot, counters)
+    Object.assign(this.gate, gate, { starts: [...gate.starts] })
+    this.watchedUntil = watchedUntil
+    this.#lists = new MessageLists(this)
+    if (hasKeyQueues(this.settings)) this.#keyQueues = new KeyQueueCopy(this, host.claims)
+  }
+
+  /** Whether the server will change all rows of the queue, so that no further step may run on this copy. */
+  get isOutdated(): boolean {
+    return this.#hasNewOrder || this.#isRemoved
+  }
+
+  override get keyQueues(): KeyQueueCopy | undefined {
+    return this.#keyQueues
+  }
+
+  override get history(): HistoryStore | undefined {
+    return this.host.skipsUpkeep ? undefined : this.finished
+  }
+
+  override get nextDueAt(): number {
+    const window = this.host.skipsUpkeep ? undefined : this.#lists.windowOf(DUE, 1)
+    return (window?.head ?? window?.end)?.dueAt ?? NEVER
+  }
+
+  nextDue(): Message | undefined {
+    const [message] = this.#lists.first(DUE, 1)
+    return this.host.isTakingOver && message?.claim ? undefined : message
+  }
+
+  list(state: Listed, limit: number, position?: readonly number[]): readonly Message[] {
+    return this.#lists.first({ list: state, position }, limit).filter((message) => !this.#isPinned(message))
+  }
+
+  lastDead(limit: number): readonly Message[] {
+    return this.#lists.first({ list: 'lastDead' }, limit)
+  }
+
+  oldestReady(): Message | undefined {
+    return this.#lists.first({ list: 'oldest' }, Math.min(this.counters.ready, 1))[0]
+  }
+
+  countAhead(message: Message): number {
+    const isAhead = (other: Message | undefined): number =>
+      Number(other?.state === 'ready' && byPlace(other, message) < 0 && (!this.keyQueues || other.key === message.key))
+    // A message that has only just arrived has another position in each try, so it counts as the last of its rank.
+    const isNew = message.arrival > this.countersBefore.arrivals
+    const position = isNew ? [message.rank + 1, 0, 0] : positionIn('ready', message)
+    const name: ListName = { list: 'ahead', key: message.key ?? NO_KEY, position }
+    let count = this.loadedList<number>(name, 1)?.items[0] ?? 0
+    for (const entry of this.entries.values()) count += isAhead(entry.message) - isAhead(entry.before?.message)
+    return count
+  }
+
+  configure(changes: Partial<SharedSettings>): void {
+    const before = orderOf(this.settings)
+    this.useSettings({ ...this.explicitSettings, ...changes })
+    if (isDeepStrictEqual(orderOf(this.settings), before)) return
+    this.#hasNewOrder ||= this.length > 0 || this.#keyQueues !== undefined
+    if (!hasKeyQueues(this.settings)) this.#keyQueues = undefined
+    else if (!this.#hasNewOrder) this.#keyQueues = new KeyQueueCopy(this, this.host.claims)
+  }
+
+  /** Only an empty queue gets its key queues here. `reorder` in SQL counts the messages of any other. */
+  override countByKey(): [] {
+    return []
+  }
+
+  override isAtClaimLimit(): boolean {
+    return this.#hasNewOrder
+  }
+
+  remove(): void {
+    this.#isRemoved = true
+  }
+
+  override findClaim(id: string, token: string): Message | undefined {
+    const message = this.read(id)
+    if (message?.claim?.token !== token) return undefined
+    return this.host.isTakingOver || (message.dueAt > this.now && !this.#isPinned(message)) ? message : undefined
+  }
+
+  override restore(message: Message): void {
+    this.#refuseIfPinned(message)
+    super.restore(message)
+  }
+
+  override end(...[message, ...others]: Parameters<QueueCopy['end']>): void {
+    this.#refuseIfPinned(message)
+    super.end(message, ...others)
+  }
+
+  /** The state after the server has stored the change under `version`. */
+  stateAt(version: number): QueueState {
+    if (this.#isRemoved) return { ...NO_STATE, version, terms: version }
+    const { explicitSettings, counters, gate, isPaused, watchedUntil, snapshot } = this
+    const state = { ...snapshot.state, version, explicitSettings, counters, gate, isPaused, watchedUntil }
+    return termsOf(state) === termsOf(snapshot.state) ? state : { ...state, terms: version }
+  }
+
+  /** The change has the field `state` unless the steps have only read. */
+  toChange(): Fields {
+    const { state: before, inbox } = this.snapshot
+    const after = this.stateAt(before.version)
+    const hasNewSettings = !isDeepStrictEqual(this.explicitSettings, before.explicitSettings ?? {})
+    const key_queues = this.#keyQueues?.changedRows() ?? []
+    const change = { ...this.changeOfRows(), version: before.version }
+    const extras = {
+      ...(key_queues.length > 0 && { key_queues }),
+      ...(inbox.length > 0 && { taken: inbox.map(({ number }) => number) }),
+      ...(this.finished.deleted > before.finishedDeleted && { finished_deleted: this.finished.deleted }),
+      ...(this.#hasNewOrder && { has_new_order: true }),
+      ...(this.#isRemoved && { is_removed: true }),
+    }
+    const state = stateColumns(after)
+    const hasNewRows = Object.keys(extras).length > 0 || [...this.entries.values()].some(({ isChanged }) => isChanged)
+    if (!hasNewRows && !hasNewSettings && isDeepStrictEqual(state, stateColumns(before))) return change
+    if (termsOf(after) !== termsOf(before)) Object.assign(change, { has_new_terms: true })
+    if (hasNewSettings || !before.explicitSettings) {
+      Object.assign(change, { settings: JSON.stringify(this.explicitSettings), is_opened: this.exists })
+      Object.assign(state, settingsColumns(this.settings))
+    }
+    // The fronts are positions of messages, or else of key queues.
+    if (hasKeyQueues(this.settings) !== hasKeyQueues(before.explicitSettings ?? {})) state['fronts'] = []
+    return { ...change, ...extras, state: this.#isRemoved ? {} : state }
+  }
+
+  protected rowOf(id: string): Row | undefined {
+    if (!this.snapshot.rows.has(id)) this.miss().ids.add(id)
+    return this.snapshot.rows.get(id)
+  }
+
+  protected override conditionOf(id: string, before: Row | undefined): Fields {
+    return { ...super.conditionOf(id, before), token: before?.message.claim?.token }
+  }
+
+  protected override detach(message: Message): void {
+    super.detach(message)
+    this.#lists.remove(message)
+    this.#keyQueues?.readyOf(message)?.remove(message)
+  }
+
+  protected override attach(message: Message): void {
+    super.attach(message)
+    this.#lists.add(message)
+    this.#keyQueues?.readyOf(message)?.add(message)
+  }
+
+  /** Upkeep may try to end a pinned lease. The server then refuses the change, and extends the lease. */
+  #isPinned({ claim, dueAt }: Message): boolean {
+    return claim !== undefined && dueAt > this.now && !this.host.isTakingOver && this.host.pinned.has(claim.token)
+  }
+
+  #refuseIfPinned(message: Message): void {
+    if (!this.#isPinned(message)) return
+    throw new BackendError(
+      `an open transaction has acked message ${describeValue(message.id)}. Try again after its end`,
+    )
+  }
+}
+
+function orderOf({ ageing, perKey, rate }: SharedSettings): unknown {
+  return [ageing, perKey, rate?.perKey ? rate : null]
+}

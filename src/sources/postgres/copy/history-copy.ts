@@ -1,0 +1,92 @@
+import type { StoredFinished } from '../../../contract/driver.js'
+import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
+import { type Fields, fromBase64, fromText, toBase64, toText } from './rows.js'
+import type { ListName, LoadedList, Wants } from './snapshot.js'
+import type { QueueState } from './state.js'
+import { GROWTH } from './window.js'
+
+/** As `read_history` in `sql/load.ts` sends it. */
+type FinishedRow = readonly [
+  ...[number: number, id: string, key: string | null, state: StoredFinished['state'], endedAt: number],
+  ...[details: string, payload: string, result: string | null],
+]
+
+interface Reader {
+  loadedList<Item>(name: ListName, limit: number): LoadedList<Item> | undefined
+  miss(): Wants
+}
+
+const OLDEST: ListName = { list: 'oldestFinished' }
+/** One more than the usual page has. */
+const FIRST_READ = 101
+
+/** The history of a queue, as far as a snapshot has it, with the messages that the steps have added. */
+export class HistoryCopy implements HistoryStore {
+  /** The number of the last deleted message. */
+  deleted: number
+  readonly #added: StoredFinished[] = []
+
+  constructor(
+    readonly state: QueueState,
+    readonly reader: Reader,
+  ) {
+    this.deleted = state.finishedDeleted
+  }
+
+  get lastNumber(): number {
+    return this.state.finished + this.#added.length
+  }
+
+  get oldest(): Stamp | undefined {
+    const { finished, finishedDeleted } = this.state
+    if (this.deleted >= finished) return this.#added[this.deleted - finished]
+    const index = this.deleted - finishedDeleted
+    const loaded = this.reader.loadedList<number>(OLDEST, FIRST_READ)
+    const endedAt = loaded?.items[index]
+    if (endedAt !== undefined) return { number: this.deleted + 1, endedAt }
+    if (!loaded?.isComplete) this.reader.miss().addList(OLDEST, GROWTH * index)
+    return undefined
+  }
+
+  add(message: Omit<StoredFinished, 'number'>): void {
+    this.#added.push({ number: this.lastNumber + 1, ...message })
+  }
+
+  *list({ id, key }: HistoryFilter, from?: number): Generator<StoredFinished> {
+    const fits = (each: StoredFinished): boolean =>
+      each.number <= (from ?? each.number) && (id === undefined ? each.key === (key ?? each.key) : each.id === id)
+    yield* this.#added.filter(fits).reverse()
+    const name: ListName = { list: 'finished', id, key, from }
+    const loaded = this.reader.loadedList<FinishedRow>(name, FIRST_READ)
+    if (!loaded) return
+    for (const row of loaded.items) yield parseFinished(row)
+    if (!loaded.isComplete) this.reader.miss().addList(name, GROWTH * loaded.items.length)
+  }
+
+  deleteOldest(): void {
+    this.deleted += 1
+  }
+
+  /** The server gives these rows their numbers and the time of their end. */
+  newRows(): Fields[] | undefined {
+    if (this.#added.length === 0) return undefined
+    return this.#added.map(({ number, id, key, state, endedAt: _, bytes, result, ...details }) => ({
+      nth: number - this.state.finished,
+      id: toText(id),
+      key: key && toText(key),
+      state,
+      details: JSON.stringify(details),
+      payload: toBase64(bytes),
+      result: toBase64(result),
+    }))
+  }
+}
+
+function parseFinished([number, id, key, state, endedAt, details, payload, result]: FinishedRow): StoredFinished {
+  return {
+    ...JSON.parse(details),
+    ...{ number, id: fromText(id), state, endedAt, bytes: fromBase64(payload) },
+    ...(key !== null && { key: fromText(key) }),
+    ...(result !== null && { result: fromBase64(result) }),
+  }
+}

@@ -1,0 +1,133 @@
+import { byDueAtAndKey, byTurn, type KeyQueue, type KeyQueueStore, NO_KEY } from '../../lifecycle/key-queues.js'
+import { type Message, NEVER } from '../../lifecycle/message.js'
+import { byPlace } from '../../lifecycle/order.js'
+import type { QueueCopy } from './queue-copy.js'
+import { type Fields, fromText, toText } from './rows.js'
+import type { KeyQueueRow } from './snapshot.js'
+import { type Order, Window } from './window.js'
+
+type KeyList = 'openKeys' | 'dueKeys'
+
+const ORDERS: Readonly<Record<KeyList, Order<KeyQueue>>> = {
+  openKeys: { compare: byTurn, includes: ({ isOpen }) => isOpen },
+  dueKeys: { compare: byDueAtAndKey, includes: ({ dueAt }) => dueAt !== NEVER },
+}
+const READY: Order<Message> = { compare: byPlace, includes: ({ state }) => state === 'ready' }
+/** A claim takes the first message of a key, and needs the position of the second. */
+const FIRST_READ = 2
+
+/** The key queues that a snapshot has, each with its first ready messages. */
+export class KeyQueueCopy implements KeyQueueStore {
+  readonly #byKey = new Map<string, KeyQueue>()
+  readonly #ready = new Map<string, Window<Message>>()
+  readonly #windows = new Map<KeyList, Window<KeyQueue>>()
+  readonly #changed = new Set<string>()
+  #unknownFronts = 0
+
+  /** `claims` is how many messages the steps may claim. */
+  constructor(
+    readonly queue: QueueCopy,
+    readonly claims: number,
+  ) {
+    const { keyQueues, lists, rows } = queue.snapshot
+    for (const [key, loaded] of keyQueues) {
+      const ids = loaded?.[1].map(fromText) ?? []
+      const end = loaded && ids.length < loaded[0].ready ? rows.get(ids.at(-1) as string)?.message : undefined
+      const messages = ids.map((id) => queue.read(id) as Message)
+      this.#ready.set(key, new Window(READY, messages, end, (limit) => queue.miss().addKey(key, limit)))
+      if (loaded) this.#byKey.set(key, parseKeyQueue(loaded[0]))
+    }
+    for (const { name, items, isComplete } of lists.values()) {
+      if (name.list !== 'openKeys' && name.list !== 'dueKeys') continue
+      const listed = items.map((key) => this.read(fromText(key as string)) as KeyQueue)
+      const end = isComplete ? undefined : listed.at(-1)
+      this.#windows.set(
+        name.list,
+        new Window(ORDERS[name.list], listed, end, (limit) => queue.miss().addList(name, limit)),
+      )
+    }
+  }
+
+  read(key: string): KeyQueue | undefined {
+    if (!this.#ready.has(key)) this.queue.miss().addKey(key, FIRST_READ)
+    return this.#byKey.get(key)
+  }
+
+  write(keyQueue: KeyQueue): void {
+    this.delete(keyQueue.key)
+    this.#changed.add(keyQueue.key)
+    this.#byKey.set(keyQueue.key, keyQueue)
+    for (const window of this.#windows.values()) window.add(keyQueue)
+  }
+
+  delete(key: string): void {
+    const keyQueue = this.#byKey.get(key)
+    if (!keyQueue) return
+    this.#changed.add(key)
+    this.#byKey.delete(key)
+    for (const window of this.#windows.values()) window.remove(keyQueue)
+  }
+
+  /** The lifecycle wants all keys only for new settings, which `reorder` in SQL applies. */
+  keys(): readonly string[] {
+    return []
+  }
+
+  /** After a miss any position will do. The steps go on, so that one try finds all their misses. */
+  frontOf(key: string): Pick<Message, 'rank' | 'place' | 'arrival'> {
+    return this.#firstOf(key) ?? { rank: Number.MAX_SAFE_INTEGER, place: 0, arrival: ++this.#unknownFronts }
+  }
+
+  next(): Message | undefined {
+    const keyQueue = this.#headOf('openKeys', this.claims)
+    return keyQueue && this.#firstOf(keyQueue.key)
+  }
+
+  nextDue(): KeyQueue | undefined {
+    return this.#headOf('dueKeys', FIRST_READ)
+  }
+
+  readyOf({ key = NO_KEY }: Message): Window<Message> | undefined {
+    return this.#ready.get(key)
+  }
+
+  changedRows(): Fields[] {
+    return [...this.#changed].map((key) => {
+      const keyQueue = this.#byKey.get(key)
+      const columns = keyQueue
+        ? this.#columnsOf(keyQueue)
+        : { unused_since: this.queue.now, is_open: false, due_at: null }
+      return { key: toText(key), ...columns }
+    })
+  }
+
+  #columnsOf({ key, ready, claimed, waiting, turn, isPaused, restsUntil, starts, isOpen, dueAt }: KeyQueue): Fields {
+    const first = ready > 0 ? this.#firstOf(key) : undefined
+    return {
+      ...{ ready, claimed, waiting, turn, is_paused: isPaused, is_open: isOpen, cooldown_until: restsUntil },
+      starts: starts.length > 0 ? starts : null,
+      due_at: dueAt > Number.MAX_SAFE_INTEGER ? null : Math.ceil(dueAt),
+      ...(first && { first_id: toText(first.id), rank: first.rank, place: first.place, arrival: first.arrival }),
+    }
+  }
+
+  #firstOf(key: string): Message | undefined {
+    return this.#ready.get(key)?.first(1)[0]
+  }
+
+  #headOf(list: KeyList, firstRead: number): KeyQueue | undefined {
+    const window = this.#windows.get(list)
+    if (!window) this.queue.miss().addList({ list }, firstRead)
+    return window?.first(1)[0]
+  }
+}
+
+function parseKeyQueue(row: KeyQueueRow): KeyQueue {
+  const { ready, claimed, waiting, turn, rank, place, arrival } = row
+  return {
+    ...{ key: fromText(row.key), ready, claimed, waiting, turn, rank, place, arrival },
+    ...{ isPaused: row.is_paused, isOpen: row.is_open, restsUntil: row.cooldown_until },
+    starts: [...(row.starts ?? [])],
+    dueAt: row.due_at ?? NEVER,
+  }
+}

@@ -1,0 +1,73 @@
+import { type Message, NEVER } from '../../lifecycle/message.js'
+import {
+  byArrival,
+  byDueAt,
+  byEnding,
+  byFence,
+  byPlace,
+  isAfter,
+  type Listed,
+  positionIn,
+} from '../../lifecycle/order.js'
+import type { QueueCopy } from './queue-copy.js'
+import { fromText } from './rows.js'
+import { idOfList, type ListName, type MessageList } from './snapshot.js'
+import { type Order, Window } from './window.js'
+
+const inState = (state: Listed, compare: Order<Message>['compare']): Order<Message> => ({
+  compare,
+  includes: (message) => message.state === state,
+})
+
+const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
+  ready: inState('ready', byPlace),
+  oldest: inState('ready', byArrival),
+  delayed: inState('delayed', byDueAt),
+  claimed: inState('claimed', byFence),
+  dead: inState('dead', byEnding),
+  lastDead: inState('dead', (a, b) => byEnding(b, a)),
+  due: { compare: byDueAt, includes: ({ dueAt }: Message) => dueAt !== NEVER },
+} satisfies Record<MessageList, unknown>
+
+/** The lists of messages that a snapshot has. */
+export class MessageLists {
+  readonly #windows = new Map<string, Window<Message>>()
+
+  constructor(readonly queue: QueueCopy) {
+    const { lists, rows } = queue.snapshot
+    for (const [listId, { name, items, isComplete }] of lists) {
+      const order = orderOf(name)
+      if (!order) continue
+      const ids = (items as readonly string[]).map(fromText)
+      const end = isComplete ? undefined : rows.get(ids.at(-1) as string)?.message
+      const messages = ids.map((id) => queue.read(id) as Message)
+      this.#windows.set(listId, new Window(order, messages, end, (limit) => queue.miss().addList(name, limit)))
+    }
+  }
+
+  /** If the snapshot lacks the list, the next one gets its first `limit` messages. */
+  windowOf(name: ListName, limit: number): Window<Message> | undefined {
+    const window = this.#windows.get(idOfList(name))
+    if (!window) this.queue.miss().addList(name, limit)
+    return window
+  }
+
+  first(name: ListName, limit: number): readonly Message[] {
+    return limit > 0 ? (this.windowOf(name, limit)?.first(limit) ?? []) : []
+  }
+
+  add(message: Message): void {
+    for (const window of this.#windows.values()) window.add(message)
+  }
+
+  remove(message: Message): void {
+    for (const window of this.#windows.values()) window.remove(message)
+  }
+}
+
+function orderOf({ list, position }: ListName): Order<Message> | undefined {
+  const order = ORDERS[list]
+  if (!order || !position) return order
+  const isBehind = (message: Message): boolean => isAfter(positionIn(list as Listed, message), position)
+  return { ...order, includes: (message) => order.includes(message) && isBehind(message) }
+}

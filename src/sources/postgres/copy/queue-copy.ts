@@ -1,0 +1,200 @@
+/**
+ * A copy of some rows of a queue, on which the lifecycle runs. The copy records what the steps have read and changed.
+ *
+ *   queue-copy.ts       what both kinds of copy share
+ *   quick-copy.ts       knows only single messages, and guesses that an unknown id is free
+ *   exact-copy.ts       knows a snapshot, and notes the rows that the snapshot lacks
+ *   message-lists.ts    the lists of an exact copy
+ *   key-queue-copy.ts   the key queues of an exact copy
+ *   history-copy.ts     the finished messages
+ *   window.ts           the first items of a long list
+ *   snapshot.ts         what a process wants to read, and what it has read
+ *   rows.ts, state.ts   the rows of messages and of queues
+ */
+import { isRequest } from '../../../contract/names.js'
+import type { Counters } from '../../lifecycle/counters.js'
+import { type Message, NO_BYTES } from '../../lifecycle/message.js'
+import { QueueStore } from '../../lifecycle/queue-store.js'
+import { HistoryCopy } from './history-copy.js'
+import { columnsOf, type Fields, fromText, type Row, toBase64, toText } from './rows.js'
+import { idOfList, type ListName, type LoadedList, type Snapshot, type Wants } from './snapshot.js'
+
+export const GROUPS: ListName = { list: 'groups' }
+
+/** One try of some steps, as the copy of one queue sees it. */
+export interface CopyHost {
+  readonly now: number
+  /** Returns the copy of another queue. */
+  enter(queue: string): QueueStore
+  /** The steps have needed a row that the copy lacks, so their answers are void. The caller adds the row to the result. */
+  miss(queue: string): Wants
+  /** Counts the bytes that the change will have. */
+  grow(bytes: number): void
+}
+
+/** An id that a step has used. */
+export interface Entry {
+  readonly before: Row | undefined
+  message: Message | undefined
+  isChanged: boolean
+  /** Whether `message` is another message than `before`. */
+  isNew: boolean
+}
+
+/** About what a row takes in a change, without its payload. */
+const ROW_BYTES = 500
+
+export abstract class QueueCopy extends QueueStore {
+  readonly now: number
+  readonly counters: Counters
+  isPaused: boolean
+  readonly entries = new Map<string, Entry>()
+  protected readonly finished: HistoryCopy
+  #groups: readonly string[] | undefined
+
+  constructor(
+    readonly name: string,
+    readonly host: CopyHost,
+    readonly snapshot: Snapshot,
+    protected readonly countersBefore: Readonly<Counters>,
+  ) {
+    super()
+    this.now = host.now
+    this.counters = { ...countersBefore }
+    this.isPaused = snapshot.state.isPaused
+    this.useSettings(snapshot.state.explicitSettings ?? {})
+    this.finished = new HistoryCopy(snapshot.state, this)
+  }
+
+  /** The change for `store` in SQL, with the conditions under which it holds. */
+  abstract toChange(): Fields
+  protected abstract rowOf(id: string): Row | undefined
+
+  override get nowRoundedUp(): number {
+    return this.now + 1
+  }
+
+  read(id: string): Message | undefined {
+    return this.#entryOf(id).message
+  }
+
+  other(name: string): QueueStore {
+    return this.host.enter(name)
+  }
+
+  override groups(): readonly string[] {
+    this.#groups = this.loadedList<string>(GROUPS, 1)?.items ?? []
+    return this.#groups.map(fromText)
+  }
+
+  override countGroups(topic: string): number {
+    return [...(this.other(topic).groups?.() ?? [])].length
+  }
+
+  newToken(secret: string): string {
+    return `${secret}.${this.counters.fence}`
+  }
+
+  /** `clean_up` in SQL deletes them. */
+  forgetOutcomes(): void {}
+
+  /** A list of the snapshot. If the snapshot lacks the list, the next one gets its first `limit` items. */
+  loadedList<Item>(name: ListName, limit: number): LoadedList<Item> | undefined {
+    const loaded = this.snapshot.lists.get(idOfList(name))
+    if (!loaded) this.miss().addList(name, limit)
+    return loaded as LoadedList<Item> | undefined
+  }
+
+  miss(): Wants {
+    return this.host.miss(this.name)
+  }
+
+  /** Counts all that the steps have read as missed. */
+  missAll(): void {
+    const wants = this.miss()
+    for (const id of this.entries.keys()) wants.ids.add(id)
+    if (this.#groups) wants.addList(GROUPS, 1)
+  }
+
+  protected insert(message: Message): void {
+    Object.assign(this.#entryOf(message.id), { message, isChanged: true, isNew: true })
+    this.host.grow(message.size)
+    this.attach(message)
+  }
+
+  protected detach(message: Message): void {
+    this.#entryOf(message.id).isChanged = true
+  }
+
+  protected attach({ ending, size }: Message): void {
+    this.host.grow(ROW_BYTES + (ending?.result?.length ?? 0) + (ending && this.settings.history ? size : 0))
+  }
+
+  protected delete(message: Message): void {
+    this.#entryOf(message.id).message = undefined
+  }
+
+  /** The part of a change that both kinds share. */
+  protected changeOfRows(): Fields {
+    const change: Fields = { queue: toText(this.name), groups: this.#groups, finished: this.finished.newRows() }
+    for (const [id, entry] of this.entries) {
+      const { before, message, isChanged, isNew } = entry
+      if (endsClaim(entry)) append(change, 'ending_claims', this.conditionOf(id, before))
+      if (before && (isNew || !message)) append(change, 'deletes', toText(id))
+      if (message && isChanged) this.#appendRow(change, message, isNew ? undefined : before)
+    }
+    return change
+  }
+
+  protected conditionOf(id: string, before: Row | undefined): Fields {
+    return { id: toText(id), version: before?.version }
+  }
+
+  protected columnsOf(message: Message, before: Row | undefined): Fields {
+    return columnsOf(message, before)
+  }
+
+  #appendRow(change: Fields, message: Message, before: Row | undefined): void {
+    const { id, state, ending } = message
+    const nth_end = ending && ending.number - this.countersBefore[state === 'dead' ? 'deaths' : 'ends']
+    if (before && state === 'done' && !isRequest(id))
+      return append(change, 'acks', { id: toText(id), nth_end, result: toBase64(ending?.result) })
+    const payload = before || (ending && state !== 'dead') ? undefined : toBase64(message.bytes)
+    append(change, before ? 'updates' : 'inserts', Object.assign(this.columnsOf(message, before), { nth_end, payload }))
+  }
+
+  #entryOf(id: string): Entry {
+    let entry = this.entries.get(id)
+    if (!entry) {
+      const before = this.rowOf(id)
+      entry = { before, message: before && this.#copyOf(before), isChanged: false, isNew: false }
+      this.entries.set(id, entry)
+    }
+    return entry
+  }
+
+  /** Most steps never look at a payload. So only a look at a large payload or result counts as a miss. */
+  #copyOf({ message, lacksBytes }: Row): Message {
+    const copy = { ...message }
+    if (!lacksBytes) return copy
+    const get = (): Uint8Array => {
+      this.miss().large.add(message.id)
+      return NO_BYTES
+    }
+    if (copy.state === 'done') copy.ending &&= Object.defineProperty({ ...copy.ending }, 'result', { get })
+    else Object.defineProperty(copy, 'bytes', { get, set: () => {} })
+    return copy
+  }
+}
+
+export function endsClaim({ before, message }: Entry): boolean {
+  const token = before?.message.claim?.token
+  return token !== undefined && token !== message?.claim?.token
+}
+
+/** SQL skips the statement of a list that a change does not have. */
+export function append(change: Fields, list: string, item: unknown): void {
+  const items = change[list] as unknown[] | undefined
+  if (items) items.push(item)
+  else change[list] = [item]
+}

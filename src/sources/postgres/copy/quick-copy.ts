@@ -1,0 +1,185 @@
+/**
+ * The copy for a quick call, which needs no read before it.
+ *
+ * The steps run on the rows that the process remembers, as if the queue had no others. The server checks that these rows and the
+ * terms of the queue are unchanged. It then adds to the counters, gives the rows their numbers and times, and updates the key queues.
+ */
+import { hasKeyQueues } from '../../../contract/checks.js'
+import type { HistoryStore } from '../../lifecycle/history.js'
+import { NO_KEY, type Role, roleOf } from '../../lifecycle/key-queues.js'
+import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
+import { append, type CopyHost, endsClaim, QueueCopy } from './queue-copy.js'
+import { type Fields, type Row, toText } from './rows.js'
+import type { Snapshot } from './snapshot.js'
+import { COUNTER_COLUMNS } from './state.js'
+
+/** New arrivals count from here, so that they differ from all stored ones. */
+const FIRST_NEW_ARRIVAL = 2 ** 52
+const EMPTY_QUEUE = { ready: 0, delayed: 0, claimed: 0, bytes: 0, readyBytes: 0 }
+
+/** What the steps have added to the counts of one key. */
+interface KeyMove extends Record<Role, number> {
+  readonly key: string
+  /** The lowest sum of the three counts in between. */
+  lowest: number
+  readonly ready_ids: string[]
+}
+
+export class QuickCopy extends QueueCopy {
+  /** The ids of the claims whose leases the steps have renewed. */
+  readonly renewed = new Set<string>()
+  /** Only if keys take turns. */
+  readonly #keyMoves: Map<string, KeyMove> | undefined
+  /** The key of the message that a step is moving. An ended message has lost its own. */
+  #moving: KeyMove | undefined
+  readonly #added = { adds_length: 0, adds_bytes: 0 }
+  #hasLookedFurther = false
+
+  constructor(name: string, host: CopyHost, snapshot: Snapshot) {
+    const counters = {
+      ...snapshot.state.counters,
+      ...EMPTY_QUEUE,
+      arrivals: FIRST_NEW_ARRIVAL,
+      latestArrivalAt: host.now,
+    }
+    super(name, host, snapshot, counters)
+    if (hasKeyQueues(this.settings)) this.#keyMoves = new Map()
+  }
+
+  /** Whether the steps have relied on more than their rows and the terms, or have changed the terms. */
+  get needsExactCall(): boolean {
+    const { explicitSettings, counters } = this.snapshot.state
+    const hasNewTerms = this.gate.restsUntil > 0 || this.counters.followUpsDueAt !== counters.followUpsDueAt
+    return this.#hasLookedFurther || hasNewTerms || !explicitSettings || Boolean(this.settings.rate?.perKey)
+  }
+
+  /** The server deletes what is past the limits of the history. */
+  override get history(): HistoryStore {
+    const add: HistoryStore['add'] = (message) => this.finished.add(message)
+    return { add, lastNumber: 0, oldest: undefined, list: () => this.#lookFurther([]), deleteOldest: () => {} }
+  }
+
+  /** The server refuses a quick call while the lifecycle has upkeep to do. */
+  nextDue(): undefined {}
+
+  list(): readonly Message[] {
+    return this.#lookFurther([])
+  }
+
+  lastDead(): readonly Message[] {
+    return this.#lookFurther([])
+  }
+
+  countAhead(): number {
+    return this.#lookFurther(0)
+  }
+
+  oldestReady(): undefined {
+    return this.#lookFurther(undefined)
+  }
+
+  configure(): void {
+    this.#lookFurther(undefined)
+  }
+
+  remove(): void {
+    this.#lookFurther(undefined)
+  }
+
+  override restore(message: Message): void {
+    // A release may give a start back to the rate.
+    if (this.settings.rate) this.#lookFurther(undefined)
+    super.restore(message)
+  }
+
+  override updateClaim(message: Message, changes: Partial<ClaimRecord>, dueAt?: number): void {
+    if (dueAt !== undefined) this.renewed.add(message.id)
+    super.updateClaim(message, changes, dueAt)
+  }
+
+  toChange(): Fields {
+    const change = Object.assign(this.changeOfRows(), { terms: this.snapshot.state.terms })
+    let isChanged = false
+    for (const [id, entry] of this.entries) {
+      if (!endsClaim(entry)) append(change, 'reads', this.conditionOf(id, entry.before))
+      if (entry.isChanged && entry.message?.state === 'ready') this.#moveOf(entry.message)?.ready_ids.push(toText(id))
+      isChanged ||= entry.isChanged
+    }
+    if (!isChanged) return change
+    for (const move of this.#keyMoves?.values() ?? []) {
+      if (move.ready || move.claimed || move.waiting || move.ready_ids.length > 0) append(change, 'key_moves', move)
+    }
+    return Object.assign(change, { counters: this.#addedCounters() }, this.#added.adds_length > 0 && this.#added)
+  }
+
+  /** Only the server can say whether the time of a row is up. So such a row counts as unknown, which the server refuses. */
+  protected rowOf(id: string): Row | undefined {
+    const row = this.snapshot.rows.get(id)
+    return row && row.message.dueAt > this.now ? row : undefined
+  }
+
+  /** The process only guesses the server's time. So each new instant travels as a duration. */
+  protected override columnsOf(message: Message, before: Row | undefined): Fields {
+    const columns = super.columnsOf(message, before)
+    const { id, state, arrival, arrivedAt } = message
+    if (arrival > FIRST_NEW_ARRIVAL) {
+      const relative = { nth_arrival: arrival - FIRST_NEW_ARRIVAL, arrives_in: arrivedAt - this.now }
+      Object.assign(columns, relative, { arrival: undefined, arrived_at: undefined })
+    }
+    const dueAt = columns['due_at'] as number | undefined
+    const isOld = before && (state === 'ready' || (state === 'claimed' && !this.renewed.has(id)))
+    if (dueAt !== undefined && dueAt !== FOLLOW_UP_DUE_AT && !isOld) columns['due_in'] = dueAt - this.now
+    return columns
+  }
+
+  protected override insert(message: Message): void {
+    this.#added.adds_length += 1
+    this.#added.adds_bytes += message.size
+    this.#moving = this.#moveOf(message)
+    super.insert(message)
+  }
+
+  protected override detach(message: Message): void {
+    super.detach(message)
+    this.#moving = this.#moveOf(message)
+    const role = roleOf(message)
+    if (this.#moving && role) this.#moving[role] -= 1
+  }
+
+  protected override attach(message: Message): void {
+    super.attach(message)
+    this.#endMove(roleOf(message))
+  }
+
+  protected override delete(message: Message): void {
+    super.delete(message)
+    this.#endMove(undefined)
+  }
+
+  #moveOf({ key = NO_KEY }: Message): KeyMove | undefined {
+    if (this.#keyMoves?.has(key) === false)
+      this.#keyMoves.set(key, { key: toText(key), ready: 0, claimed: 0, waiting: 0, lowest: 0, ready_ids: [] })
+    return this.#keyMoves?.get(key)
+  }
+
+  #endMove(role: Role | undefined): void {
+    const move = this.#moving
+    if (!move) return
+    if (role) move[role] += 1
+    move.lowest = Math.min(move.lowest, move.ready + move.claimed + move.waiting)
+  }
+
+  #addedCounters(): Fields {
+    const added: Fields = {}
+    for (const [name, column] of COUNTER_COLUMNS) {
+      const difference = this.counters[name] - this.countersBefore[name]
+      if (difference !== 0) added[column] = difference
+    }
+    return added
+  }
+
+  #lookFurther<T>(answer: T): T {
+    this.#hasLookedFurther = true
+    return answer
+  }
+}

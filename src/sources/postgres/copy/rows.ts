@@ -1,0 +1,151 @@
+/**
+ * Turns the rows of the table `messages` into messages, and back.
+ */
+import { isRequest, timeoutOf } from '../../../contract/names.js'
+import { type Ending, expiryOf, type Message, NEVER, NO_BYTES, NO_ERRORS, type State } from '../../lifecycle/message.js'
+
+/** An object for SQL, whose fields are named as the columns are. */
+export type Fields = Record<string, unknown>
+
+/** A message as `messageRow` in `sql/fragments.ts` sends it. */
+export type MessageRow = readonly [
+  id: string,
+  state: State,
+  key: string | null,
+  details: string | null,
+  token: string | null,
+  consumer: string,
+  isAtMostOnce: boolean,
+  byteLength: number | null,
+  payloadOrResult: string | null,
+  numbers: readonly [
+    ...[version: number, priority: number, size: number, attempt: number, deliveries: number],
+    ...[enqueuedAt: number, arrivedAt: number, arrival: number, rank: number, place: number],
+    ...[dueAt: number | null, fence: number, claimedAt: number, ended: number | null, endedAt: number],
+  ],
+]
+
+/** The rare fields of a message, which share the column `details`. A later release may add more. */
+interface Details
+  extends Partial<Pick<Message, 'headers' | 'ttlMs' | 'whenExpired' | 'errors' | 'returns' | 'log'>>,
+    Pick<Ending, 'reason' | 'stack' | 'attempts'> {
+  readonly isCancelRequested?: boolean
+  readonly progress?: string
+}
+
+/** A message as the table has it. Steps change only copies of it. */
+export interface Row {
+  readonly message: Readonly<Message>
+  readonly version: number
+  readonly details?: Details | undefined
+  /** The payload or the result is large, and has not been read. */
+  readonly lacksBytes?: boolean
+}
+
+const NO_DETAILS: Details = {}
+
+/** A text of PostgreSQL cannot hold the character 0, or half a character. So these and the backslash are escaped as in JSON. */
+export function toText(text: string): string {
+  return text.replace(/[\0\\\p{Cs}]/gu, (each) => JSON.stringify(each).slice(1, -1))
+}
+
+export function fromText(text: string): string {
+  return text.includes('\\') ? text.replace(/\\(u....|\\)/g, (each) => JSON.parse(`"${each}"`)) : text
+}
+
+export function toBase64(bytes: Uint8Array | undefined): string | undefined {
+  return bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64')
+}
+
+export function fromBase64(text: string | null | undefined): Uint8Array | undefined {
+  return typeof text === 'string' ? Buffer.from(text, 'base64') : undefined
+}
+
+export function parseRow(sent: MessageRow): Row {
+  const [id, state, key, detailsText, token, consumer, isAtMostOnce, byteLength, base64, numbers] = sent
+  const [version, priority, size, attempt, deliveryCount, enqueuedAt, arrivedAt, arrival, rank, place] = numbers
+  const { 10: dueAt, 11: fence, 12: claimedAt, 13: ended, 14: endedAt } = numbers
+  const details: Details = detailsText === null ? NO_DETAILS : JSON.parse(detailsText)
+  const { headers, ttlMs, whenExpired = 'drop', errors = NO_ERRORS, returns = 0, log } = details
+  const bytes = fromBase64(base64)
+  const message: Message = {
+    id: fromText(id),
+    priority,
+    enqueuedAt,
+    size,
+    bytes: (state !== 'done' && bytes) || NO_BYTES,
+    key: key === null ? undefined : fromText(key),
+    headers,
+    ttlMs,
+    whenExpired,
+    state,
+    dueAt: (ended === null && dueAt) || NEVER,
+    arrivedAt,
+    arrival,
+    rank,
+    place,
+    attempt,
+    deliveryCount,
+    returns,
+    errors,
+    claim: undefined,
+    ending: undefined,
+    log,
+  }
+  if (token !== null) {
+    const isCancelRequested = details.isCancelRequested ?? false
+    const progress = fromBase64(details.progress)
+    message.claim = { token, fence, claimedAt, consumer: fromText(consumer), isAtMostOnce, isCancelRequested, progress }
+  }
+  if (ended !== null) {
+    const { reason, stack, attempts = 0 } = details
+    const result = state === 'done' ? bytes : undefined
+    message.ending = { number: ended, at: endedAt, reason, stack, attempts, result }
+  }
+  return { message, version, details, lacksBytes: byteLength !== null && base64 === null }
+}
+
+/** The columns of a message, without its payload and the number of its end. */
+export function columnsOf(message: Message, before: Row | undefined): Fields {
+  const { id, state, key, claim, ending } = message
+  const dueAt = ending && isRequest(id) ? Math.ceil(ending.at + timeoutOf(id)) : message.dueAt
+  return {
+    id: toText(id),
+    state,
+    key: key && toText(key),
+    priority: message.priority,
+    size: message.size,
+    attempt: message.attempt,
+    deliveries: message.deliveryCount,
+    arrived_at: message.arrivedAt,
+    arrival: message.arrival,
+    due_at: dueAt > Number.MAX_SAFE_INTEGER ? undefined : dueAt,
+    can_expire: expiryOf(message) !== NEVER || undefined,
+    token: claim?.token,
+    fence: claim?.fence,
+    consumer: claim && toText(claim.consumer),
+    claimed_at: claim?.claimedAt,
+    is_at_most_once: claim?.isAtMostOnce,
+    details: detailsOf(message, before?.details),
+    result: toBase64(ending?.result),
+  }
+}
+
+function detailsOf(message: Message, before: Details | undefined): string | undefined {
+  const { headers, ttlMs, whenExpired, errors, returns, log, claim, ending } = message
+  const text = JSON.stringify({
+    ...before,
+    headers,
+    ttlMs,
+    whenExpired: whenExpired === 'drop' ? undefined : whenExpired,
+    errors: errors.length > 0 ? errors : undefined,
+    returns: returns || undefined,
+    log,
+    isCancelRequested: claim?.isCancelRequested || undefined,
+    progress: toBase64(claim?.progress),
+    reason: ending?.reason,
+    stack: ending?.stack,
+    attempts: ending?.attempts,
+  } satisfies Record<keyof Details, unknown>)
+  return text === '{}' ? undefined : text
+}

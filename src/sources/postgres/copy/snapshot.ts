@@ -1,0 +1,144 @@
+/**
+ * The parts of a queue that a process wants to read, and the answer of `load` in `sql/load.ts`.
+ */
+import type { Listed } from '../../lifecycle/order.js'
+import { type Fields, fromText, type MessageRow, parseRow, type Row, toText } from './rows.js'
+import { parseState, type QueueState, type StateRow } from './state.js'
+
+export type MessageList = Listed | 'lastDead' | 'oldest' | 'due'
+
+/** Names a list whose first items a step needs. */
+export interface ListName {
+  readonly list: MessageList | 'openKeys' | 'dueKeys' | 'finished' | 'oldestFinished' | 'groups' | 'ahead'
+  readonly position?: readonly number[] | undefined
+  readonly id?: string | undefined
+  readonly key?: string | undefined
+  readonly from?: number | undefined
+}
+
+export interface LoadedList<Item = unknown> {
+  readonly name: ListName
+  readonly items: readonly Item[]
+  /** Whether the table has no further item. */
+  readonly isComplete: boolean
+}
+
+type NumberColumn = 'ready' | 'claimed' | 'waiting' | 'turn' | 'cooldown_until' | 'rank' | 'place' | 'arrival'
+
+export interface KeyQueueRow extends Record<NumberColumn, number> {
+  readonly key: string
+  readonly is_paused: boolean
+  readonly is_open: boolean
+  readonly starts: readonly number[] | null
+  readonly due_at: number | null
+}
+
+type LoadedKeyQueue = readonly [row: KeyQueueRow, firstIds: readonly string[]]
+
+export interface InboxRow {
+  readonly number: number
+  readonly written_at: number
+  readonly entry: string
+}
+
+/** Some rows of a queue. In each map, an entry with `undefined` says that the table has no such row. */
+export interface Snapshot {
+  readonly state: QueueState
+  readonly rows: ReadonlyMap<string, Row | undefined>
+  readonly keyQueues: ReadonlyMap<string, LoadedKeyQueue | undefined>
+  readonly lists: ReadonlyMap<string, LoadedList>
+  /** The first entries of the inbox. */
+  readonly inbox: readonly InboxRow[]
+  readonly hasLongerInbox: boolean
+}
+
+/** The queues that a process has read or remembers, and the server's time. */
+export interface Snapshots {
+  readonly now: number
+  get(queue: string): Snapshot | undefined
+}
+
+const MAX_LIMIT = 2 ** 30
+
+export function idOfList(name: ListName): string {
+  return JSON.stringify(name)
+}
+
+/** Grows with each try of some steps, until a snapshot has all that the steps read. */
+export class Wants {
+  readonly ids = new Set<string>()
+  /** The ids whose payload or result the steps need, however large it is. */
+  readonly large = new Set<string>()
+  /** For each key, how many of its ready messages. */
+  readonly keys = new Map<string, number>()
+  readonly lists = new Map<string, { readonly name: ListName; readonly limit: number }>()
+
+  addList(name: ListName, limit: number): void {
+    const id = idOfList(name)
+    this.lists.set(id, { name, limit: Math.min(Math.max(limit, this.lists.get(id)?.limit ?? 0), MAX_LIMIT) })
+  }
+
+  addKey(key: string, limit: number): void {
+    this.keys.set(key, Math.max(limit, this.keys.get(key) ?? 0))
+  }
+
+  toFields(): Fields {
+    return {
+      ids: [...this.ids].map(toText),
+      large: Object.fromEntries([...this.large].map((id) => [toText(id), true])),
+      keys: Object.fromEntries([...this.keys].map(([key, limit]) => [toText(key), limit])),
+      lists: [...this.lists.values()].map(({ name: { list, position, id, key, from }, limit }) => {
+        return {
+          list,
+          limit,
+          from,
+          position: position && `{${position}}`,
+          id: id && toText(id),
+          key: key && toText(key),
+        }
+      }),
+    }
+  }
+}
+
+interface LoadedQueue extends Pick<Snapshot, 'inbox' | 'hasLongerInbox'> {
+  readonly now: number
+  readonly state: StateRow & { readonly queue: string }
+  readonly settings: string | null
+  /** `n` is the limit that the server has used. */
+  readonly lists: readonly { readonly n?: number; readonly items: readonly unknown[] }[]
+  readonly keyQueues: readonly LoadedKeyQueue[]
+}
+
+/** `lines` has an object for each queue, followed by the rows of its messages. */
+export function parseSnapshots(lines: readonly string[], wanted: ReadonlyMap<string, Wants>): Snapshots {
+  const snapshots = new Map<string, Snapshot>()
+  let rows = new Map<string, Row | undefined>()
+  let now = 0
+  for (const line of lines) {
+    const sent: LoadedQueue | MessageRow = JSON.parse(line)
+    if ('state' in sent) {
+      const queue = fromText(sent.state.queue)
+      const wants = wanted.get(queue) as Wants
+      rows = new Map([...wants.ids].map((id) => [id, undefined]))
+      snapshots.set(queue, snapshotOf(sent, wants, rows))
+      now = sent.now
+    } else {
+      const row = parseRow(sent)
+      rows.set(row.message.id, row)
+    }
+  }
+  return { now, get: (queue) => snapshots.get(queue) }
+}
+
+function snapshotOf(sent: LoadedQueue, wants: Wants, rows: Snapshot['rows']): Snapshot {
+  const keyQueues = new Map<string, LoadedKeyQueue | undefined>([...wants.keys.keys()].map((key) => [key, undefined]))
+  for (const loaded of sent.keyQueues) keyQueues.set(fromText(loaded[0].key), loaded)
+  const lists = new Map<string, LoadedList>()
+  for (const [id, { name }] of wants.lists) {
+    const { items, n } = sent.lists[lists.size] as LoadedQueue['lists'][number]
+    lists.set(id, { name, items, isComplete: items.length !== n })
+  }
+  const { inbox, hasLongerInbox } = sent
+  return { state: parseState(sent.state, sent.settings), rows, keyQueues, lists, inbox, hasLongerInbox }
+}

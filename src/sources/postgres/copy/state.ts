@@ -1,0 +1,102 @@
+/**
+ * Turns a row of the table `queue_states` into the fields of a queue, and back.
+ */
+import { hasKeyQueues } from '../../../contract/checks.js'
+import type { SharedSettings } from '../../../contract/settings.js'
+import { COUNTERS, type Counters, newCounters } from '../../lifecycle/counters.js'
+import { newGate, type QueueGate } from '../../lifecycle/gate.js'
+import { stepOf } from '../../lifecycle/order.js'
+import type { Fields } from './rows.js'
+
+export interface QueueState {
+  readonly version: number
+  /** Changes with all that a quick call relies on. */
+  readonly terms: number
+  /** `undefined` if the store has no such queue. */
+  readonly explicitSettings: Partial<SharedSettings> | undefined
+  readonly counters: Readonly<Counters>
+  readonly gate: Readonly<QueueGate>
+  readonly isPaused: boolean
+  readonly watchedUntil: number
+  /** The numbers of the newest message in the history, and of the last one that was deleted there. */
+  readonly finished: number
+  readonly finishedDeleted: number
+}
+
+type NumberColumn = 'version' | 'terms' | 'cooldown_until' | 'turn' | 'held_back' | 'watched_until'
+
+export interface StateRow extends Fields, Record<NumberColumn | 'finished' | 'finished_deleted', number> {
+  readonly is_paused: boolean
+  readonly starts: number[] | null
+}
+
+export const COUNTER_COLUMNS: ReadonlyMap<keyof Counters, string> = new Map(
+  COUNTERS.map((name) => [name, name.replace(/[A-Z]/g, '_$&').toLowerCase()]),
+)
+
+export const NO_STATE: QueueState = {
+  version: 0,
+  terms: 0,
+  explicitSettings: undefined,
+  counters: newCounters(),
+  gate: newGate(),
+  isPaused: false,
+  watchedUntil: 0,
+  finished: 0,
+  finishedDeleted: 0,
+}
+
+export function parseState(row: StateRow, settings: string | null): QueueState {
+  const counters = newCounters()
+  for (const [name, column] of COUNTER_COLUMNS) counters[name] = row[column] as number
+  return {
+    version: row.version,
+    terms: row.terms,
+    explicitSettings: settings === null ? undefined : JSON.parse(settings),
+    counters,
+    gate: { restsUntil: row.cooldown_until, starts: row.starts ?? [], turn: row.turn, heldBack: row.held_back },
+    isPaused: row.is_paused,
+    watchedUntil: row.watched_until,
+    finished: row.finished,
+    finishedDeleted: row.finished_deleted,
+  }
+}
+
+/** The columns that the lifecycle changes. */
+export function stateColumns({ counters, gate, isPaused, watchedUntil }: QueueState): Fields {
+  return {
+    ...Object.fromEntries([...COUNTER_COLUMNS].map(([name, column]) => [column, counters[name]])),
+    is_paused: isPaused,
+    cooldown_until: gate.restsUntil,
+    starts: gate.starts.length > 0 ? gate.starts : null,
+    turn: gate.turn,
+    held_back: gate.heldBack,
+    watched_until: watchedUntil,
+  }
+}
+
+/** The settings that SQL needs. */
+export function settingsColumns(settings: SharedSettings): Fields {
+  const { perKey, rate, ageing, limits, retention, history } = settings
+  const whole = (value: number): number => Math.min(Math.ceil(value), Number.MAX_SAFE_INTEGER)
+  return {
+    has_keys: hasKeyQueues(settings),
+    key_concurrency: perKey?.concurrency ?? null,
+    retry_holds_key: perKey?.whenFailed === 'wait',
+    has_key_rate: Boolean(rate?.perKey),
+    ageing_cap: ageing?.cap ?? null,
+    ageing_step_ms: ageing && stepOf(ageing),
+    max_claimed: limits.maxClaimed,
+    max_length: limits.maxLength,
+    max_bytes: limits.maxBytes,
+    max_outcomes: retention.outcomesMs > 0 ? whole(retention.maxOutcomes) : 0,
+    outcomes_ms: whole(retention.outcomesMs),
+    max_finished: whole(history?.maxMessages ?? 0),
+    finished_ms: whole(history?.keepMs ?? 0),
+  }
+}
+
+/** The part of a state that a quick call relies on, as a text to compare. */
+export function termsOf({ explicitSettings, isPaused, gate, counters }: QueueState): string {
+  return JSON.stringify([explicitSettings, isPaused, gate.restsUntil, counters.followUpsDueAt, counters.generation])
+}

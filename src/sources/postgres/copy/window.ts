@@ -1,0 +1,56 @@
+import { type Compare, SortedList } from '../../backend/sorted-list.js'
+
+export interface Order<T> {
+  readonly compare: Compare<T>
+  /** Whether an item belongs to the list. */
+  includes(item: T): boolean
+}
+
+/** If steps use up the items of a list, the next read takes so many times as many. */
+export const GROWTH = 8
+
+/**
+ * The first items of a long list in the table, kept up to date while steps change them.
+ *
+ * The window ends at the position of the last item that was read. An item that moves behind that end leaves the window, because
+ * unread items may stand before it.
+ */
+export class Window<T extends object> {
+  /** `undefined` if the window has the whole list. */
+  readonly end: T | undefined
+  readonly #items: SortedList<T>
+  readonly #members = new Set<T>()
+  readonly #read: number
+
+  /** `readMore` gets the length that the window should have had. */
+  constructor(
+    readonly order: Order<T>,
+    items: readonly T[],
+    end: T | undefined,
+    readonly readMore: (limit: number) => void,
+  ) {
+    this.#items = new SortedList(order.compare)
+    this.#read = items.length
+    for (const item of items) this.add(item)
+    this.end = end
+  }
+
+  get head(): T | undefined {
+    return this.#items.head
+  }
+
+  first(limit: number): T[] {
+    if (this.end && this.#items.size < limit) this.readMore(GROWTH * Math.max(0, this.#read - this.#items.size) + limit)
+    return this.#items.first(limit)
+  }
+
+  add(item: T): void {
+    if (!this.order.includes(item) || (this.end && this.order.compare(item, this.end) > 0)) return
+    this.#members.add(item)
+    this.#items.insert(item)
+  }
+
+  remove(item: T): void {
+    if (this.#members.delete(item)) this.#items.remove(item)
+  }
+}

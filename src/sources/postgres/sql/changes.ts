@@ -1,0 +1,162 @@
+/**
+ * Checks and writes a `Change`: the rows that the lifecycle has worked out in a process.
+ */
+import { hasId, NOW, rankAndPlace } from './fragments.js'
+import { ADDED_COUNTERS } from './tables.js'
+
+const LAST_INSTANT = Number.MAX_SAFE_INTEGER
+/** While a caller's open transaction has acked a claim, its lease lasts at least so much longer. */
+const PINNED_LEASE_MS = 1_000
+
+/** The rows of a list as `r`. A quick call knows neither the time nor the counters, so it sends `…_in` and `nth_…`. */
+function rowsOf(list: string): string {
+  return `jsonb_to_recordset(c->'${list}') r(id text, state text, key text, priority int, size int, attempt int, deliveries int,
+        can_expire boolean, token text, fence bigint, consumer text, claimed_at bigint, is_at_most_once boolean,
+        arrived_at bigint, arrives_in bigint, arrival bigint, nth_arrival int, due_at bigint, due_in bigint, nth_end int,
+        details text, payload text, result text)`
+}
+
+const ARRIVED_AT = `CASE WHEN r.arrives_in IS NULL THEN r.arrived_at WHEN r.arrives_in = 0 THEN s.latest_arrival_at
+          ELSE least(called_at + r.arrives_in, ${LAST_INSTANT}) END`
+
+const COLUMNS = `version, state, key, priority, size, attempt, deliveries, can_expire,
+        token, fence, consumer, claimed_at, is_at_most_once, details, result,
+        key_queue, arrival, arrived_at, rank, place, due_at, ended, ended_at`
+
+const VALUES = `s.version, r.state, r.key, r.priority, r.size, r.attempt, r.deliveries, r.can_expire,
+        r.token, r.fence, r.consumer, r.claimed_at, r.is_at_most_once, r.details, decode(r.result, 'base64'),
+        CASE WHEN s.has_keys AND r.state = 'ready' THEN coalesce(r.key, '') END,
+        coalesce(r.arrival, before.arrivals + r.nth_arrival),
+        ${ARRIVED_AT},
+        ${rankAndPlace('r.priority', ARRIVED_AT)},
+        CASE WHEN r.due_in IS NULL THEN r.due_at ELSE least(called_at + r.due_in, ${LAST_INSTANT}) END,
+        r.nth_end + CASE WHEN r.state = 'dead' THEN before.deaths ELSE before.ends END,
+        CASE WHEN r.nth_end > 0 THEN s.written_at END`
+
+/** Ends a statement that writes rows, and makes sure that later searches find each row. */
+const KEEP_FINDABLE = `RETURNING m.state, m.due_at, ARRAY[m.rank, m.place, m.arrival] AS pos
+    LOOP
+      IF written.state = 'claimed' THEN s.claimed_due_from := least(s.claimed_due_from, written.due_at);
+      ELSIF written.state = 'delayed' THEN s.delayed_due_from := least(s.delayed_due_from, written.due_at);
+      ELSIF written.state = 'ready' THEN
+        s.ready_due_from := least(s.ready_due_from, written.due_at);
+        CONTINUE WHEN s.has_keys OR written.pos[1] = lowered[1] AND written.pos > lowered;
+        lowered := written.pos;
+        s.fronts := lower_front(s.fronts, lowered);
+      END IF;
+    END LOOP;`
+
+export const CHANGE_FUNCTIONS = `
+-- Says why a change cannot be stored, or returns null. A row that is due at "due_by" counts as changed.
+CREATE FUNCTION conflict_of(s queue_states, c jsonb, due_by bigint) RETURNS jsonb LANGUAGE plpgsql AS $$
+DECLARE missed text[]; pinned text[];
+BEGIN
+  IF s.terms <> (c->>'terms')::bigint OR c ? 'groups' AND c->'groups' <> groups_of(s.queue) THEN RETURN '{"conflict":"stale"}'; END IF;
+  IF s.version <> (c->>'version')::bigint
+    OR s.ready + s.delayed + s.claimed + (c->>'adds_length')::bigint > s.max_length
+    OR s.bytes + (c->>'adds_bytes')::bigint > s.max_bytes
+  THEN RETURN '{"conflict":"state"}'; END IF;
+
+  IF c ? 'reads' THEN
+    PERFORM FROM jsonb_to_recordset(c->'reads') r(id text, version bigint) WHERE r.version IS DISTINCT FROM
+      (SELECT CASE WHEN due_at <= due_by THEN 0 ELSE version END FROM messages WHERE (queue, id) = (s.queue, r.id)) LIMIT 1;
+    IF FOUND THEN RETURN '{"conflict":"stale"}'; END IF;
+  END IF;
+
+  -- A claim must not end while a caller's open transaction has acked it. That transaction has pinned the row with a lock.
+  IF NOT c ? 'ending_claims' THEN RETURN NULL; END IF;
+  missed := ARRAY(SELECT r.id FROM jsonb_to_recordset(c->'ending_claims') r(id text, version bigint) WHERE r.version IS DISTINCT FROM
+    (SELECT version FROM messages WHERE (queue, id) = (s.queue, r.id) FOR UPDATE SKIP LOCKED));
+  IF missed = '{}' THEN RETURN NULL; END IF;
+  WITH extended AS (
+    UPDATE messages m SET due_at = greatest(due_at, ${NOW} + ${PINNED_LEASE_MS})
+    FROM jsonb_to_recordset(c->'ending_claims') r(id text, version bigint)
+    WHERE r.id = ANY (missed) AND ${hasId('r.id')} AND m.version = r.version RETURNING token)
+  SELECT array_agg(token) INTO pinned FROM extended;
+  RETURN jsonb_build_object('conflict', CASE WHEN pinned IS NULL THEN 'stale' ELSE 'state' END, 'pinned', pinned);
+END $$;
+
+-- "before" has the counters from which new rows get their numbers. Delays count from "called_at".
+CREATE FUNCTION write_rows(s queue_states, before queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE written record; lowered bigint[];
+BEGIN
+  IF c ? 'deletes' THEN
+    DELETE FROM messages m USING jsonb_array_elements_text(c->'deletes') r(id) WHERE ${hasId('r.id')};
+  END IF;
+  -- The usual ack. It would fit into "updates", but that statement takes much longer to start.
+  IF c ? 'acks' THEN
+    UPDATE messages m SET state = 'done', version = s.version, ended = before.ends + r.nth_end, ended_at = s.written_at,
+      key = NULL, due_at = NULL, token = NULL, consumer = NULL, details = NULL, payload = NULL, result = decode(r.result, 'base64')
+    FROM jsonb_to_recordset(c->'acks') r(id text, nth_end int, result text) WHERE ${hasId('r.id')};
+  END IF;
+  IF c ? 'updates' THEN
+    FOR written IN
+      UPDATE messages m SET (${COLUMNS}) = (${VALUES}),
+        payload = CASE WHEN r.nth_end IS NULL OR r.state = 'dead' THEN m.payload END
+      FROM ${rowsOf('updates')}
+      WHERE ${hasId('r.id')} ${KEEP_FINDABLE}
+  END IF;
+  IF c ? 'inserts' THEN
+    FOR written IN
+      INSERT INTO messages AS m (queue, id, enqueued_at, payload, ${COLUMNS})
+      SELECT s.queue, r.id, called_at, decode(r.payload, 'base64'), ${VALUES}
+      FROM ${rowsOf('inserts')} ${KEEP_FINDABLE}
+  END IF;
+  IF c ? 'finished' THEN
+    INSERT INTO history (queue, number, id, key, state, ended_at, details, payload, result)
+    SELECT s.queue, s.finished + nth, id, key, state, s.written_at, details, decode(payload, 'base64'), decode(result, 'base64')
+    FROM jsonb_to_recordset(c->'finished') r(nth int, id text, key text, state text, details text, payload text, result text);
+    s.finished := s.finished + jsonb_array_length(c->'finished');
+    s := delete_finished(s, least(s.finished - s.max_finished, s.finished_deleted + jsonb_array_length(c->'finished')));
+  END IF;
+  RETURN s;
+END $$;
+
+CREATE FUNCTION apply_quick(s queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE name text; added bigint; moves jsonb := c->'key_moves'; moved jsonb; k key_queues; pos bigint[];
+BEGIN
+  s := write_rows(s, s, c, called_at);
+  FOR name, added IN SELECT * FROM jsonb_each_text(c->'counters') LOOP
+    CASE name
+      ${ADDED_COUNTERS.map((name) => `WHEN '${name}' THEN s.${name} := s.${name} + added;`).join('\n      ')}
+    END CASE;
+  END LOOP;
+  FOR i IN 0 .. coalesce(jsonb_array_length(moves), 0) - 1 LOOP
+    moved := moves->i;
+    k := key_queue_of(s, moved->>'key');
+    -- A key that had no message in between has lost its turn.
+    IF k.ready + k.claimed + k.waiting + (moved->>'lowest')::int = 0 AND NOT k.is_paused AND k.cooldown_until <= s.written_at THEN
+      k.turn := s.turn + 1;
+    END IF;
+    pos := NULL;
+    IF moved->'ready_ids' <> '[]' THEN
+      SELECT min(ARRAY[rank, place, arrival]) INTO pos FROM jsonb_array_elements_text(moved->'ready_ids') r(id), messages m WHERE ${hasId('r.id')};
+    END IF;
+    s := change_key_queue(s, k, (moved->>'ready')::int, (moved->>'claimed')::int, (moved->>'waiting')::int, pos);
+  END LOOP;
+  RETURN s;
+END $$;
+
+CREATE FUNCTION apply_exact(before queue_states, c jsonb) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE s queue_states := jsonb_populate_record(before, c->'state'); fields jsonb;
+BEGIN
+  IF c ? 'taken' THEN
+    DELETE FROM inbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid FROM inbox WHERE (queue, number) = (s.queue, taken::bigint))
+      FROM jsonb_array_elements_text(c->'taken') taken));
+    s := skip_taken_entries(s);
+  END IF;
+  IF c ? 'is_removed' THEN RETURN remove_queue(s); END IF;
+  IF c ? 'settings' THEN
+    INSERT INTO queues (name, settings, is_opened) VALUES (s.queue, c->>'settings', (c->>'is_opened')::boolean)
+    ON CONFLICT (name) DO UPDATE SET settings = excluded.settings, is_opened = excluded.is_opened;
+  END IF;
+  IF c ? 'has_new_terms' THEN s.terms := s.version; END IF;
+  s := write_rows(s, before, c, s.written_at);
+  IF c ? 'finished_deleted' THEN s := delete_finished(s, (c->>'finished_deleted')::bigint); END IF;
+  FOR fields IN SELECT jsonb_array_elements(c->'key_queues') LOOP
+    s := save_key_queue(s, jsonb_populate_record(key_queue_of(s, fields->>'key'), fields));
+  END LOOP;
+  IF c ? 'has_new_order' THEN s := reorder(s, before); END IF;
+  s.fronts := advance_fronts(s);
+  RETURN advance_due(s);
+END $$;`

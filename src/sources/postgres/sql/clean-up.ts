@@ -1,0 +1,68 @@
+/**
+ * Deletes the rows that no reader sees any more. The calls of producers and workers do this on their way.
+ */
+import { NOW } from './fragments.js'
+
+/** A process that is cut off for longer cannot learn what became of its last call. */
+export const RECEIPT_MS = 24 * 3_600_000
+const UNUSED_KEY_MS = 10_000
+const MAX_DELETED = 5_000
+
+/** Whether it is time to clean up: after so many milliseconds, or when a batch of outcomes is past `maxOutcomes`. */
+export function isCleanUpDue(afterMs: string): string {
+  return `(abs(s.written_at - s.cleaned_at) >= ${afterMs} OR s.ends - s.outcomes_deleted > s.max_outcomes + least(s.max_outcomes, 500))`
+}
+
+export const CLEAN_UP_FUNCTIONS = `
+CREATE FUNCTION delete_finished(s queue_states, up_to bigint) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
+  IF up_to <= s.finished_deleted THEN RETURN s; END IF;
+  DELETE FROM history WHERE ctid = ANY (ARRAY(
+    SELECT ctid FROM history WHERE queue = s.queue AND number > s.finished_deleted AND number <= up_to ORDER BY number));
+  s.finished_deleted := up_to;
+  -- An empty history numbers anew.
+  IF up_to >= s.finished THEN s.finished := 0; s.finished_deleted := 0; END IF;
+  RETURN s;
+END $$;
+
+CREATE FUNCTION clean_up(s queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE now_ms bigint := s.written_at; up_to bigint; reply_state text;
+BEGIN
+  up_to := least(s.ends, s.outcomes_deleted + ${MAX_DELETED});
+  up_to := least(up_to, (SELECT ended - 1 FROM messages WHERE queue = s.queue AND (state = 'dead') = false
+    AND ended > greatest(s.outcomes_deleted, s.forgotten, s.ends - s.max_outcomes) AND ended <= up_to
+    AND ended_at > greatest(s.forgotten_before - 1, now_ms - s.outcomes_ms) ORDER BY ended LIMIT 1));
+  DELETE FROM messages WHERE ctid = ANY (ARRAY(SELECT ctid FROM messages WHERE queue = s.queue AND (state = 'dead') = false
+    AND ended > s.outcomes_deleted AND ended <= up_to AND due_at IS NULL ORDER BY ended));
+  s.outcomes_deleted := up_to;
+
+  IF s.finished > 0 THEN
+    up_to := least(s.finished, s.finished_deleted + ${MAX_DELETED});
+    s := delete_finished(s, least(up_to, (SELECT number - 1 FROM history WHERE queue = s.queue
+      AND number > greatest(s.finished_deleted, s.finished - s.max_finished) AND number <= up_to
+      AND ended_at > now_ms - s.finished_ms ORDER BY number LIMIT 1)));
+  END IF;
+
+  FOREACH reply_state IN ARRAY ARRAY['done', 'dead-elsewhere'] LOOP
+    DELETE FROM messages WHERE ctid = ANY (ARRAY(SELECT ctid FROM messages WHERE (queue, state) = (s.queue, reply_state)
+      AND due_at BETWEEN s.cleaned_at AND now_ms ORDER BY due_at));
+  END LOOP;
+  DELETE FROM key_queues WHERE ctid = ANY (ARRAY(SELECT ctid FROM key_queues WHERE queue = s.queue
+    AND unused_since BETWEEN s.cleaned_at - ${UNUSED_KEY_MS} AND now_ms - ${UNUSED_KEY_MS} ORDER BY unused_since));
+  DELETE FROM queue_states WHERE queue = s.queue AND version BETWEEN (s.cleaned_at - ${RECEIPT_MS}) * 1000 AND (now_ms - ${RECEIPT_MS}) * 1000;
+  s.cleaned_at := now_ms;
+  RETURN s;
+END $$;
+
+-- The receipts of a removed queue stay, until a later removal finds them old enough.
+CREATE FUNCTION remove_queue(before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE s queue_states := new_state(before.queue);
+BEGIN
+  DELETE FROM messages WHERE queue = s.queue;
+  DELETE FROM key_queues WHERE queue = s.queue;
+  DELETE FROM history WHERE queue = s.queue;
+  DELETE FROM queue_states WHERE ctid = ANY (ARRAY(SELECT ctid FROM queue_states WHERE written_at < ${NOW} - ${RECEIPT_MS}
+    AND NOT EXISTS (SELECT FROM queues WHERE name = queue) FOR UPDATE SKIP LOCKED));
+  DELETE FROM queues WHERE name = s.queue;
+  s.version := before.version; s.terms := before.version; s.written_at := before.written_at; s.fence := before.fence;
+  RETURN s;
+END $$;`

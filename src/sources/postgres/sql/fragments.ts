@@ -1,0 +1,70 @@
+/**
+ * The pieces of SQL that several functions share.
+ *
+ * In all functions `s` is the state of a queue, `c` is a change that a process has sent, and `now_ms` is the server's time.
+ */
+
+/** Epoch milliseconds. */
+export const NOW = 'floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
+
+/**
+ * The settings of each function that a client calls.
+ *
+ * A connection keeps its plans, also those that it has made for an empty table. So the planner may choose nothing but to walk an
+ * index in its order.
+ */
+export const ENTRY_POINT = `SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
+  SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+  SET enable_hashjoin = off SET enable_mergejoin = off SET lock_timeout = '5s'`
+
+/** Finds the message `m` by its id. With a plain join, the planner could walk the whole queue. */
+export function hasId(id: string): string {
+  return `m.ctid = (SELECT ctid FROM messages x WHERE (x.queue, x.id) = (s.queue, ${id}))`
+}
+
+/** Larger payloads and results travel only when a step reads them. */
+export const IS_SMALL = 'octet_length(coalesce(m.payload, m.result)) <= 16384'
+
+/** The message `m` as a `MessageRow`. */
+export function messageRow(withBytes = 'true'): string {
+  return `json_build_array(m.id, m.state, m.key, m.details, m.token, m.consumer, m.is_at_most_once,
+      octet_length(coalesce(m.payload, m.result)),
+      CASE WHEN ${withBytes} THEN encode(coalesce(m.payload, m.result), 'base64') END,
+      ARRAY[m.version, m.priority, m.size, m.attempt, m.deliveries, m.enqueued_at, m.arrived_at, m.arrival,
+        m.rank, m.place, m.due_at, m.fence, m.claimed_at, m.ended, m.ended_at])`
+}
+
+/** The columns `rank` and `place`, as `placeOf` of the lifecycle computes them. */
+export function rankAndPlace(priority: string, arrivedAt: string): string {
+  return `CASE WHEN ${priority} <= s.ageing_cap THEN -1 ELSE ${priority} END,
+        ${arrivedAt} + CASE WHEN ${priority} <= s.ageing_cap THEN floor(${priority} * s.ageing_step_ms + 0.5)::bigint ELSE 0 END`
+}
+
+/** The ready messages of the band that begins with `front`, in their order. */
+export function readyFrom(front: string): string {
+  return `FROM messages WHERE queue = s.queue AND state = 'ready'
+        AND (rank, place, arrival) >= (${front}[1], ${front}[2], ${front}[3]) AND rank < band_end(${front}[1])
+        ORDER BY rank, place, arrival`
+}
+
+/** The open key queues of the band that begins with `front`, in their order. */
+export function openFrom(front: string): string {
+  return `FROM key_queues WHERE queue = s.queue AND is_open
+        AND (rank, turn, place, arrival) >= (${front}[1], ${front}[2], ${front}[3], ${front}[4]) AND rank < band_end(${front}[1])
+        ORDER BY rank, turn, place, arrival`
+}
+
+/** The ready messages of the key queue `k`, in their order. */
+export const READY_OF_KEY = `FROM messages WHERE (queue, key_queue) = (k.queue, k.key)
+        AND (rank, place, arrival) >= (k.rank, k.place, k.arrival) ORDER BY rank, place, arrival`
+
+/** The row of a key. Its dead versions stand behind the newest one in the index, so the search meets none of them. */
+export function keyQueueOf(key: string): string {
+  return `FROM key_queues WHERE (queue, key) = (s.queue, ${key}) ORDER BY version DESC LIMIT 1`
+}
+
+/** The messages of a state that have a `due_at`, the earliest first. */
+export function dueIn(state: 'ready' | 'delayed' | 'claimed', condition = 'true'): string {
+  return `FROM messages WHERE (queue, state) = (s.queue, '${state}') AND due_at >= s.${state}_due_from AND ${condition}
+        ORDER BY due_at, arrival`
+}

@@ -1,0 +1,90 @@
+/**
+ * The inbox takes enqueues and acks from the transactions of callers. They take no lock of the queue, so an open transaction holds
+ * no other process up. Each call on the queue first takes the committed entries over.
+ */
+import { ENTRY_POINT, NOW } from './fragments.js'
+
+/** A longer inbox is left to an exact call, which stores all its entries together. */
+export const MAX_QUICK_ENTRIES = 100
+
+/** The id of the transaction, or of its savepoint, that has written a row. `xmin` has only the lower 32 bits. */
+const WRITER = '(written_by::text::bigint + ((xmin::text::bigint - written_by::text::bigint) & 4294967295))::text'
+
+export const INBOX_FUNCTIONS = `
+CREATE FUNCTION enqueue_within(name text, sent text, planned jsonb, hint text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
+  INSERT INTO inbox (queue, written_by, written_at, entry, change) VALUES (name, pg_current_xact_id(), ${NOW}, sent, planned);
+  IF hint <> '' THEN PERFORM pg_notify(current_schema(), hint); END IF;
+  RETURN pg_current_xact_id();
+END $$;
+
+-- Returns null if the claim is not live, or has been acked before. The lock lets renewals pass, but no end of the claim.
+CREATE FUNCTION ack_within(name text, sent text, planned jsonb, claim_id text, claim_token text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+DECLARE writer text;
+BEGIN
+  PERFORM FROM messages WHERE (queue, id) = (name, claim_id) AND token = claim_token AND coalesce(due_at, 0) > ${NOW} FOR KEY SHARE;
+  IF NOT FOUND THEN RAISE no_data_found; END IF;
+  INSERT INTO inbox (queue, written_by, written_at, id, token, entry, change)
+  VALUES (name, pg_current_xact_id(), ${NOW}, claim_id, claim_token, sent, planned)
+  ON CONFLICT DO NOTHING RETURNING ${WRITER} INTO STRICT writer;
+  RETURN writer;
+-- The exception gives the lock back. PostgreSQL also locks a row that has changed while the statement waited for it.
+EXCEPTION WHEN no_data_found THEN
+  RETURN NULL;
+END $$;
+
+-- After a crash or a failover the server may never have heard of a transaction.
+CREATE FUNCTION status_of(writer xid8) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
+  RETURN CASE pg_xact_status(writer) WHEN 'in progress' THEN 'open' WHEN 'committed' THEN 'committed' ELSE 'rolled-back' END;
+EXCEPTION WHEN invalid_parameter_value THEN
+  RETURN 'rolled-back';
+END $$;
+
+CREATE FUNCTION ended_among(writers xid8[]) RETURNS SETOF text LANGUAGE sql SET search_path FROM CURRENT AS
+  $$ SELECT writer::text FROM unnest(writers) writer WHERE status_of(writer) <> 'open' $$;
+
+-- The numbers of the first entries. The inbox was empty in "inbox_snapshot", so they come from transactions that had not ended
+-- by then. A restored dump has the snapshot of another server, which says nothing.
+CREATE FUNCTION first_entries(s queue_states, max int) RETURNS bigint[] LANGUAGE plpgsql STABLE AS $$
+DECLARE numbers bigint[];
+BEGIN
+  IF s.inbox_server = pg_postmaster_start_time() THEN
+    numbers := ARRAY(
+      (SELECT number FROM inbox WHERE queue = s.queue AND written_by >= pg_snapshot_xmax(s.inbox_snapshot) ORDER BY written_by)
+      UNION ALL SELECT number FROM pg_snapshot_xip(s.inbox_snapshot) writer,
+        LATERAL (SELECT number FROM inbox WHERE queue = s.queue AND written_by BETWEEN writer AND writer ORDER BY written_by) i
+      LIMIT max);
+    IF cardinality(numbers) <= 1 THEN RETURN numbers; END IF;
+    IF cardinality(numbers) < max THEN RETURN ARRAY(SELECT unnest(numbers) ORDER BY 1); END IF;
+  END IF;
+  RETURN ARRAY(SELECT number FROM inbox WHERE queue = s.queue ORDER BY number LIMIT max);
+END $$;
+
+-- Lets later searches begin behind the deleted entries. It is STABLE, so that the search and the snapshot are of one instant.
+CREATE FUNCTION skip_taken_entries(s queue_states) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
+  IF first_entries(s, ${MAX_QUICK_ENTRIES}) = '{}' THEN
+    s.inbox_snapshot := pg_current_snapshot();
+    s.inbox_server := pg_postmaster_start_time();
+  END IF;
+  RETURN s;
+END $$;
+
+-- Stores the changes of entries in their order, up to the first that has none, or whose change no longer fits.
+CREATE FUNCTION take_over(INOUT s queue_states, numbers bigint[], now_ms bigint, OUT is_complete boolean, OUT acked text[])
+LANGUAGE plpgsql AS $$
+DECLARE before queue_states := s; taken int := 0; next_number bigint; r record;
+BEGIN
+  s := next_state(s, now_ms);
+  acked := '{}';
+  FOREACH next_number IN ARRAY numbers LOOP
+    SELECT ctid, id, change, written_at INTO r FROM inbox WHERE (queue, number) = (s.queue, next_number);
+    EXIT WHEN r.change = 'null' OR conflict_of(s, r.change, now_ms) IS NOT NULL;
+    s := apply_quick(s, r.change, r.written_at);
+    DELETE FROM inbox WHERE ctid = r.ctid;
+    IF r.id IS NOT NULL THEN acked := acked || r.id; END IF;
+    taken := taken + 1;
+  END LOOP;
+  is_complete := taken = cardinality(numbers);
+  IF taken = 0 THEN s := before; RETURN; END IF;
+  s := skip_taken_entries(s);
+  PERFORM save_state(s, before, NULL);
+END $$;`

@@ -1,0 +1,176 @@
+/**
+ * Reads the parts of some queues that a process names, all from one snapshot. `steps/snapshot.ts` has the question and the answer.
+ */
+import { PAGE_BYTES } from '../../lifecycle/message.js'
+import { UPKEEP_LIMIT } from '../../lifecycle/upkeep.js'
+import {
+  dueIn,
+  ENTRY_POINT,
+  hasId,
+  IS_SMALL,
+  keyQueueOf,
+  messageRow,
+  NOW,
+  openFrom,
+  READY_OF_KEY,
+  readyFrom,
+} from './fragments.js'
+
+const MAX_ENTRIES = 1_000
+const MAX_INBOX_BYTES = 8 * 1024 * 1024
+
+function firstDue(condition: string, limit: string | number): string {
+  const lists = (['ready', 'delayed', 'claimed'] as const).map(
+    (state) => `(SELECT id, due_at, arrival ${dueIn(state, condition)} LIMIT ${limit})`,
+  )
+  return `FROM (${lists.join('\n      UNION ALL ')}) due`
+}
+
+export const LOAD_FUNCTIONS = `
+-- The first "n" ids of a list, or keys of a list of key queues. The lists of due items also have all that one upkeep moves.
+CREATE FUNCTION read_list(s queue_states, list text, after numeric[], INOUT n int, now_ms bigint, OUT items text[]) LANGUAGE plpgsql STABLE AS $$
+DECLARE pos bigint[] := ARRAY(SELECT least(greatest(coalesce(after[i], -2), -2), 1e18) FROM generate_series(1, 3) i);
+BEGIN
+  items := '{}';
+  IF list = 'openKeys' OR list = 'ready' AND after IS NULL AND NOT s.has_keys THEN
+    FOR i IN 1 .. coalesce(array_length(s.fronts, 1), 0) LOOP
+      IF s.has_keys THEN items := items || ARRAY(SELECT key ${openFrom('s.fronts[i]')} LIMIT n - cardinality(items));
+      ELSIF list = 'ready' THEN items := items || ARRAY(SELECT id ${readyFrom('s.fronts[i]')} LIMIT n - cardinality(items));
+      END IF;
+    END LOOP;
+    RETURN;
+  END IF;
+  CASE list
+  WHEN 'ready' THEN
+    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND state = 'ready'
+      AND (rank, place, arrival) > (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival LIMIT n);
+  WHEN 'delayed' THEN
+    IF s.delayed_due_from > pos[1] THEN pos := ARRAY[s.delayed_due_from, 0]; END IF;
+    items := ARRAY(SELECT id FROM messages WHERE (queue, state) = (s.queue, 'delayed') AND due_at IS NOT NULL
+      AND (due_at, arrival) > (pos[1], pos[2]) ORDER BY due_at, arrival LIMIT n);
+  WHEN 'claimed' THEN
+    items := ARRAY(SELECT id FROM (SELECT id, fence ${dueIn('claimed', 'fence > pos[1]')}) claims ORDER BY fence LIMIT n);
+  WHEN 'dead' THEN
+    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND (state = 'dead') = true AND ended > pos[1] ORDER BY ended LIMIT n);
+  WHEN 'lastDead' THEN
+    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND (state = 'dead') = true AND ended > 0 ORDER BY ended DESC LIMIT n);
+  WHEN 'oldest' THEN
+    -- The messages of rank 0 are ready in the order of their arrival, so they need no second index.
+    pos := CASE WHEN s.has_keys THEN '{0,0,0}' WHEN s.fronts[1][1] = 0 THEN ARRAY[0, s.fronts[1][2], s.fronts[1][3]] END;
+    items := ARRAY(SELECT id FROM ((SELECT id, arrived_at, arrival ${readyFrom('pos')} LIMIT n)
+      UNION ALL (SELECT id, arrived_at, arrival FROM messages WHERE queue = s.queue AND state = 'ready' AND rank <> 0
+        ORDER BY arrived_at, arrival LIMIT n)) oldest ORDER BY arrived_at, arrival LIMIT n);
+  WHEN 'due' THEN
+    n := n + (SELECT count(*) ${firstDue('due_at <= now_ms', UPKEEP_LIMIT)});
+    items := ARRAY(SELECT id ${firstDue('true', 'n')} ORDER BY due_at, arrival LIMIT n);
+  WHEN 'dueKeys' THEN
+    n := n + (SELECT count(*) FROM (SELECT FROM key_queues WHERE queue = s.queue AND due_at BETWEEN s.keys_due_from AND now_ms
+      ORDER BY due_at LIMIT ${UPKEEP_LIMIT}) due);
+    items := ARRAY(SELECT key FROM key_queues WHERE queue = s.queue AND due_at >= s.keys_due_from ORDER BY due_at, key LIMIT n);
+  END CASE;
+END $$;
+
+-- Finished messages, newest first. They end with the first that no page has room for.
+CREATE FUNCTION read_history(s queue_states, ask jsonb, n int) RETURNS json LANGUAGE plpgsql STABLE AS $$
+DECLARE newest bigint := coalesce((ask->>'from')::bigint, s.finished); cur refcursor; h history; items json[] := '{}'; bytes bigint := 0;
+BEGIN
+  IF ask ? 'id' THEN
+    OPEN cur FOR SELECT * FROM history WHERE queue = s.queue AND id >= ask->>'id' AND (id, number) <= (ask->>'id', newest)
+      ORDER BY id DESC, number DESC;
+  ELSIF ask ? 'key' THEN
+    OPEN cur FOR SELECT * FROM history WHERE queue = s.queue AND key >= ask->>'key' AND (key, number) <= (ask->>'key', newest)
+      ORDER BY key DESC, number DESC;
+  ELSE
+    OPEN cur FOR SELECT * FROM history WHERE queue = s.queue AND number > s.finished_deleted AND number <= newest ORDER BY number DESC;
+  END IF;
+  WHILE cardinality(items) < n AND (bytes <= ${PAGE_BYTES} OR cardinality(items) < 2) LOOP
+    FETCH cur INTO h;
+    EXIT WHEN NOT FOUND;
+    bytes := bytes + octet_length(h.payload) + coalesce(octet_length(h.result), 0);
+    items := items || json_build_array(h.number, h.id, h.key, h.state, h.ended_at, h.details, encode(h.payload, 'base64'), encode(h.result, 'base64'));
+  END LOOP;
+  CLOSE cur;
+  RETURN json_build_object('n', n, 'items', items);
+END $$;
+
+CREATE FUNCTION count_ahead(s queue_states, name text, pos bigint[]) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
+  IF s.has_keys THEN
+    RETURN (SELECT count(*) FROM (SELECT FROM messages WHERE (queue, key_queue) = (s.queue, name)
+      AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival) ahead);
+  END IF;
+  RETURN (SELECT count(*) FROM (SELECT FROM messages WHERE queue = s.queue AND state = 'ready'
+    AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival) ahead);
+END $$;
+
+-- Returns an object for the queue, and then an array for each of its messages.
+CREATE FUNCTION read_queue(s queue_states, wants jsonb, now_ms bigint) RETURNS SETOF text LANGUAGE plpgsql STABLE AS $$
+DECLARE
+  ids text[] := ARRAY(SELECT jsonb_array_elements_text(wants->'ids'));
+  keys text[] := ARRAY(SELECT jsonb_object_keys(wants->'keys'));
+  depths jsonb := wants->'keys'; large jsonb := wants->'large';
+  numbers bigint[] := first_entries(s, ${MAX_ENTRIES + 1}); next_number bigint; entries json[] := '{}'; bytes bigint := 0;
+  ask jsonb; n int; listed record; entry_row record; answers json[] := '{}'; k key_queues; key_rows json[] := '{}'; firsts text[];
+BEGIN
+  FOR ask IN SELECT jsonb_array_elements(wants->'lists') LOOP
+    n := ask->>'limit';
+    CASE ask->>'list'
+    WHEN 'groups' THEN answers := answers || json_build_object('items', groups_of(s.queue));
+    WHEN 'ahead' THEN answers := answers || json_build_object('items', ARRAY[count_ahead(s, ask->>'key', (ask->>'position')::bigint[])]);
+    WHEN 'finished' THEN answers := answers || read_history(s, ask, n);
+    WHEN 'oldestFinished' THEN
+      answers := answers || json_build_object('n', n, 'items',
+        ARRAY(SELECT ended_at FROM history WHERE queue = s.queue AND number > s.finished_deleted ORDER BY number LIMIT n));
+    ELSE
+      listed := read_list(s, ask->>'list', (ask->>'position')::numeric[], n, now_ms);
+      answers := answers || to_json(listed);
+      IF ask->>'list' LIKE '%Keys' THEN keys := keys || listed.items; ELSE ids := ids || listed.items; END IF;
+    END CASE;
+  END LOOP;
+
+  IF keys <> '{}' THEN
+    FOR k IN SELECT newest.* FROM (SELECT DISTINCT unnest(keys)) wanted(name), LATERAL (SELECT * ${keyQueueOf('name')}) newest LOOP
+      CONTINUE WHEN k.unused_since IS NOT NULL;
+      firsts := ARRAY(SELECT id ${READY_OF_KEY} LIMIT least(k.ready, coalesce((depths->>k.key)::int, 2)));
+      ids := ids || firsts;
+      key_rows := key_rows || json_build_array(k, firsts);
+    END LOOP;
+  END IF;
+
+  FOREACH next_number IN ARRAY numbers[:${MAX_ENTRIES}] LOOP
+    SELECT number, written_at, entry INTO entry_row FROM inbox WHERE (queue, number) = (s.queue, next_number);
+    entries := entries || to_json(entry_row);
+    bytes := bytes + octet_length(entry_row.entry);
+    EXIT WHEN bytes > ${MAX_INBOX_BYTES};
+  END LOOP;
+
+  RETURN NEXT json_build_object('now', now_ms, 'state', s, 'settings', (SELECT settings FROM queues WHERE name = s.queue),
+    'lists', answers, 'keyQueues', key_rows, 'inbox', entries, 'hasLongerInbox', cardinality(entries) < cardinality(numbers));
+  RETURN QUERY SELECT ${messageRow(`${IS_SMALL} OR large ? m.id`)}::text
+    FROM (SELECT DISTINCT unnest(ids)) r(id), messages m WHERE ${hasId('r.id')};
+END $$;
+
+-- A commit can be seen before it is on the disk. So a reader flushes too, unless it has seen the same version before.
+CREATE FUNCTION load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$
+DECLARE now_ms bigint := ${NOW}; s queue_states; is_new boolean;
+BEGIN
+  FOR i IN 0 .. jsonb_array_length(list) - 1 LOOP
+    s := state_of(list->i->>'queue');
+    is_new := is_new OR s.version <> (list->i->>'flushed')::bigint;
+    RETURN QUERY SELECT * FROM read_queue(s, list->i, now_ms);
+  END LOOP;
+  IF is_new THEN PERFORM flush(); END IF;
+END $$;
+
+CREATE FUNCTION lock_and_load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
+  PERFORM lock_queues(list);
+  RETURN QUERY SELECT * FROM load(list);
+END $$;
+
+-- A queue may have nothing but entries in the inbox so far.
+CREATE FUNCTION queue_names() RETURNS text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$ BEGIN
+  RETURN to_json(ARRAY(
+    WITH RECURSIVE waiting(name) AS (
+      SELECT min(queue) FROM inbox
+      UNION ALL SELECT (SELECT min(queue) FROM inbox WHERE queue > name) FROM waiting WHERE name IS NOT NULL)
+    SELECT name FROM queues UNION SELECT name FROM waiting WHERE name IS NOT NULL));
+END $$;`

@@ -1,0 +1,160 @@
+/**
+ * The two calls that change queues, and the search for a call whose answer got lost.
+ *
+ * A call holds the locks of its queues while it runs. It checks all its changes before it writes the first, so it stores all of them
+ * or answers with a `Conflict`. The first change is of the caller's own queue, whose state gets the receipt.
+ */
+import { isCleanUpDue } from './clean-up.js'
+import { dueIn, ENTRY_POINT, hasId, messageRow, NOW } from './fragments.js'
+import { MAX_QUICK_ENTRIES } from './inbox.js'
+import { CLAIMABLE } from './rules.js'
+
+/** A claim takes about so many bytes at most, because its answer is one string. */
+const MAX_CLAIM_BYTES = 128 * 1024 * 1024
+/** The next instant at which the lifecycle has work to do. */
+const UPKEEP_AT = 'least(s.ready_due_from, s.claimed_due_from, s.keys_due_from, nullif(s.follow_ups_due_at, 0))'
+
+export function storeFunctions(schema: string): string {
+  return `
+CREATE FUNCTION store_quick(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+DECLARE
+  changes jsonb := sent->'changes'; request jsonb := sent->'claim'; max_moved int := sent->>'max_moved';
+  now_ms bigint; c jsonb; s queue_states; states queue_states[]; before queue_states;
+  refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims json[]; room int; is_cut boolean;
+  moved int; missed bigint; was_held boolean; is_changed boolean; results json[];
+BEGIN
+  PERFORM lock_queues(changes);
+  now_ms := ${NOW};
+  FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
+    c := changes->i;
+    s := state_of(c->>'queue');
+    -- The check locks the claims that end. Only then can no ack of theirs enter the inbox any more.
+    refusal := conflict_of(s, c, now_ms);
+    entries := first_entries(s, ${MAX_QUICK_ENTRIES + 1});
+    IF cardinality(entries) > ${MAX_QUICK_ENTRIES} THEN refusal := '{"conflict":"state"}';
+    ELSIF entries <> '{}' THEN
+      takeover := take_over(s, entries, now_ms);
+      s := takeover.s;
+      taken := taken || jsonb_build_object(s.queue, takeover.acked);
+      refusal := CASE WHEN takeover.is_complete THEN coalesce(refusal, conflict_of(s, c, now_ms)) ELSE '{"conflict":"state"}' END;
+    END IF;
+    IF ${UPKEEP_AT} <= now_ms THEN
+      s := advance_due(s, now_ms);
+      IF ${UPKEEP_AT} <= now_ms THEN refusal := '{"conflict":"state"}'; END IF;
+    END IF;
+    IF s.delayed_due_from <= now_ms THEN
+      PERFORM FROM (SELECT can_expire ${dueIn('delayed', 'due_at <= now_ms')} LIMIT max_moved) due WHERE can_expire;
+      IF FOUND THEN refusal := '{"conflict":"state"}'; END IF;
+    END IF;
+    IF refusal IS NOT NULL THEN answer := refusal || jsonb_build_object('taken', taken); RETURN; END IF;
+    states[i] := s;
+  END LOOP;
+
+  -- The caller's own queue comes last, so the answer is about that queue.
+  FOR i IN REVERSE jsonb_array_length(changes) - 1 .. 0 LOOP
+    c := changes->i;
+    before := states[i];
+    s := next_state(before, now_ms);
+    IF s.delayed_due_from <= now_ms THEN s := end_delays(s, max_moved); END IF;
+    moved := before.delayed - s.delayed;
+    was_held := s.ready > 0 AND ${CLAIMABLE} <= 0;
+    IF c ? 'counters' THEN s := apply_quick(s, c, now_ms); END IF;
+    IF i = 0 AND request IS NOT NULL THEN
+      room := request->>'max';
+      IF s.ready_bytes > ${MAX_CLAIM_BYTES} THEN
+        room := least(room, 1 + ${MAX_CLAIM_BYTES} / (request->>'max_payload_bytes')::bigint);
+      END IF;
+      IF ${CLAIMABLE} > 0 AND room > 0 THEN
+        granted := claim(s, request, room);
+        s := granted.s;
+        claims := granted.claims;
+      END IF;
+      -- The consumer will wait, so it needs the exact time of the next upkeep.
+      IF s.claims_granted < greatest((request->>'max')::int, 1) THEN
+        s := advance_due(s);
+        is_cut := room > 0 AND s.claims_granted = room;
+      END IF;
+      IF request ? 'takes_losses' THEN missed := s.missed; s.missed := 0; END IF;
+    END IF;
+    is_changed := c ? 'counters' OR moved + s.claims_granted > 0 OR missed > 0 OR i = 0 AND must_flush;
+    IF ${isCleanUpDue('CASE WHEN is_changed THEN 1000 ELSE 60000 END')} THEN s := clean_up(s); is_changed := true; END IF;
+    IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
+    IF is_changed THEN s.version := save_state(s, before, (c->>'answered')::bigint); END IF;
+    must_flush := must_flush OR is_changed OR c ? 'reads';
+    results[i] := json_build_object('version', CASE WHEN is_changed THEN s.version END,
+      'wasHeldBack', was_held, 'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms);
+  END LOOP;
+
+  answer := json_build_object('now', now_ms, 'queues', results, 'taken', taken, 'claims', claims, 'moved', moved, 'missed', missed,
+    'records', CASE WHEN claims IS NOT NULL AND request ? 'with_records' THEN records_of(s, claims) END,
+    'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
+    'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE least(${UPKEEP_AT}, s.delayed_due_from) END);
+END $$;
+
+CREATE FUNCTION store_exact(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+DECLARE
+  changes jsonb := sent->'changes'; now_ms bigint := sent->>'now';
+  c jsonb; s queue_states; states queue_states[]; results json[];
+BEGIN
+  PERFORM lock_queues(changes);
+  FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
+    c := changes->i;
+    s := state_of(c->>'queue');
+    answer := conflict_of(s, c, NULL);
+    -- A caller may have committed the ack of such a claim after the snapshot.
+    IF answer IS NULL AND EXISTS (SELECT FROM jsonb_to_recordset(c->'ending_claims') r(token text)
+      WHERE (SELECT bool_or(queue = s.queue AND NOT coalesce(c->'taken', '[]') @> to_jsonb(number)) FROM inbox WHERE token = r.token))
+    THEN answer := '{"conflict":"state"}'; END IF;
+    IF answer IS NOT NULL THEN RETURN; END IF;
+    states[i] := s;
+  END LOOP;
+
+  FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
+    c := changes->i;
+    s := next_state(states[i], now_ms);
+    IF c ? 'state' THEN
+      s := apply_exact(s, c);
+      IF ${isCleanUpDue('1000')} THEN s := clean_up(s); END IF;
+    END IF;
+    IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
+    results[i] := json_build_object('version', CASE WHEN i = 0 OR c ? 'state' THEN save_state(s, states[i], (c->>'answered')::bigint) END);
+  END LOOP;
+  answer := json_build_object('now', now_ms, 'queues', results);
+  must_flush := true;
+END $$;
+
+-- The first commit frees the locks without waiting for the disk. The second commit waits, together with those of other processes.
+CREATE PROCEDURE store(sent jsonb, INOUT answer text DEFAULT NULL) LANGUAGE plpgsql AS $$
+DECLARE stored record; setting text;
+BEGIN
+  IF current_setting('transaction_isolation') <> 'read committed' THEN
+    COMMIT;
+    SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+  END IF;
+  setting := set_config('synchronous_commit', 'off', true);
+  IF sent ? 'now' THEN stored := ${schema}.store_exact(sent); ELSE stored := ${schema}.store_quick(sent); END IF;
+  answer := stored.answer;
+  COMMIT;
+  IF stored.must_flush THEN PERFORM ${schema}.flush(); END IF;
+END $$;
+
+-- The lock waits for the lost call if it still runs. New terms refuse the call if it arrives later.
+CREATE FUNCTION find_receipt(sent jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+DECLARE before queue_states; s queue_states; lost queue_states;
+BEGIN
+  PERFORM lock_queues(jsonb_build_array(sent));
+  before := state_of(sent->>'queue');
+  s := next_state(before, ${NOW});
+  SELECT * INTO lost FROM queue_states WHERE queue = s.queue AND receipt = sent->>'receipt' ORDER BY version DESC LIMIT 1;
+  IF NOT FOUND THEN
+    s.terms := s.version;
+    PERFORM save_state(s, before, NULL);
+    RETURN 'null';
+  END IF;
+  RETURN json_build_object('now', lost.written_at, 'nextDueAt', lost.written_at, 'moved', 0,
+    'queues', ARRAY[json_build_object('version', lost.version)],
+    'claims', ARRAY(SELECT ${messageRow()}
+      FROM unnest(ARRAY(SELECT id ${dueIn('claimed', 'fence > lost.fence - lost.claims_granted AND fence <= lost.fence')})) r(id), messages m
+      WHERE ${hasId('r.id')} ORDER BY fence));
+END $$;`
+}

@@ -1,0 +1,118 @@
+/**
+ * The tables. Instants are epoch milliseconds by the server's clock.
+ *
+ * An old snapshot keeps each dead row in its indexes. So no frequent search begins at the start of an index: the state of the
+ * queue says where the first live entry can be.
+ */
+
+/** The counters of the lifecycle that a quick call adds to. */
+export const ADDED_COUNTERS = [
+  ...['ready', 'delayed', 'claimed', 'dead', 'bytes', 'ready_bytes', 'arrivals', 'deaths', 'ends', 'missed'],
+  ...['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'],
+]
+
+/** Autovacuum's default waits until a fifth of a table is dead, which takes long beside a large backlog. */
+const VACUUM_EARLY = `WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false)`
+
+export const TABLES = `
+CREATE TABLE queues (
+  name text COLLATE "C" PRIMARY KEY,
+  settings text NOT NULL,
+  -- False if the queue has only got messages from other queues so far.
+  is_opened boolean NOT NULL
+);
+
+-- Each call that changes a queue adds a row, and the row with the highest version counts.
+-- An older row stays until its writer calls again, as the receipt for an answer that got lost.
+CREATE TABLE queue_states (
+  queue text COLLATE "C",
+  -- Rises with the time in microseconds, so that no version comes twice after a failover.
+  version bigint,
+  written_at bigint, receipt text, claims_granted int,
+  -- The version at which something last changed that a quick call relies on: settings, a pause, a cooldown.
+  terms bigint,
+  ${ADDED_COUNTERS.map((name) => `${name} bigint`).join(', ')},
+  fence bigint, latest_arrival_at bigint, forgotten bigint, forgotten_before bigint, generation bigint, follow_ups_due_at bigint,
+  is_paused boolean, cooldown_until bigint, starts bigint[], turn bigint, held_back bigint,
+  -- Until then a process waits for outcomes, so writers send a hint for each message that ends.
+  watched_until bigint,
+  -- The settings that SQL needs.
+  has_keys boolean, key_concurrency bigint, retry_holds_key boolean, has_key_rate boolean, ageing_cap int, ageing_step_ms float8,
+  max_claimed bigint, max_length bigint, max_bytes bigint, max_outcomes bigint, outcomes_ms bigint, max_finished bigint, finished_ms bigint,
+  -- Where searches begin. No live entry stands before these positions, and null means that there is none.
+  fronts bigint[], ready_due_from bigint, delayed_due_from bigint, claimed_due_from bigint, keys_due_from bigint,
+  outcomes_deleted bigint, finished bigint, finished_deleted bigint, cleaned_at bigint,
+  inbox_snapshot pg_snapshot, inbox_server timestamptz,
+  PRIMARY KEY (queue, version)
+) ${VACUUM_EARLY};
+
+-- A message, or its outcome.
+CREATE TABLE messages (
+  version bigint NOT NULL, enqueued_at bigint, arrived_at bigint, arrival bigint, rank bigint, place bigint,
+  -- When the delay, the lease or the time to live ends. For the reply to a request, when the reply is deleted.
+  due_at bigint,
+  fence bigint, claimed_at bigint,
+  -- The number among the dead letters, or among the outcomes.
+  ended bigint, ended_at bigint,
+  priority int, size int, attempt int, deliveries int, can_expire boolean, is_at_most_once boolean,
+  queue text COLLATE "C", id text COLLATE "C", state text COLLATE "C" NOT NULL, key text COLLATE "C",
+  -- Only while the message is ready, and keys take turns.
+  key_queue text COLLATE "C",
+  token text, consumer text, details text, payload bytea, result bytea,
+  PRIMARY KEY (queue, id)
+) ${VACUUM_EARLY};
+CREATE INDEX messages_ready ON messages (queue, rank, place, arrival) WHERE state = 'ready';
+CREATE INDEX messages_oldest ON messages (queue, arrived_at, arrival) WHERE state = 'ready' AND rank <> 0;
+CREATE INDEX messages_of_key ON messages (queue, key_queue, rank, place, arrival) WHERE key_queue IS NOT NULL;
+CREATE INDEX messages_due ON messages (queue, state, due_at, arrival) WHERE due_at IS NOT NULL;
+CREATE INDEX messages_ended ON messages (queue, (state = 'dead'), ended) WHERE ended IS NOT NULL;
+
+-- One row for each key in use. The lock of the queue keeps the key unique: a unique index would check all its dead versions.
+CREATE TABLE key_queues (
+  queue text COLLATE "C", key text COLLATE "C", version bigint,
+  ready bigint, claimed bigint, waiting bigint, turn bigint,
+  is_paused boolean, cooldown_until bigint, starts bigint[], is_open boolean, due_at bigint,
+  -- The first ready message.
+  first_id text COLLATE "C", rank bigint, place bigint, arrival bigint,
+  -- An unused row stays for some seconds. Otherwise the search for a busy key would walk all its deleted rows.
+  unused_since bigint,
+  PRIMARY KEY (queue, key, version)
+) ${VACUUM_EARLY};
+CREATE INDEX key_queues_open ON key_queues (queue, rank, turn, place, arrival) WHERE is_open;
+CREATE INDEX key_queues_due ON key_queues (queue, due_at, key) WHERE due_at IS NOT NULL;
+CREATE INDEX key_queues_unused ON key_queues (queue, unused_since) WHERE unused_since IS NOT NULL;
+
+CREATE TABLE history (
+  queue text COLLATE "C", number bigint, id text COLLATE "C", key text COLLATE "C", state text, ended_at bigint,
+  details text, payload bytea, result bytea,
+  PRIMARY KEY (queue, number)
+) ${VACUUM_EARLY};
+CREATE INDEX history_of_id ON history (queue, id, number);
+CREATE INDEX history_of_key ON history (queue, key, number) WHERE key IS NOT NULL;
+
+-- Enqueues and acks from the transactions of callers, until a call takes them over.
+CREATE TABLE inbox (
+  queue text COLLATE "C", number bigint GENERATED ALWAYS AS IDENTITY, written_by xid8, written_at bigint,
+  -- The claim of an ack.
+  id text COLLATE "C", token text COLLATE "C",
+  -- The call, and the change that its process has worked out in advance.
+  entry text, change jsonb,
+  PRIMARY KEY (queue, number)
+) ${VACUUM_EARLY};
+CREATE INDEX inbox_new ON inbox (queue, written_by);
+CREATE UNIQUE INDEX inbox_acks ON inbox (token, queue) WHERE token IS NOT NULL;
+
+-- Always empty: see flush().
+CREATE TABLE flushes (pid int) ${VACUUM_EARLY};
+ALTER TABLE flushes REPLICA IDENTITY FULL;
+
+CREATE FUNCTION as_text(bytes bytea) RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN
+  RETURN convert_from(bytes, 'UTF8');
+EXCEPTION WHEN data_exception THEN
+  RETURN encode(bytes, 'escape');
+END $$;
+
+CREATE VIEW readable AS SELECT queue, id, state, key, priority, attempt, consumer,
+  to_timestamp(enqueued_at / 1e3) AS enqueued_at, to_timestamp(claimed_at / 1e3) AS claimed_at,
+  to_timestamp(due_at / 1e3) AS due_at, to_timestamp(ended_at / 1e3) AS ended_at,
+  as_text(payload) AS payload, as_text(result) AS result, details::json AS details FROM messages;`

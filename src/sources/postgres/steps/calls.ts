@@ -1,0 +1,139 @@
+/**
+ * The calls of one process on one queue, one at a time. Finds out what became of a call whose answer got lost.
+ */
+import { REAL_CLOCK, sleep } from '../../../contract/clock.js'
+import { BackendUnavailableError, TokenExpiredError } from '../../../contract/errors.js'
+import { newSecret } from '../../../contract/secret.js'
+import type { Database, Session } from '../connection/database.js'
+import { type Fields, type MessageRow, toText } from '../copy/rows.js'
+import { parseSnapshots, type Snapshots, type Wants } from '../copy/snapshot.js'
+import { RECEIPT_MS } from '../sql/clean-up.js'
+
+/** The argument of `store` in `sql/store.ts`. An exact call has the field `now`. */
+export interface Call extends Fields {
+  readonly changes: readonly Fields[]
+}
+
+interface Reply {
+  /** The queues whose inbox the server has taken over, each with the ids of the acks there. */
+  readonly taken?: Readonly<Record<string, readonly string[]>>
+}
+
+export interface Conflict extends Reply {
+  /** `'stale'`: a remembered row has changed, and a quick call may work after a read. `'state'`: only an exact call helps. */
+  readonly conflict: 'stale' | 'state'
+  readonly pinned?: readonly string[] | null
+}
+
+export interface StoredQueue {
+  /** `null` if the call has not changed the queue. */
+  readonly version?: number | null
+  readonly wasHeldBack?: boolean
+  readonly isClaimable?: boolean
+  readonly isWatched?: boolean
+}
+
+/** The reply to an exact call has only the first two fields. A reply that was found again lacks some, too. */
+export interface Stored extends Reply {
+  readonly now: number
+  readonly queues: readonly StoredQueue[]
+  readonly claims?: readonly MessageRow[] | null
+  readonly records?: readonly MessageRow[] | null
+  readonly moved?: number
+  readonly missed?: number | null
+  readonly isHeldBack?: boolean
+  readonly nextDueAt?: number | null
+}
+
+const RETRY_MS = 200
+
+export class Calls {
+  readonly #writer = newSecret()
+  #count = 0
+  /** The version of the state that holds the receipt of the last stored call. */
+  #answered: number | undefined
+  /** A version of the queue that is on the server's disk. */
+  #flushed = 0
+
+  /** `onOutage` gets each error while the fate of a call is unknown. */
+  constructor(
+    readonly queue: string,
+    readonly database: Database,
+    readonly onOutage: (error: BackendUnavailableError) => void,
+  ) {}
+
+  async load(wanted: ReadonlyMap<string, Wants>): Promise<Snapshots> {
+    const list = listOf(wanted, (queue) => (queue === this.queue ? this.#flushed : 0))
+    const snapshots = parseSnapshots(await this.database.select('load($1)', [list]), wanted)
+    this.#flushed = snapshots.get(this.queue)?.state.version ?? 0
+    return snapshots
+  }
+
+  store(call: Call): Promise<Stored | Conflict> {
+    return this.#once((sign) => this.database.use(async (session) => JSON.parse(await session.store(sign(call)))))
+  }
+
+  /**
+   * Locks the queues for a transaction. `plan` reads them, and returns the call to store. Fulfils with `undefined` if there is none.
+   *
+   * `isLong` allows the call minutes instead of seconds.
+   */
+  storeLocked(
+    plan: (load: Calls['load']) => Promise<{ readonly call: Call; readonly isLong: boolean } | undefined>,
+  ): Promise<Stored | Conflict | undefined> {
+    return this.#once((sign) =>
+      this.database.transaction(async (session: Session) => {
+        const planned = await plan(async (wanted) =>
+          parseSnapshots(await session.select('lock_and_load($1)', [listOf(wanted)]), wanted),
+        )
+        if (!planned) return undefined
+        const [answer] = await session.select('store_exact($1)', [sign(planned.call)], planned.isLong)
+        return JSON.parse(answer as string)
+      }),
+    )
+  }
+
+  /** Rejects with `BackendUnavailableError` only if the call is not stored, and never will be. So the engine may repeat its steps. */
+  async #once<R extends Stored | Conflict | undefined>(
+    send: (sign: (call: Call) => string) => Promise<R>,
+  ): Promise<R | Stored> {
+    let receipt: string | undefined
+    const sign = ({ changes: [own, ...others], ...call }: Call): string => {
+      receipt = `${this.#writer}.${++this.#count}`
+      return JSON.stringify({ ...call, receipt, changes: [{ ...own, answered: this.#answered }, ...others] })
+    }
+    const reply = await send(sign).catch(async (error: unknown) => {
+      const found = receipt && error instanceof BackendUnavailableError && (await this.#find(receipt))
+      if (found) return found
+      throw error
+    })
+    const version = reply && 'queues' in reply && reply.queues[0]?.version
+    if (version) {
+      this.#answered = version
+      this.#flushed = version
+    }
+    return reply
+  }
+
+  async #find(receipt: string): Promise<Stored | null> {
+    const sent = JSON.stringify({ queue: toText(this.queue), receipt })
+    const forgottenAt = Date.now() + RECEIPT_MS / 2
+    while (Date.now() < forgottenAt) {
+      try {
+        const [answer] = await this.database.transaction((session) => session.select('find_receipt($1)', [sent]))
+        return JSON.parse(answer as string)
+      } catch (error) {
+        if (!(error instanceof BackendUnavailableError) || this.database.isClosed) throw error
+        this.onOutage(error)
+        await sleep(REAL_CLOCK, RETRY_MS, { unref: true })
+      }
+    }
+    throw new TokenExpiredError('PostgreSQL was away for so long that it no longer knows whether it has stored a call')
+  }
+}
+
+function listOf(wanted: ReadonlyMap<string, Wants>, flushedOf?: (queue: string) => number): string {
+  return JSON.stringify(
+    [...wanted].map(([queue, wants]) => ({ queue: toText(queue), flushed: flushedOf?.(queue), ...wants.toFields() })),
+  )
+}

@@ -1,0 +1,65 @@
+/**
+ * The entries of the inbox: an enqueue or an ack from a caller's transaction.
+ *
+ * The caller has committed when an entry runs, so nothing may refuse it. Its messages count as copies: a message without room
+ * becomes a dead letter.
+ */
+import type { NewMessage, SettleCommand, SharedSettings } from '../../../contract/driver.js'
+import { MillraceError } from '../../../contract/errors.js'
+import { proposeSettings } from '../../lifecycle/administration.js'
+import { planEnqueue } from '../../lifecycle/enqueueing.js'
+import type { QueueStore } from '../../lifecycle/queue-store.js'
+import { settle } from '../../lifecycle/settling.js'
+import { runStep } from '../../lifecycle/upkeep.js'
+import type { QueueCopy } from '../copy/queue-copy.js'
+import { fromBase64, toBase64 } from '../copy/rows.js'
+
+export type InboxEntry =
+  | { readonly messages: readonly NewMessage[]; readonly proposed: Partial<SharedSettings> }
+  | { readonly ack: SettleCommand & { readonly kind: 'ack' } }
+
+/** Bytes become `{ base64: [text] }`. No header looks like that, because its value is a string. */
+export function formatEntry(entry: InboxEntry): string {
+  return JSON.stringify(withBase64(entry))
+}
+
+function withBase64(value: unknown): unknown {
+  if (value instanceof Uint8Array) return { base64: [toBase64(value)] }
+  if (Array.isArray(value)) return value.map(withBase64)
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withBase64(field)]))
+}
+
+function parseEntry(text: string): InboxEntry {
+  return JSON.parse(text, (_, value) => (Array.isArray(value?.base64) ? fromBase64(value.base64[0]) : value))
+}
+
+/** Runs the entries that the snapshot of a queue has. */
+export function takeOver(queue: QueueCopy): void {
+  const { inbox } = queue.snapshot
+  if (inbox.length === 0) return
+  runStep(queue, () => {
+    for (const { entry, written_at } of inbox) runEntry(queue, parseEntry(entry), Math.max(0, queue.now - written_at))
+  })
+}
+
+/** Delays count from the caller's call, which was `waitedMs` ago. */
+export function runEntry(queue: QueueStore, entry: InboxEntry, waitedMs: number): void {
+  const asCopy = (message: NewMessage): NewMessage => ({
+    ...message,
+    delayMs: Math.max(0, message.delayMs - waitedMs),
+    isCopy: true,
+  })
+  if ('ack' in entry) {
+    const carry = entry.ack.carry?.map((carried) => ({ ...carried, message: asCopy(carried.message) })) ?? []
+    settle(queue, { ...entry.ack, carry })
+    return
+  }
+  try {
+    proposeSettings(queue, entry.proposed)
+  } catch (error) {
+    // Another process has meanwhile stored settings that exclude these. The messages count all the same.
+    if (!(error instanceof MillraceError)) throw error
+  }
+  planEnqueue(queue, entry.messages.map(asCopy))()
+}

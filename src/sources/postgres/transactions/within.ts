@@ -1,0 +1,119 @@
+/**
+ * Enqueues and acks inside a caller's transaction. Each call is one statement, which adds an entry to the inbox.
+ *
+ * The statements take only strings and answer one text, so that any ORM can carry them.
+ */
+
+import { checkSettings } from '../../../contract/checks.js'
+import { REAL_CLOCK } from '../../../contract/clock.js'
+import type {
+  AsyncTransactions,
+  NewMessage,
+  PendingAck,
+  SettleCommand,
+  SharedSettings,
+  SqlTransaction,
+} from '../../../contract/driver.js'
+import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import type { Database } from '../connection/database.js'
+import { textFrom } from '../connection/format.js'
+import { toText } from '../copy/rows.js'
+import { readyNotice } from '../hints.js'
+import { QuickAttempt } from '../steps/quick-attempt.js'
+import type { Runner } from '../steps/runner.js'
+import { CommitWatch } from './commit-watch.js'
+import { formatEntry, type InboxEntry, runEntry } from './entries.js'
+
+type State = Awaited<ReturnType<PendingAck['state']>>
+
+/** A process may end or freeze right after its commit. So a transaction itself wakes the consumers, but only so often. */
+const NOTIFY_EVERY_MS = 100
+/** A larger entry has no change worked out in advance, which would double its size. */
+const MAX_PLANNED_BYTES = 64 * 1024
+
+export class Within implements AsyncTransactions {
+  readonly #commits: CommitWatch
+  #notifiedAt = 0
+
+  /** `check` throws if the driver is closed, or does not take a batch. */
+  constructor(
+    readonly runner: Runner,
+    readonly database: Database,
+    readonly check: (batch: readonly NewMessage[]) => void,
+  ) {
+    this.#commits = new CommitWatch(database, () => void this.#takeOver())
+  }
+
+  async settings(transaction: SqlTransaction, proposed: Partial<SharedSettings>): Promise<SharedSettings> {
+    this.check([])
+    await this.database.prepareWithin(transaction)
+    const query = `(SELECT settings FROM ${this.database.schema}.queues WHERE name = $1::text)`
+    const stored = await textFrom(transaction, query, [toText(this.runner.queue)])
+    const settings = { ...DEFAULT_SETTINGS, ...proposed, ...JSON.parse(stored ?? '{}') }
+    checkSettings(settings)
+    return settings
+  }
+
+  async enqueue(
+    transaction: SqlTransaction,
+    messages: readonly NewMessage[],
+    proposed: Partial<SharedSettings>,
+  ): Promise<void> {
+    this.check(messages)
+    const notifies = REAL_CLOCK.now() >= this.#notifiedAt + NOTIFY_EVERY_MS
+    if (notifies) this.#notifiedAt = REAL_CLOCK.now()
+    const values = [...this.#valuesOf({ messages, proposed }), notifies ? readyNotice(this.runner.queue) : '']
+    const call = `${this.database.schema}.enqueue_within($1::text, $2::text, $3::text::jsonb, $4::text)`
+    this.#commits.add((await textFrom(transaction, call, values)) as string)
+  }
+
+  async ack(
+    transaction: SqlTransaction,
+    ack: SettleCommand & { readonly kind: 'ack' },
+  ): Promise<PendingAck | undefined> {
+    this.check([])
+    const call = `${this.database.schema}.ack_within($1::text, $2::text, $3::text::jsonb, $4::text, $5::text)`
+    const writer = await textFrom(transaction, call, [...this.#valuesOf({ ack }), toText(ack.id), ack.token])
+    return writer === null ? undefined : { state: (via) => this.#stateOf(writer, ack.id, via) }
+  }
+
+  /** A transaction may have committed since the last look. */
+  close(): void {
+    if (this.#commits.hasOpenTransactions) void this.#takeOver()
+    this.#commits.stop()
+  }
+
+  async #stateOf(writer: string, id: string, via: SqlTransaction | undefined): Promise<State> {
+    const call = 'status_of($1::text::xid8)'
+    const state = via
+      ? await textFrom(via, `${this.database.schema}.${call}`, [writer])
+      : (await this.database.select(call, [writer]))[0]
+    if (state === 'committed') {
+      this.runner.cache.forget(id)
+      void this.#takeOver()
+    }
+    return state as State
+  }
+
+  /** Any call takes the inbox over. If this one fails, the next does. */
+  async #takeOver(): Promise<void> {
+    await this.runner.run(() => {}, undefined, { verb: 'change' }).catch(() => {})
+  }
+
+  #valuesOf(entry: InboxEntry): string[] {
+    return [toText(this.runner.queue), formatEntry(entry), JSON.stringify(this.#plan(entry))]
+  }
+
+  /** With its change worked out, the entry is stored by the next quick call of any process. Otherwise it takes an exact call. */
+  #plan(entry: InboxEntry): unknown {
+    // A time to live begins at the takeover, but all durations of a change count from now.
+    if ('messages' in entry && entry.messages.some(({ ttlMs }) => ttlMs !== undefined)) return null
+    const { queue, cache } = this.runner
+    const attempt = new QuickAttempt(queue, cache, new Map(), [
+      { step: (copy) => runEntry(copy, entry, 0), kind: undefined },
+    ])
+    const fits = !attempt.hasMissed && !attempt.needsExactCall && attempt.copies.size === 1
+    const change = fits && attempt.bytes <= MAX_PLANNED_BYTES && attempt.enter(queue).toChange()
+    return change && 'counters' in change ? change : null
+  }
+}

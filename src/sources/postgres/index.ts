@@ -9,7 +9,8 @@ import { clientPackage } from '../backend/client-package.js'
 import { serverAddressIn, wrongKind } from '../backend/store-url.js'
 import { PostgresBackend } from './backend.js'
 import { ignore } from './connection/database.js'
-import requirePg from './connection/require-pg.js'
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
+import requirePg from './connection/require-pg.cjs'
 import { schemaSql } from './sql/schema.js'
 
 /** Options of {@link postgresBackend}. */

@@ -145,18 +145,11 @@ export class ExactCopy extends QueueCopy {
 
   /** The change has the field `state` unless the steps have only read. */
   toChange(): Fields {
-    const { state: before, inbox } = this.snapshot
+    const before = this.snapshot.state
     const after = this.stateAt(before.version)
     const hasNewSettings = !isDeepStrictEqual(this.explicitSettings, before.explicitSettings ?? {})
-    const key_queues = this.#keyQueues?.changedRows() ?? []
     const change = { ...this.changeOfRows(), version: before.version }
-    const extras = {
-      ...(key_queues.length > 0 && { key_queues }),
-      ...(inbox.length > 0 && { taken: inbox.map(({ number }) => number) }),
-      ...(this.finished.deleted > before.finishedDeleted && { finished_deleted: this.finished.deleted }),
-      ...(this.#hasNewOrder && { has_new_order: true }),
-      ...(this.#isRemoved && { is_removed: true }),
-    }
+    const extras = this.#changeOfOtherTables()
     const state = stateColumns(after)
     const hasNewRows = Object.keys(extras).length > 0 || [...this.entries.values()].some(({ isChanged }) => isChanged)
     if (!hasNewRows && !hasNewSettings && isDeepStrictEqual(state, stateColumns(before))) return change
@@ -189,6 +182,18 @@ export class ExactCopy extends QueueCopy {
     super.attach(message)
     this.#lists.add(message)
     this.#keyQueues?.readyOf(message)?.add(message)
+  }
+
+  #changeOfOtherTables(): Fields {
+    const { state: before, inbox } = this.snapshot
+    const key_queues = this.#keyQueues?.changedRows() ?? []
+    return {
+      ...(key_queues.length > 0 && { key_queues }),
+      ...(inbox.length > 0 && { taken: inbox.map(({ number }) => number) }),
+      ...(this.finished.deleted > before.finishedDeleted && { finished_deleted: this.finished.deleted }),
+      ...(this.#hasNewOrder && { has_new_order: true }),
+      ...(this.#isRemoved && { is_removed: true }),
+    }
   }
 
   /** Upkeep may try to end a pinned lease. The server then refuses the change, and extends the lease. */

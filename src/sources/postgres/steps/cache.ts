@@ -42,7 +42,7 @@ export class Cache implements Snapshots {
     if (!isOwn) return
     for (const [id, { before, message, isChanged }] of entries) {
       if (!isChanged && before?.version === this.#rows.get(id)?.version) continue
-      if (isChanged && version && message?.claim && !before?.lacksBytes) this.add({ ...before, message, version })
+      if (isChanged && version && message?.claim && !before?.lacksBytes) this.#add({ ...before, message, version })
       else this.forget(id)
     }
   }
@@ -51,8 +51,12 @@ export class Cache implements Snapshots {
     this.#serverAheadMs = now - REAL_CLOCK.now()
   }
 
+  addAll(rows: Iterable<Row | undefined>): void {
+    for (const row of rows) if (row) this.#add(row)
+  }
+
   /** Outcomes stay out, because only fresh counters tell whether an outcome is forgotten. */
-  add(row: Row): void {
+  #add(row: Row): void {
     const { id, size, ending } = row.message
     this.forget(id)
     if (ending) return

@@ -142,7 +142,7 @@ export class Runner {
     }
     const claimed = reply.claims?.map(parseRow) ?? []
     const records = reply.records?.map(parseRow) ?? []
-    for (const row of [...records, ...claimed]) this.cache.add(row)
+    this.cache.addAll([...records, ...claimed])
     attempt.answerLast(reply, claimed, records)
     return attempt.answers
   }
@@ -178,8 +178,7 @@ export class Runner {
       this.hints.publish(copy.name, copy.changes, copy.now, copy.watchedUntil > copy.now)
     }
     // A workflow reads a record, and replaces it with its next ack.
-    if (attempt.skipsUpkeep)
-      for (const row of attempt.enter(this.queue).snapshot.rows.values()) if (row) this.cache.add(row)
+    if (attempt.skipsUpkeep) this.cache.addAll(attempt.enter(this.queue).snapshot.rows.values())
     return attempt.answers
   }
 }

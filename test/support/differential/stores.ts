@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Backend } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { startEtcd } from '../servers/etcd-server.js'
+import { startPostgres } from '../servers/postgres/server.js'
 import { startRedis } from '../servers/redis-server.js'
 
 /** Makes a new store. Each client of it is a backend, as another process would have one. */
@@ -28,6 +29,11 @@ export const STORES = {
     const { redisBackend } = await import('millrace/redis')
     const server = await startRedis()
     return { client: () => redisBackend(server.url), stop: () => server.stop() }
+  },
+  postgres: async (): Promise<Store> => {
+    const { postgresBackend } = await import('millrace/postgres')
+    const server = await startPostgres()
+    return { client: () => postgresBackend(server.url), stop: () => server.stop() }
   },
   etcd: async (): Promise<Store> => {
     const { etcdBackend } = await import('millrace/etcd')

@@ -8,6 +8,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { hasKeyQueues } from '../../../contract/checks.js'
 import { BackendError, describeValue } from '../../../contract/errors.js'
+import { isRequest } from '../../../contract/names.js'
 import type { SharedSettings } from '../../../contract/settings.js'
 import type { HistoryStore } from '../../lifecycle/history.js'
 import { NO_KEY } from '../../lifecycle/key-queues.js'
@@ -117,6 +118,13 @@ export class ExactCopy extends QueueCopy {
 
   remove(): void {
     this.#isRemoved = true
+  }
+
+  /** A reply can be large. So a step that meets one past its timeout does not leave it to the next clean-up. */
+  override find(id: string): Message | undefined {
+    const message = this.read(id)
+    if (message && isRequest(id) && this.isForgotten(message)) this.forget(message)
+    return super.find(id)
   }
 
   override findClaim(id: string, token: string): Message | undefined {

@@ -165,6 +165,7 @@ export type StoredOutcome =
  * Where a message is, and why. `lastError` says why its last attempt failed. Instants are epoch milliseconds.
  *
  * - `'ready'`: it waits for a consumer, behind `ahead` other messages. In a queue with `perKey`, these are of the same key.
+ *   PostgreSQL counts up to 10,000, and sets `hasMoreAhead` if there are more.
  * - `'paused'`: the same, but its queue or its key is paused.
  * - `'limited'`: the same, but `limit` holds it back: until the instant `until`, or until a claimed message is settled.
  * - `'delayed'`: it becomes ready at `dueAt`.
@@ -173,8 +174,14 @@ export type StoredOutcome =
  * - `'unknown'`: the queue never had it, it was purged, or `retention` is over.
  */
 export type Explanation<Progress = unknown> =
-  | (Tried & { readonly state: 'paused' | 'ready'; readonly ahead: number })
-  | (Tried & { readonly state: 'limited'; readonly ahead: number; readonly limit: ClaimLimit; readonly until?: number })
+  | (Tried & { readonly state: 'paused' | 'ready'; readonly ahead: number; readonly hasMoreAhead?: true })
+  | (Tried & {
+      readonly state: 'limited'
+      readonly ahead: number
+      readonly hasMoreAhead?: true
+      readonly limit: ClaimLimit
+      readonly until?: number
+    })
   | (Tried & { readonly state: 'delayed'; readonly dueAt: number })
   | (Tried & {
       readonly state: 'claimed'

@@ -11,6 +11,8 @@ import { firstLine } from './errors.js'
 import { onDriver } from './open.js'
 import { age, ago } from './words.js'
 
+const WAIT_OR_SCALE = 'Wait, or let more consumers work.'
+
 /** The most characters of a progress or a result in a sentence. */
 const MAX_QUOTED = 200
 
@@ -114,9 +116,10 @@ function describe(explanation: Explanation, context: Context): Words {
     case 'limited':
       return describeLimit(explanation, context)
     case 'ready':
+      if (explanation.hasMoreAhead) return [`waits behind more than ${explanation.ahead} messages.`, WAIT_OR_SCALE]
       return explanation.ahead === 0
         ? ['is the next one to be delivered.', 'Start a consumer, or wait until one is free.']
-        : [`is number ${explanation.ahead + 1} in line.`, 'Wait, or let more consumers work.']
+        : [`is number ${explanation.ahead + 1} in line.`, WAIT_OR_SCALE]
     case 'delayed':
       if (id.startsWith(FOLLOW_UP))
         return [

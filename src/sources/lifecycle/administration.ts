@@ -121,7 +121,7 @@ export function explain(queue: QueueStore, id: string): Explanation<Uint8Array> 
   const { state } = message
   switch (state) {
     case 'ready':
-      return { ...waitOf(queue, message), ahead: queue.countAhead(message), ...triesOf(message) }
+      return { ...waitOf(queue, message), ...aheadOf(queue, message), ...triesOf(message) }
     case 'delayed':
       return { state, dueAt: message.dueAt, ...triesOf(message) }
     case 'claimed': {
@@ -138,6 +138,11 @@ export function explain(queue: QueueStore, id: string): Explanation<Uint8Array> 
 export function readPayload(queue: QueueStore, id: string): Uint8Array | undefined {
   const message = queue.read(id)
   return message && !message.ending ? queue.payloadOf(message) : undefined
+}
+
+function aheadOf(queue: QueueStore, message: Message): { readonly ahead: number; readonly hasMoreAhead?: true } {
+  const ahead = queue.countAhead(message)
+  return ahead > queue.maxAhead ? { ahead: queue.maxAhead, hasMoreAhead: true } : { ahead }
 }
 
 /** Why a ready message waits. */

@@ -144,6 +144,11 @@ export abstract class QueueStore {
     return false
   }
 
+  /** Above this number, `countAhead` need not be exact. */
+  get maxAhead(): number {
+    return Number.POSITIVE_INFINITY
+  }
+
   /** The lease that the store grants when a consumer requests `leaseMs`. */
   leaseFor(leaseMs: number): number {
     return Math.ceil(leaseMs)

@@ -99,3 +99,11 @@ it('keeps the details of a message that only a later release knows', async () =>
   const rows = await server.query(`SELECT details FROM millrace.readable WHERE queue = 'later'`)
   expect(rows).toEqual([{ details: { later: 1, errors: ['no'] } }])
 })
+
+it('counts at most ten thousand messages ahead of a message', async () => {
+  const { driver, enqueue } = await open('long')
+  await enqueue(Array.from({ length: 10_000 }, (_, number) => `m${number}`))
+  await enqueue(['counted', 'beyond'])
+  expect(await driver.explain('counted')).toEqual({ state: 'ready', attempt: 1, ahead: 10_000 })
+  expect(await driver.explain('beyond')).toEqual({ state: 'ready', attempt: 1, ahead: 10_000, hasMoreAhead: true })
+})

@@ -32,6 +32,7 @@ export interface ExactHost extends CopyHost {
   readonly skipsUpkeep: boolean
 }
 
+const MAX_AHEAD = 10_000
 const DUE: ListName = { list: 'due' }
 
 export class ExactCopy extends QueueCopy {
@@ -64,6 +65,10 @@ export class ExactCopy extends QueueCopy {
     return this.host.skipsUpkeep ? undefined : this.finished
   }
 
+  override get maxAhead(): number {
+    return MAX_AHEAD
+  }
+
   override get nextDueAt(): number {
     const window = this.host.skipsUpkeep ? undefined : this.#lists.windowOf(DUE, 1)
     return (window?.head ?? window?.end)?.dueAt ?? NEVER
@@ -93,7 +98,8 @@ export class ExactCopy extends QueueCopy {
     const isNew = message.arrival > this.countersBefore.arrivals
     const position = isNew ? [message.rank + 1, 0, 0] : positionIn('ready', message)
     const name: ListName = { list: 'ahead', key: message.key ?? NO_KEY, position }
-    let count = this.loadedList<number>(name, 1)?.items[0] ?? 0
+    let count = this.loadedList<number>(name, MAX_AHEAD + 1)?.items[0] ?? 0
+    if (count > MAX_AHEAD) return count
     for (const entry of this.entries.values()) count += isAhead(entry.message) - isAhead(entry.before?.message)
     return count
   }

@@ -93,13 +93,13 @@ BEGIN
   RETURN json_build_object('n', n, 'items', items);
 END $$;
 
-CREATE FUNCTION count_ahead(s queue_states, name text, pos bigint[]) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
+CREATE FUNCTION count_ahead(s queue_states, name text, pos bigint[], n int) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
   IF s.has_keys THEN
     RETURN (SELECT count(*) FROM (SELECT FROM messages WHERE (queue, key_queue) = (s.queue, name)
-      AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival) ahead);
+      AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival LIMIT n) ahead);
   END IF;
   RETURN (SELECT count(*) FROM (SELECT FROM messages WHERE queue = s.queue AND state = 'ready'
-    AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival) ahead);
+    AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival LIMIT n) ahead);
 END $$;
 
 -- Returns an object for the queue, and then an array for each of its messages.
@@ -115,7 +115,7 @@ BEGIN
     n := ask->>'limit';
     CASE ask->>'list'
     WHEN 'groups' THEN answers := answers || json_build_object('items', groups_of(s.queue));
-    WHEN 'ahead' THEN answers := answers || json_build_object('items', ARRAY[count_ahead(s, ask->>'key', (ask->>'position')::bigint[])]);
+    WHEN 'ahead' THEN answers := answers || json_build_object('items', ARRAY[count_ahead(s, ask->>'key', (ask->>'position')::bigint[], n)]);
     WHEN 'finished' THEN answers := answers || read_history(s, ask, n);
     WHEN 'oldestFinished' THEN
       answers := answers || json_build_object('n', n, 'items',

@@ -1,14 +1,21 @@
 /** Checks that the links between documents, and from them to files, lead somewhere. */
 import { existsSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../package/run.js'
+import { manifest, ROOT } from '../package/run.js'
 import { brokenLinksOf, documentsIn, linksOf } from './documents.js'
 
 const documents = documentsIn(ROOT)
+/** npm always adds the last three. */
+const SHIPPED = [...manifest.files, 'README.md', 'LICENSE', 'package.json']
 
 it.each(documents)('%s has no broken links', (document) => {
   expect(brokenLinksOf(ROOT, document)).toEqual([])
+})
+
+it('links only to files that ship in the package', () => {
+  const links = documents.flatMap((document) => linksOf(ROOT, document).map(({ file }) => ({ document, file })))
+  expect(links.filter(({ file }) => !SHIPPED.includes(file.split(sep)[0] as string))).toEqual([])
 })
 
 it('lists every page of the documentation in an index', () => {

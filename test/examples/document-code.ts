@@ -49,6 +49,7 @@ export function compilerSettings() {
     millrace: 'index.ts',
     'millrace/memory': 'sources/memory/index.ts',
     'millrace/sqlite': 'sources/sqlite/index.ts',
+    'millrace/postgres': 'sources/postgres/index.ts',
     'millrace/redis': 'sources/redis/index.ts',
     'millrace/etcd': 'sources/etcd/index.ts',
     'millrace/workflow': 'workflow/index.ts',

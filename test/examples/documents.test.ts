@@ -14,7 +14,7 @@ const pagesIn = (folder: string) =>
     .map((name) => `${folder}/${name}`)
 const { folder, programs } = writePrograms(['README.md', ...pagesIn('docs'), ...pagesIn('docs/manual')])
 /** The other programs need a server or a test runner. */
-const runnable = programs.filter(({ code }) => !/'(millrace\/(redis|etcd)|vitest)'/.test(code))
+const runnable = programs.filter(({ code }) => !/'(millrace\/(postgres|redis|etcd)|vitest)'/.test(code))
 const lessons = pagesIn('docs/guide')
   .filter((page) => /\/\d/.test(page))
   .map((page) => [page, writeLesson(page, folder)] as const)

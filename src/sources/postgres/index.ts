@@ -13,6 +13,8 @@ import { ignore } from './connection/database.js'
 import requirePg from './connection/require-pg.cjs'
 import { schemaSql } from './sql/schema.js'
 
+export { fromDrizzle, fromKysely, fromPrisma } from './transactions/orms.js'
+
 /** Options of {@link postgresBackend}. */
 export interface PostgresBackendOptions {
   /** The schema that has Millrace's tables, and no others. Default `'millrace'`. */

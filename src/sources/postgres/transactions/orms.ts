@@ -1,0 +1,68 @@
+/**
+ * Adapters for the transactions of ORMs. Each uses only the ORM's public method for raw SQL, and imports nothing of the ORM.
+ */
+import type { SqlTransaction } from '../../../contract/driver.js'
+import { callable, has } from '../../../contract/options.js'
+
+/**
+ * Adapts a transaction of Drizzle. `sql` is the tag that `drizzle-orm` exports.
+ *
+ * @example
+ * ```ts
+ * await db.transaction((tx) => orders.enqueueWithin(fromDrizzle(tx, sql), order))
+ * ```
+ */
+export function fromDrizzle<Query>(
+  transaction: { execute(query: Query): PromiseLike<unknown> },
+  sql: (strings: TemplateStringsArray, ...values: unknown[]) => Query,
+): SqlTransaction {
+  has('a transaction of Drizzle', 'execute')(transaction, 'fromDrizzle.transaction')
+  callable(sql, 'fromDrizzle.sql')
+  return {
+    async query(text, values) {
+      const strings = text.split(/\$\d+/)
+      const inOrder = [...text.matchAll(/\$(\d+)/g)].map(([, number]) => values[Number(number) - 1])
+      const result = await transaction.execute(sql(Object.assign(strings, { raw: strings }), ...inOrder))
+      // With the client Postgres.js, Drizzle answers the rows themselves.
+      return Array.isArray(result) ? { rows: result } : (result as { rows: unknown[] })
+    },
+  }
+}
+
+/**
+ * Adapts a transaction of Kysely.
+ *
+ * @example
+ * ```ts
+ * await db.transaction().execute((trx) => orders.enqueueWithin(fromKysely(trx), order))
+ * ```
+ */
+export function fromKysely(transaction: {
+  executeQuery(query: never): ReturnType<SqlTransaction['query']>
+}): SqlTransaction {
+  has('a transaction of Kysely', 'executeQuery')(transaction, 'fromKysely.transaction')
+  return {
+    query(sql, parameters) {
+      // The shape of `CompiledQuery.raw(sql, parameters)`.
+      const query = { kind: 'RawNode', sqlFragments: [sql], parameters: [] }
+      return transaction.executeQuery({ sql, parameters, query, queryId: { queryId: 'millrace' } } as never)
+    },
+  }
+}
+
+/**
+ * Adapts an interactive transaction of Prisma.
+ *
+ * @example
+ * ```ts
+ * await prisma.$transaction((tx) => orders.enqueueWithin(fromPrisma(tx), order))
+ * ```
+ */
+export function fromPrisma(transaction: {
+  $queryRawUnsafe(text: string, ...values: string[]): PromiseLike<unknown>
+}): SqlTransaction {
+  has('a transaction of Prisma', '$queryRawUnsafe')(transaction, 'fromPrisma.transaction')
+  return {
+    query: async (text, values) => ({ rows: (await transaction.$queryRawUnsafe(text, ...values)) as unknown[] }),
+  }
+}

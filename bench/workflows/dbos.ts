@@ -3,12 +3,12 @@ import { importPeer } from '../peers.js'
 import { type Flow, newWork, type Product, play } from './flows.js'
 
 /** The part of DBOS that the bench uses. */
-interface Dbos {
+export interface Dbos {
   setConfig(config: object): void
   registerWorkflow<F>(work: F, options: { name: string }): F
-  runStep(closure: () => Promise<number>, options: { name: string }): Promise<number>
+  runStep<R>(closure: () => Promise<R>, options: { name: string }): Promise<R>
   launch(): Promise<void>
-  shutdown(): Promise<void>
+  shutdown(options?: { deregister: boolean }): Promise<void>
 }
 
 export async function openDbos(systemDatabaseUrl: string): Promise<Product | undefined> {

@@ -1,0 +1,24 @@
+/** A worker process of the bench of PostgreSQL. It answers each request with its counters. */
+import type { Stop } from './postgres/product.js'
+import { PRODUCTS } from './postgres/products.js'
+import type { Counters, Request } from './postgres/workers.js'
+
+let handled = 0
+let stop: Stop | undefined
+
+async function answer(request: Request): Promise<void> {
+  if (request.kind === 'stop') await stop?.()
+  if (request.kind === 'start') {
+    const { product, url, lanes, failsEach } = request
+    handled = 0
+    stop = await PRODUCTS[product].work(url, lanes, async () => {
+      handled += 1
+      if (failsEach && handled % failsEach === 0) throw new Error('a failure of the bench')
+    })
+  }
+  const { user, system } = process.cpuUsage()
+  process.send?.({ handled, cpuUs: user + system } satisfies Counters)
+}
+
+process.on('message', (request: Request) => void answer(request))
+process.on('disconnect', () => process.exit())

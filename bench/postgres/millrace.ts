@@ -1,0 +1,55 @@
+/** Millrace with its default settings: a queue, and a durable function. */
+import assert from 'node:assert/strict'
+import { type Delivery, Queue } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
+import { type Run, Task, Workflow } from 'millrace/workflow'
+import { inBatches, PAYLOAD, type Product, repeat, STEPS } from './product.js'
+
+const KEYS = 1_000
+
+/** With `refills`, each handler enqueues a new message, so the queue never runs empty. */
+export function millrace(schema: string, { refills = false, hasKeys = false } = {}): Product {
+  const options = { onWarning() {}, ...(hasKeys && { perKey: { concurrency: 1 } }) }
+  const open = (url: string) => new Queue('jobs', { backend: postgresBackend(url, { schema }), ...options })
+  const entryOf = (number: number) => ({ payload: PAYLOAD, ...(hasKeys && { key: `key ${number % KEYS}` }) })
+  return {
+    schema,
+    async fill({ url }, depth) {
+      await using queue = open(url)
+      await queue.purge({ state: 'delayed' })
+      await inBatches(depth - (await queue.size()), (batch) => queue.enqueueAll(batch.map(entryOf)))
+    },
+    async work(url, concurrency, handle) {
+      const [queue, stop] = [open(url), new AbortController()]
+      const refill = ({ key }: Delivery<unknown>) => queue.enqueue(PAYLOAD, key ? { key } : {}).then(handle)
+      const working = queue.work(refills ? refill : handle, { concurrency, signal: stop.signal })
+      return () => {
+        stop.abort()
+        return working.then(() => queue.close())
+      }
+    },
+  }
+}
+
+/** Each lane starts a run, and waits for its end. */
+export function durableMillrace(kind: 'do' | 'step'): Product {
+  const schema = `durable_${kind}`
+  return {
+    schema,
+    async fill() {},
+    async work(url, concurrency, handle) {
+      const [backend, stop] = [postgresBackend(url, { schema }), new AbortController()]
+      const [task, workflow] = [new Task('task', { backend }), new Workflow('flow', { backend })]
+      async function work(run: Run): Promise<void> {
+        for (const name of STEPS) await (kind === 'do' ? run.do(name, handle) : run.step(name, task, null))
+      }
+      const options = { concurrency, signal: stop.signal }
+      const working = Promise.all([workflow.work(work, options), kind === 'step' && task.work(handle, options)])
+      const runOnce = async () => assert.equal((await workflow.outcome((await workflow.start(null)).id)).state, 'done')
+      return repeat(concurrency, runOnce, () => {
+        stop.abort()
+        return working.then(() => backend.close())
+      })
+    },
+  }
+}

@@ -1,0 +1,16 @@
+import { durableMillrace, millrace } from './millrace.js'
+import { dbos, graphileWorker, pgBoss } from './peers.js'
+
+export const PRODUCTS = {
+  millrace: millrace('plain'),
+  'millrace, refilled': millrace('refilled', { refills: true }),
+  'millrace, refilled with keys': millrace('refilled_keys', { refills: true, hasKeys: true }),
+  'millrace run.do': durableMillrace('do'),
+  'millrace run.step': durableMillrace('step'),
+  'pg-boss': pgBoss,
+  'graphile-worker': graphileWorker({ hasBatches: false }),
+  'graphile-worker with batches': graphileWorker({ hasBatches: true }),
+  DBOS: dbos,
+}
+
+export type ProductName = keyof typeof PRODUCTS

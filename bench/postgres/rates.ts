@@ -1,0 +1,87 @@
+/** The scenarios that count the jobs of running workers for a fixed time. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import pg from 'pg'
+import type { Contender, Sample, Scenario } from '../scenario.js'
+import { scaled } from '../trial.js'
+import type { ProductName } from './products.js'
+import { DEPTH, type Shape, type Workers } from './workers.js'
+
+const WINDOW_MS = 1_200
+const WARM_UP_MS = scaled(5_000)
+const QUEUES = ['millrace', 'pg-boss', 'graphile-worker', 'graphile-worker with batches'] as const
+const DURABLE = ['millrace run.do', 'millrace run.step', 'DBOS'] as const
+
+export function rateScenarios(workers: Workers): Scenario[] {
+  const warmed = new Set<ProductName>()
+
+  async function run(product: ProductName, shape: Shape, ms = WINDOW_MS): Promise<Sample> {
+    await workers.begin(product, shape)
+    // The window ends before the queue is empty.
+    const sample = await workers.measure(ms, 0.8 * DEPTH)
+    await workers.stop()
+    return sample
+  }
+
+  /** The processes stay for all scenarios, so each product needs one warm-up. */
+  async function warmOnce(product: ProductName): Promise<void> {
+    if (!warmed.has(product)) await run(product, { processes: 4, lanes: 10 }, WARM_UP_MS)
+    warmed.add(product)
+  }
+
+  function beside(part: string, products: typeof QUEUES | typeof DURABLE, shape: Shape): Scenario {
+    const { processes, lanes } = shape
+    return {
+      title: `${part}: ${processes} process${processes > 1 ? 'es' : ''}, ${lanes} lane${lanes > 1 ? 's' : ''}`,
+      baseline: products[0],
+      isCold: true,
+      contenders: products.map((name) => ({ name, setUp: () => warmOnce(name), run: () => run(name, shape) })),
+    }
+  }
+
+  return [
+    ...shapesWith(1, 10, 100).map((shape) => beside('matrix', QUEUES, shape)),
+    ...shapesWith(10, 100).map((shape) => beside('a tenth failing', QUEUES, { ...shape, failsEach: 10 })),
+    ...shapesWith(1, 10, 100).map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
+  ]
+}
+
+function shapesWith(...counts: number[]): Shape[] {
+  return [1, 4].flatMap((processes) => counts.map((lanes) => ({ processes, lanes })))
+}
+
+export function snapshotScenarios(workers: Workers, minutes: number): Scenario[] {
+  return [
+    underSnapshot(workers, 'plain', 'millrace, refilled', minutes),
+    underSnapshot(workers, 'keys', 'millrace, refilled with keys', minutes),
+  ]
+}
+
+/** One worker runs without a pause. The contenders are its time before the transaction, and the end of each fifth of it. */
+function underSnapshot(workers: Workers, kind: string, product: ProductName, minutes: number): Scenario {
+  const holder = new pg.Client(workers.server.url)
+  const fifthMs = (minutes * 60_000) / 5
+  const windowMs = Math.min(fifthMs, 10_000)
+  const nameOf = (fifth: number) => `open for ${Math.round((fifth * fifthMs) / 1_000)} s (${fifth}/5)`
+  const before: Contender = {
+    name: 'before',
+    async setUp() {
+      await holder.connect()
+      await workers.begin(product, { processes: 1, lanes: 10 })
+      await sleep(windowMs)
+    },
+    run: () =>
+      workers
+        .measure(windowMs)
+        .finally(() => holder.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_current_xact_id()')),
+    tearDown: () => holder.end().then(() => workers.stop()),
+  }
+  const run = () => sleep(fifthMs - windowMs).then(() => workers.measure(windowMs))
+  return {
+    title: `an old snapshot, ${kind}: 1 process, 10 lanes, and each handler enqueues a message`,
+    baseline: before.name,
+    goal: { contender: nameOf(5), ratio: 0.5 },
+    rounds: 1,
+    isCold: true,
+    contenders: [before, ...[1, 2, 3, 4, 5].map((fifth) => ({ name: nameOf(fifth), run }))],
+  }
+}

@@ -5,7 +5,7 @@
  */
 
 import { type Clock, clockOf, type Timer } from '../../contract/clock.js'
-import type { QueueDriver, RequestToken } from '../../contract/driver.js'
+import type { ClaimReply, QueueDriver, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 import { cancelled, onAbort } from '../async/signals.js'
 import type { HintDispatcher } from './hints.js'
@@ -95,7 +95,8 @@ export class StoreCall<T> {
     else this.#context.timer.add(this)
     this.#verb(this.#context.driver, token).then(
       (answer) => {
-        if (this.#end(true)) this.#resolve(answer)
+        // A driver withdraws a claim without asking the store. So that answer must not pass for the end of an outage.
+        if (this.#end(!(answer as Partial<ClaimReply> | undefined)?.withdrawn)) this.#resolve(answer)
       },
       (error) => this.#onError(error, tries),
     )

@@ -6,6 +6,7 @@ export interface Program {
 export const REDIS: Program
 export const ETCD: Program
 export const POSTGRES: Program
+export const PGBOUNCER: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean
 export function pathOf(program: Program): string

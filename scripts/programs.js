@@ -30,7 +30,7 @@ export const POSTGRES = {
     ...versionsIn('/usr/local/opt', 'postgresql'),
   ],
 }
-const PGBOUNCER = { binary: 'pgbouncer', packages: ['pgbouncer'], brew: 'pgbouncer', folders: ['/usr/sbin'] }
+export const PGBOUNCER = { binary: 'pgbouncer', packages: ['pgbouncer'], brew: 'pgbouncer', folders: ['/usr/sbin'] }
 
 /** Only the system tests need these. */
 export const CLIENTS = [
@@ -38,6 +38,7 @@ export const CLIENTS = [
   { binary: 'curl', packages: ['curl'], brew: 'curl' },
   { binary: 'openssl', packages: ['openssl'], brew: 'openssl' },
   PGBOUNCER,
+  { binary: 'pgrep', packages: ['procps'], brew: 'proctools' },
   { binary: 'promtool', packages: ['prometheus'], brew: 'prometheus' },
   { binary: 'python3', packages: ['python3'], brew: 'python' },
 ]

@@ -31,6 +31,11 @@ jobs:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm test -- --coverage
+      # With micromamba, the system tests also run the newest PostgreSQL of conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: npm run test:system
 
   # Needs no token: the package's settings on npm must name this workflow as a trusted publisher.

@@ -2,11 +2,14 @@
  * The stores of a campaign, each with the faults of its servers.
  *
  * No fault here may cost a confirmed write. So each Redis server has an append-only file, and no master fails over by itself.
+ * PostgreSQL fails over only to a synchronous standby.
  */
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { pause } from '../support/real-time.js'
 import { startEtcdCluster } from '../support/servers/etcd-cluster.js'
+import { postgresUrl } from '../support/servers/postgres/server.js'
+import { startPostgresService } from '../support/servers/postgres/service.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { isReplica, startSentinel } from '../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../support/servers/redis-server.js'
@@ -30,7 +33,7 @@ export interface Deployment {
   stop(): Promise<unknown>
 }
 
-export const DEPLOYMENTS = { sqlite, redis, sentinel, cluster, etcd }
+export const DEPLOYMENTS = { sqlite, redis, sentinel, cluster, etcd, postgres }
 
 export type BackendName = keyof typeof DEPLOYMENTS
 
@@ -154,6 +157,30 @@ async function etcd(): Promise<Deployment> {
       'leader cut off': cutOffLeader,
     },
     stop: () => members.stop(),
+  }
+}
+
+async function postgres(): Promise<Deployment> {
+  const service = await startPostgresService()
+  async function freeze(random: Random): Promise<void> {
+    service.primary.freeze()
+    await pause(500 + random.below(3_000))
+    service.primary.thaw()
+  }
+  /** Locks the table, and moves each row. The server may choose this statement as the victim of a deadlock. */
+  const rewriteTable = () => service.primary.query('VACUUM FULL millrace.messages').then(Boolean, () => false)
+  return {
+    ports: [service.port],
+    targetOf: (proxyOf) => ({ kind: 'postgres', url: postgresUrl({ port: proxyOf(service.port) }) }),
+    faults: {
+      'server crash': (random) => restart([service.primary], random),
+      'server restart': () => service.primary.shutDown().then(() => service.primary.restart()),
+      'server freeze': freeze,
+      'ended sessions': () => service.primary.endSessions(),
+      'rewritten table': () => until('the table is rewritten', rewriteTable),
+      failover: () => service.addSynchronousStandby().then(service.failOver),
+    },
+    stop: () => service.stop(),
   }
 }
 

@@ -2,6 +2,7 @@
 import { Cluster, type NatMap, type RedisOptions } from 'ioredis'
 import type { Backend } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 
@@ -10,6 +11,7 @@ export type Target =
   | { readonly kind: 'redis'; readonly options: RedisOptions }
   | { readonly kind: 'cluster'; readonly natMap: NatMap }
   | { readonly kind: 'etcd'; readonly hosts: string[] }
+  | { readonly kind: 'postgres'; readonly url: string }
 
 /** Puts all queues on one node of a cluster, so that a message can be forwarded and a workflow can run. */
 export const HASH_TAG = 'campaign'
@@ -26,5 +28,7 @@ export function backendOf(target: Target): Backend {
     }
     case 'etcd':
       return etcdBackend({ hosts: target.hosts })
+    case 'postgres':
+      return postgresBackend(target.url)
   }
 }

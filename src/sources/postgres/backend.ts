@@ -14,7 +14,8 @@ import type { DriverFeatures, Hint, QueueDriver, ServerAddress } from '../../con
 import { BaseBackend } from '../backend/base-backend.js'
 import { waitInClose } from '../backend/store-clock.js'
 import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
-import { Database, type Target } from './connection/database.js'
+import { Database } from './connection/database.js'
+import type { Target } from './connection/target.js'
 import { fromText } from './copy/rows.js'
 import { PostgresHints } from './hints.js'
 import { Runner } from './steps/runner.js'
@@ -39,7 +40,7 @@ const FEATURES: DriverFeatures = {
   maxBatchBytes: 64 * 1024 * 1024,
 }
 
-/** How long a close waits for the last calls, and then for the connections to end. */
+/** How long a close waits for the last calls. */
 const CLOSE_MS = 800
 
 /** Lasts from the first open queue until the last one has closed. */
@@ -65,16 +66,20 @@ class PostgresDriver extends StoreDriver {
 export class PostgresBackend extends BaseBackend implements StepRunner {
   readonly name = 'postgres'
   readonly features = FEATURES
+  readonly server: ServerAddress
   readonly #target: Target
+  readonly #listenTarget: Target
   #connection: Connection | undefined
 
   constructor(
     target: Target,
+    listenTarget: Target,
     readonly schema: string,
-    readonly server: ServerAddress | undefined,
   ) {
     super()
+    this.server = target.address
     this.#target = target
+    this.#listenTarget = listenTarget
   }
 
   run<T>(queue: string, step: Step<T>, signal?: AbortSignal, kind?: StepKind): Promise<T> {
@@ -122,13 +127,14 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
       CLOSE_MS,
       answered.then(() => hints.flush()),
     )
-    await waitInClose(REAL_CLOCK, CLOSE_MS, database.close())
+    hints.stopListening()
+    database.close()
   }
 
   /** Does no I/O: the pool connects at its first call. */
   #connect(): Connection {
     if (!this.#connection) {
-      const database = new Database(this.#target, this.schema)
+      const database = new Database(this.#target, this.#listenTarget, this.schema, this.warn.bind(this))
       this.#connection = { database, hints: new PostgresHints(database), queues: new Map() }
     }
     return this.#connection

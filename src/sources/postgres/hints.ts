@@ -13,7 +13,8 @@ import { newSecret } from '../../contract/secret.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { type Changes, hasChanges, noChanges } from '../lifecycle/changes.js'
 import { NEVER } from '../lifecycle/message.js'
-import { type Database, ignore } from './connection/database.js'
+import type { Database } from './connection/database.js'
+import { ignore } from './connection/errors.js'
 import { Listener } from './connection/listener.js'
 
 interface Notice extends Partial<Omit<Changes, 'dueAt'>> {
@@ -23,6 +24,8 @@ interface Notice extends Partial<Omit<Changes, 'dueAt'>> {
 }
 
 const NOTICES_APART_MS = 10
+/** The listener outlasts its last subscriber for so long. Otherwise each `receive()` of a loop would cost the server a new process. */
+const LINGER_MS = 10_000
 const MAX_NOTICE_BYTES = 7_999
 const NOTIFY = `SELECT count(pg_notify($1, notice)), set_config('synchronous_commit', 'off', true)
   FROM json_array_elements_text($2) notice`
@@ -39,6 +42,7 @@ export class PostgresHints {
   #sending: Promise<void> | undefined
   #pause: Timer | undefined
   #listener: Listener | undefined
+  #linger: Timer | undefined
   #subscribers = 0
 
   constructor(readonly database: Database) {}
@@ -61,6 +65,7 @@ export class PostgresHints {
   of(queue: string): Observable<Hint> {
     return defer(() => {
       this.#subscribers += 1
+      this.#linger?.stop()
       this.#listener ??= inBackground(
         () =>
           new Listener(
@@ -92,6 +97,12 @@ export class PostgresHints {
     await this.#sending
     this.#pause?.stop()
     if (this.#unsent.size > 0) await this.#send()
+  }
+
+  stopListening(): void {
+    this.#linger?.stop()
+    this.#listener?.stop()
+    this.#listener = undefined
   }
 
   #sendSoon(): void {
@@ -136,8 +147,7 @@ export class PostgresHints {
   #onLeft(): void {
     this.#subscribers -= 1
     if (this.#subscribers > 0) return
-    this.#listener?.stop()
-    this.#listener = undefined
+    this.#linger = this.database.target.clock.after(LINGER_MS, () => this.stopListening(), { unref: true })
   }
 }
 

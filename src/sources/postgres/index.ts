@@ -6,11 +6,11 @@ import type { Backend } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { checkOptions, type Rule } from '../../contract/options.js'
 import { clientPackage } from '../backend/client-package.js'
-import { serverAddressIn, wrongKind } from '../backend/store-url.js'
+import { wrongKind } from '../backend/store-url.js'
 import { PostgresBackend } from './backend.js'
-import { ignore } from './connection/database.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requirePg from './connection/require-pg.cjs'
+import { Target } from './connection/target.js'
 import { schemaSql } from './sql/schema.js'
 
 export { fromDrizzle, fromKysely, fromPrisma } from './transactions/orms.js'
@@ -60,14 +60,8 @@ export function postgresBackend(target: string | PostgresPool, options: Postgres
   const pool = typeof target === 'object' && typeof target?.totalCount === 'number' ? (target as Pool) : undefined
   if (!pool) url(target, 'target')
   const pg = clientPackage('postgres', 'pg', requirePg)
-  const config = pool?.options ?? { connectionString: target as string, keepAlive: true, allowExitOnIdle: true }
-  const connections = {
-    newPool: () => pool ?? new pg.Pool({ ...config, max: 4 }).on('error', ignore),
-    newClient: () => new pg.Client(config),
-    newListener: () => new pg.Client(listenUrl ?? config),
-    isBorrowed: pool !== undefined,
-  }
-  return new PostgresBackend(connections, schema, serverAddressIn(config.connectionString ?? ''))
+  const main = new Target(pg, pool ?? (target as string))
+  return new PostgresBackend(main, listenUrl ? new Target(pg, listenUrl, 'listenUrl') : main, schema)
 }
 
 /**

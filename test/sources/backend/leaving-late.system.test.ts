@@ -10,6 +10,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
@@ -19,7 +20,7 @@ import { gate } from '../../support/wait.js'
 const program = await bundled(new URL('children/leaving-late.ts', import.meta.url))
 
 const DEEDS = ['does nothing more', 'waits for a message']
-/** The driver of etcd repeats a write by itself, also after the engine has given up. */
+/** The driver of etcd repeats a write by itself, also after the engine has given up. That of PostgreSQL looks for a receipt. */
 const WRITES = ['tries to ack', 'tries to ack, and closes', 'tries to ack in several queues']
 
 const MISHAPS: Readonly<Record<string, (proxy: TcpProxy) => unknown>> = {
@@ -39,11 +40,12 @@ async function expectAllToEnd(backend: string, target: string, deeds: readonly s
 }
 
 it.each([
-  ['redis', 'redis', startRedis, DEEDS],
-  ['etcd', 'http', startEtcd, [...DEEDS, ...WRITES]],
+  ['redis', 'redis://', startRedis, DEEDS],
+  ['etcd', 'http://', startEtcd, [...DEEDS, ...WRITES]],
+  ['postgres', 'postgres://postgres@', startPostgres, [...DEEDS, ...WRITES]],
 ] as const)(
   'on %s, programs end after a cut, in an outage, and on a silent network',
-  async (backend, scheme, start, deeds) => {
+  async (backend, prefix, start, deeds) => {
     const server = await start()
     onTestFinished(() => server.stop())
     const runs: Promise<unknown>[] = []
@@ -51,7 +53,7 @@ it.each([
       const proxy = await startTcpProxy(server.port)
       onTestFinished(() => proxy.stop())
       const started = gate()
-      const ended = expectAllToEnd(backend, `${scheme}://127.0.0.1:${proxy.port}`, deeds, () => {
+      const ended = expectAllToEnd(backend, `${prefix}127.0.0.1:${proxy.port}`, deeds, () => {
         started.open()
         return disturb(proxy)
       })

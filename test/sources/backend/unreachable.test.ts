@@ -6,6 +6,7 @@ import Database from 'better-sqlite3'
 import { Redis } from 'ioredis'
 import { type Backend, BackendError, BackendUnavailableError } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { filter, firstValueFrom } from 'rxjs'
@@ -54,6 +55,12 @@ it.each<[string, () => Backend, typeof BackendError | typeof BackendUnavailableE
     () => etcdBackend({ hosts: address, auth: { username: 'root', password } }),
     BackendUnavailableError,
     `the etcd server at ${address} ${refused}`,
+  ],
+  [
+    'a URL of PostgreSQL',
+    () => postgresBackend(`postgres://shop:${password}@${address}/shop`),
+    BackendUnavailableError,
+    `the PostgreSQL server at ${address} ${refused}`,
   ],
   [
     'a SQLite file that is locked',

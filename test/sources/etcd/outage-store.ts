@@ -8,12 +8,13 @@ import { leaseStates, urlOf } from './rig.js'
 export const ETCD: Store<EtcdServer> = {
   start: () => startEtcd(),
   backend: (port) => etcdBackend({ hosts: urlOf({ port }) }),
-  listenedQueues: ({ gateway }) => gateway.watchers(),
+  listensTo: async (queues, { gateway }) => (await gateway.watchers()) === queues,
   heldForClients: ({ gateway }) => gateway.leases(),
   expectAfterSilence: (ofLongLease, ofShortLease) => {
     expect(leaseStates(ofLongLease)).not.toContain('expired')
     expect(leaseStates(ofShortLease)).toContain('expired')
   },
+  connectionsForCalls: [1],
   load: 100,
   maxConnectsInOutage: 200,
   givesUpMs: [5_000, 12_000],

@@ -89,11 +89,11 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const held = await queue.receive()
       const waiting = followed(queue)
       await until('it has had a', () => waiting.seen.length === 1)
-      await until('it listens', async () => (await store.listenedQueues(own)) === 1)
+      await until('it listens', () => store.listensTo(1, own))
       const producer = rig.queueAt(own, {}, queue.name)
       await Promise.all([queue.stats(), producer.stats()])
       const made = relay.made
-      expect(relay.deafen(({ subscribes }) => !subscribes)).toBe(1)
+      expect(store.connectionsForCalls).toContain(relay.deafen(({ subscribes }) => !subscribes))
       // The calls would give up if the client took more than some seconds.
       await producer.enqueue('b', { id: 'b' })
       const [acked, enqueued] = await Promise.all([held?.ack(), queue.enqueue('c', { id: 'c' })])

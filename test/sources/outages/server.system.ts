@@ -51,7 +51,7 @@ export function describeServerOutages<S extends Server>(
       const next = iterated.next().then(({ done }) => (taken += done ? 0 : 1))
       next.catch(() => {})
       await Promise.all(queues.map((queue) => queue.stats()))
-      await until('both listen', async () => (await store.listenedQueues(server)) === 2)
+      await until('both listen', () => store.listensTo(2, server))
 
       await server.kill()
       const made = relay.made

@@ -16,12 +16,14 @@ export interface Store<S extends Server = Server> {
   start(): Promise<S>
   /** Makes a backend for the server or proxy on a local port. */
   backend(port: number): Backend
-  /** Counts the queues whose hints a client listens to. */
-  listenedQueues(server: S): Promise<number>
+  /** Whether a client listens to the hints of so many queues. */
+  listensTo(queues: number, server: S): Promise<boolean>
   /** Lists what the server still holds for clients, such as subscriptions or leases. */
   heldForClients(server: S): Promise<readonly unknown[]>
   /** Checks what only this backend reports when its network was silent for longer than the short lease. */
   expectAfterSilence(ofLongLease: readonly SourceEvent[], ofShortLease: readonly SourceEvent[]): void
+  /** How many connections a client with one queue may have, beside the one for hints. */
+  readonly connectionsForCalls: readonly number[]
   /** How many messages keep the backend busy for about a second. */
   readonly load: number
   /** A client with five consumers tries less often than this to connect to a server that is down for 9 s. */

@@ -1,9 +1,11 @@
 /** The backends with a server, for the tests of this folder that run on each. */
 import { ETCD } from '../etcd/outage-store.js'
+import { POSTGRES } from '../postgres/operating/outage-store.js'
 import { REDIS } from '../redis/outage-store.js'
 import type { Store } from './store.js'
 
-export const STORES: readonly (readonly [name: 'Redis' | 'etcd', store: Store])[] = [
+export const STORES: readonly (readonly [name: 'Redis' | 'etcd' | 'PostgreSQL', store: Store])[] = [
   ['Redis', REDIS],
   ['etcd', ETCD],
+  ['PostgreSQL', POSTGRES],
 ]

@@ -15,11 +15,14 @@ import { STORES } from './stores.js'
 /** A way to the server. After `silence`, the server still runs the next claim, but no reply arrives any more. */
 type SilentLine = (rig: OutageRig<Server>, port: number) => Promise<{ readonly port: number; silence(): void }>
 
-const SILENT_LINES: Record<'Redis' | 'etcd', SilentLine> = {
-  async Redis(rig, port) {
-    const line = await rig.use(startTcpProxy(port))
-    return { port: line.port, silence: () => line.hold('replies') }
-  },
+const holdingReplies: SilentLine = async (rig, port) => {
+  const line = await rig.use(startTcpProxy(port))
+  return { port: line.port, silence: () => line.hold('replies') }
+}
+
+const SILENT_LINES: Record<(typeof STORES)[number][0], SilentLine> = {
+  Redis: holdingReplies,
+  PostgreSQL: holdingReplies,
   // A claim reads before it writes, so the replies before it must pass.
   async etcd(rig, port) {
     const proxy = await rig.use(startEtcdProxy(port))

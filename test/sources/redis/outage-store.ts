@@ -11,11 +11,13 @@ const channelsOf = async (server: RedisServer) => (await server.command('PUBSUB'
 export const REDIS: Store<RedisServer> = {
   start: () => startRedis({ appendOnly: true }),
   backend: (port) => redisBackend(urlOf({ port })),
-  listenedQueues: async (server) => (await channelsOf(server)).filter((name) => name.endsWith(':hints')).length,
+  listensTo: async (queues, server) =>
+    (await channelsOf(server)).filter((name) => name.endsWith(':hints')).length === queues,
   heldForClients: channelsOf,
   expectAfterSilence: (...sources) => {
     for (const events of sources) expect(connects(events)).toEqual(['reconnecting', 'reconnected'])
   },
+  connectionsForCalls: [1],
   load: 500,
   maxConnectsInOutage: 60,
   givesUpMs: [9_000, 11_500],

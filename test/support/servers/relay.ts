@@ -16,7 +16,7 @@ export interface Relay {
   hold(direction: Direction, fits: (connection: RelayedConnection) => boolean): () => void
   /** Resets the matching open connections. */
   reset(fits?: (connection: RelayedConnection) => boolean): number
-  /** The number of working connections that have subscribed to a channel of Redis. */
+  /** The number of working connections that have subscribed to a channel of Redis or PostgreSQL. */
   readonly subscribers: number
   stop(): Promise<void>
 }
@@ -44,7 +44,7 @@ export async function startRelay(targetPort: number): Promise<Relay> {
     const pass = (from: Socket, to: Socket) => {
       from.on('data', (chunk) => {
         if (connection.isDeaf) return
-        if (from === client && /subscribe/i.test(chunk.toString('latin1'))) connection.subscribes = true
+        if (from === client && /subscribe|listen "/i.test(chunk.toString('latin1'))) connection.subscribes = true
         to.write(chunk)
       })
       from.on('end', () => !connection.isDeaf && to.end())

@@ -31,9 +31,10 @@ export interface TcpProxy {
 /**
  * Starts a proxy in front of a local port. It does not understand the protocol.
  *
+ * @param target The port, or a function that chooses it for each connection.
  * @param tapFor Sees what passes through one connection, and may cut it.
  */
-export async function startTcpProxy(targetPort: number, tapFor?: () => Tap): Promise<TcpProxy> {
+export async function startTcpProxy(target: number | (() => number), tapFor?: () => Tap): Promise<TcpProxy> {
   // To refuse connections, the proxy closes its port. No other program may take it meanwhile.
   const { port, release } = await reservePort()
   const open = new Set<ProxiedConnection>()
@@ -42,7 +43,12 @@ export async function startTcpProxy(targetPort: number, tapFor?: () => Tap): Pro
     replies: { held: false, delayMs: 0 },
   }
   const take = (client: Socket) => {
-    const server = connect({ port: targetPort, host: HOST, allowHalfOpen: true, noDelay: true })
+    const server = connect({
+      port: typeof target === 'number' ? target : target(),
+      host: HOST,
+      allowHalfOpen: true,
+      noDelay: true,
+    })
     const connection = new ProxiedConnection({ client, server, lines, tap: tapFor?.() })
     open.add(connection)
     connection.onClosed(() => open.delete(connection))

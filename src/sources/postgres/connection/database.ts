@@ -1,75 +1,46 @@
 /**
- * Calls the functions of the schema on the connections of a pool.
+ * Calls the functions of the schema. No statement has a name, and no setting or lock outlasts its transaction. So a pooler may stand
+ * in between.
  *
- * No statement has a name, and no setting or lock outlasts its transaction. So a pooler may stand in between.
+ *   target.ts        makes pools and clients
+ *   session-pool.ts  lends a connection to a call
+ *   session.ts       runs statements, and notices a silent server
+ *   time-limit.ts    a limit that grows for slow work
+ *   format.ts        checks the server and the schema, and makes the schema
+ *   listener.ts      receives hints, on a connection of its own
+ *   errors.ts        decides which errors pass
  */
-import type { Client, Pool, PoolClient } from 'pg'
 import type { SqlTransaction } from '../../../contract/driver.js'
-import { BackendUnavailableError } from '../../../contract/errors.js'
-import { asBackendError } from './errors.js'
-import { isUpToDate, migrate } from './format.js'
-
-export interface Target {
-  newPool(): Pool
-  /** A connection outside the pool. */
-  newClient(): Client
-  newListener(): Client
-  /** The pool is the caller's, who also ends it. */
-  readonly isBorrowed: boolean
-}
+import { isUpToDate, prepare, textFrom } from './format.js'
+import { LONG_STATEMENT_MS, Session, silenceLimitOf } from './session.js'
+import { SessionPool } from './session-pool.js'
+import type { Target } from './target.js'
+import { TimeLimit } from './time-limit.js'
 
 /** The server ends a client that is silent for so long in a transaction, because the client may hold the lock of a queue. */
 const FROZEN_MS = 2_000
-const STATEMENT_MS = 15_000
-const LONG_STATEMENT_MS = 600_000
-const BEGIN = `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL synchronous_commit = off;
-  SET LOCAL idle_in_transaction_session_timeout = ${FROZEN_MS}; SET LOCAL statement_timeout = ${LONG_STATEMENT_MS}`
-
-/** One connection, while a call has it. */
-export class Session {
-  constructor(
-    readonly client: PoolClient,
-    readonly schema: string,
-  ) {}
-
-  /** Calls a function of the schema. Fulfils with the first column of each row. */
-  select(call: string, values: readonly string[], isLong = false): Promise<string[]> {
-    return this.query(`SELECT * FROM ${this.schema}.${call}`, values, isLong)
-  }
-
-  /** The procedure commits half-way. So after any error, the call may be stored. */
-  async store(call: string): Promise<string> {
-    return (await this.query(`CALL ${this.schema}.store($1)`, [call]))[0] as string
-  }
-
-  async query(text: string, values: readonly string[] = [], isLong = false): Promise<string[]> {
-    const query = {
-      text,
-      values: [...values],
-      rowMode: 'array',
-      query_timeout: isLong ? LONG_STATEMENT_MS : STATEMENT_MS,
-    }
-    try {
-      const { rows = [] } = await this.client.query(query)
-      return rows.map(([first]) => first)
-    } catch (error) {
-      throw asBackendError(error)
-    }
-  }
-}
+const MAX_FROZEN_MS = 32_000
 
 export class Database {
-  isClosed = false
   /** The quoted name. */
   readonly schema: string
-  #pool: Pool | undefined
-  #migrated: Promise<void> | undefined
+  readonly #sessions: SessionPool
+  readonly #frozen: TimeLimit
+  #prepared: Promise<void> | undefined
 
   constructor(
     readonly target: Target,
+    readonly listenTarget: Target,
     readonly schemaName: string,
+    readonly warn: (code: string, message: string) => void,
   ) {
     this.schema = `"${schemaName}"`
+    this.#sessions = new SessionPool({ target, schema: this.schema, silence: silenceLimitOf(target) })
+    this.#frozen = new TimeLimit(target.clock, FROZEN_MS, MAX_FROZEN_MS)
+  }
+
+  get isClosed(): boolean {
+    return this.#sessions.isClosed
   }
 
   select(call: string, values: readonly string[]): Promise<string[]> {
@@ -79,60 +50,52 @@ export class Database {
   /** As the procedure `store`, the transaction frees its locks first, and then waits for the disk. */
   transaction<T>(work: (session: Session) => Promise<T>): Promise<T> {
     return this.use(async (session) => {
-      await session.query(BEGIN)
-      const result = await work(session)
-      await session.query(`COMMIT; SELECT ${this.schema}.flush()`)
-      return result
+      const { clock } = this.target
+      const [frozenMs, beganAt] = [this.#frozen.ms, clock.now()]
+      try {
+        await session.query(begin(frozenMs))
+        const result = await work(session)
+        await session.query(`COMMIT; SELECT ${this.schema}.flush()`)
+        return result
+      } catch (error) {
+        // This process may need longer than the limit to plan a large call.
+        if (!session.hasTimedOut && clock.now() - beganAt >= frozenMs) this.#frozen.raiseAbove(frozenMs)
+        throw error
+      }
     })
   }
 
-  /** Ends the connection after an error, which also rolls back its transaction. */
-  async use<T>(work: (session: Session) => Promise<T>): Promise<T> {
-    const client = await this.#connect()
-    try {
-      this.#migrated ??= migrate(client, this.schemaName).catch((error: unknown) => {
-        this.#migrated = undefined
-        throw asBackendError(error)
+  use<T>(work: (session: Session) => Promise<T>): Promise<T> {
+    return this.#sessions.use(async (session) => {
+      this.#prepared ??= prepare(session, this.schemaName).catch((error: unknown) => {
+        this.#prepared = undefined
+        throw error
       })
-      await this.#migrated
-      const result = await work(new Session(client, this.schema))
-      client.off('error', ignore).release()
-      return result
-    } catch (error) {
-      client.release(true)
-      throw error
-    }
+      await this.#prepared
+      return work(session)
+    })
   }
 
   /** Makes the schema without the pool, because the caller's transaction may hold the last connection. */
   async prepareWithin(transaction: SqlTransaction): Promise<void> {
-    if (await isUpToDate(transaction, this.schemaName)) return
-    const client = this.target.newClient().on('error', ignore)
+    if (await isUpToDate((query, values) => textFrom(transaction, query, values), this.schemaName)) return
+    const session = new Session(this.target.newClient(), this.#sessions.context)
     try {
-      await client.connect()
-      await migrate(client, this.schemaName)
-    } catch (error) {
-      throw asBackendError(error)
+      await session.connect()
+      await prepare(session, this.schemaName)
     } finally {
-      await client.end()
+      session.end()
     }
   }
 
-  async close(): Promise<void> {
-    this.isClosed = true
-    if (!this.target.isBorrowed) await this.#pool?.end()
-  }
-
-  async #connect(): Promise<PoolClient> {
-    if (this.isClosed) throw new BackendUnavailableError('the connection to PostgreSQL is closed')
-    this.#pool ??= this.target.newPool()
-    try {
-      return (await this.#pool.connect()).on('error', ignore)
-    } catch (error) {
-      throw asBackendError(error)
-    }
+  close(): void {
+    this.#sessions.close()
   }
 }
 
-/** A client also emits the error with which its query rejects. Without a listener, Node would end the process. */
-export function ignore(): void {}
+/** A client that vanishes in the middle of a request or an answer is not idle. Only the settings of TCP end its session. */
+function begin(frozenMs: number): string {
+  return `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL synchronous_commit = off;
+    SET LOCAL idle_in_transaction_session_timeout = ${frozenMs}; SET LOCAL statement_timeout = ${LONG_STATEMENT_MS};
+    SET LOCAL tcp_keepalives_idle = 2; SET LOCAL tcp_keepalives_interval = 1; SET LOCAL tcp_user_timeout = ${2 * frozenMs}`
+}

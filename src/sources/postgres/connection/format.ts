@@ -1,9 +1,20 @@
 /**
- * Checks the format of the schema, and makes or extends the schema if need be.
+ * Checks the server and the format of the schema, and makes or extends the schema if need be.
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
-import { StoreVersionError } from '../../../contract/errors.js'
+import { BackendError, StoreVersionError } from '../../../contract/errors.js'
 import { FORMAT, REVISIONS, schemaSql } from '../sql/schema.js'
+import { isPermissionDenied } from './errors.js'
+import type { Session } from './session.js'
+
+/** Fulfils with the one value of a query, as text. */
+type Read = (query: string, values: string[]) => Promise<string | null>
+
+const MIGRATION_MS = 15_000
+const FLAW_OF_SERVER = `SELECT CASE
+  WHEN current_setting('server_version_num')::int < 130000 THEN 'is too old. Millrace needs version 13 or later'
+  WHEN pg_is_in_recovery() THEN 'is a read-only replica. Connect to the primary'
+  WHEN current_setting('transaction_read_only')::boolean THEN 'is read-only, because default_transaction_read_only is on' END`
 
 /** The value of an expression as text, so that no type parser of the caller changes it. */
 export async function textFrom(client: SqlTransaction, expression: string, values: string[]): Promise<string | null> {
@@ -12,18 +23,29 @@ export async function textFrom(client: SqlTransaction, expression: string, value
 }
 
 /** Whether the schema has all that this release needs. Runs no statement that fails, which would abort a caller's transaction. */
-export async function isUpToDate(client: SqlTransaction, name: string): Promise<boolean> {
+export async function isUpToDate(read: Read, name: string): Promise<boolean> {
   const exists = `SELECT true FROM pg_catalog.pg_tables WHERE schemaname = $1::text AND tablename = 'format'`
-  if (!(await textFrom(client, exists, [name]))) return false
-  const stored = await textFrom(client, `SELECT json_build_array(number, revision) FROM "${name}".format`, [])
+  if (!(await read(exists, [name]))) return false
+  const stored = await read(`SELECT json_build_array(number, revision) FROM "${name}".format`, [])
   const [number, revision] = JSON.parse(stored ?? `[${FORMAT}, 0]`) as [number, number]
   if (number !== FORMAT) throw new StoreVersionError(`the PostgreSQL schema ${name}`, number, FORMAT)
   return revision >= REVISIONS.length
 }
 
-/** Needs no right to create anything if the schema is up to date. */
-export async function migrate(client: SqlTransaction, name: string): Promise<void> {
-  if (await isUpToDate(client, name)) return
+/** Checks the server, and brings the schema up to date. Needs no right to create anything if the schema is up to date already. */
+export async function prepare(session: Session, name: string): Promise<void> {
+  const { target } = session.context
+  const read: Read = async (query, values) => (await session.query(`SELECT (${query})::text`, values))[0] ?? null
+  if (!target.hasWorked) {
+    const flaw = await read(FLAW_OF_SERVER, [])
+    if (flaw) throw new BackendError(`${target.name} ${flaw}`)
+    target.hasWorked = true
+  }
+  if (await isUpToDate(read, name)) return
   const settings = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 0;'
-  await client.query(`${settings} ${schemaSql(name)}`, [])
+  await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS).catch((error: unknown) => {
+    if (!isPermissionDenied(error)) throw error
+    const advice = `The schema ${name} is missing or out of date. Run the SQL of postgresSchema() in your migrations`
+    throw new BackendError(`${error.message}. ${advice}`, { cause: error.cause })
+  })
 }

@@ -1,46 +1,108 @@
-import type { Client } from 'pg'
-import { REAL_CLOCK, type Timer } from '../../../contract/clock.js'
+/**
+ * Listens to the channel of the schema on a connection of its own, and connects again until it is stopped.
+ *
+ * A pooler in transaction mode accepts `LISTEN`, but then drops each notice and logs a warning for it. So where the listener cannot be
+ * sure of its connection, it first listens to a quiet channel, and sends itself a probe there.
+ *
+ * The listener never keeps the process alive. A waiting consumer does.
+ */
+import { sleep } from '../../../contract/clock.js'
 import type { Hint } from '../../../contract/driver.js'
-import { type Database, ignore } from './database.js'
-import { asBackendError } from './errors.js'
+import { newSecret } from '../../../contract/secret.js'
+import type { Database } from './database.js'
+import { asBackendError, ignore } from './errors.js'
+import { Session, type SessionContext, silenceLimitOf } from './session.js'
 
-const RETRY_MS = 500
+/** A statement at this interval finds a dead connection, and keeps firewalls from closing an idle one. */
+const PING_MS = 5_000
+/** The pause before the next attempt to connect grows by this step. */
+const PAUSE_STEP_MS = 100
+const MAX_PAUSE_MS = 2_000
+const PROBE_CHANNEL = 'millrace probe'
 
-/** Listens to the channel of the schema on a connection of its own, and connects again until it is stopped. */
 export class Listener {
-  #client: Client | undefined
-  #retry: Timer | undefined
+  readonly #context: SessionContext
+  readonly #stopped = new AbortController()
+  #session: Session | undefined
+  #failures = 0
 
   constructor(
     readonly database: Database,
     readonly onNotice: (text: string) => void,
     readonly onState: (hint: Extract<Hint, { readonly kind: 'up' | 'down' }>) => void,
   ) {
-    void this.#listen()
+    const { listenTarget: target, schema } = database
+    this.#context = { target, schema, silence: silenceLimitOf(target), unref: true }
+    this.#run().catch(ignore)
   }
 
   stop(): void {
-    this.#retry?.stop()
-    this.#client?.end().catch(ignore)
-    this.#client = undefined
+    this.#stopped.abort()
+    this.#session?.end()
   }
 
-  async #listen(): Promise<void> {
-    const client = this.database.target.newListener()
-    this.#client = client
-    const onDown = (error: unknown): void => {
-      if (this.#client !== client) return
-      this.stop()
-      this.#retry = REAL_CLOCK.after(RETRY_MS, () => void this.#listen())
-      this.onState({ kind: 'down', error: asBackendError(error) })
+  /** Rejects when the listener is stopped. */
+  async #run(): Promise<never> {
+    const { target } = this.#context
+    const { signal } = this.#stopped
+    for (;;) {
+      const error = asBackendError(await this.#listen().catch((cause: unknown) => cause), target.name)
+      this.#session?.end()
+      signal.throwIfAborted()
+      this.#failures += 1
+      if (this.#failures === 1) this.onState({ kind: 'down', error })
+      else if (this.database.target.hasWorked && !target.hasWorked) this.#warn(error.message)
+      await sleep(target.clock, Math.min(this.#failures * PAUSE_STEP_MS, MAX_PAUSE_MS), { signal, unref: true })
     }
-    client.on('error', onDown).on('notification', ({ payload = '' }) => this.onNotice(payload))
-    try {
-      await client.connect()
-      await client.query(`LISTEN ${this.database.schema}`)
-      if (this.#client === client) this.onState({ kind: 'up' })
-    } catch (error) {
-      onDown(error)
+  }
+
+  /** Rejects when the connection has ended. */
+  async #listen(): Promise<never> {
+    const { target, schema } = this.#context
+    const session = new Session(target.newClient(), this.#context)
+    this.#session = session
+    await session.connect()
+    if (!(await this.#isDirect(session))) await this.#probe(session)
+    session.client.on('notification', ({ payload = '' }) => this.onNotice(payload))
+    await session.query(`LISTEN ${schema}`)
+    this.#failures = 0
+    this.onState({ kind: 'up' })
+    for (;;) {
+      await session.idle(PING_MS)
+      await session.query(`LISTEN ${schema}`)
     }
+  }
+
+  /** A pooler makes up the process id that a client gets at its login. A `listenUrl` may name another database. */
+  async #isDirect(session: Session): Promise<boolean> {
+    if (this.#context.target !== this.database.target) return false
+    const [pid] = await session.query('SELECT pg_backend_pid()')
+    return Number(pid) === Reflect.get(session.client, 'processID')
+  }
+
+  /** Fulfils when a notice from the pool has arrived. */
+  async #probe(session: Session): Promise<void> {
+    const secret = newSecret()
+    const heard = new Promise<true>((resolve) => {
+      session.client.on('notification', ({ payload }) => payload === secret && resolve(true))
+    })
+    await session.query(`LISTEN "${PROBE_CHANNEL}"`)
+    await this.database.use((other) => other.query('SELECT pg_notify($1, $2)', [PROBE_CHANNEL, secret]))
+    this.#context.target.hasWorked = true
+    if (!(await session.idle(PING_MS, heard))) {
+      // The statement fails if the network has swallowed the probe. The pooler is not to blame then.
+      await session.query('SELECT')
+      if (!(await session.idle(0, heard))) this.#warn(`${this.#context.target.name} passes no notices on`)
+      await session.idle(Number.POSITIVE_INFINITY, heard)
+    }
+    await session.query(`UNLISTEN "${PROBE_CHANNEL}"`)
+  }
+
+  #warn(cause: string): void {
+    const advice = 'Set listenUrl to a URL of the same database that bypasses any pooler in transaction mode.'
+    this.database.warn(
+      'MILLRACE_POSTGRES_NO_HINTS',
+      `a waiting consumer finds a new message only after some seconds, because ${cause}. ${advice}`,
+    )
   }
 }

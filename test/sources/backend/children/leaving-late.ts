@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Cluster } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 
@@ -17,6 +18,7 @@ const BACKENDS: Readonly<Record<string, (target: string) => Backend>> = {
   cluster: (nodes) => redisBackend(new Cluster(JSON.parse(nodes), { ...BUSY_CLUSTER, lazyConnect: true })),
   sentinel: (options) => redisBackend({ ...JSON.parse(options), failoverDetector: true }),
   etcd: (hosts) => etcdBackend({ hosts }),
+  postgres: postgresBackend,
 }
 
 async function disturbed(): Promise<void> {

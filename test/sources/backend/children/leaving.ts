@@ -1,6 +1,7 @@
 /** Does one thing on a backend, and then ends without closing it. */
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 
@@ -8,6 +9,7 @@ const BACKENDS: Readonly<Record<string, (target: string) => Backend>> = {
   sqlite: sqliteBackend,
   redis: redisBackend,
   etcd: (hosts) => etcdBackend({ hosts }),
+  postgres: postgresBackend,
 }
 
 const DEEDS: Readonly<Record<string, (queue: Queue<string>) => Promise<unknown>>> = {

@@ -1,10 +1,16 @@
-/** `worker.ts Redis|etcd PORT QUEUE hold|exit OPTIONS_AS_JSON` */
+/** `worker.ts Redis|etcd|PostgreSQL PORT QUEUE hold|exit OPTIONS_AS_JSON` */
 import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { work } from '../../../support/worker.js'
 
 const [, , store, port, name = '', what = '', options = ''] = process.argv
 const address = `127.0.0.1:${port}`
-const backend = store === 'Redis' ? redisBackend(`redis://${address}`) : etcdBackend({ hosts: `http://${address}` })
+const BACKENDS = {
+  Redis: () => redisBackend(`redis://${address}`),
+  etcd: () => etcdBackend({ hosts: `http://${address}` }),
+  PostgreSQL: () => postgresBackend(`postgres://postgres@${address}/postgres`),
+}
+const backend = BACKENDS[store as keyof typeof BACKENDS]()
 await work(new Queue<string>(name, { backend, ...JSON.parse(options) }), what)

@@ -13,8 +13,8 @@ const INITDB = ['--username=postgres', '--auth=trust', '--no-sync', '--no-locale
 const run = promisify(execFile)
 
 export async function fillAsPrimary(folder: string, binary: string): Promise<void> {
-  const { size, mtimeMs } = statSync(binary)
-  const inputs = [binary, size, mtimeMs, process.getuid?.(), ...INITDB].join()
+  const { stdout: version } = await run(binary, ['--version'])
+  const inputs = [version, statSync(binary).size, process.getuid?.(), ...INITDB].join()
   const kept = join(CACHE, createHash('sha256').update(inputs).digest('hex').slice(0, 16))
   if (existsSync(kept)) return copy(kept, folder)
   await run(...unprivileged(join(dirname(binary), 'initdb'), ...INITDB, folder), { cwd: folder })

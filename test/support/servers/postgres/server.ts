@@ -1,3 +1,4 @@
+import { type ChildProcess, spawn } from 'node:child_process'
 import { realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
@@ -18,6 +19,14 @@ const SETTINGS = {
   full_page_writes: 'off',
   // With the default, a killed server would leave files in /dev/shm.
   dynamic_shared_memory_type: 'mmap',
+}
+const SESSIONS = `SELECT * FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()`
+/** Stops a process and its children until the input closes. So they also go on, and can exit, when the tests are killed. */
+const FREEZE = 'kill -STOP $0; children=$(pgrep -P $0); kill -STOP $children; read -r _; kill -CONT $children $0'
+
+/** The URL of the superuser, for a server or a proxy on a local port. */
+export function postgresUrl({ port }: { readonly port: number }): string {
+  return `postgres://postgres@${HOST}:${port}/postgres`
 }
 
 export interface PostgresServerOptions {
@@ -55,20 +64,22 @@ export class PostgresServer {
   readonly port: number
   /** The URL of the superuser `postgres`, who needs no password. Each other role needs one. */
   readonly url: string
-  // The other programs of PostgreSQL lie beside the real file.
-  readonly #binary = realpathSync(pathOf(POSTGRES))
   /** The data folder. */
   readonly dir = unprivilegedFolder()
   /** With `tls`: the file of the certificate, which is its own authority. */
   readonly certificate = join(this.dir, 'cert.pem')
+  readonly #binary: string
   readonly #options: PostgresServerOptions
   readonly #reservation: PortReservation
   #process: GuardedProcess | undefined
+  #freezer: ChildProcess | undefined
 
   /** Use {@link startPostgres}. This server is not running yet. */
   constructor(options: PostgresServerOptions, reservation: PortReservation) {
     this.port = reservation.port
-    this.url = `postgres://postgres@${HOST}:${this.port}/postgres`
+    this.url = postgresUrl(this)
+    // The other programs of PostgreSQL lie beside the real file.
+    this.#binary = realpathSync(pathOf(POSTGRES))
     this.#options = options
     this.#reservation = reservation
   }
@@ -116,6 +127,30 @@ export class PostgresServer {
     })
   }
 
+  /** Freezes all processes of the server in a moment, until `thaw`. Their connections stay open. */
+  freeze(): void {
+    if (!this.running) return
+    this.#freezer ??= spawn('sh', ['-c', FREEZE, String(this.#process?.pid)], {
+      stdio: ['pipe', 'ignore', 'ignore'],
+      detached: true,
+    })
+  }
+
+  thaw(): void {
+    this.#freezer?.stdin?.end()
+    this.#freezer = undefined
+  }
+
+  /** Ends the session of each client, as an administrator can. */
+  async endSessions(): Promise<void> {
+    await this.query(`SELECT pg_terminate_backend(pid) FROM (${SESSIONS}) sessions`)
+  }
+
+  /** Lists the sessions of the clients. */
+  sessions(): Promise<{ query: string; state: string; wait_event_type: string; application_name: string }[]> {
+    return this.query(SESSIONS)
+  }
+
   /** Makes a standby a primary. Fulfils when it takes writes. */
   async promote(): Promise<void> {
     await this.query('SELECT pg_promote(wait_seconds => 100)')
@@ -148,6 +183,7 @@ export class PostgresServer {
   }
 
   async #end(signal: NodeJS.Signals): Promise<void> {
+    this.thaw()
     this.#process?.signal(signal)
     await this.#process?.exited
   }

@@ -1,0 +1,134 @@
+/**
+ * One connection, while a call or the listener has it.
+ *
+ * A network can fail without closing a connection, so a session gives up when the server is silent for too long. It counts checks
+ * and does not measure the time. So the time in which this process was busy does not count as silence.
+ */
+import type { Socket } from 'node:net'
+import type { Client } from 'pg'
+import { every, type Timer, type TimerOptions } from '../../../contract/clock.js'
+import { asBackendError, asConnectError, ignore } from './errors.js'
+import { CONNECT_MS, type Target } from './target.js'
+import { TimeLimit } from './time-limit.js'
+
+export const LONG_STATEMENT_MS = 600_000
+/** Leaves an ack, which gives up after 5 s, the time for a new connection. */
+const SILENCE_MS = 2_500
+const CHECK_MS = 500
+/** The assumed speed at which the server receives and stores a request. */
+const BYTES_PER_MS = 1_000
+/** Replaces the type parsers of the caller. */
+const AS_TEXT = { getTypeParser: (): StringConstructor => String }
+
+export function silenceLimitOf({ clock }: Target): TimeLimit {
+  return new TimeLimit(clock, SILENCE_MS, LONG_STATEMENT_MS)
+}
+
+/** The parts that the sessions of one pool or listener share. With `unref`, they do not keep the process alive. */
+export interface SessionContext extends TimerOptions {
+  readonly target: Target
+  /** The quoted name. */
+  readonly schema: string
+  readonly silence: TimeLimit
+}
+
+export class Session {
+  /** The session has given up on a silent server. */
+  hasTimedOut = false
+  /** Why the connection has ended. The client rejects later statements without the cause. */
+  #failure: Error | undefined
+  #rejectPending: (error: Error) => void = ignore
+
+  constructor(
+    readonly client: Client,
+    readonly context: SessionContext,
+  ) {
+    client.on('error', this.#onError)
+  }
+
+  /** Only for a client outside the pool. */
+  async connect(): Promise<void> {
+    const { target, unref } = this.context
+    if (unref) this.#socket?.unref?.()
+    await this.#watch<unknown>(this.client.connect(), CONNECT_MS).catch((error: unknown) => {
+      throw asConnectError(error, target.name, target.hasWorked)
+    })
+  }
+
+  /** Calls a function of the schema. `isLong` allows it minutes instead of seconds. */
+  select(call: string, values: readonly string[], isLong = false): Promise<string[]> {
+    return this.query(`SELECT * FROM ${this.context.schema}.${call}`, values, isLong ? LONG_STATEMENT_MS : 0)
+  }
+
+  /** The procedure commits half-way. So after any error, the call may be stored. */
+  async store(call: string): Promise<string> {
+    return (await this.query(`CALL ${this.context.schema}.store($1)`, [call]))[0] as string
+  }
+
+  /** Fulfils with the first column of each row. `extraMs` is for a statement that is known to be slow. */
+  async query(text: string, values: readonly string[] = [], extraMs = 0): Promise<string[]> {
+    const { target, silence } = this.context
+    const silenceMs = silence.ms
+    const sendingMs = Math.floor(values.reduce((sum, { length }) => sum + length, 0) / BYTES_PER_MS)
+    const limitMs = silenceMs + sendingMs + extraMs
+    // A slow statement also replaces the `query_timeout` of the caller's pool.
+    const query = { text, values: [...values], rowMode: 'array', types: AS_TEXT, query_timeout: extraMs && 2 * limitMs }
+    try {
+      const { rows = [] } = await this.#watch(this.client.query(query), limitMs)
+      return rows.map(([first]) => first)
+    } catch (error) {
+      if (this.hasTimedOut) silence.raiseAbove(silenceMs)
+      throw asBackendError(this.#failure ?? error, target.name)
+    }
+  }
+
+  /** Fulfils with `true` at the event, or with `false` after `ms`. Rejects when the connection ends. */
+  idle(ms: number, event?: Promise<true>): Promise<boolean> {
+    let timer: Timer | undefined
+    return new Promise<boolean>((resolve, reject) => {
+      if (this.#failure) return reject(this.#failure)
+      this.#rejectPending = reject
+      timer = this.context.target.clock.after(ms, () => resolve(false), this.context)
+      void event?.then(resolve)
+    }).finally(() => timer?.stop())
+  }
+
+  /** Call this before the client goes back to its pool. */
+  detach(): void {
+    this.client.off('error', this.#onError)
+  }
+
+  /** Ends the connection without waiting for the server, which rolls back an open transaction. */
+  end(): void {
+    this.#onError(new Error('the connection was closed'))
+    this.client.end().catch(ignore)
+    this.#socket?.destroy()
+  }
+
+  /** A client of `pg-native` has none. */
+  get #socket(): Socket | undefined {
+    return this.client.connection?.stream as Socket | undefined
+  }
+
+  readonly #onError = (error: Error): void => {
+    this.#failure ??= error
+    this.#rejectPending(error)
+  }
+
+  #watch<T>(answer: Promise<T>, limitMs: number): Promise<T> {
+    let bytesRead = this.#socket?.bytesRead
+    let silentMs = 0
+    const check = (): void => {
+      silentMs = bytesRead === this.#socket?.bytesRead ? silentMs + CHECK_MS : 0
+      bytesRead = this.#socket?.bytesRead
+      if (silentMs < limitMs) return
+      this.hasTimedOut = true
+      this.#rejectPending(new Error(`no answer for ${silentMs} ms`))
+    }
+    const timer = every(this.context.target.clock, CHECK_MS, check, this.context)
+    return new Promise<T>((resolve, reject) => {
+      this.#rejectPending = reject
+      answer.then(resolve, reject)
+    }).finally(() => timer.stop())
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * Makes pools and clients from the caller's URL or pool.
+ */
+import { Socket } from 'node:net'
+import type { Client, ClientConfig, Pool } from 'pg'
+import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
+import type { ServerAddress } from '../../../contract/driver.js'
+import { badTarget } from '../../backend/store-url.js'
+import { ignore } from './errors.js'
+
+/** Shorter than the 10 s of a call, so that the call's error can name the cause. */
+export const CONNECT_MS = 8_000
+const POOL_SIZE = 4
+
+type Pg = Pick<typeof import('pg'), 'Client' | 'Pool'>
+
+export interface OpenPool {
+  readonly pool: Pool
+  /** Ends the connections, unless the pool is the caller's. */
+  close(): void
+}
+
+export class Target {
+  /** The server has accepted a login and takes writes, so the target is right. */
+  hasWorked = false
+  /** Names the server in errors. */
+  readonly name: string
+  readonly address: ServerAddress
+  readonly #pg: Pg
+  readonly #callersPool: Pool | undefined
+  readonly #config: ClientConfig
+
+  /** `field` names the option in the error for a URL that `pg` refuses. */
+  constructor(
+    pg: Pg,
+    given: string | Pool,
+    field = 'target',
+    readonly clock: Clock = REAL_CLOCK,
+  ) {
+    this.#pg = pg
+    this.#callersPool = typeof given === 'string' ? undefined : given
+    // A copy of a pool's options would lack the password, which is not enumerable.
+    this.#config = typeof given === 'string' ? configOf(given) : given.options
+    try {
+      const { host, port } = this.newClient()
+      this.address = { address: host, port }
+      this.name = `the PostgreSQL server at ${host.includes(':') ? `[${host}]` : host}:${port}`
+    } catch (error) {
+      throw badTarget(`is refused by the package pg: ${(error as Error).message}`, field)
+    }
+  }
+
+  /** A client outside the pool. It has not connected yet. */
+  newClient(): Client {
+    return new this.#pg.Client(this.#config).on('error', ignore)
+  }
+
+  openPool(): OpenPool {
+    const open = this.#callersPool ? { pool: this.#callersPool, close: ignore } : this.#newPool()
+    // Otherwise a restart of the server would end the process, through a connection that the backend has left idle.
+    if (open.pool.listenerCount('error') === 0) open.pool.on('error', ignore)
+    return open
+  }
+
+  /** Keeps a list of the sockets, because `pool.end()` alone would wait for a silent server. */
+  #newPool(): OpenPool {
+    const sockets = new Set<Socket>()
+    const stream = (): Socket => {
+      const socket: Socket = new Socket().unref().once('close', () => sockets.delete(socket))
+      sockets.add(socket)
+      return socket
+    }
+    const limits = { max: POOL_SIZE, connectionTimeoutMillis: CONNECT_MS, allowExitOnIdle: true }
+    const pool = new this.#pg.Pool({ ...this.#config, ...limits, stream })
+    const close = (): void => {
+      pool.end(ignore)
+      for (const socket of sockets) socket.destroy()
+    }
+    return { pool, close }
+  }
+}
+
+/** Has no setting of the server, because PgBouncer refuses those in a login. */
+function configOf(connectionString: string): ClientConfig {
+  return {
+    connectionString,
+    fallback_application_name: 'millrace',
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 10_000,
+  }
+}

@@ -1,0 +1,73 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { expectStats } from '../../../support/queues.js'
+import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
+import { startPostgresService } from '../../../support/servers/postgres/service.js'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { followed } from '../../../support/traffic.js'
+import { expectAllOnce } from '../../../support/traffic.system.js'
+import { until } from '../../../support/wait.js'
+import { expectRefusal, expectToWork, Rig } from './rig.js'
+
+it('refuses a read-only replica with the cause, whether it has the tables or not, and works after its promotion', async () => {
+  const rig = new Rig(onTestFinished)
+  const primary = await rig.use(startPostgres())
+  await rig.client(primary.url).stats()
+  const replica = await rig.use(startPostgres({ standbyOf: primary }))
+  const queue = rig.client(replica.url)
+  await expectRefusal(queue, /read-only.*primary/)
+  await expectRefusal(new Rig(onTestFinished).client(replica.url), /read-only.*primary/)
+  await replica.promote()
+  await expectToWork(queue)
+})
+
+it('handles each message once when a synchronous standby replaces the primary', async () => {
+  const rig = new Rig(onTestFinished)
+  const service = await rig.use(startPostgresService())
+  const standby = await service.addSynchronousStandby()
+  const queues = [1, 2, 3].map(() => rig.client(postgresUrl(service)))
+  await Promise.all(queues.map((queue) => queue.stats()))
+  await expectAllOnce(queues, () => service.failOver(standby), { everyMs: 300, most: 1, count: 60, betweenMs: 10 })
+  expect(service.primary).toBe(standby)
+})
+
+it('a worker waits while its address leads to a standby, and leaves the standby when the address leads back', async () => {
+  const rig = new Rig(onTestFinished)
+  const primary = await rig.use(startPostgres())
+  let target = primary
+  const address = await rig.use(startTcpProxy(() => target.port))
+  const queue = rig.client(postgresUrl(address))
+  const worker = followed(queue)
+  await queue.stats()
+  target = await rig.use(startPostgres({ standbyOf: primary }))
+  address.resetAll()
+  const enqueued = queue.enqueue('a', { id: 'a' })
+  await until('the standby has refused a write', () => target.log.includes('read-only transaction'))
+  target = primary
+  expect(await enqueued).toEqual({ id: 'a', status: 'enqueued' })
+  await expect.poll(() => worker.seen).toEqual(['a 1'])
+})
+
+it('goes on from the state of a standby that lacks the last commits, and takes no ack of a claim that was lost', async () => {
+  const rig = new Rig(onTestFinished)
+  const primary = await rig.use(startPostgres())
+  const standby = await rig.use(startPostgres({ standbyOf: primary }))
+  let target = primary
+  const address = await rig.use(startTcpProxy(() => target.port))
+  const [one, other] = [1, 2].map(() => rig.client(postgresUrl(address), { leaseMs: 600_000 }))
+  await one.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
+  await other.stats()
+  const copied = () => standby.query(`SELECT FROM ${rig.schema}.messages`).catch(() => [])
+  await expect.poll(copied).toHaveLength(2)
+  await standby.promote()
+  const lost = await one.receive()
+  await (await one.receive()).ack()
+  await one.enqueue('never copied')
+
+  target = standby
+  await primary.kill()
+  const held = await other.receive()
+  expect([lost.id, held.id]).toEqual(['a', 'a'])
+  expect([await lost.ack(), await held.ack()]).toEqual(['stale', 'settled'])
+  expect((await one.receive()).id).toBe('b')
+  await expectStats(one, { enqueuedTotal: 2, ackedTotal: 1, claimed: 1 })
+})

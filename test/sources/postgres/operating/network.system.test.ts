@@ -1,0 +1,67 @@
+/** A network that cuts, delays or swallows data, while queues are at work. */
+
+import pg from 'pg'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { Database } from '../../../../src/sources/postgres/connection/database.js'
+import { Target } from '../../../../src/sources/postgres/connection/target.js'
+import { expectStats } from '../../../support/queues.js'
+import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
+import { startRelay } from '../../../support/servers/relay.js'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { until } from '../../../support/wait.js'
+import { describeNetworkOutages } from '../../outages/network.system.js'
+import { POSTGRES } from './outage-store.js'
+import { expectToWork, Rig } from './rig.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+describeNetworkOutages(POSTGRES, server)
+
+it('loses and doubles nothing when answers are cut off while two clients work', async () => {
+  const rig = new Rig(onTestFinished)
+  let [writes, cuts] = [0, 0]
+  const network = await rig.use(
+    startTcpProxy(server.port, () => {
+      let isDoomed = false
+      return {
+        requests: (chunk) => {
+          isDoomed ||= /\.store\(|COMMIT; SELECT/.test(chunk.toString('latin1')) && ++writes % 4 === 0
+        },
+        replies: (chunk) => {
+          if (isDoomed) cuts += 1
+          return { passed: isDoomed ? [] : [chunk], cut: isDoomed }
+        },
+      }
+    }),
+  )
+  await expectToWork(rig.client(postgresUrl(network)), rig.client(postgresUrl(network)))
+  expect(cuts).toBeGreaterThan(2)
+})
+
+it('a client that freezes while it holds the lock of a queue only delays the others, and gets more time at its next try', async () => {
+  const rig = new Rig(onTestFinished)
+  const queue = rig.client(server.url)
+  await queue.enqueue('a')
+  const target = new Target(pg, server.url)
+  const frozen = new Database(target, target, rig.schema, expect.fail)
+  onTestFinished(() => frozen.close())
+  const holding = frozen.transaction(async (session) => {
+    await session.select('find_receipt($1)', [JSON.stringify({ queue: queue.name })])
+    await queue.enqueue('b')
+  })
+  await expect(holding).rejects.toThrow('idle-in-transaction timeout')
+  await expectStats(queue, { ready: 2 })
+  expect(await frozen.transaction((session) => session.query('SHOW idle_in_transaction_session_timeout'))).toEqual([
+    '4s',
+  ])
+})
+
+it('a loop of receive() opens one connection for hints', async () => {
+  const rig = new Rig(onTestFinished)
+  const relay = await rig.use(startRelay(server.port))
+  const queue = rig.queue(rig.backend(server.url, { listenUrl: postgresUrl(relay) }))
+  for (const _ of [1, 2, 3]) await queue.receive({ timeoutMs: 20 })
+  await until('it listens', () => relay.subscribers === 1)
+  expect(relay.made).toBe(1)
+})

@@ -1,0 +1,27 @@
+/** PostgreSQL, as the outage suite sees it. */
+import { postgresBackend } from 'millrace/postgres'
+import { expect } from 'vitest'
+import { type PostgresServer, postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
+import { connects } from '../../../support/traffic.js'
+import type { Store } from '../../outages/store.js'
+import { hasListener } from './rig.js'
+
+export const POSTGRES: Store<PostgresServer> = {
+  start: () => startPostgres(),
+  backend: (port) => postgresBackend(postgresUrl({ port })),
+  // One channel has the hints of all queues.
+  listensTo: (_, server) => hasListener(server),
+  heldForClients: (server) => server.sessions(),
+  expectAfterSilence: (...sources) => {
+    for (const events of sources) expect(connects(events)).toEqual(['reconnecting', 'reconnected'])
+  },
+  connectionsForCalls: [1, 2],
+  load: 200,
+  maxConnectsInOutage: 120,
+  givesUpMs: [9_000, 11_500],
+  withinMs: {
+    closingInOutage: 8_000,
+    // A request notices the close at its next try, after at most 2 s.
+    lastTimerAfterClose: 2_800,
+  },
+}

@@ -9,7 +9,7 @@ import { Ids, type RunRecord } from './runs/record.js'
 import { unreported } from './steps/checks.js'
 import { isOver } from './steps/step.js'
 
-/** Stops all runs where they are, and cancels their messages in other queues, whose reports would make the workflow again. */
+/** Stops all runs, and cancels their messages in other queues. Otherwise a report would create the removed queue again. */
 export async function abandonRuns(host: Host): Promise<void> {
   // Otherwise a worker could replay a run whose history is half deleted.
   await host.records.queue.setPaused('pause', undefined)
@@ -28,7 +28,7 @@ async function cancelSteps({ records, queueNamed }: Host, run: string, record: R
   }
 }
 
-/** Reads first, because a cancel would make a removed queue again. */
+/** Reads first, because a cancel would create a removed queue again. */
 async function cancelIfOpen(queue: ReturnType<Host['queueNamed']>, id: string): Promise<void> {
   const payloads = await queue.request(async (driver) => driver.read?.([id]))
   if (payloads?.[0]) await queue.request((driver, token) => driver.cancel(id, token))

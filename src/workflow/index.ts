@@ -10,7 +10,10 @@
  * ended, a value, or a cancel. The work on one such message is an *activation*. It ends with one ack, which *carries* the new
  * record, the new events and the messages of new steps. The store takes all of them or none.
  *
- *   records.ts     how a message serves as a record. Read it first
+ * A run is *blocked* while its code cannot go on: the function does not fit the history, say. A blocked run has not failed, and
+ * tries again later. `docs/guide/glossary.md` has the words that queues use too, such as lane, fence and hint.
+ *
+ *   records.ts     how any message serves as a record. Read it first, and then runs/record.ts for the record of a run
  *   workflow.ts    the calls of the application. run.ts has the calls of the function, and task.ts a typed queue for steps
  *   worker.ts      claims the messages of runs
  *   runs/          one activation, and the stored form of a run. Begin with handler.ts

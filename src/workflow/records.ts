@@ -47,8 +47,10 @@ export interface WorkerCallOptions extends CallOptions {
 }
 
 /**
- * Sends no try once the claim is over. No token fences such a call, and a worker that was frozen may get a reply before the
- * timer of its lease fires. It would then delete what the next holder has stored.
+ * Calls the store, but sends or repeats the call only while the claim is held. After that the call waits until its signal aborts.
+ *
+ * The store checks the claim for an ack, but not for this call. A worker that was frozen may go on before the timer of its lease
+ * fires. It would then delete what the next holder has stored.
  */
 export function callWhileHeld<R>(queue: OpenQueue<unknown>, verb: Verb<R>, options: WorkerCallOptions): Promise<R> {
   const held = options.delivery?.held
@@ -182,7 +184,7 @@ export function unpack(packed: Packed): NewMessage {
   return { ...packed, bytes: Buffer.from(packed.bytes, 'base64') }
 }
 
-/** The receiving end of a step or a slot. */
+/** The queue or the workflow to which a step or a schedule sends its messages. */
 export interface Recipient {
   readonly queue: OpenQueue<unknown>
   /** The owner of the middleware. */

@@ -36,7 +36,7 @@ export function loadValue({ result, isEncoded }: StoredValue, codec: AsyncCodec<
   return codec.decode('text' in encoded ? Buffer.from(encoded.text) : Buffer.from(encoded.base64, 'base64'))
 }
 
-/** As `loadValue`, but a value of another codec stays in its stored form. So the command and the page can show it. */
+/** As `loadValue`, but a value of another codec stays in its stored form. So the CLI and the dashboard can show it. */
 export function showValue(stored: StoredValue, codec: Codec<unknown> | undefined): unknown {
   return stored.isEncoded && (stored.result as EncodedValue).codec === codec?.name
     ? loadValue(stored, codec)

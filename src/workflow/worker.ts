@@ -43,9 +43,9 @@ export async function runWorker(
     concurrency,
     retry: RETRY,
   })
-  // `consume` cannot report them, because the queue of the records has no middleware.
+  // `consume` cannot show its lanes to middleware, because the queue of the records has no middleware.
   reportLanes(records, concurrency, working)
-  // A queue that closes stops its members.
+  // So `workflow.close()` also stops the closures: a queue that closes stops each of these members.
   records.queue.hints.members.add(lanes)
   const listeners = [
     onAbort(signal, () => void lanes.stop({ reason: signal?.reason })),

@@ -137,7 +137,7 @@ export class Attempt {
       return { end: { state: 'done', ...storeValue(call.isUndo ? undefined : result, 'result', host.codec) } }
     } catch (cause) {
       const error = this.#runError('has a result that cannot be stored', cause)
-      this.#report(error, undefined)
+      this.#reportFailure(error, undefined)
       return { end: { ...failureBy(error), ...unstored(describeReason(error)) } }
     }
   }
@@ -150,7 +150,7 @@ export class Attempt {
     if (cooldownMs !== undefined) return { end: failureBy(error), delayMs: cooldownMs, isReleased: true }
     const isFinal = error instanceof NonRetryableError || error instanceof RunError
     const delayMs = isFinal ? undefined : await this.#delayAfter(error)
-    this.#report(error, delayMs)
+    this.#reportFailure(error, delayMs)
     const end = failureBy(error, error instanceof NonRetryableError ? (error.cause ?? error) : error)
     return { end: delayMs === undefined ? { ...end, stack: topOfStack(error) } : end, delayMs }
   }
@@ -168,7 +168,7 @@ export class Attempt {
     }
   }
 
-  #report(error: unknown, delayMs: number | undefined): void {
+  #reportFailure(error: unknown, delayMs: number | undefined): void {
     const { delivery, attempt, call } = this.plan
     const next = delayMs === undefined ? 'none' : 'retry'
     delivery.held.reporter.onFailed({ id: delivery.id, step: call.name, attempt, error, next, delayMs: delayMs ?? 0 })

@@ -53,13 +53,14 @@ export async function recoverCheckpoints(activation: Activation): Promise<void> 
   activation.closureMode = isFirst ? 'inline' : 'background'
   if (isFirst) return
   const { nextPart = 0 } = record
-  const withLease = new Set(record.steps.map(({ running }) => running?.group))
+  const groupsWithLease = new Set(record.steps.map(({ running }) => running?.group))
   const parts = await readParts(activation, nextPart)
   for (const event of parts.flat()) applyEvent(record, event, sizeOf(event))
   record.nextPart = nextPart + parts.length
+  // The record has come again without a counted attempt, so its last holder has not crashed.
   const wasReleased = id === run && attempt === 1
   for (const step of activation.openSteps)
-    if (step.running && !withLease.has(step.running.group)) loseAttempt(activation, step, !wasReleased)
+    if (step.running && !groupsWithLease.has(step.running.group)) loseAttempt(activation, step, !wasReleased)
   await storeCheckpoint(activation)
   activation.mustReplay = true
 }

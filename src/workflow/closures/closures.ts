@@ -3,10 +3,12 @@
  * counts as an attempt. `Activation.closureMode` says where a closure begins:
  *
  *   inline      Quick closures run inside the activation. One checkpoint stores the end of one and the start of the next.
- *   deferred    A checkpoint must follow from a stored record. So an activation with other changes leaves closures to the next one.
+ *   deferred    The usual start. A checkpoint stores only events, so an ack must store all other changes first. That ack sets
+ *               `allowsCheckpoints` and makes the record due at once. The record's activation then runs the closures inline.
  *   background  Slow closures run after the ack, so that their run can take cancels and values. The ack stores their start.
  *
- * An inline closure that proves slow goes on in the background. The next closure of its run then begins there.
+ * An inline closure that proves slow goes on in the background. The next closure of its run then begins there. So do undos,
+ * repeated attempts, and closures that have waited for a lane.
  *
  *   attempt.ts      one attempt
  *   group.ts        the attempts of one activation, and their lease
@@ -56,10 +58,10 @@ export class Closures {
   async runInline(): Promise<boolean> {
     const { activation } = this
     const { record, host } = activation
-    const isPlain = record.state === 'running' && !record.timers.replay && !activation.isCarrying
+    const mayCheckpoint = record.state === 'running' && !record.timers.replay && !activation.isCarrying
     if (
       activation.closureMode !== 'inline' ||
-      !isPlain ||
+      !mayCheckpoint ||
       activation.now >= Math.min(this.#inlineEndsAt, activation.nextTimeout)
     )
       return false
@@ -86,12 +88,12 @@ export class Closures {
     delete record.timers.lane
     let plans: AttemptPlan[] = []
     if (due.length > 0 && !host.lanes.stopReason && !activation.mustReplay) {
-      const isSlow =
+      const needsBackground =
         activation.closureMode === 'background' || record.steps.some(({ attempt, isUndo }) => attempt || isUndo)
       if (!host.lanes.hasRoom(run, due.some(isSuspect))) {
         record.timers.lane = activation.backOff(lastTry, FIRST_BACKOFF_MS, MAX_BACKOFF_MS)
         if (!due.some(isSuspect)) activation.whenStored(() => host.lanes.wakeLater(run))
-      } else if (isSlow || lastTry) plans = this.#beginAttempts(due)
+      } else if (needsBackground || lastTry) plans = this.#beginAttempts(due)
       else record.allowsCheckpoints = true
     }
     const group = this.#group

@@ -11,7 +11,7 @@ import { LeaseLostError, LimitError, MessageCancelledError } from '../../contrac
 import { deferred } from '../../engine/async/deferred.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
 import type { Records } from '../records.js'
-import { sizeOf, takePart } from '../runs/events.js'
+import { sizeOf, takeJsonArray } from '../runs/events.js'
 import type { RunDelivery } from '../runs/host.js'
 import { MAX_STREAM_BYTES } from '../runs/limits.js'
 import { ATTEMPTS, messageForRun, type RunRecord } from '../runs/record.js'
@@ -137,7 +137,7 @@ export class AttemptGroup {
       }
       if (this.#updates.length > 0) {
         if (this.#attempts.size > 0) await this.whenAnyEnded(GATHER_MS)
-        const updates = takePart(this.#updates)
+        const updates = takeJsonArray(this.#updates)
         await this.#store(this.#message(updates, this.isIdle ? undefined : sent++), signal)
       }
       if (!this.isIdle && untilHeartbeatMs() < 1) await this.#renew(signal)

@@ -1,5 +1,5 @@
 /**
- * The lanes of one worker for closures, and their stop. All closures of a run share one lane.
+ * The lanes of one worker for closures, and their stop. A worker has `concurrency` lanes, and each is room for all closures of one run.
  *
  * Activations have lanes of their own. Otherwise slow closures would hold up the cancels and the values of all runs.
  */

@@ -1,5 +1,5 @@
 /**
- * The index of runs. `workflow.list`, the command, the diagnosis and the page all list runs through it.
+ * The index of runs. `workflow.list`, the CLI, the diagnosis and the dashboard all list runs through it.
  *
  * A store keeps delayed messages in the order of their due times, and a listing can begin at any due time. So each run has one
  * small delayed message, its entry, and the due time of the entry is a sort key that lies millennia ahead:
@@ -77,12 +77,16 @@ export async function* listRuns(reader: ListReader, filter: RunFilter): AsyncGen
 
 async function* findRuns(reader: ListReader, filter: RunFilter): AsyncGenerator<ListedRun, undefined> {
   const bands = bandsOf(filter)
-  const scope = { hasNotBegun: bands.includes('running'), hasOpen: bands.includes('blocked'), hasAll: bands === BANDS }
+  const scope = {
+    wantsNotBegun: bands.includes('running'),
+    wantsOpen: bands.includes('blocked'),
+    wantsAllStates: bands === BANDS,
+  }
   // These come first. So a run that begins between the two reads is in one of them.
-  if (scope.hasNotBegun) yield* await findNotBegun(reader)
+  if (scope.wantsNotBegun) yield* await findNotBegun(reader)
   yield* indexedRuns(reader, filter)
-  const isWhole = scope.hasAll && !filter.idPrefix
-  const others = await findUnindexed(reader, { ...scope, isWhole }, (run) => fits(run, filter))
+  const isUnfiltered = scope.wantsAllStates && !filter.idPrefix
+  const others = await findUnindexed(reader, { ...scope, isUnfiltered }, (run) => fits(run, filter))
   yield* reader.withRecords(others, filter.limit)
 }
 

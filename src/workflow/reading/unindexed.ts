@@ -15,8 +15,8 @@ import { type Candidate, instantOf, type ListedRun, type ListReader } from './li
 /** The delays of records, markers and histories differ by `MAX_RECORD_DELAY_MS`. So no clock is wrong by this much. */
 const MARGIN_MS = MAX_RECORD_DELAY_MS / 2
 
-/** The runs that a listing wants. One that is whole returns each run, so it may also read each record. */
-type Scope = Readonly<Record<'hasNotBegun' | 'hasOpen' | 'hasAll' | 'isWhole', boolean>>
+/** The runs that a listing wants. An unfiltered listing returns each run, so it may also read each record. */
+type Scope = Readonly<Record<'wantsNotBegun' | 'wantsOpen' | 'wantsAllStates' | 'isUnfiltered', boolean>>
 
 /** Reads only the front of the queue, newest first. `findUnindexed` finds the rest of a longer backlog. */
 export async function findNotBegun(reader: ListReader): Promise<ListedRun[]> {
@@ -31,14 +31,14 @@ export async function findNotBegun(reader: ListReader): Promise<ListedRun[]> {
 /** Fulfils with the runs that fit and have no entry, newest first. */
 export async function findUnindexed(
   reader: ListReader,
-  { hasNotBegun, hasOpen, hasAll, isWhole }: Scope,
+  { wantsNotBegun, wantsOpen, wantsAllStates, isUnfiltered }: Scope,
   fits: (run: ListedRun) => boolean,
 ): Promise<Candidate[]> {
-  const hasEnded = hasAll || !hasOpen
+  const wantsEnded = wantsAllStates || !wantsOpen
   const sources = [
-    (hasNotBegun || hasEnded) && dueRuns(reader, hasNotBegun),
-    hasOpen && runsWithMarker(reader, UNINDEXED_MARKER_MS),
-    hasEnded && endedRuns(reader, isWhole),
+    (wantsNotBegun || wantsEnded) && dueRuns(reader, wantsNotBegun),
+    wantsOpen && runsWithMarker(reader, UNINDEXED_MARKER_MS),
+    wantsEnded && endedRuns(reader, isUnfiltered),
   ].filter((source) => source !== false)
   const found = new Map<string, number>()
   for (const source of sources) {

@@ -12,23 +12,23 @@
 /** An error may be its own cause. */
 const MAX_CAUSES = 5
 
-const ownErrors = new WeakSet<object>()
+const replayErrors = new WeakSet<object>()
 const ignoredPromises = new WeakSet<object>()
 let isFiltering = false
 
 /** Marks an error that a replay throws into the function. */
-export function asOwn<E>(error: E): E {
-  if (typeof error === 'object' && error !== null) ownErrors.add(error)
+export function asReplayError<E>(error: E): E {
+  if (typeof error === 'object' && error !== null) replayErrors.add(error)
   if (!isFiltering) filterEvents()
   return error
 }
 
 /** Finds such an error: `error` itself, or one of its causes. */
-export function ownErrorIn(error: unknown, causes = MAX_CAUSES): unknown {
-  if (ownErrors.has(error as object)) return error
+export function replayErrorIn(error: unknown, causes = MAX_CAUSES): unknown {
+  if (replayErrors.has(error as object)) return error
   try {
     return causes > 0
-      ? ownErrorIn((error as Error).cause ?? (error as AggregateError).errors[0], causes - 1)
+      ? replayErrorIn((error as Error).cause ?? (error as AggregateError).errors[0], causes - 1)
       : undefined
   } catch {
     return undefined
@@ -42,7 +42,7 @@ function filterEvents(): void {
   emitter.emit = function (event, ...args) {
     const [first, promise] = args as [object, object]
     if (event === 'rejectionHandled' && ignoredPromises.has(first)) return true
-    if (event !== 'unhandledRejection' || !ownErrorIn(first)) return emit.call(this, event, ...args)
+    if (event !== 'unhandledRejection' || !replayErrorIn(first)) return emit.call(this, event, ...args)
     ignoredPromises.add(promise)
     return true
   }

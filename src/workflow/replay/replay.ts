@@ -19,7 +19,7 @@ import { MAX_REFUSALS, MAX_STEPS, MAX_UNDOS, stepName } from '../runs/limits.js'
 import type { Restart } from '../runs/record.js'
 import type { Step } from '../steps/step.js'
 import type { Call, MakeCall } from './calls.js'
-import { asOwn, ownErrorIn } from './rejections.js'
+import { asReplayError, replayErrorIn } from './rejections.js'
 
 export type WorkflowFunction = (run: Run, input: never) => unknown
 
@@ -38,6 +38,7 @@ export type FunctionEnd =
   | { readonly state: 'cancelled' }
   | Restart
 
+/** The first call of the function is a `Replay` too, with an empty history. One `Replay` may last for many activations. */
 export class Replay {
   readonly undos = new Map<string, Call>()
   /** The steps that the function has called while its run was ending. */
@@ -84,8 +85,8 @@ export class Replay {
       new Promise((resolve) => resolve(work())).then(
         (result) => this.endWith({ state: 'returned', result }),
         (error) => {
-          const own = ownErrorIn(error)
-          this.endWith({ state: 'thrown', error, stepError: own instanceof StepError ? own : this.#lastStepError })
+          const cause = replayErrorIn(error)
+          this.endWith({ state: 'thrown', error, stepError: cause instanceof StepError ? cause : this.#lastStepError })
         },
       )
     })
@@ -178,7 +179,7 @@ export class Replay {
   /** Remembers the error for a function that catches it, and at once throws one of its own. */
   onStepError(error: StepError): StepError {
     this.#lastStepError = error
-    return asOwn(error)
+    return asReplayError(error)
   }
 
   endWith(end: FunctionEnd): void {
@@ -191,7 +192,7 @@ export class Replay {
     if (this.#isRunning) return true
     this.hasDiverged = true
     const [closure, ...others] = [...this.runningClosures].reverse()
-    if (closure !== undefined) throw asOwn(nestedCall(this.id, closure, others.length > 0, name))
+    if (closure !== undefined) throw asReplayError(nestedCall(this.id, closure, others.length > 0, name))
     this.onLateCall(lateCall(this.id, name))
     return false
   }
@@ -215,7 +216,7 @@ export class Replay {
     try {
       if (this.isFromFunction(name)) register()
     } catch (error) {
-      if (++this.#refusals <= MAX_REFUSALS) throw asOwn(error)
+      if (++this.#refusals <= MAX_REFUSALS) throw asReplayError(error)
       this.#runaway ??= `its function has made more than ${MAX_REFUSALS} refused calls: ${describeReason(error)}`
     }
   }

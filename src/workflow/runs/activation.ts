@@ -15,10 +15,10 @@ import { callWhileHeld } from '../records.js'
 import type { Replay, WorkflowFunction } from '../replay/replay.js'
 import type { SuspendedRuns } from '../replay/suspended.js'
 import { hasMessages, hasOutbox, mustCancel, type Step } from '../steps/step.js'
-import { applyEvent, type HistoryEvent, type NewEvent, readParts, takePart } from './events.js'
+import { applyEvent, type HistoryEvent, type NewEvent, readParts, takeJsonArray } from './events.js'
 import { History } from './history.js'
 import type { ActivationContext, Host } from './host.js'
-import { Ids, MAX_RECORD_DELAY_MS, type RunRecord, type Timer } from './record.js'
+import { Ids, MAX_RECORD_DELAY_MS, type RunRecord, type RunTimer } from './record.js'
 
 /** One call of `workflow.work`. */
 export interface Worker extends Host {
@@ -66,7 +66,7 @@ export class Activation {
     this.ids = new Ids(host.records.name, id, record)
   }
 
-  /** Ending a step leaves this array as it is. */
+  /** A loop over these steps may end them, because the end of a step gives the record a new array. */
   get openSteps(): readonly Step[] {
     return this.record.steps
   }
@@ -154,12 +154,12 @@ export class Activation {
     return this.#newEvents.length > 0
   }
 
-  /** Makes the next part of the history of the oldest new events. The caller must store it. */
+  /** Moves the oldest new events into the next part of the history. The caller must store it. */
   takePart(): CarriedMessage {
     const { nextPart = 0 } = this.record
     this.record.nextPart = nextPart + 1
     return this.host.records.put(this.ids.partPrefix + nextPart, null, {
-      bytes: Buffer.from(takePart(this.#newEvents)),
+      bytes: Buffer.from(takeJsonArray(this.#newEvents)),
     })
   }
 
@@ -177,16 +177,16 @@ export class Activation {
 
   // --- timers, and the ack
 
-  isDue(timer: Timer | undefined): boolean {
+  isDue(timer: RunTimer | undefined): boolean {
     return timer !== undefined && timer.at <= this.now
   }
 
-  timerIn(pauseMs: number): Timer {
+  timerIn(pauseMs: number): RunTimer {
     return { at: this.now + pauseMs, pauseMs }
   }
 
   /** The timer after one that has passed in vain. */
-  backOff(last: Timer | undefined, firstMs: number, maxMs: number): Timer {
+  backOff(last: RunTimer | undefined, firstMs: number, maxMs: number): RunTimer {
     return this.timerIn(Math.min(last?.pauseMs ? 2 * last.pauseMs : firstMs, maxMs))
   }
 
@@ -214,7 +214,7 @@ export class Activation {
     if (openSteps.some(mustCancel)) return now
     if (!openSteps.some(hasMessages)) delete timers.check
     if (!openSteps.some(hasOutbox)) delete timers.feed
-    const attempts = record.error === undefined && !timers.lane ? openSteps.flatMap(({ dueAt }) => dueAt ?? []) : []
-    return Math.min(this.nextTimeout, ...attempts, ...Object.values(timers).map(({ at }) => at))
+    const dueTimes = record.error === undefined && !timers.lane ? openSteps.flatMap(({ dueAt }) => dueAt ?? []) : []
+    return Math.min(this.nextTimeout, ...dueTimes, ...Object.values(timers).map(({ at }) => at))
   }
 }

@@ -8,7 +8,7 @@ import { describeValue } from '../../contract/errors.js'
 import { describeReason, topOfStack } from '../../engine/reporting/describe.js'
 import { Closures } from '../closures/closures.js'
 import { StepError } from '../errors.js'
-import { ownErrorIn } from '../replay/rejections.js'
+import { replayErrorIn } from '../replay/rejections.js'
 import type { Replay } from '../replay/replay.js'
 import { resume } from '../replay/resume.js'
 import { beginStep } from '../steps/begin.js'
@@ -85,17 +85,17 @@ function blockerOf({ record, run, host }: Activation, replay: Replay): { readonl
   const thrown = end?.state === 'thrown' ? end : undefined
   if (!record.ending) record.stack = thrown && !thrown.stepError ? topOfStack(thrown.error) || undefined : undefined
   if (thrown && !record.ending && isBlocking(host, thrown.error)) return thrown
-  const stray = replay.unreached[0] ?? record.steps.find((step) => !replay.callOf(step))?.name
-  if (stray === undefined) return undefined
+  const unreached = replay.unreached[0] ?? record.steps.find((step) => !replay.callOf(step))?.name
+  if (unreached === undefined) return undefined
   const message =
-    `run ${describeValue(run)} has begun step ${describeValue(stray)}, which this version of the workflow does not ` +
+    `run ${describeValue(run)} has begun step ${describeValue(unreached)}, which this version of the workflow does not ` +
     'reach in the same way. The run waits for its old code, or for a cancel. run.changed() lets one function serve both'
   return { error: new Error(message, thrown && { cause: thrown.error }) }
 }
 
 /** No new code mends the stored failure of a step. So that error fails the run, which a retry can then take on. */
 function isBlocking({ blockWhen }: Worker, error: unknown): boolean {
-  return !(ownErrorIn(error) instanceof StepError) && Boolean(blockWhen?.(error))
+  return !(replayErrorIn(error) instanceof StepError) && Boolean(blockWhen?.(error))
 }
 
 async function beginSteps(activation: Activation, replay: Replay, maySend: boolean): Promise<void> {

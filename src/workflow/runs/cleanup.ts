@@ -15,7 +15,7 @@ import { CLEANUPS, CRASH_MARKERS, messageForRun, OPEN, sentId, series } from './
 /** The history before a restart stays for so long, so that the readers of the stream can finish it. */
 const READERS_MS = 60_000
 
-/** Ids that consist of a prefix and an index from `from` to below `count`. */
+/** Ids that consist of a prefix and an index from `from` to below `count`. So `count` is an end, not a length. */
 interface Series {
   readonly prefix: string
   readonly from?: number
@@ -42,7 +42,7 @@ export async function deleteRun(activation: Activation): Promise<CarriedMessage[
 }
 
 /**
- * Whether a worker was lost in the middle of `deleteRun`. The entry goes before the values, so the run is whole while it has
+ * Whether a worker was lost in the middle of `deleteRun`. The entry goes before the values, so the run is intact while it has
  * one.
  */
 export async function isHalfDeleted({ record, run, read }: Activation): Promise<boolean> {

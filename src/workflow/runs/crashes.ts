@@ -4,6 +4,8 @@
  * A crash ends the leases of all runs in the process, so a lost lease only makes a run a suspect. Suspects replay one at a
  * time, and the store has a crash marker meanwhile. An activation that finds the marker knows that the second crash came during
  * the replay of its run.
+ *
+ * A closure that kills its worker is another kind of suspect: see `isSuspect` in `closures/closures.ts`.
  */
 import { describeValue } from '../../contract/errors.js'
 import type { Activation } from './activation.js'
@@ -20,13 +22,13 @@ const lastReplays = new WeakMap<object, Promise<unknown>>()
 /** Calls `advance`, unless the function has killed its worker twice. A cancelled run then advances without its function. */
 export async function guardAgainstCrashes(
   activation: Activation,
-  isTryDue: boolean,
+  isReplayDue: boolean,
   advance: () => Promise<void>,
 ): Promise<void> {
   const { record, host, context } = activation
   if (record.isLethal && record.cancelReason) return advance()
-  if (record.isLethal && !isTryDue) return
-  if (!record.isLethal && !context.delivery.held.claim.lostLeases) return advanceAndSurvive(activation, advance)
+  if (record.isLethal && !isReplayDue) return
+  if (!record.isLethal && !context.delivery.held.claim.lostLeases) return advanceAndYield(activation, advance)
   const replaying = Promise.allSettled([lastReplays.get(host)]).then(() => advanceSuspect(activation, advance))
   lastReplays.set(host, replaying)
   return replaying
@@ -45,20 +47,25 @@ async function advanceSuspect(activation: Activation, advance: () => Promise<voi
   else delete record.isLethal
   try {
     if (hasKilled && !record.cancelReason)
-      return block(activation, lethal(run), BACKOFF_IN_LEASES * context.delivery.held.claim.leaseMs, MAX_BACKOFF_MS)
-    await advanceAndSurvive(activation, advance)
+      return block(
+        activation,
+        lethalError(run),
+        BACKOFF_IN_LEASES * context.delivery.held.claim.leaseMs,
+        MAX_BACKOFF_MS,
+      )
+    await advanceAndYield(activation, advance)
   } finally {
     await records.deleteAll([message.id], context)
   }
 }
 
 /** An unhandled rejection must end the process before the ack leaves. Otherwise the crash would cost the run no lease. */
-async function advanceAndSurvive({ host }: Activation, advance: () => Promise<void>): Promise<void> {
+async function advanceAndYield({ host }: Activation, advance: () => Promise<void>): Promise<void> {
   await advance()
   await host.records.queue.clock.yieldToEventLoop()
 }
 
-function lethal(run: string): Error {
+function lethalError(run: string): Error {
   return new Error(
     `run ${describeValue(run)} has lost its worker twice, so its function may kill or freeze the process. Mend the function and ` +
       'retry the run, or cancel the run',

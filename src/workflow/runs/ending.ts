@@ -6,6 +6,9 @@
  *        └──────────────────restart───────────────────┴──────────────────────retry───────────────────┘
  *
  * A run skips the states in which it has no work.
+ *
+ * The history has only the name of an undo that has not begun, and a replay supplies its closure or its input. A failed undo does
+ * not stop the others. No undo runs if the run fails only because a result could not be stored (`hasTakenEffect`).
  */
 import { describeValue } from '../../contract/errors.js'
 import { newSecret } from '../../contract/secret.js'

@@ -73,7 +73,7 @@ export function sizeOf(value: object): number {
 }
 
 /** Takes as many JSON texts from the front of a list as one message holds, and returns them as one JSON array. */
-export function takePart(texts: string[]): string {
+export function takeJsonArray(texts: string[]): string {
   let count = 0
   for (let length = 0; count < Math.min(texts.length, MAX_PART_EVENTS) && length < FULL_PART; count += 1)
     length += (texts[count] as string).length

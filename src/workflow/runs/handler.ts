@@ -7,7 +7,7 @@
  *   record.ts          the present state of a run, and the ids of all its messages
  *   events.ts          the history, as the store keeps it
  *   history.ts         the history, as a worker holds it in memory
- *   activation.ts      collects the changes until the ack. host.ts has its surroundings
+ *   activation.ts      collects the changes until the ack. host.ts has the types for its workflow and its claim
  *   advance.ts         lets the function go on, by ../replay, and begins its steps, by ../steps and ../closures
  *   ending.ts          stops and undoes steps, and then finishes or restarts the run
  *   retry.ts           lets a failed run go on
@@ -32,7 +32,7 @@ import { commit } from '../records.js'
 import { cancelMessages, checkSteps } from '../steps/checks.js'
 import { onReport } from '../steps/results.js'
 import { sendFromOutbox } from '../steps/sending.js'
-import { endSleeps, onValue, refuseLateValue, type SentValue } from '../steps/waits.js'
+import { endDueSleepsAndWaits, onValue, refuseLateValue, type SentValue } from '../steps/waits.js'
 import { Activation, type Worker } from './activation.js'
 import { advance } from './advance.js'
 import { type Cleanup, cleanUpBatch, deleteRun, isHalfDeleted } from './cleanup.js'
@@ -65,7 +65,10 @@ export async function handleMessage(worker: Worker, delivery: Delivery<unknown>)
   else await tryActivation(worker, handle, [])
 }
 
-/** If the queue of a step refuses the ack, the activation runs again without that queue. A failure would hold up a cancel. */
+/**
+ * If the queue of a step refuses the ack, runs the activation again, with that queue's messages in the outbox. A failed
+ * activation would hold up a cancel.
+ */
 async function tryActivation(
   worker: Worker,
   delivery: DeliveryHandle<unknown>,
@@ -96,8 +99,9 @@ async function tryActivation(
 
 async function recordFor({ records }: Worker, claim: Claim, signal: AbortSignal): Promise<RunRecord | undefined> {
   const { id, key: run = '', bytes, head, headers } = claim
-  const brought = id === run ? bytes : head
-  const [record] = brought ? [json<RunRecord>().decode(brought)] : await records.read<RunRecord>([run], signal)
+  // A driver may send the record along with any other message of the run, as `head`. That saves a read.
+  const inClaim = id === run ? bytes : head
+  const [record] = inClaim ? [json<RunRecord>().decode(inClaim)] : await records.read<RunRecord>([run], signal)
   return record && id === run && record.tag === undefined && headers ? { ...record, headers } : record
 }
 
@@ -117,14 +121,14 @@ async function activate(activation: Activation, delivery: Delivery<unknown>): Pr
   if (record.allowsCheckpoints) await recoverCheckpoints(activation)
   await doWhatIsDue(activation)
   // After a time without workers, sleeps and reports must still end in the order in which they came.
-  endSleeps(activation, id === run ? (record.wakeAt ?? now) : enqueuedAt)
+  endDueSleepsAndWaits(activation, id === run ? (record.wakeAt ?? now) : enqueuedAt)
   await applyMessage(activation, delivery)
   if (now >= (record.timesOutAt ?? Number.POSITIVE_INFINITY))
     cancel(activation, `the run has timed out after ${record.timeoutMs} ms`)
   if (isNew && record.cancelReason) return finish(activation, { state: 'cancelled', reason: record.cancelReason })
-  const isTryDue = activation.isDue(record.timers.replay) || id.startsWith(REPLAYS)
-  if (isNew || isTryDue || activation.mustReplay || dueClosures(activation).length > 0)
-    await guardAgainstCrashes(activation, isTryDue, () => advanceInHooks(activation))
+  const isReplayDue = activation.isDue(record.timers.replay) || id.startsWith(REPLAYS)
+  if (isNew || isReplayDue || activation.mustReplay || dueClosures(activation).length > 0)
+    await guardAgainstCrashes(activation, isReplayDue, () => advanceInHooks(activation))
 }
 
 async function activateAfterEnd(activation: Activation, delivery: Delivery<unknown>): Promise<CarriedMessage[]> {

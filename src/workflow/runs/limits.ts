@@ -26,7 +26,7 @@ export const MAX_UNDO_REASON = 200
 /** The most bytes of the inputs of a `map`, and of its results. One activation holds them in memory. */
 export const MAX_MAP_BYTES = 32 * 1024 * 1024
 /** Each input of a `map` counts as so many bytes more. So the same limit bounds their number. */
-export const BYTES_OF_CHILD = 64
+export const OVERHEAD_PER_INPUT = 64
 /** A smaller input stands in the record, which saves the replay a read. */
 export const MAX_INLINE_BYTES = 512
 

@@ -1,10 +1,11 @@
 /**
  * The stored form of a run. All its messages stand in the queue of its workflow:
  *
- *   <run>                         the record. Its delay is the run's only timer
+ *   <run>                         the record. Its delay ends at the run's earliest timer, sleep or timeout
  *   @run/history/<historyId>/<n>  a part of the history
  *   @step/…                       the report of a step. Once counted, it stays as the result, unless the history holds that
  *   @run/attempts/<group>/<n>     results and emitted values of closures that have outlived their activation
+ *   @run/attempts/<group>/last    the lease of those closures, and then their last results
  *   @run/open/<run>               the open marker. It stays until the run ends, so `outcome` waits for its deletion
  *   @run/index/<run>              its entry in the index of runs
  *   @run/cancel/<run>             a cancel
@@ -40,7 +41,7 @@ export interface RunRecord {
   readonly digest: string
   /** Tells this run from an earlier one with the same id. Absent until the first activation. A restart changes it. */
   tag?: string
-  /** The first tag. Absent in a record that `upgrade-record.ts` must convert. */
+  /** The first tag, which stays through restarts. Absent in a record that `upgrade-record.ts` must convert. */
   historyId?: string
   /** The history has the parts from `firstPart` to below `nextPart`. */
   firstPart?: number
@@ -59,16 +60,16 @@ export interface RunRecord {
   undoFailed?: string[]
   undoReasons?: Record<string, string>
   /** When to look for missing reports, to send from an outbox (stored as `feed`), to ask for a lane, and to replay again. */
-  timers: { check?: Timer; feed?: Timer; lane?: Timer; replay?: Timer }
+  timers: { check?: RunTimer; feed?: RunTimer; lane?: RunTimer; replay?: RunTimer }
   /** When the record becomes ready. */
   wakeAt?: number
   /** The due time of the run's entry in the index. Absent if the run has no entry. */
   entryDueAt?: number
   /** The next activation may store checkpoints. So the history may be longer than this record says. */
   allowsCheckpoints?: true
-  /** Why the last replay could not go on. */
+  /** Present while the run is blocked: why the last replay could not go on. */
   error?: string
-  /** The function has killed its worker. */
+  /** The function seems to kill its worker: see `crashes.ts`. */
   isLethal?: true
   readonly timeoutMs?: number | undefined
   timesOutAt?: number
@@ -93,8 +94,8 @@ export interface Restart {
   readonly input: StoredValue
 }
 
-/** The next instant of a task that is repeated after growing delays. Instants are by the store's clock. */
-export interface Timer {
+/** When a run repeats some work, by the store's clock, and after which delay. The record is due no later than its first timer. */
+export interface RunTimer {
   readonly at: number
   readonly pauseMs: number
 }

@@ -39,7 +39,7 @@ import { pack, recipientOf } from '../records.js'
 import { otherMeaningOf } from './dialects.js'
 import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
 import { type Definition, type Schedule, ScheduleStore } from './store.js'
-import { callOf, callTarget, messageOf, slotId } from './target.js'
+import { callTarget, enqueueCallOf, messageOf, slotId } from './target.js'
 import { handleTimer, type ScheduleEvent } from './timer-handler.js'
 import { Timetable } from './timetable.js'
 import { NEVER } from './timing.js'
@@ -131,10 +131,10 @@ export class Schedules implements AsyncDisposable {
     const definition = await this.#define(name, to, payload, options)
     const doubt = options.cron && otherMeaningOf(options.cron)
     if (doubt) this.#warn('MILLRACE_CRON_DIALECT', name, `has the pattern ${describeValue(options.cron)}: ${doubt}`)
-    if (isDeepStrictEqual((await this.#readIfWhole(name))?.definition, definition)) return
+    if (isDeepStrictEqual((await this.#readIfIntact(name))?.definition, definition)) return
     // The time comes first. Otherwise two processes that make the schedule at once could lose a slot between their times.
     const now = await this.#store.now()
-    const before = (await this.#readIfWhole(name))?.timetable ?? new Timetable([])
+    const before = (await this.#readIfIntact(name))?.timetable ?? new Timetable([])
     const timetable = before.changedTo(timingOf(definition.options), now)
     await this.#store.write(name, definition, timetable)
     if (options.endAt !== undefined && timetable.next() === NEVER)
@@ -187,7 +187,7 @@ export class Schedules implements AsyncDisposable {
     checkOptions(options, 'list', { limit: integer(1) })
     const names = await this.#store.names(options.limit)
     const listed: ListedSchedule[] = []
-    for await (const schedule of this.#store.readWhole([...names.keys()].sort())) {
+    for await (const schedule of this.#store.readIntact([...names.keys()].sort())) {
       const { name, definition, cursor, manual, timetable, pausedAt } = schedule
       listed.push({
         name,
@@ -215,7 +215,7 @@ export class Schedules implements AsyncDisposable {
     const slotAt = await this.#store.now()
     const sent = { queue: definition.queue, id: `${slotId(this.name, name, slotAt)}/${session.nextId()}`, slotAt }
     const message = messageOf(definition, sent)
-    const { target, call } = callOf(this.#store.records, sent.queue, message)
+    const { target, call } = enqueueCallOf(this.#store.records, sent.queue, message)
     await passEnqueue(target, call, async (passed) => {
       await callTarget(backend, sent.queue, (driver, token) => driver.enqueue(withHeaders([message], passed), token))
       return [{ id: sent.id, status: 'enqueued' }]
@@ -270,8 +270,8 @@ export class Schedules implements AsyncDisposable {
   }
 
   /** A broken schedule counts as none, with a warning. */
-  async #readIfWhole(name: string): Promise<Schedule | undefined> {
-    return (await this.#store.readWhole([name]).next()).value
+  async #readIfIntact(name: string): Promise<Schedule | undefined> {
+    return (await this.#store.readIntact([name]).next()).value
   }
 
   async #readExisting(name: string): Promise<Schedule> {

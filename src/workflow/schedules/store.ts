@@ -28,7 +28,7 @@ export interface Definition {
   readonly options: ScheduleOptions
 }
 
-interface Timer extends Definition {
+interface TimerRecord extends Definition {
   readonly periods?: readonly Period[]
   /** Replaces `periods` if one has `startAt` or `endAt`. So a worker that does not know them fails, and sends no wrong slot. */
   readonly boundedPeriods?: readonly Period[]
@@ -96,7 +96,7 @@ export class ScheduleStore {
   }
 
   /** Reads a page of schedules with each call. Leaves out missing ones, and broken ones with a warning. */
-  async *readWhole(names: readonly string[]): AsyncGenerator<Schedule, undefined> {
+  async *readIntact(names: readonly string[]): AsyncGenerator<Schedule, undefined> {
     for (let at = 0; at < names.length; at += PAGE_SIZE) {
       const page = names.slice(at, at + PAGE_SIZE)
       const records = await this.records.read(page.flatMap(idsOf))
@@ -142,7 +142,7 @@ export class ScheduleStore {
   recordsOf({ name, definition, timetable, cursor }: Omit<Schedule, 'manual' | 'pausedAt'>, delayMs: number) {
     const { periods } = timetable
     const isBounded = periods.some(({ timing }) => (timing.startAt ?? timing.endAt) !== undefined)
-    const timer: Timer = { ...definition, ...(isBounded ? { boundedPeriods: periods } : { periods }) }
+    const timer: TimerRecord = { ...definition, ...(isBounded ? { boundedPeriods: periods } : { periods }) }
     return [
       this.records.put(`timer/${name}`, timer, { delayMs: Math.min(delayMs, FOR_EVER_MS) }),
       this.records.put(`cursor/${name}`, cursor),
@@ -190,7 +190,7 @@ function idsOf(name: string): string[] {
 
 /** Takes the records in the order of `KINDS`. */
 function scheduleOf(name: string, records: readonly unknown[]): Schedule | undefined {
-  const [timer, cursor, manual, pause] = records as [Timer?, (Cursor | null)?, (Sent | null)?, (Pause | null)?]
+  const [timer, cursor, manual, pause] = records as [TimerRecord?, (Cursor | null)?, (Sent | null)?, (Pause | null)?]
   if (timer === undefined) return undefined
   try {
     record(timer, 'timer')

@@ -22,7 +22,7 @@ export function messageOf({ queue, message }: Definition, { id, slotAt }: Sent):
 }
 
 /** The message of a slot for the middleware of a `Schedules`. A worker has no codec, so a payload that is no JSON stays bytes. */
-export function callOf({ hooks }: HookedQueue, queue: string, message: NewMessage) {
+export function enqueueCallOf({ hooks }: HookedQueue, queue: string, message: NewMessage) {
   const { bytes, whenExpired: _, isCopy: __, ...options } = message
   let payload: unknown = bytes
   try {

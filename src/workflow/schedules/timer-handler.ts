@@ -10,7 +10,7 @@ import { passAhead } from '../../engine/store/enqueue-hooks.js'
 import { commit, type Records } from '../records.js'
 import { dueOf, type Skipped } from './due.js'
 import { nameOf, type Schedule, type ScheduleStore, type Sent } from './store.js'
-import { callOf, isUnderWay, messageOf, slotId } from './target.js'
+import { enqueueCallOf, isUnderWay, messageOf, slotId } from './target.js'
 
 /** A worker emits these when the store has confirmed them. `name` is that of the schedule. */
 export type ScheduleEvent =
@@ -62,7 +62,7 @@ export async function handleTimer(schedules: string, store: ScheduleStore, timer
 async function passSlots(records: Records, carry: readonly CarriedMessage[], stored: Promise<void>) {
   const passing = carry.map(async ({ queue, message }) => {
     if (queue === records.name) return { queue, message }
-    const { target, call } = callOf(records, queue, message)
+    const { target, call } = enqueueCallOf(records, queue, message)
     const [passed = message] = await passAhead(target, call, [message], () => stored.then(() => [message.id]))
     return { queue, message: passed }
   })

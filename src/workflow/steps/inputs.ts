@@ -13,13 +13,13 @@ import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Recipient } from '../records.js'
 import type { StepOptions } from '../run.js'
 import type { ActivationContext } from '../runs/host.js'
-import { BYTES_OF_CHILD, MAX_MAP_BYTES } from '../runs/limits.js'
+import { MAX_MAP_BYTES, OVERHEAD_PER_INPUT } from '../runs/limits.js'
 import { firstRecord, messageForRun } from '../runs/record.js'
 import { storeValue } from '../values.js'
 import type { Step } from './step.js'
 
 /** The first input that cannot be stored, and why. */
-export interface Refusal {
+export interface RefusedInput {
   readonly index: number
   readonly error: unknown
 }
@@ -27,7 +27,7 @@ export interface Refusal {
 export class Inputs {
   readonly queue: OpenQueue<unknown>
   readonly #messages: (NewMessage | Promise<NewMessage>)[] = []
-  #refusal: Refusal | undefined
+  #refusal: RefusedInput | undefined
 
   /** Encodes at once, before the function can change an input. The messages get their ids when they are sent. */
   constructor(
@@ -58,7 +58,7 @@ export class Inputs {
   async messages(
     { delivery: cause, signal }: ActivationContext,
     whenStored: () => Promise<string[]>,
-  ): Promise<NewMessage[] | Refusal> {
+  ): Promise<NewMessage[] | RefusedInput> {
     if (this.#refusal) return this.#refusal
     await this.queue.ready(signal)
     await this.queue.refreshSettings(signal)
@@ -101,7 +101,7 @@ function childRun({ codec }: Recipient, input: unknown, options: StepOptions | u
 }
 
 function addTo(total: number, { bytes }: NewMessage): number {
-  const sum = total + bytes.byteLength + BYTES_OF_CHILD
+  const sum = total + bytes.byteLength + OVERHEAD_PER_INPUT
   if (sum > MAX_MAP_BYTES) throw new LimitError('maxMapBytes', MAX_MAP_BYTES, sum)
   return sum
 }

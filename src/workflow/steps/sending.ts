@@ -17,7 +17,7 @@ import type { Activation } from '../runs/activation.js'
 import { MAX_MAP_BYTES } from '../runs/limits.js'
 import { messageForRun, type RunRecord, retryMessage } from '../runs/record.js'
 import { postponeCheck } from './checks.js'
-import type { Refusal } from './inputs.js'
+import type { RefusedInput } from './inputs.js'
 import { hasOutbox, isOver, type Step } from './step.js'
 
 const BATCH_BYTES = 512 * 1024
@@ -52,7 +52,7 @@ export function sendStep(
   activation: Activation,
   step: Step,
   to: OpenQueue<unknown>,
-  messages: NewMessage[] | Refusal,
+  messages: NewMessage[] | RefusedInput,
   done?: ReadonlySet<number>,
 ): void {
   if (!Array.isArray(messages)) return refuse(activation, step, messages)
@@ -97,7 +97,7 @@ export async function sendFromOutbox(activation: Activation): Promise<void> {
       : activation.backOff(timers.feed, FIRST_BACKOFF_MS, MAX_BACKOFF_MS)
 }
 
-function refuse(activation: Activation, step: Step, { index, error }: Refusal): void {
+function refuse(activation: Activation, step: Step, { index, error }: RefusedInput): void {
   step.failedAt = index
   activation.endStep(step, failure(`${index > 0 ? `input ${index}: ` : ''}${describeReason(error)}`))
 }

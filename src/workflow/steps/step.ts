@@ -12,7 +12,7 @@ import type { End, Report } from '../../engine/claims/report.js'
 export interface Step {
   /** Unique in its run. A name that repeats gets a number: `model`, `model#2`. */
   readonly name: string
-  /** Counts the steps that have begun before it. */
+  /** Counts the steps that have begun before it. The `index` of a report or a message counts the inputs of one step instead. */
   readonly index: number
   /** How often the run had been retried when the step first began. It keeps the ids apart from those of a dropped step. */
   readonly retries?: number | undefined
@@ -27,10 +27,10 @@ export interface Step {
   isAlongside?: true
   /** When a sleep ends, or a wait times out. */
   until?: number | undefined
-  /** `sent` counts its stored messages, and `ended` their reports. */
+  /** `sent` counts its stored messages, and `ended` their reports. A closure at work, or a taken value, counts as one message. */
   sent: number
   ended: number
-  /** `feeds` counts the batches in its outbox, and `fed` those that were sent. Both are stored names. */
+  /** `feeds` counts the batches in its outbox, and `fed` those that were sent. Stored records fix these two names. */
   feeds?: number
   fed?: number
   /** All messages below this index have reported. */
@@ -41,10 +41,11 @@ export interface Step {
   bytes?: number
   /** Present once the step is being stopped: so many of its messages were cancelled. */
   stopped?: number
+  /** The index of the input that has failed the step. It is no instant. */
   failedAt?: number
   /** How many of the counted reports are not `done`. */
   failures?: number
-  /** The end of each input, if no stored report or value holds it. */
+  /** One end for the whole step. Absent if each input has a stored report, or if a stored value is the result. */
   end?: Report
   /** The name under which a wait gets its value, and the message of the value that the wait has taken. */
   readonly valueName?: string | undefined
@@ -59,6 +60,7 @@ export interface Step {
 
 /** An attempt of a closure that is at work. */
 export interface Running {
+  /** The id of its `AttemptGroup`. */
   readonly group: number
   /** The delay before the next attempt if the worker is lost. Absent in the last attempt. */
   readonly delayMs: number | undefined

@@ -17,7 +17,7 @@ const NO_VALUE: Report = { state: 'done', result: undefined }
 const TIMED_OUT = failure('no value was sent before its timeout')
 
 /** Ends the sleeps and the waits whose time was up at an instant. */
-export function endSleeps(activation: Activation, at: number): void {
+export function endDueSleepsAndWaits(activation: Activation, at: number): void {
   const due = activation.openSteps.filter(({ until }) => until !== undefined && until <= at)
   for (const step of due.sort((a, b) => Number(a.until) - Number(b.until)))
     endWithoutValue(activation, step, step.kind === 'wait' ? TIMED_OUT : NO_VALUE)

@@ -12,17 +12,16 @@ export type MessageRow = readonly [
   id: string,
   state: State,
   key: string | null,
-  details: string | null,
+  details: Details | null,
   token: string | null,
   consumer: string,
   isAtMostOnce: boolean,
-  byteLength: number | null,
-  payloadOrResult: string | null,
-  numbers: readonly [
-    ...[version: number, priority: number, size: number, attempt: number, deliveries: number],
-    ...[enqueuedAt: number, arrivedAt: number, arrival: number, rank: number, place: number],
-    ...[dueAt: number | null, fence: number, claimedAt: number, ended: number | null, endedAt: number],
-  ],
+  /** In hex, or `false` if it is too large to travel unasked. */
+  payloadOrResult: string | null | false,
+  ...[version: number, priority: number, size: number, attempt: number, deliveries: number],
+  ...[enqueuedAt: number, arrivedAt: number, arrival: number, rank: number, place: number, dueAtOrZero: number],
+  /** The number and the time of the claim, or of the end. A waiting message has neither. */
+  ...[number: number, at: number],
 ]
 
 /** The rare fields of a message, which share the column `details`. A later release may add more. */
@@ -62,12 +61,13 @@ export function fromBase64(text: string | null | undefined): Uint8Array | undefi
 }
 
 export function parseRow(sent: MessageRow): Row {
-  const [id, state, key, detailsText, token, consumer, isAtMostOnce, byteLength, base64, numbers] = sent
-  const [version, priority, size, attempt, deliveryCount, enqueuedAt, arrivedAt, arrival, rank, place] = numbers
-  const { 10: dueAt, 11: fence, 12: claimedAt, 13: ended, 14: endedAt } = numbers
-  const details: Details = detailsText === null ? NO_DETAILS : JSON.parse(detailsText)
+  const [id, state, key, sentDetails, token, consumer, isAtMostOnce, hex, version, priority, size, attempt] = sent
+  const { 12: deliveryCount, 13: enqueuedAt, 14: arrivedAt, 15: arrival, 16: rank, 17: place } = sent
+  const { 18: dueAt, 19: number, 20: at } = sent
+  const hasEnded = token === null && number !== undefined
+  const details = sentDetails ?? NO_DETAILS
   const { headers, ttlMs, whenExpired = 'drop', errors = NO_ERRORS, returns = 0, log } = details
-  const bytes = fromBase64(base64)
+  const bytes = typeof hex === 'string' ? Buffer.from(hex, 'hex') : undefined
   const message: Message = {
     id: fromText(id),
     priority,
@@ -79,7 +79,7 @@ export function parseRow(sent: MessageRow): Row {
     ttlMs,
     whenExpired,
     state,
-    dueAt: (ended === null && dueAt) || NEVER,
+    dueAt: (!hasEnded && dueAt) || NEVER,
     arrivedAt,
     arrival,
     rank,
@@ -95,14 +95,22 @@ export function parseRow(sent: MessageRow): Row {
   if (token !== null) {
     const isCancelRequested = details.isCancelRequested ?? false
     const progress = fromBase64(details.progress)
-    message.claim = { token, fence, claimedAt, consumer: fromText(consumer), isAtMostOnce, isCancelRequested, progress }
+    message.claim = {
+      token,
+      fence: number,
+      claimedAt: at,
+      consumer: fromText(consumer),
+      isAtMostOnce,
+      isCancelRequested,
+      progress,
+    }
   }
-  if (ended !== null) {
+  if (hasEnded) {
     const { reason, stack, attempts = 0 } = details
     const result = state === 'done' ? bytes : undefined
-    message.ending = { number: ended, at: endedAt, reason, stack, attempts, result }
+    message.ending = { number, at, reason, stack, attempts, result }
   }
-  return { message, version, details, lacksBytes: byteLength !== null && base64 === null }
+  return { message, version, details, lacksBytes: hex === false }
 }
 
 /** The columns of a message, without its payload and the number of its end. */

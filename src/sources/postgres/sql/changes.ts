@@ -86,7 +86,8 @@ BEGIN
   -- The usual ack. It would fit into "updates", but that statement takes much longer to start.
   IF c ? 'acks' THEN
     UPDATE messages m SET state = 'done', version = s.version, ended = before.ends + r.nth_end, ended_at = s.written_at,
-      key = NULL, due_at = NULL, token = NULL, consumer = NULL, details = NULL, payload = NULL, result = decode(r.result, 'base64')
+      key = NULL, due_at = NULL, token = NULL, fence = NULL, consumer = NULL, claimed_at = NULL,
+      details = NULL, payload = NULL, result = decode(r.result, 'base64')
     FROM jsonb_to_recordset(c->'acks') r(id text, nth_end int, result text) WHERE ${hasId('r.id')};
   END IF;
   IF c ? 'updates' THEN

@@ -28,10 +28,10 @@ CREATE FUNCTION clean_up(s queue_states) RETURNS queue_states LANGUAGE plpgsql A
 DECLARE now_ms bigint := s.written_at; up_to bigint; reply_state text;
 BEGIN
   up_to := least(s.ends, s.outcomes_deleted + ${MAX_DELETED});
-  up_to := least(up_to, (SELECT ended - 1 FROM messages WHERE queue = s.queue AND (state = 'dead') = false
+  up_to := least(up_to, (SELECT ended - 1 FROM messages WHERE queue = s.queue AND state <> 'dead'
     AND ended > greatest(s.outcomes_deleted, s.forgotten, s.ends - s.max_outcomes) AND ended <= up_to
     AND ended_at > greatest(s.forgotten_before - 1, now_ms - s.outcomes_ms) ORDER BY ended LIMIT 1));
-  DELETE FROM messages WHERE ctid = ANY (ARRAY(SELECT ctid FROM messages WHERE queue = s.queue AND (state = 'dead') = false
+  DELETE FROM messages WHERE ctid = ANY (ARRAY(SELECT ctid FROM messages WHERE queue = s.queue AND state <> 'dead'
     AND ended > s.outcomes_deleted AND ended <= up_to AND due_at IS NULL ORDER BY ended));
   s.outcomes_deleted := up_to;
 
@@ -57,7 +57,11 @@ END $$;
 CREATE FUNCTION remove_queue(before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE s queue_states := new_state(before.queue);
 BEGIN
-  DELETE FROM messages WHERE queue = s.queue;
+  -- No index has all messages of a queue.
+  DELETE FROM messages WHERE queue = s.queue AND state = 'ready';
+  DELETE FROM messages WHERE queue = s.queue AND due_at IS NOT NULL;
+  DELETE FROM messages WHERE queue = s.queue AND state = 'dead';
+  DELETE FROM messages WHERE queue = s.queue AND ended IS NOT NULL AND state <> 'dead';
   DELETE FROM key_queues WHERE queue = s.queue;
   DELETE FROM history WHERE queue = s.queue;
   DELETE FROM queue_states WHERE ctid = ANY (ARRAY(SELECT ctid FROM queue_states WHERE written_at < ${NOW} - ${RECEIPT_MS}

@@ -25,13 +25,20 @@ export function hasId(id: string): string {
 /** Larger payloads and results travel only when a step reads them. */
 export const IS_SMALL = 'octet_length(coalesce(m.payload, m.result)) <= 16384'
 
-/** The message `m` as a `MessageRow`. */
+/** The message `m` as the JSON text of a `MessageRow`. The JSON functions of PostgreSQL would take several times as long. */
 export function messageRow(withBytes = 'true'): string {
-  return `json_build_array(m.id, m.state, m.key, m.details, m.token, m.consumer, m.is_at_most_once,
-      octet_length(coalesce(m.payload, m.result)),
-      CASE WHEN ${withBytes} THEN encode(coalesce(m.payload, m.result), 'base64') END,
-      ARRAY[m.version, m.priority, m.size, m.attempt, m.deliveries, m.enqueued_at, m.arrived_at, m.arrival,
-        m.rank, m.place, m.due_at, m.fence, m.claimed_at, m.ended, m.ended_at])`
+  const orNull = (column: string): string => `coalesce(to_json(m.${column}), 'null')`
+  return `'[' || concat_ws(',', to_json(m.id), '"' || m.state || '"', ${orNull('key')}, coalesce(m.details, 'null'),
+      ${orNull('token')}, ${orNull('consumer')}, (m.is_at_most_once IS TRUE)::text,
+      CASE WHEN NOT (${withBytes}) THEN 'false' ELSE coalesce('"' || encode(coalesce(m.payload, m.result), 'hex') || '"', 'null') END,
+      m.version, m.priority, m.size, m.attempt, m.deliveries, m.enqueued_at, m.arrived_at, m.arrival, m.rank, m.place,
+      coalesce(m.due_at, 0), coalesce(m.fence, m.ended), coalesce(m.claimed_at, m.ended_at)) || ']'`
+}
+
+/** The JSON text of a reply. `rows` are texts with message rows and commas between them, and `fields` are pairs of name and value. */
+export function replyWith(rows: Readonly<Record<string, string>>, fields: string): string {
+  const lists = Object.entries(rows).map(([name, text]) => `'"${name}":[', ${text}, '],'`)
+  return `concat('{', ${lists.join(', ')}, substr(json_build_object(${fields})::text, 2))`
 }
 
 /** The columns `rank` and `place`, as `placeOf` of the lifecycle computes them. */

@@ -51,9 +51,9 @@ BEGIN
   WHEN 'claimed' THEN
     items := ARRAY(SELECT id FROM (SELECT id, fence ${dueIn('claimed', 'fence > pos[1]')}) claims ORDER BY fence LIMIT n);
   WHEN 'dead' THEN
-    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND (state = 'dead') = true AND ended > pos[1] ORDER BY ended LIMIT n);
+    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND state = 'dead' AND ended > pos[1] ORDER BY ended LIMIT n);
   WHEN 'lastDead' THEN
-    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND (state = 'dead') = true AND ended > 0 ORDER BY ended DESC LIMIT n);
+    items := ARRAY(SELECT id FROM messages WHERE queue = s.queue AND state = 'dead' AND ended > 0 ORDER BY ended DESC LIMIT n);
   WHEN 'oldest' THEN
     -- The messages of rank 0 are ready in the order of their arrival, so they need no second index.
     pos := CASE WHEN s.has_keys THEN '{0,0,0}' WHEN s.fronts[1][1] = 0 THEN ARRAY[0, s.fronts[1][2], s.fronts[1][3]] END;
@@ -145,7 +145,7 @@ BEGIN
 
   RETURN NEXT json_build_object('now', now_ms, 'state', s, 'settings', (SELECT settings FROM queues WHERE name = s.queue),
     'lists', answers, 'keyQueues', key_rows, 'inbox', entries, 'hasLongerInbox', cardinality(entries) < cardinality(numbers));
-  RETURN QUERY SELECT ${messageRow(`${IS_SMALL} OR large ? m.id`)}::text
+  RETURN QUERY SELECT ${messageRow(`${IS_SMALL} OR large ? m.id`)}
     FROM (SELECT DISTINCT unnest(ids)) r(id), messages m WHERE ${hasId('r.id')};
 END $$;
 

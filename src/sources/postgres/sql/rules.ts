@@ -8,6 +8,10 @@ import { dueIn, hasId, keyQueueOf, messageRow, openFrom, READY_OF_KEY, rankAndPl
 /** How many messages a consumer could claim, if the queue has no pause, cooldown or rate. */
 export const CLAIMABLE = 'least(s.ready - s.held_back, s.max_claimed - s.claimed)'
 
+/** All ready, delayed and claimed messages. */
+const LIVE = `FROM (SELECT ctid, * FROM messages WHERE queue = s.queue AND state = 'ready'
+    UNION ALL SELECT ctid, * FROM messages WHERE queue = s.queue AND state IN ('delayed', 'claimed') AND due_at IS NOT NULL) live`
+
 /** The assignments that give the message `m` to a consumer. */
 function granted(fence: string): string {
   return `state = 'claimed', key_queue = NULL, version = s.version, deliveries = deliveries + 1, due_at = lease_end,
@@ -74,11 +78,12 @@ BEGIN
   RETURN advance_due(s, s.written_at);
 END $$;
 
-CREATE FUNCTION claim(INOUT s queue_states, request jsonb, room int, OUT claims json[]) LANGUAGE plpgsql AS $$
+-- "keys" are those of the claims whose id is not their key.
+CREATE FUNCTION claim(INOUT s queue_states, request jsonb, room int, OUT claims text, OUT keys text[]) LANGUAGE plpgsql AS $$
 DECLARE
   lease_end bigint := least(s.written_at + 1 + (request->>'lease_ms')::bigint, ${Number.MAX_SAFE_INTEGER});
   secret text := request->>'secret'; claimer text := request->>'consumer'; takes boolean := request->>'take';
-  k key_queues; wanted int; got int; got_bytes bigint; got_rows json[]; last_pos bigint[];
+  k key_queues; wanted int; got int; got_bytes bigint; got_rows text; last_pos bigint[]; parts text[];
 BEGIN
   s.fence := greatest(s.fence, s.written_at * 1000);
   LOOP
@@ -88,8 +93,9 @@ BEGIN
       SELECT * INTO k ${openFrom('s.fronts[1]')} LIMIT 1;
       IF NOT FOUND THEN s.fronts := s.fronts[2:]; CONTINUE; END IF;
       UPDATE messages m SET ${granted('s.fence + 1')}
-      WHERE (queue, id) = (s.queue, k.first_id) RETURNING 1, size, ARRAY[${messageRow()}] INTO STRICT got, got_bytes, got_rows;
+      WHERE (queue, id) = (s.queue, k.first_id) RETURNING 1, size, ${messageRow()} INTO STRICT got, got_bytes, got_rows;
       s.fronts := ARRAY[[k.rank, k.turn, k.place, k.arrival]] || s.fronts[2:];
+      IF k.key <> k.first_id THEN keys := keys || k.key; END IF;
       s.turn := greatest(s.turn, k.turn);
       k.turn := s.turn + 1;
       s := change_key_queue(s, k, -1, 1, 0, NULL);
@@ -97,22 +103,23 @@ BEGIN
       WITH claimed AS (
         UPDATE messages m SET ${granted('s.fence + n')}
         FROM unnest(ARRAY(SELECT ctid ${readyFrom('s.fronts[1]')} LIMIT wanted)) WITH ORDINALITY first(at, n)
-        WHERE m.ctid = first.at RETURNING size, ${messageRow()} AS claim, ARRAY[[rank, place, arrival]] AS pos)
-      SELECT count(*), coalesce(sum(size), 0), array_agg(claim), max(pos) INTO got, got_bytes, got_rows, last_pos FROM claimed;
-      s.fronts := CASE WHEN got = wanted THEN last_pos END || s.fronts[2:];
+        WHERE m.ctid = first.at RETURNING size, ${messageRow()} AS claim,
+          CASE WHEN n = wanted THEN ARRAY[[rank, place, arrival]] END AS pos)
+      SELECT count(*), coalesce(sum(size), 0), string_agg(claim, ','), max(pos) INTO got, got_bytes, got_rows, last_pos FROM claimed;
+      s.fronts := last_pos || s.fronts[2:];
     END IF;
-    claims := claims || got_rows;
+    IF got > 0 THEN parts := array_append(parts, got_rows); END IF;
     s.claims_granted := s.claims_granted + got; s.fence := s.fence + got;
     s.ready := s.ready - got; s.ready_bytes := s.ready_bytes - got_bytes; s.claimed := s.claimed + got;
     s.claimed_due_from := least(s.claimed_due_from, lease_end);
   END LOOP;
+  claims := array_to_string(parts, ',');
   IF s.ready = s.held_back THEN s.fronts := '{}'; END IF;
 END $$;
 
 -- In the queue of a workflow, the id of a run's record is the key of its other messages.
-CREATE FUNCTION records_of(s queue_states, claims json[]) RETURNS json[] LANGUAGE plpgsql AS $$ BEGIN
-  RETURN ARRAY(SELECT ${messageRow()} FROM unnest(claims) claim, messages m
-    WHERE ${hasId('nullif(claim->>2, claim->>0)')} AND m.ended IS NULL);
+CREATE FUNCTION records_of(s queue_states, keys text[]) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
+  RETURN (SELECT string_agg(${messageRow()}, ',') FROM unnest(keys) run, messages m WHERE ${hasId('run')} AND m.ended IS NULL);
 END $$;
 
 -- Applies a new ageing, or new limits of keys. Only this function and the removal of a queue touch all its messages.
@@ -128,7 +135,7 @@ BEGIN
   END IF;
   UPDATE messages SET (rank, place) = (${rankAndPlace('priority', 'arrived_at')}),
     key_queue = CASE WHEN s.has_keys AND state = 'ready' THEN coalesce(key, '') END
-  WHERE queue = s.queue AND state IN ('ready', 'delayed');
+  WHERE ctid = ANY (ARRAY(SELECT ctid ${LIVE} WHERE state <> 'claimed'));
   DELETE FROM key_queues WHERE queue = s.queue;
   s.fronts := '{}'; s.held_back := 0;
   IF NOT s.has_keys THEN
@@ -138,7 +145,7 @@ BEGIN
   END IF;
   FOR r IN SELECT coalesce(key, '') AS key, count(*) FILTER (WHERE state = 'ready') AS ready,
       count(*) FILTER (WHERE state = 'claimed') AS claimed, count(*) FILTER (WHERE state = 'delayed') AS waiting
-    FROM messages WHERE queue = s.queue AND ended IS NULL AND (state <> 'delayed' OR deliveries > 0) GROUP BY 1
+    ${LIVE} WHERE state <> 'delayed' OR deliveries > 0 GROUP BY 1
   LOOP
     s := change_key_queue(s, key_queue_of(s, r.key), r.ready, r.claimed, r.waiting, '{0,0,0}');
   END LOOP;

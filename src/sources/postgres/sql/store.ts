@@ -5,14 +5,24 @@
  * or answers with a `Conflict`. The first change is of the caller's own queue, whose state gets the receipt.
  */
 import { isCleanUpDue } from './clean-up.js'
-import { dueIn, ENTRY_POINT, hasId, messageRow, NOW } from './fragments.js'
+import { dueIn, ENTRY_POINT, messageRow, NOW, replyWith } from './fragments.js'
 import { MAX_QUICK_ENTRIES } from './inbox.js'
 import { CLAIMABLE } from './rules.js'
 
 /** A claim takes about so many bytes at most, because its answer is one string. */
-const MAX_CLAIM_BYTES = 128 * 1024 * 1024
+const MAX_CLAIM_BYTES = 64 * 1024 * 1024
 /** The next instant at which the lifecycle has work to do. */
 const UPKEEP_AT = 'least(s.ready_due_from, s.claimed_due_from, s.keys_due_from, nullif(s.follow_ups_due_at, 0))'
+
+const QUICK_REPLY = replyWith(
+  { claims: 'claims', records: 'records' },
+  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'missed', missed, 'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
+    'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE least(${UPKEEP_AT}, s.delayed_due_from) END`,
+)
+const FOUND_REPLY = replyWith(
+  { claims: 'claims' },
+  `'now', lost.written_at, 'nextDueAt', lost.written_at, 'queues', ARRAY[json_build_object('version', lost.version)]`,
+)
 
 export function storeFunctions(schema: string): string {
   return `
@@ -20,7 +30,7 @@ CREATE FUNCTION store_quick(sent jsonb, OUT answer text, OUT must_flush boolean)
 DECLARE
   changes jsonb := sent->'changes'; request jsonb := sent->'claim'; max_moved int := sent->>'max_moved';
   now_ms bigint; c jsonb; s queue_states; states queue_states[]; before queue_states;
-  refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims json[]; room int; is_cut boolean;
+  refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims text; records text; room int; is_cut boolean;
   moved int; missed bigint; was_held boolean; is_changed boolean; results json[];
 BEGIN
   PERFORM lock_queues(changes);
@@ -68,6 +78,7 @@ BEGIN
         granted := claim(s, request, room);
         s := granted.s;
         claims := granted.claims;
+        IF request ? 'with_records' AND granted.keys IS NOT NULL THEN records := records_of(s, granted.keys); END IF;
       END IF;
       -- The consumer will wait, so it needs the exact time of the next upkeep.
       IF s.claims_granted < greatest((request->>'max')::int, 1) THEN
@@ -85,10 +96,7 @@ BEGIN
       'wasHeldBack', was_held, 'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms);
   END LOOP;
 
-  answer := json_build_object('now', now_ms, 'queues', results, 'taken', taken, 'claims', claims, 'moved', moved, 'missed', missed,
-    'records', CASE WHEN claims IS NOT NULL AND request ? 'with_records' THEN records_of(s, claims) END,
-    'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
-    'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE least(${UPKEEP_AT}, s.delayed_due_from) END);
+  answer := ${QUICK_REPLY};
 END $$;
 
 CREATE FUNCTION store_exact(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
@@ -140,7 +148,7 @@ END $$;
 
 -- The lock waits for the lost call if it still runs. New terms refuse the call if it arrives later.
 CREATE FUNCTION find_receipt(sent jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
-DECLARE before queue_states; s queue_states; lost queue_states;
+DECLARE before queue_states; s queue_states; lost queue_states; claims text;
 BEGIN
   PERFORM lock_queues(jsonb_build_array(sent));
   before := state_of(sent->>'queue');
@@ -151,10 +159,8 @@ BEGIN
     PERFORM save_state(s, before, NULL);
     RETURN 'null';
   END IF;
-  RETURN json_build_object('now', lost.written_at, 'nextDueAt', lost.written_at, 'moved', 0,
-    'queues', ARRAY[json_build_object('version', lost.version)],
-    'claims', ARRAY(SELECT ${messageRow()}
-      FROM unnest(ARRAY(SELECT id ${dueIn('claimed', 'fence > lost.fence - lost.claims_granted AND fence <= lost.fence')})) r(id), messages m
-      WHERE ${hasId('r.id')} ORDER BY fence));
+  SELECT string_agg(${messageRow()}, ',' ORDER BY fence) INTO claims
+  FROM (SELECT * ${dueIn('claimed', 'fence > lost.fence - lost.claims_granted AND fence <= lost.fence')}) m;
+  RETURN ${FOUND_REPLY};
 END $$;`
 }

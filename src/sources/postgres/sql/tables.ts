@@ -5,10 +5,10 @@
  * queue says where the first live entry can be.
  */
 
-/** The counters of the lifecycle that a quick call adds to. */
+/** The counters of the lifecycle that a quick call adds to, the most frequent first. */
 export const ADDED_COUNTERS = [
-  ...['ready', 'delayed', 'claimed', 'dead', 'bytes', 'ready_bytes', 'arrivals', 'deaths', 'ends', 'missed'],
-  ...['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'],
+  ...['claimed', 'bytes', 'ends', 'acked', 'ready', 'ready_bytes', 'arrivals', 'enqueued', 'delayed', 'forwarded'],
+  ...['dead', 'deaths', 'missed', 'purged', 'expired', 'cancelled', 'dropped'],
 ]
 
 /** Autovacuum's default waits until a fifth of a table is dead, which takes long beside a large backlog. */
@@ -52,20 +52,21 @@ CREATE TABLE messages (
   -- When the delay, the lease or the time to live ends. For the reply to a request, when the reply is deleted.
   due_at bigint,
   fence bigint, claimed_at bigint,
-  -- The number among the dead letters, or among the outcomes.
+  -- The number among the outcomes, or among the dead letters.
   ended bigint, ended_at bigint,
   priority int, size int, attempt int, deliveries int, can_expire boolean, is_at_most_once boolean,
   queue text COLLATE "C", id text COLLATE "C", state text COLLATE "C" NOT NULL, key text COLLATE "C",
   -- Only while the message is ready, and keys take turns.
   key_queue text COLLATE "C",
   token text, consumer text, details text, payload bytea, result bytea,
-  PRIMARY KEY (queue, id)
+  PRIMARY KEY (id, queue)
 ) ${VACUUM_EARLY};
 CREATE INDEX messages_ready ON messages (queue, rank, place, arrival) WHERE state = 'ready';
 CREATE INDEX messages_oldest ON messages (queue, arrived_at, arrival) WHERE state = 'ready' AND rank <> 0;
 CREATE INDEX messages_of_key ON messages (queue, key_queue, rank, place, arrival) WHERE key_queue IS NOT NULL;
 CREATE INDEX messages_due ON messages (queue, state, due_at, arrival) WHERE due_at IS NOT NULL;
-CREATE INDEX messages_ended ON messages (queue, (state = 'dead'), ended) WHERE ended IS NOT NULL;
+CREATE INDEX messages_ended ON messages (queue, ended) WHERE ended IS NOT NULL AND state <> 'dead';
+CREATE INDEX messages_dead ON messages (queue, ended) WHERE state = 'dead';
 
 -- One row for each key in use. The lock of the queue keeps the key unique: a unique index would check all its dead versions.
 CREATE TABLE key_queues (

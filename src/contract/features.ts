@@ -20,6 +20,11 @@ export interface DriverFeatures {
    * and handles the messages of one while the store grants the other. Only speed depends on this flag.
    */
   readonly pipelined: boolean
+  /**
+   * A call costs as much as many messages in it. So a claim first waits for all handlers that end without I/O, and serves their
+   * lanes too. Only speed depends on this flag.
+   */
+  readonly costlyCalls?: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */
   readonly ownTransactions: boolean
   /** The driver has {@link AsyncTransactions}, which `enqueueWithin`, `ackWithin` and `startWithin` need. */

@@ -64,7 +64,7 @@ export class ClaimLoop {
     const { calls, until } = this
     const { queue, options, workload } = this.context
     // Waits for the end of this tick, so that one claim serves all lanes that become free in it.
-    await undefined
+    await (queue.backend.features.costlyCalls && new Promise<void>((resolve) => queue.clock.afterMicrotasks(resolve)))
     if (calls.wanted <= 0) return
     const max = calls.claimant.admit(this.#share)
     if (max === 0) return calls.waiter.untilThrottleOpens()

@@ -28,6 +28,7 @@ const FEATURES: DriverFeatures = {
   serverTime: true,
   ordered: true,
   pipelined: false,
+  costlyCalls: true,
   ownTransactions: false,
   asyncTransactions: true,
   claimLimits: true,

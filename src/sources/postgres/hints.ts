@@ -23,7 +23,9 @@ interface Notice extends Partial<Omit<Changes, 'dueAt'>> {
   readonly dueMs?: number | undefined
 }
 
-const NOTICES_APART_MS = 10
+const NOTICES_APART_MS = 20
+/** The slow poll of each consumer comes before a longer delay ends, so that delay needs no notice. */
+const FAR_MS = 6 * 3_600_000
 /** The listener outlasts its last subscriber for so long. Otherwise each `receive()` of a loop would cost the server a new process. */
 const LINGER_MS = 10_000
 const MAX_NOTICE_BYTES = 7_999
@@ -81,11 +83,12 @@ export class PostgresHints {
   publish(queue: string, changes: Changes, now: number, isWatched: boolean): void {
     this.#boards.get(queue)?.publish(changes, now)
     const ended = isWatched ? changes.ended : changes.ended.filter(isRequest)
-    if (!hasChanges({ ...changes, ended })) return
+    const dueAt = changes.dueAt - now > FAR_MS ? NEVER : changes.dueAt - now + REAL_CLOCK.now()
+    if (!hasChanges({ ...changes, dueAt, ended })) return
     const sum = this.#unsent.get(queue) ?? noChanges()
     this.#unsent.set(queue, {
       isReady: sum.isReady || changes.isReady,
-      dueAt: Math.min(sum.dueAt, changes.dueAt - now + REAL_CLOCK.now()),
+      dueAt: Math.min(sum.dueAt, dueAt),
       cancelled: sum.cancelled.concat(changes.cancelled),
       ended: sum.ended.concat(ended),
     })

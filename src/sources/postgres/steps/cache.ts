@@ -3,7 +3,8 @@
  * its steps use, and the server's time. The server checks all of it, so a wrong value only costs another try.
  */
 import { REAL_CLOCK } from '../../../contract/clock.js'
-import { GROUPS, type QueueCopy } from '../copy/queue-copy.js'
+import { holdsRecords } from '../../../contract/names.js'
+import { type Entry, GROUPS, type QueueCopy } from '../copy/queue-copy.js'
 import type { Row } from '../copy/rows.js'
 import { idOfList, type Snapshot, type Snapshots } from '../copy/snapshot.js'
 import type { QueueState } from '../copy/state.js'
@@ -39,12 +40,7 @@ export class Cache implements Snapshots {
       const lists = new Map([...snapshot.lists].filter(([id]) => id === idOfList(GROUPS)))
       this.#queues.set(name, { ...NO_SNAPSHOT, state, lists, ...(isOwn && { rows: this.#rows }) })
     }
-    if (!isOwn) return
-    for (const [id, { before, message, isChanged }] of entries) {
-      if (!isChanged && before?.version === this.#rows.get(id)?.version) continue
-      if (isChanged && version && message?.claim && !before?.lacksBytes) this.#add({ ...before, message, version })
-      else this.forget(id)
-    }
+    if (isOwn) for (const [id, entry] of entries) this.#keepEntry(id, entry, version)
   }
 
   setTime(now: number): void {
@@ -53,6 +49,15 @@ export class Cache implements Snapshots {
 
   addAll(rows: Iterable<Row | undefined>): void {
     for (const row of rows) if (row) this.#add(row)
+  }
+
+  /** A workflow soon replaces the records that it has stored. Their times here are guesses, which a replacement does not read. */
+  #keepEntry(id: string, { before, message, isChanged, isNew }: Entry, version: number | null | undefined): void {
+    if (!isChanged && before?.version === this.#rows.get(id)?.version) return
+    this.forget(id)
+    if (!isChanged || !version || !message) return
+    if (isNew ? message.claim || holdsRecords(this.queue) : message.claim && !before?.lacksBytes)
+      this.#add({ message, version, details: isNew ? undefined : before?.details })
   }
 
   /** Outcomes stay out, because only fresh counters tell whether an outcome is forgotten. */

@@ -26,7 +26,7 @@ import type { Answer, Pending } from './attempt.js'
 import { Cache } from './cache.js'
 import { Calls, type Conflict, type Stored } from './calls.js'
 import { type Batch, ExactAttempt } from './exact-attempt.js'
-import { isServersStep, QuickAttempt } from './quick-attempt.js'
+import { QuickAttempt } from './quick-attempt.js'
 
 const MAX_STEPS = 1_000
 /** In a busy queue each snapshot may lack other rows. After so many reads the steps take the lock. */
@@ -72,11 +72,14 @@ export class Runner {
     this.running = undefined
   }
 
-  /** The steps of a call are all quick, or none is. The server claims last, and once. */
+  /** The steps of a call are all quick, or none is. The server claims last, so only a sweep may follow a claim. */
   #takeSteps(): Pending[] {
-    const end = this.#waiting.findIndex(
-      (step, at, all) => at === MAX_STEPS || isQuick(step) !== isQuick(all[0]) || isServersStep(all[at - 1]?.kind),
-    )
+    let hasClaim = false
+    const end = this.#waiting.findIndex((step, at, [first]) => {
+      const isLate = hasClaim && step.kind?.verb !== 'sweep'
+      hasClaim ||= step.kind?.verb === 'claim'
+      return isLate || at === MAX_STEPS || isQuick(step) !== isQuick(first)
+    })
     const steps = this.#waiting.splice(0, end === -1 ? MAX_STEPS : end)
     for (const { signal, reject } of steps) if (signal?.aborted) reject(signal.reason)
     return steps.filter(({ signal }) => !signal?.aborted)
@@ -143,8 +146,7 @@ export class Runner {
     const claimed = reply.claims?.map(parseRow) ?? []
     const records = reply.records?.map(parseRow) ?? []
     this.cache.addAll([...records, ...claimed])
-    attempt.answerLast(reply, claimed, records)
-    return attempt.answers
+    return attempt.answersWith(reply, claimed, records)
   }
 
   async #tryLocked(batch: Batch): Promise<readonly Answer[] | undefined> {

@@ -74,3 +74,12 @@ it.each([
   const { url } = await rig.use(startPgBouncer(server))
   await expectRefusal(rig.client(changed(url, parts)), cause)
 })
+
+it('in session mode, a waiting worker needs neither listenUrl nor a poll', async () => {
+  const rig = new Rig(onTestFinished)
+  const { url } = await rig.use(startPgBouncer(server, { pool_mode: 'session', default_pool_size: 10 }))
+  const worker = followed(rig.queue(withoutPoll(rig.backend(url)), {}, 'jobs'))
+  await until('the worker listens', () => hasListener(server))
+  await rig.client(url).enqueue('a', { id: 'a' })
+  await expect.poll(() => worker.seen).toEqual(['a 1'])
+})

@@ -13,7 +13,7 @@ it.each([
   ['sentinel', 3],
   ['cluster', 4],
   ['etcd', 5],
-  ['postgres', 6],
+  ['postgres', 9],
 ] as const)(
   'processes on %s keep every rule under faults',
   async (backend, seed) => {

@@ -4,19 +4,21 @@
  * In an outage only one call tries to connect, and the others fail with it. That spares the server. It also leaves gaps between the
  * tries, in which a program whose callers have given up can end.
  */
-import type { Client, PoolClient } from 'pg'
+import type { Client, Pool, PoolClient } from 'pg'
 import { asConnectError, ignore } from './errors.js'
 import { Session, type SessionContext } from './session.js'
 import { CONNECT_MS, type OpenPool } from './target.js'
 
 const CLOSED = 'the backend has closed its connections'
 
+type PooledSession = Session<PoolClient & Client>
+
 export class SessionPool {
   isClosed = false
   #open: OpenPool | undefined
   #isDown = false
   /** The one attempt to connect in an outage. */
-  #attempt: Promise<PoolClient> | undefined
+  #attempt: Promise<PooledSession> | undefined
   /** Rises when a connection goes silent. The idle connections of earlier generations are probably dead too. */
   #generation = 0
   readonly #generations = new WeakMap<PoolClient, number>()
@@ -27,19 +29,17 @@ export class SessionPool {
 
   /** Ends the connection after an error. After a failover, the next connection then finds the new primary. */
   async use<T>(work: (session: Session) => Promise<T>): Promise<T> {
-    const client = await this.#take()
-    const session = new Session(client as PoolClient & Client, this.context)
+    const session = await this.#take()
     const end = (): void => session.end()
     this.#onClose.add(end)
     try {
       const result = await work(session)
-      this.#generations.set(client, this.#generation)
-      session.detach()
-      client.release()
+      this.#generations.set(session.client, this.#generation)
+      giveBack(session)
       return result
     } catch (error) {
       if (session.hasTimedOut) this.#generation += 1
-      this.#discard(session, client)
+      discard(session)
       throw error
     } finally {
       this.#onClose.delete(end)
@@ -52,29 +52,24 @@ export class SessionPool {
     this.#open?.close()
   }
 
-  async #take(): Promise<PoolClient> {
+  async #take(): Promise<PooledSession> {
     if (this.#attempt) await this.#attempt
     const attempt = this.#connect()
     if (this.#isDown) this.#attempt = attempt
-    const client = await attempt.finally(() => {
+    const session = await attempt.finally(() => {
       if (this.#attempt === attempt) this.#attempt = undefined
     })
-    if ((this.#generations.get(client) ?? this.#generation) === this.#generation) return client
-    this.#discard(new Session(client as PoolClient & Client, this.context), client)
+    if ((this.#generations.get(session.client) ?? this.#generation) === this.#generation) return session
+    discard(session)
     return this.#take()
   }
 
-  #discard(session: Session, client: PoolClient): void {
-    session.end()
-    client.release(true)
-  }
-
-  async #connect(): Promise<PoolClient> {
+  async #connect(): Promise<PooledSession> {
     const { target } = this.context
     try {
-      const client = await this.#waitForPool()
+      const session = await this.#waitForPool()
       this.#isDown = false
-      return client
+      return session
     } catch (error) {
       this.#isDown = true
       throw asConnectError(error, target.name, target.hasWorked)
@@ -82,12 +77,12 @@ export class SessionPool {
   }
 
   /** By default, a pool waits for ever. */
-  async #waitForPool(): Promise<PoolClient> {
+  async #waitForPool(): Promise<PooledSession> {
     if (this.isClosed) throw new Error(CLOSED)
     const { target } = this.context
     this.#open ??= target.openPool()
     const { pool } = this.#open
-    const connecting = pool.connect()
+    const connecting = borrow(pool, this.context)
     let giveUp: (why?: string) => void = ignore
     const givenUp = new Promise<never>((_, reject) => {
       giveUp = (why = CLOSED) => reject(new Error(why))
@@ -101,11 +96,30 @@ export class SessionPool {
     try {
       return await Promise.race([connecting, givenUp])
     } catch (error) {
-      connecting.then((late) => late.release(), ignore)
+      connecting.then(giveBack, ignore)
       throw error
     } finally {
       timer.stop()
       this.#onClose.delete(giveUp)
     }
   }
+}
+
+/** With the pool's promise, the session would listen too late for an error that arrives together with the login. */
+function borrow(pool: Pool, context: SessionContext): Promise<PooledSession> {
+  return new Promise((resolve, reject) => {
+    pool.connect((error, client) =>
+      error ? reject(error) : resolve(new Session(client as PooledSession['client'], context)),
+    )
+  })
+}
+
+function giveBack(session: PooledSession): void {
+  session.detach()
+  session.client.release()
+}
+
+function discard(session: PooledSession): void {
+  session.end()
+  session.client.release(true)
 }

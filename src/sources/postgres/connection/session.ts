@@ -32,7 +32,7 @@ export interface SessionContext extends TimerOptions {
   readonly silence: TimeLimit
 }
 
-export class Session {
+export class Session<C extends Client = Client> {
   /** The session has given up on a silent server. */
   hasTimedOut = false
   /** Why the connection has ended. The client rejects later statements without the cause. */
@@ -40,7 +40,7 @@ export class Session {
   #rejectPending: (error: Error) => void = ignore
 
   constructor(
-    readonly client: Client,
+    readonly client: C,
     readonly context: SessionContext,
   ) {
     client.on('error', this.#onError)

@@ -7,6 +7,7 @@ import { Target } from '../../../../src/sources/postgres/connection/target.js'
 import { HandClock } from '../../../support/hand-clock.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { startRelay } from '../../../support/servers/relay.js'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { until } from '../../../support/wait.js'
 import { changed, Rig } from './rig.js'
 
@@ -113,4 +114,23 @@ it('the listener warns of a listenUrl that the server refuses', async () => {
   listen()
   await pass(100)
   await expect.poll(() => heard).toEqual(['down', expect.stringContaining('"shop" does not exist')])
+})
+
+it('outlasts a server that ends a session in the packet that confirms the login', async () => {
+  const rig = new Rig(onTestFinished)
+  let held = Buffer.alloc(0)
+  const proxy = await rig.use(
+    startTcpProxy(server.port, () => ({
+      requests: () => {},
+      replies: (chunk) => {
+        held = Buffer.concat([held, chunk])
+        return { passed: held.includes('FATAL') ? [held] : [], cut: false }
+      },
+    })),
+  )
+  const target = new Target(pg, rig.pool({ connectionString: postgresUrl(proxy) }), 'target', new HandClock())
+  const answer = new Database(target, target, 'millrace', expect.fail).select('flush()', []).catch(String)
+  await until('the server has confirmed the login', () => held.includes('server_version'))
+  await server.endSessions()
+  expect(await answer).toMatch(/^BackendUnavailableError.*administrator command/)
 })

@@ -24,7 +24,11 @@ it('the grants are enough for a role that can create nothing', async () => {
 
 it('the queries show what the page says', async () => {
   const rig = new Rig(onTestFinished)
-  const orders = rig.queue<{ sku: string }>(rig.backend(server.url, { schema: 'millrace' }), { consumer: 'ann' }, 'orders')
+  const orders = rig.queue<{ sku: string }>(
+    rig.backend(server.url, { schema: 'millrace' }),
+    { consumer: 'ann' },
+    'orders',
+  )
   await orders.enqueueAll(['C-3', 'B-2', 'A-1'].map((sku) => ({ id: sku, payload: { sku } })))
   await (await orders.receive()).deadLetter('sold out')
   await orders.receive()

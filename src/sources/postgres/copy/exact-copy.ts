@@ -22,6 +22,8 @@ import type { ListName, Snapshot } from './snapshot.js'
 import { NO_STATE, type QueueState, settingsColumns, stateColumns, termsOf } from './state.js'
 
 export interface ExactHost extends CopyHost {
+  /** The size of the change so far. */
+  readonly bytes: number
   /** How many messages the steps may claim. */
   readonly claims: number
   /** The tokens of the claims that callers have acked in transactions that are still open. */
@@ -32,6 +34,8 @@ export interface ExactHost extends CopyHost {
   readonly skipsUpkeep: boolean
 }
 
+/** Upkeep leaves its other work to the next call once the change is so large. */
+const MAX_UPKEEP_BYTES = 8 * 1024 * 1024
 const MAX_AHEAD = 10_000
 const DUE: ListName = { list: 'due' }
 
@@ -63,6 +67,10 @@ export class ExactCopy extends QueueCopy {
 
   override get history(): HistoryStore | undefined {
     return this.host.skipsUpkeep ? undefined : this.finished
+  }
+
+  override get isFull(): boolean {
+    return this.host.bytes > MAX_UPKEEP_BYTES
   }
 
   override get maxAhead(): number {

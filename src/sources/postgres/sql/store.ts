@@ -74,7 +74,8 @@ BEGIN
       IF s.ready_bytes > ${MAX_CLAIM_BYTES} THEN
         room := least(room, 1 + ${MAX_CLAIM_BYTES} / (request->>'max_payload_bytes')::bigint);
       END IF;
-      IF ${CLAIMABLE} > 0 AND room > 0 THEN
+      -- The change may have put back a message that has expired. The next call ends that message first.
+      IF ${CLAIMABLE} > 0 AND room > 0 AND (s.ready_due_from <= now_ms) IS NOT TRUE THEN
         granted := claim(s, request, room);
         s := granted.s;
         claims := granted.claims;

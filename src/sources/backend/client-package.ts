@@ -18,17 +18,22 @@ function explainMissing(entry: string, name: string): (cause: unknown) => never 
 /**
  * Loads a CommonJS package at once, by the function of a `.cjs` file. It must not be a `.cts` file: Node 20 gives a file that
  * tsx has compiled a `require` that cannot load the clients.
- *
- * In a bundle that is an ES module, the package has no `require` for Node's modules and no `__dirname`. So both are globals while
- * it loads. Everywhere else the package sees its own.
  */
 export function clientPackage<T>(entry: string, name: string, load: (fail: (cause: unknown) => never) => T): T {
+  return withCommonJsGlobals(() => load(explainMissing(entry, name)))
+}
+
+/**
+ * In a bundle that is an ES module, a package has no `require` for Node's modules and no `__dirname`. So both are globals while
+ * `work` runs. Everywhere else the package sees its own.
+ */
+export function withCommonJsGlobals<T>(work: () => T): T {
   // Where esbuild writes CommonJS, `import.meta` is empty.
   const globals = { require: createRequire(import.meta.url ?? __filename), __dirname: '.' }
   const added = Object.entries(globals).filter(([key]) => !(key in globalThis))
   Object.assign(globalThis, Object.fromEntries(added))
   try {
-    return load(explainMissing(entry, name))
+    return work()
   } finally {
     for (const [key] of added) Reflect.deleteProperty(globalThis, key)
   }

@@ -5,6 +5,7 @@ import { Socket } from 'node:net'
 import type { Client, ClientConfig, Pool } from 'pg'
 import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
 import type { ServerAddress } from '../../../contract/driver.js'
+import { withCommonJsGlobals } from '../../backend/client-package.js'
 import { badTarget } from '../../backend/store-url.js'
 import { ignore } from './errors.js'
 
@@ -27,6 +28,7 @@ export class Target {
   readonly name: string
   readonly address: ServerAddress
   readonly #pg: Pg
+  readonly #clientClass: typeof Client
   readonly #callersPool: Pool | undefined
   readonly #config: ClientConfig
 
@@ -38,6 +40,7 @@ export class Target {
     readonly clock: Clock = REAL_CLOCK,
   ) {
     this.#pg = pg
+    this.#clientClass = new Proxy(pg.Client, { construct: (_, [config]) => newBundleSafeClient(pg, config) })
     this.#callersPool = typeof given === 'string' ? undefined : given
     // A copy of a pool's options would lack the password, which is not enumerable.
     this.#config = typeof given === 'string' ? configOf(given) : given.options
@@ -52,7 +55,7 @@ export class Target {
 
   /** A client outside the pool. It has not connected yet. */
   newClient(): Client {
-    return new this.#pg.Client(this.#config).on('error', ignore)
+    return new this.#clientClass(this.#config).on('error', ignore)
   }
 
   openPool(): OpenPool {
@@ -71,13 +74,26 @@ export class Target {
       return socket
     }
     const limits = { max: POOL_SIZE, connectionTimeoutMillis: CONNECT_MS, allowExitOnIdle: true }
-    const pool = new this.#pg.Pool({ ...this.#config, ...limits, stream })
+    const pool = new this.#pg.Pool({ ...this.#config, ...limits, stream, Client: this.#clientClass })
     const close = (): void => {
       pool.end(ignore)
       for (const socket of sockets) socket.destroy()
     }
     return { pool, close }
   }
+}
+
+/** `pg` calls `require` in the constructor of a client, and again when TLS begins: at the server's first answer at the latest. */
+function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
+  const client = withCommonJsGlobals(() => new pg.Client(config))
+  const socket = client.connection?.stream
+  if (!socket) return client
+  const emit = socket.emit.bind(socket)
+  socket.emit = (event: string, ...values: unknown[]): boolean => {
+    if (event === 'data') socket.emit = emit
+    return withCommonJsGlobals(() => emit(event, ...values))
+  }
+  return client
 }
 
 /** Has no setting of the server, because PgBouncer refuses those in a login. */

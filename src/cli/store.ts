@@ -10,6 +10,7 @@ import type { Backend, Queue, SharedSettings } from '../index.js'
 import { storeOf } from '../sources/backend/store-url.js'
 import { etcdBackend } from '../sources/etcd/index.js'
 import { memoryBackend } from '../sources/memory/index.js'
+import { postgresBackend } from '../sources/postgres/index.js'
 import { redisBackend } from '../sources/redis/index.js'
 import { sqliteBackend } from '../sources/sqlite/index.js'
 import { readPath } from '../sources/sqlite/path.js'
@@ -17,7 +18,8 @@ import { readPath } from '../sources/sqlite/path.js'
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const MAX_SUGGESTIONS = 20
 
-export const URLS = 'sqlite:FILE, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
+export const URLS =
+  'sqlite:FILE, postgres://USER@HOST:PORT/DB?millraceSchema=NAME, redis://HOST:PORT/DB?hashTag=TAG&keyPrefix=PREFIX or etcd://HOST:PORT/PREFIX'
 export const MEMORY = 'memory:'
 
 interface BackendOptions {
@@ -113,10 +115,11 @@ export async function checkQueue(backend: Backend, name: string, hint = ''): Pro
 function backendOf(url: string, mayCreate: boolean, hint: string): Backend {
   const store = storeOf(url)
   if (store === 'sqlite') return mayCreate ? sqliteBackend(url) : sqliteOf(url, hint)
+  if (store === 'postgres') return postgresBackend(url)
   if (store === 'redis') return redisOf(url)
   if (store === 'etcd') return etcdBackend(url)
   const forFile = /^[^:@=]+$/.test(url) ? `. For a file, write ${shellWord(`sqlite:${url}`)}` : ''
-  throw new Error(`the URL must begin with sqlite:, redis:// or etcd://${forFile}`)
+  throw new Error(`the URL must begin with sqlite:, postgres://, redis:// or etcd://${forFile}`)
 }
 
 function sqliteOf(url: string, hint: string): Backend {

@@ -5,12 +5,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Backend, type Codec, json, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { EtcdClient } from '../../src/sources/etcd/client/client.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { bury, millrace } from './in-process.js'
 import { bundleCommand, start } from './running.js'
@@ -19,13 +21,14 @@ const HOUR_MS = 3_600_000
 const { program, millrace: inChild } = await bundleCommand()
 const redis = await startRedis()
 const etcd = await startEtcd()
+const postgres = await startPostgres()
 const unused = await reservePort()
 const DOWN = `127.0.0.1:${unused.port}`
 const folder = mkdtempSync(join(tmpdir(), 'millrace-command-'))
 let stores = 0
 
 afterAll(async () => {
-  await Promise.all([redis.stop(), etcd.stop(), unused.release()])
+  await Promise.all([redis.stop(), etcd.stop(), postgres.stop(), unused.release()])
   rmSync(folder, { recursive: true })
 })
 
@@ -40,6 +43,11 @@ const STORES: readonly [name: string, url: () => string, open: () => Backend][] 
     'etcd',
     () => `${etcd.url.replace(/^\w+:/, 'etcd:')}/t${stores}/`,
     () => etcdBackend({ hosts: etcd.url, prefix: `t${stores}/` }),
+  ],
+  [
+    'postgres',
+    () => `${postgres.url}?millraceSchema=t${stores}`,
+    () => postgresBackend(postgres.url, { schema: `t${stores}` }),
   ],
 ]
 
@@ -138,7 +146,8 @@ async function leftIn(): Promise<unknown> {
     .trim()
     .split('\n').length
   const files = readdirSync(folder).filter((name) => name.startsWith(`${stores}.`))
-  return { files, connections, keys: await etcd.gateway.keys(`t${stores}/`) }
+  const schemas = await postgres.query('SELECT nspname FROM pg_namespace WHERE nspname = $1', [`t${stores}`])
+  return { files, connections, schemas, keys: await etcd.gateway.keys(`t${stores}/`) }
 }
 
 it('status needs two requests for each queue at rest on etcd, and few for their names', async () => {
@@ -168,9 +177,14 @@ it('says how far an import has come when Ctrl-C ends it', async () => {
 describe('an error', () => {
   it.each([
     ['a file that does not exist', ['status', `sqlite:${folder}/missing.db`], /there is no file .*missing\.db/],
-    ['a URL of another kind', ['status', 'amqp://127.0.0.1'], /must begin with sqlite:, redis:\/\/ or etcd:\/\/$/m],
+    [
+      'a URL of another kind',
+      ['status', 'amqp://127.0.0.1'],
+      /must begin with sqlite:, postgres:\/\/, redis:\/\/ or etcd:\/\/$/m,
+    ],
     ['a path without a scheme', ['status', 'jobs.db'], /write sqlite:jobs\.db/],
     ['a server that is down', ['status', `redis://${DOWN}`], `ECONNREFUSED ${DOWN}`],
+    ['a PostgreSQL that is down', ['status', `postgresql://ada@${DOWN}`], DOWN],
     ['an etcd that is down', ['status', `etcd://${DOWN}`], DOWN],
     ['an unknown option', ['status', `sqlite:${folder}`, '--wach'], /unknown option '--wach'/],
     ['no database', ['status', `sqlite:${program}`], /is not a SQLite database/],

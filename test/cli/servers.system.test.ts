@@ -6,11 +6,13 @@ import { join } from 'node:path'
 import { inspect } from 'node:util'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { writeCertificate } from '../support/servers/certificate.js'
 import { ROOT, startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { startRedis } from '../support/servers/redis-server.js'
@@ -64,6 +66,14 @@ it('etcd with a password, its own authority and client certificates', async () =
   for (const wrong of [url, `${url}?ca=${cert}`, `${url.replace(ROOT.password, 's3cr3t')}?${FILES}`]) {
     await expectNoSecret(wrong, etcdBackend)
   }
+})
+
+it('PostgreSQL with a password and its own authority', async () => {
+  const server = await started(startPostgres({ tls: true }))
+  await server.query(`CREATE ROLE ada LOGIN PASSWORD 'p/w'; GRANT CREATE ON DATABASE postgres TO ada`)
+  const url = `postgresql://ada:p%2Fw@localhost:${server.port}/postgres?sslmode=verify-full&sslrootcert=${server.certificate}`
+  await expectOneStore(` "${url}"`, postgresBackend)
+  await expectNoSecret(url.replace('p%2Fw', 's3cr3t'), postgresBackend)
 })
 
 it('a verb for one queue does not list the others', async () => {

@@ -2,6 +2,7 @@ import { inspect } from 'node:util'
 import { consume, MillraceError, Queue, Topic } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { upgrade } from 'millrace/upgrade'
@@ -29,6 +30,9 @@ describe('a password', () => {
     ['an unknown option', (wrong) => new Queue('q', wrong({ backend, password: SECRET }))],
     ['a nested option', (wrong) => new Queue('q', wrong({ backend, connection: { auth: { password: SECRET } } }))],
     ['swapped arguments', (wrong) => redisBackend(wrong({ hashTag: 't' }), wrong(url))],
+    ['a URL for PostgreSQL', () => postgresBackend(url)],
+    ['a broken URL of PostgreSQL', () => postgresBackend(`postgres://ada:${SECRET}/#@127.0.0.1:1`)],
+    ['options for a pool', (wrong) => postgresBackend(wrong({ password: SECRET }))],
     ['a URL for etcd', () => etcdBackend(url)],
     [
       'a URL for SQLite',
@@ -54,6 +58,7 @@ describe('a password', () => {
 
   it('is not among the fields of a backend', () => {
     expectNoSecret(redisBackend(`${url}?hashTag=t`))
+    expectNoSecret(postgresBackend(url.replace('redis', 'postgres')))
     expectNoSecret(etcdBackend({ hosts: '127.0.0.1:1', auth: { username: 'ada', password: SECRET } }))
   })
 

@@ -114,6 +114,20 @@ it('the last connection of the pool can ack again after a rollback, also to a sa
   expect(await queue.outcome('a')).toEqual(DONE)
 })
 
+it.each<[string, (queue: Queue) => Promise<unknown>, unknown]>([
+  ['retry', (queue) => queue.retry('a').catch(String), expect.stringContaining('an open transaction has acked')],
+  ['cancel', (queue) => queue.cancel('a'), 'cancelling'],
+  ['purge', (queue) => queue.purge({ state: 'claimed' }), 0],
+])('a %s by another process does not undo an ack that waits for its commit', async (_, steer, answer) => {
+  const [queue, tx] = [await filled(), await begin()]
+  const other = queueOn(connect(), {}, queue.name)
+  await (await queue.receive()).ackWithin(tx, 7)
+  expect(await steer(other)).toEqual(answer)
+  expect(await other.tryReceive()).toBeUndefined()
+  await tx.query('COMMIT')
+  expect(await other.outcome('a')).toEqual(DONE)
+})
+
 it('an ack of a claim that has ended is stale', async () => {
   const [queue, tx] = [await filled(), await begin()]
   const delivery = await queue.receive()

@@ -120,6 +120,12 @@ it('an error of the connection reaches the caller unchanged', async () => {
   await expect(open().enqueueWithin(tx, 1)).rejects.toMatchObject({ code: '25006' })
 })
 
+it('a connection to a database without the schema is refused', async () => {
+  const other = new pg.Pool({ connectionString: new URL('template1', server.url).href })
+  onTestFinished(() => other.end())
+  await expect(open().enqueueWithin(other, 1)).rejects.toThrow('must be a connection to the database of the backend')
+})
+
 it('the error for a wrong kind of transaction says what to use', async () => {
   const tx = await begin()
   for (const wrong of [undefined, { query: {} }])

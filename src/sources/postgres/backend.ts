@@ -6,6 +6,7 @@
  *   sql/           the tables and their functions. Read schema.ts first
  *   transactions/  enqueues and acks inside the transactions of callers
  *   connection/    the pool, the listener, errors, and the check of the format
+ *   url.ts         checks the caller's URL
  *   hints.ts       wakes the consumers of all processes
  */
 import type { Observable } from 'rxjs'
@@ -36,6 +37,7 @@ const FEATURES: DriverFeatures = {
   ephemeral: false,
   followUps: true,
   history: true,
+  upgradesOnUse: true,
   leaseStepMs: 1,
   maxBatch: 10_000,
   maxBatchBytes: 64 * 1024 * 1024,
@@ -114,7 +116,7 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
   }
 
   protected async queueNames(): Promise<readonly string[]> {
-    const [names = '[]'] = await this.#connect().database.select('queue_names()', [])
+    const [names = '[]'] = await this.#connect().database.selectIfPresent('queue_names()')
     return (JSON.parse(names) as string[]).map(fromText)
   }
 

@@ -6,18 +6,19 @@ import type { Backend } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { checkOptions, type Rule } from '../../contract/options.js'
 import { clientPackage } from '../backend/client-package.js'
-import { wrongKind } from '../backend/store-url.js'
+import { badTarget } from '../backend/store-url.js'
 import { PostgresBackend } from './backend.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requirePg from './connection/require-pg.cjs'
 import { Target } from './connection/target.js'
 import { schemaSql } from './sql/schema.js'
+import { readUrl, SCHEMA_PARAMETER, schemaIn } from './url.js'
 
 export { fromDrizzle, fromKysely, fromPrisma } from './transactions/orms.js'
 
 /** Options of {@link postgresBackend}. */
 export interface PostgresBackendOptions {
-  /** The schema that has Millrace's tables, and no others. Default `'millrace'`. */
+  /** The schema that has Millrace's tables, and no others. Default: the URL's `millraceSchema`, or `'millrace'`. */
   readonly schema?: string
   /** The URL for the connection that waits for hints. Needed if the target is a pooler in transaction mode. Default: the target. */
   readonly listenUrl?: string
@@ -38,10 +39,6 @@ const schemaName: Rule = (value, field) => {
   throw new InvalidOptionError(field, value, expected)
 }
 
-const url: Rule = (value, field) => {
-  if (typeof value !== 'string' || value === '') throw wrongKind(value, 'a URL of PostgreSQL', field)
-}
-
 /**
  * A backend that keeps its queues in PostgreSQL. `target` is a URL, or a pool of `pg` that stays yours to end.
  *
@@ -52,16 +49,23 @@ const url: Rule = (value, field) => {
  * const backend = postgresBackend('postgres://localhost/shop')
  * await using orders = new Queue<Order>('orders', { backend })
  */
-export function postgresBackend(target: string | PostgresPool, options: PostgresBackendOptions = {}): Backend {
-  const { schema = DEFAULT_SCHEMA, listenUrl } = checkOptions(options, 'postgresBackend', {
-    schema: schemaName,
-    listenUrl: url,
-  })
-  const pool = typeof target === 'object' && typeof target?.totalCount === 'number' ? (target as Pool) : undefined
-  if (!pool) url(target, 'target')
+export function postgresBackend(target: string | URL | PostgresPool, options: PostgresBackendOptions = {}): Backend {
+  const checked = checkOptions(options, 'postgresBackend', { schema: schemaName, listenUrl: readUrl })
+  const given = typeof (target as PostgresPool)?.totalCount === 'number' ? (target as Pool) : readUrl(target)
+  const schema = chooseSchema(checked.schema, typeof given === 'string' ? given : given.options.connectionString)
   const pg = clientPackage('postgres', 'pg', requirePg)
-  const main = new Target(pg, pool ?? (target as string))
-  return new PostgresBackend(main, listenUrl ? new Target(pg, listenUrl, 'listenUrl') : main, schema)
+  const main = new Target(pg, given)
+  const listener = checked.listenUrl ? new Target(pg, readUrl(checked.listenUrl), 'listenUrl') : main
+  return new PostgresBackend(main, listener, schema)
+}
+
+/** The URL of a pool counts too. Otherwise the command would see other queues than the program with the same URL. */
+function chooseSchema(option: string | undefined, url = ''): string {
+  const inUrl = schemaIn(url)
+  if (inUrl === undefined) return option ?? DEFAULT_SCHEMA
+  schemaName(inUrl, SCHEMA_PARAMETER)
+  if (option && option !== inUrl) throw badTarget(`has a ${SCHEMA_PARAMETER} that differs from the option schema`)
+  return inUrl
 }
 
 /**

@@ -4,8 +4,11 @@ import { homedir, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { inspect } from 'node:util'
 import { InvalidOptionError } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
+import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { readTarget } from '../../../src/sources/etcd/target.js'
+import { readUrl } from '../../../src/sources/postgres/url.js'
 import { addressOf } from '../../../src/sources/redis/address/address.js'
 import { readDatabase } from '../../../src/sources/sqlite/path.js'
 
@@ -26,6 +29,48 @@ function expectRefusal(read: (target: never) => unknown, target: unknown, cause:
   expect((error as Error).message).toMatch(cause)
   expect(inspect(error, { depth: 10, showHidden: true })).not.toContain(SECRET)
 }
+
+describe('a PostgreSQL target', () => {
+  it.each<[unknown, object]>([
+    [' "POSTGRESQL://u:p%2Fw @x@h:7/shop" ', { user: 'u', password: 'p/w @x', host: 'h', port: 7, database: 'shop' }],
+    [new URL('postgres://u.ref:pw@[::1]/shop?pgbouncer=true'), { user: 'u.ref', host: '::1' }],
+    ['postgres://u:pw@/shop?host=/cloudsql/a:b:c', { host: '/cloudsql/a:b:c', database: 'shop' }],
+    ['postgres://%2Frun%2Fpostgresql/shop', { host: '/run/postgresql' }],
+    ['postgres://h?user=a@b&options=-c%20a%3Db', { user: 'a@b', connectionParameters: { options: '-c a=b' } }],
+    ['postgres://h/shop?sslrootcert=system', { ssl: expect.any(Object) }],
+  ])('%s reaches pg as it was meant', (target, meant) => {
+    const client = new pg.Client(readUrl(target))
+    expect({ ...client, password: client.password }).toMatchObject(meant)
+  })
+
+  it('takes its schema from millraceSchema, and leaves the parameter schema to Prisma', () => {
+    expect(postgresBackend('postgres://h/shop?schema=public').schema).toBe('millrace')
+    expect(postgresBackend('postgres://h/shop?millraceSchema=jobs').schema).toBe('jobs')
+    expect(postgresBackend(new pg.Pool({ connectionString: 'postgres://h/shop?millraceSchema=jobs' })).schema).toBe(
+      'jobs',
+    )
+    expectRefusal((url) => postgresBackend(url, { schema: 'b' }), 'postgres://h?millraceSchema=a', /differs/)
+  })
+
+  it.each<[unknown, RegExp]>([
+    [undefined, /environment variable/],
+    [`postgres://u:${SECRET}@undefined/shop`, /environment variable/],
+    [`host=h password=${SECRET}`, /begins with postgres:/],
+    [`mysql://u:${SECRET}@h`, /begins with postgres:/],
+    [{ connectionString: `postgres://u:${SECRET}@h` }, /a Pool of pg/],
+    ...['/', '?', '#'].map((sign) => [`postgres://u:12${sign}${SECRET}@h/shop`, /%2F/]),
+    [`postgres://u:${SECRET}%@h`, /%25/],
+    [`postgres://u:${SECRET}@h/sh\nop`, /line break/],
+    [`postgres://u:${SECRET}@a,b/shop`, /several hosts/],
+    [`postgres://u:${SECRET}@h:70000`, /port/],
+    ['postgres://h?millrace_schema=jobs', /Write millraceSchema/],
+    ['postgres://h?millraceSchema=public', /^millraceSchema must be/],
+  ])('%j is refused with its cause', (target, cause) => expectRefusal(postgresBackend, target, cause))
+
+  it('names listenUrl if that is wrong', () => {
+    expectRefusal((listenUrl) => postgresBackend('postgres://h', { listenUrl }), `u:${SECRET}@h`, /listenUrl must be/)
+  })
+})
 
 describe('a Redis target', () => {
   const h = { host: 'h' }

@@ -11,7 +11,7 @@
  *   errors.ts        decides which errors pass
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
-import { isUpToDate, prepare, textFrom } from './format.js'
+import { checkSameDatabase, inspect, isUpToDate, prepare, textFrom } from './format.js'
 import { LONG_STATEMENT_MS, Session, silenceLimitOf } from './session.js'
 import { SessionPool } from './session-pool.js'
 import type { Target } from './target.js'
@@ -45,6 +45,13 @@ export class Database {
 
   select(call: string, values: readonly string[]): Promise<string[]> {
     return this.use((session) => session.select(call, values))
+  }
+
+  /** Neither makes nor extends the schema. Fulfils with no rows if the schema is missing. */
+  selectIfPresent(call: string): Promise<string[]> {
+    return this.#sessions.use(async (session) =>
+      (await inspect(session, this.schemaName)) > 0 ? session.select(call, []) : [],
+    )
   }
 
   /** As the procedure `store`, the transaction frees its locks first, and then waits for the disk. */
@@ -86,6 +93,7 @@ export class Database {
     } finally {
       session.end()
     }
+    await checkSameDatabase(transaction, this.schemaName)
   }
 
   close(): void {

@@ -3,6 +3,7 @@
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
 import { BackendError, StoreVersionError } from '../../../contract/errors.js'
+import { badTarget } from '../../backend/store-url.js'
 import { FORMAT, REVISIONS, schemaSql } from '../sql/schema.js'
 import { isPermissionDenied } from './errors.js'
 import type { Session } from './session.js'
@@ -19,21 +20,28 @@ const FLAW_OF_SERVER = `SELECT CASE
 /** The value of an expression as text, so that no type parser of the caller changes it. */
 export async function textFrom(client: SqlTransaction, expression: string, values: string[]): Promise<string | null> {
   const { rows } = await client.query(`SELECT (${expression})::text AS answer`, values)
-  return (rows[0] as { readonly answer: string | null }).answer
+  const { answer } = rows[0] as { readonly answer: unknown }
+  // A plugin of Kysely parses each text that looks like JSON.
+  return typeof answer === 'string' || answer === null ? answer : JSON.stringify(answer)
 }
 
 /** Whether the schema has all that this release needs. Runs no statement that fails, which would abort a caller's transaction. */
 export async function isUpToDate(read: Read, name: string): Promise<boolean> {
+  return (await revisionOf(read, name)) >= REVISIONS.length
+}
+
+/** A missing schema has the revision 0. */
+async function revisionOf(read: Read, name: string): Promise<number> {
   const exists = `SELECT true FROM pg_catalog.pg_tables WHERE schemaname = $1::text AND tablename = 'format'`
-  if (!(await read(exists, [name]))) return false
+  if (!(await read(exists, [name]))) return 0
   const stored = await read(`SELECT json_build_array(number, revision) FROM "${name}".format`, [])
   const [number, revision] = JSON.parse(stored ?? `[${FORMAT}, 0]`) as [number, number]
   if (number !== FORMAT) throw new StoreVersionError(`the PostgreSQL schema ${name}`, number, FORMAT)
-  return revision >= REVISIONS.length
+  return revision
 }
 
-/** Checks the server, and brings the schema up to date. Needs no right to create anything if the schema is up to date already. */
-export async function prepare(session: Session, name: string): Promise<void> {
+/** Checks the server, and fulfils with the revision of the schema. Changes nothing. */
+export async function inspect(session: Session, name: string): Promise<number> {
   const { target } = session.context
   const read: Read = async (query, values) => (await session.query(`SELECT (${query})::text`, values))[0] ?? null
   if (!target.hasWorked) {
@@ -41,7 +49,20 @@ export async function prepare(session: Session, name: string): Promise<void> {
     if (flaw) throw new BackendError(`${target.name} ${flaw}`)
     target.hasWorked = true
   }
-  if (await isUpToDate(read, name)) return
+  return revisionOf(read, name)
+}
+
+/** Throws if a transaction does not see the schema. At a stricter isolation level, its snapshot may just be older than the schema. */
+export async function checkSameDatabase(transaction: SqlTransaction, name: string): Promise<void> {
+  const isMissing = `current_setting('transaction_isolation') = 'read committed'
+    AND NOT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1::text)`
+  if ((await textFrom(transaction, isMissing, [name])) === 'true')
+    throw badTarget(`must be a connection to the database of the backend, but sees no schema ${name}`, 'transaction')
+}
+
+/** Checks the server, and brings the schema up to date. Needs no right to create anything if the schema is up to date already. */
+export async function prepare(session: Session, name: string): Promise<void> {
+  if ((await inspect(session, name)) >= REVISIONS.length) return
   const settings = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 0;'
   await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS).catch((error: unknown) => {
     if (!isPermissionDenied(error)) throw error

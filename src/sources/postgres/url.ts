@@ -1,0 +1,44 @@
+/**
+ * Checks the URL of a PostgreSQL server. `pg` reads any text as some URL, and would then connect to a wrong host.
+ */
+import { badTarget, decoded, hostOf, RAW_PASSWORD, storeOf, unwrapped, wrongKind } from '../backend/store-url.js'
+
+/** Not `schema`, because Prisma's URLs use that for the application's own tables. */
+export const SCHEMA_PARAMETER = 'millraceSchema'
+
+/** Returns the URL for `pg`. */
+export function readUrl(given: unknown, field = 'target'): string {
+  const text = typeof given === 'string' || given instanceof URL ? unwrapped(given) : ''
+  const [, user = '', host, path = '', query = ''] = /^\w+:\/\/([^/?]*@)?([^/?]*)([^?]*)\??(.*)$/s.exec(text) ?? []
+  if (storeOf(text) !== 'postgres' || host === undefined) {
+    const expected = `${field === 'target' ? 'a Pool of pg, or ' : ''}a URL that begins with postgres:// or postgresql://`
+    throw wrongKind(given, expected, field)
+  }
+  if (/\p{Cc}/u.test(text)) throw badTarget('has a line break or another control character in it', field)
+  if (text.includes('#') || path.includes('@') || /^[^=]*@/.test(query)) throw badTarget(RAW_PASSWORD, field)
+  decoded(user, 'a user or a password', field)
+  if (host.includes(',')) throw badTarget('has several hosts, but the package pg takes only one', field)
+  // Without a host, a parameter or PGHOST names it. A host that begins with a slash is the folder of a socket.
+  if (!/^(?:$|%2f)/i.test(host)) hostOf(host, field)
+  const parameters = new URLSearchParams(query)
+  useSystemAuthorities(parameters)
+  // If a URL has a space, `pg` escapes its other escapes again.
+  const url = `postgres://${user}${host}${path}`.replaceAll(' ', '%20')
+  return parameters.size > 0 ? `${url}?${parameters}` : url
+}
+
+/** Refuses a misspelt parameter, which would silently mean the default schema. */
+export function schemaIn(url: string): string | undefined {
+  const parameters = new URLSearchParams(/\?.*/.exec(url)?.[0])
+  const [first, second] = [...parameters].filter(([name]) => /^millrace/i.test(name))
+  if (second || (first && first[0] !== SCHEMA_PARAMETER))
+    throw badTarget(`may have only one parameter that begins with millrace. Write ${SCHEMA_PARAMETER}=NAME`)
+  return first?.[1]
+}
+
+/** For libpq, `sslrootcert=system` means the usual authorities and a full check. `pg` would look for a file of that name. */
+function useSystemAuthorities(parameters: URLSearchParams): void {
+  if (parameters.get('sslrootcert') !== 'system') return
+  parameters.delete('sslrootcert')
+  parameters.set('sslmode', 'verify-full')
+}

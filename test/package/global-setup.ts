@@ -12,6 +12,7 @@
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   peers.system.test.ts    the lowest and the highest versions of the peer ranges
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
+ *   orms/                   the manual's transactions, in the real ORMs
  */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,0 +1,22 @@
+/** Takes a recipe of the manual through a commit and a rollback of each of its transactions: `node use.js RECIPE`. */
+import assert from 'node:assert/strict'
+
+const { pool, shipments } = await import('./shop.js')
+const { placeOrder, ship } = await import(`./${process.argv[2]}`)
+const sku = `it's "$1" \\ ☃`
+
+await pool.query('CREATE TABLE orders (sku text PRIMARY KEY); CREATE TABLE parcels (sku text PRIMARY KEY)')
+await placeOrder(sku)
+await assert.rejects(placeOrder(sku))
+
+const delivery = await shipments.receive()
+await pool.query('INSERT INTO parcels VALUES ($1)', [sku])
+await assert.rejects(ship(delivery))
+await pool.query('DELETE FROM parcels')
+await ship(delivery)
+
+assert.deepEqual((await pool.query('TABLE parcels')).rows, [{ sku }])
+console.log(JSON.stringify(await shipments.stats()))
+await shipments.close()
+// The recipes do not export their clients.
+process.exit()

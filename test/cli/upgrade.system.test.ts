@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { KINDS, startStores } from '../releases/stores/stores.js'
 import { millrace } from './in-process.js'
 
-const { empty, written } = await startStores()
+const { empty, written } = await startStores({ withPostgres: true })
 
 describe.each(KINDS)('a store of an older release on %s', (kind) => {
   it('is refused by the other verbs, and by an upgrade that nobody has confirmed', async () => {
@@ -42,6 +42,15 @@ describe.each(KINDS)('a store of an older release on %s', (kind) => {
       err: '',
     })
   })
+})
+
+it('finds nothing to upgrade on PostgreSQL, and changes nothing there', async () => {
+  for (const { url, dump } of [empty('postgres'), await written('format-1', 'postgres')]) {
+    const before = await dump()
+    const { out, err } = await millrace('upgrade', url, '--yes')
+    expect(out + err).toContain(before.includes('kinds') ? 'The store needs no upgrade' : 'The store has no queues')
+    expect(await dump()).toBe(before)
+  }
 })
 
 it('says so if a URL names another place than the one with the old queues', async () => {

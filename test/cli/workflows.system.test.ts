@@ -2,10 +2,11 @@
 import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { shellWord } from '../../src/contract/safe-text.js'
 import { KINDS, startStores } from '../releases/stores/stores.js'
 import { millrace } from './in-process.js'
 
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
 /** A shop whose queue `ship` has no worker. */
 function shop(backend: Backend) {
@@ -33,7 +34,7 @@ function shop(backend: Backend) {
   return { ship, refund, order }
 }
 
-describe.each(['sqlite', 'redis'] as const)('on %s', (kind) => {
+describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
   it('lists runs, follows one to the message that holds it up, and cancels it', async () => {
     const { url, backend } = empty(kind)
     const { ship, refund, order } = shop(backend())
@@ -58,11 +59,11 @@ describe.each(['sqlite', 'redis'] as const)('on %s', (kind) => {
       '    Run CHILD is running, and waits for one step.',
       '      Step ship waits for queue ship.',
       '        Its oldest open message is ready, but its queue is paused.',
-      `        Next: resume the queue: npx millrace resume ${url} ship`,
+      `        Next: resume the queue: npx millrace resume ${shellWord(url)} ship`,
       "  Step 'a week' sleeps, and ends in 7 d.",
       '  Next: wait.',
       '  Step approval waits for a value.',
-      `  Next: send the value: npx millrace send ${url} order slow approval JSON`,
+      `  Next: send the value: npx millrace send ${shellWord(url)} order slow approval JSON`,
       '',
     ])
     expect(status.out).not.toContain('@workflow')
@@ -128,7 +129,7 @@ it('says what holds up a run whose workers are gone, and why an undo has failed'
   expect(failed.out).toMatch(/Undo refund failed: .*no bank\nNext: check/)
 })
 
-it.each(KINDS)('lists schedules on %s, and runs one now', async (kind) => {
+it.each([...KINDS, 'postgres'] as const)('lists schedules on %s, and runs one now', async (kind) => {
   const store = empty(kind)
   const backend = store.backend()
   const reports = new Queue<string>('reports', { backend })

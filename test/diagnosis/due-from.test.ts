@@ -5,9 +5,9 @@ import { onDriver } from '../../src/diagnosis/open.js'
 import { KINDS, startStores } from '../releases/stores/stores.js'
 
 const HOUR_MS = 3_600_000
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
-it.each(['memory', ...KINDS] as const)('lists delayed messages from an instant on, on %s', async (kind) => {
+it.each(['memory', ...KINDS, 'postgres'] as const)('lists delayed messages from an instant on, on %s', async (kind) => {
   const backend = kind === 'memory' ? memoryBackend() : empty(kind).backend()
   await using queue = new Queue('q', { backend })
   await queue.enqueueAll([3, 1, 2, 4].map((hours) => ({ id: `${hours}`, payload: 0, delayMs: hours * HOUR_MS })))

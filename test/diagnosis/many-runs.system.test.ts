@@ -5,7 +5,7 @@ import { startStores } from '../releases/stores/stores.js'
 import { viewOf } from '../workflow/world.js'
 import { shop, startAll } from './shop.js'
 
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
 /** Counts the messages that listings and reads answer. */
 function counting(backend: Backend) {
@@ -23,7 +23,7 @@ function counting(backend: Backend) {
   return { count, counted: { ...viewOf(backend, (_, call) => call()), open } as Backend }
 }
 
-it.each(['redis', 'sqlite'] as const)('finds troubles behind many other runs on %s', async (kind) => {
+it.each(['redis', 'sqlite', 'postgres'] as const)('finds troubles behind many other runs on %s', async (kind) => {
   const backend = empty(kind).backend()
   const { order, stop } = shop(backend, { keepMs: 30 * 86_400_000 })
   await startAll(order, 'wait a while', 1)

@@ -3,23 +3,26 @@ import Database from 'better-sqlite3'
 import { Redis } from 'ioredis'
 import { consume, type Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { all } from '../../src/testing/conformance/wait.js'
 import { openStore } from '../cli/in-process.js'
 import { queueOn } from '../support/queues.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 
 const DAY_MS = 86_400_000
 /** More messages than two steps delete. */
 const KEPT = 2_100
 
-const server = await startRedis()
+const [server, postgres] = await Promise.all([startRedis(), startPostgres()])
+const onPostgres = postgresBackend(postgres.url)
 const [redis, onRedis] = [new Redis(server.url), redisBackend(server.url)]
 afterAll(async () => {
   redis.disconnect()
-  await onRedis.close()
-  await server.stop()
+  await Promise.all([onRedis.close(), onPostgres.close()])
+  await Promise.all([server.stop(), postgres.stop()])
 })
 
 async function finish(queue: Queue, length: number, result?: string): Promise<void> {
@@ -41,6 +44,10 @@ async function onSqlite() {
 
 const STORES = {
   sqlite: onSqlite,
+  postgres: async () => ({
+    queue: queueOn(onPostgres, { history: { maxMessages: KEPT } }, 'bounded'),
+    stored: async () => (await postgres.query(`SELECT FROM millrace.history WHERE queue = 'bounded'`)).length,
+  }),
   redis: async () => ({
     queue: queueOn(onRedis, { history: { maxMessages: KEPT } }, 'bounded'),
     // The hash has its range, and three fields for each message.
@@ -60,6 +67,7 @@ it.each(Object.entries(STORES))('%s stores no more than the setting allows, also
 
 it.each([
   ['memory', memoryBackend()],
+  ['postgres', onPostgres],
   ['redis', onRedis],
 ])('large results end a page on %s', async (_, backend) => {
   await finish(queueOn(backend, { history: {} }, 'large'), 2, 'x'.repeat(4_200_000))

@@ -10,23 +10,31 @@ import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { expectStats, queueOn } from '../support/queues.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
 import { backendOf } from './backends.js'
 import { clientOf, refusal, served, untilNoConsumer } from './client.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-http-'))
-const [program, redis, etcd] = await Promise.all([
+const [program, redis, etcd, postgres] = await Promise.all([
   bundled(new URL('./other-server.ts', import.meta.url)),
   startRedis(),
   startEtcd(),
+  startPostgres(),
 ])
 afterAll(async () => {
-  await Promise.all([redis.stop(), etcd.stop()])
+  await Promise.all([redis.stop(), etcd.stop(), postgres.stop()])
   rmSync(folder, { recursive: true })
 })
 
-const ADDRESSES = { memory: '', sqlite: join(folder, 'queues.db'), redis: redis.url, etcd: etcd.url }
+const ADDRESSES = {
+  memory: '',
+  sqlite: join(folder, 'queues.db'),
+  redis: redis.url,
+  etcd: etcd.url,
+  postgres: postgres.url,
+}
 
 describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
   function connect() {

@@ -1,12 +1,13 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { reservePort } from '../support/servers/free-ports.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { backendOf } from './backends.js'
 import { refusal, served } from './client.js'
 
-const redis = await startRedis()
-afterAll(() => redis.stop())
+const [redis, postgres] = await Promise.all([startRedis(), startPostgres()])
+afterAll(() => Promise.all([redis.stop(), postgres.stop()]))
 
 it('the stream of a new group begins while Redis is down, and shows no password', async () => {
   const { port, release } = await reservePort()
@@ -20,9 +21,9 @@ it('the stream of a new group begins while Redis is down, and shows no password'
   expect(await stream.next()).toMatchObject({ event: 'end', code: 'ERR_MILLRACE_CLOSED' })
 })
 
-describe.each(['memory', 'redis'])('on %s', (store) => {
+describe.each(['memory', 'redis', 'postgres'])('on %s', (store) => {
   function connect() {
-    const backend = backendOf(store, redis.url)
+    const backend = backendOf(store, (store === 'redis' ? redis : postgres).url)
     onTestFinished(() => backend.close())
     return backend
   }

@@ -2,18 +2,22 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { BARE_ENTRIES, Project } from './project.js'
 import { ESBUILD, run } from './run.js'
 
 const node = inject('nodes')[24]
-const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
-afterAll(() => Promise.all([redis.stop(), etcd.stop()]))
+const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres({ tls: true })])
+afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop()]))
 
-const WAYS = [`redis=${redis.url}`, `etcd=${etcd.url}`, 'http', 'sqlite=mails.db']
-const ALL_WORK = 'redis\netcd\nhttp\nsqlite\n'
+// `pg` loads more modules for TLS.
+const WITH_TLS = `postgres://postgres@localhost:${postgres.port}?sslmode=verify-full&sslrootcert=${postgres.certificate}`
+const WAYS = [`redis=${redis.url}`, `etcd=${etcd.url}`, `postgres=${WITH_TLS}`, 'http', 'sqlite=mails.db']
+const ALL_WORK = 'redis\netcd\npostgres\nhttp\nsqlite\n'
 const WITHOUT_CLIENTS = `BackendError: millrace/redis needs the package ioredis: npm install ioredis
 BackendError: millrace/etcd needs the package etcd3: npm install etcd3
+BackendError: millrace/postgres needs the package pg: npm install pg
 http
 sqlite
 `
@@ -36,7 +40,7 @@ describe.each([
     return empty.run('node', file, ...WAYS)
   }
 
-  it('works on Redis, etcd, HTTP and node:sqlite where no node_modules is', async () => {
+  it('works on Redis, etcd, PostgreSQL, HTTP and node:sqlite where no node_modules is', async () => {
     expect(await runBundle(full)).toBe(ALL_WORK)
   })
 
@@ -95,6 +99,7 @@ it('a file tracer finds all that the worker needs', async () => {
 it.each([
   ['memory: without a client', bare, 'memory:'],
   ['Redis with ioredis', full, redis.url],
+  ['PostgreSQL with pg', full, postgres.url],
 ])('the command serves %s, and ends its streams at SIGTERM', async (_, project, url) => {
   cpSync(new URL('serving.mjs', import.meta.url), join(project.folder, 'serving.mjs'))
   expect(await project.run('node', 'serving.mjs', url)).toBe('200\n200\n200\n200\nevent: end [ 0, null ]\n')

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest'
 import { expectation } from '../examples/expectation.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { Project } from './project.js'
@@ -47,16 +48,17 @@ describe.each([
     },
   )
 
-  it('a worker works on Redis, through a sentinel, on a cluster and on etcd', async () => {
-    const etcd = await startEtcd()
-    onTestFinished(() => etcd.stop())
+  it('a worker works on Redis, through a sentinel, on a cluster, on etcd and on PostgreSQL', async () => {
+    const [etcd, postgres] = await Promise.all([startEtcd(), startPostgres()])
+    onTestFinished(async () => void (await Promise.all([etcd.stop(), postgres.stop()])))
     const ways = [
       `redis=${sentinel.master.url}`,
       `redis=redis+sentinel://127.0.0.1:${sentinel.sentinels[0]?.port}/${sentinel.options.name}`,
       `redis=redis+cluster://127.0.0.1:${cluster.nodes[0]?.port}`,
       `etcd=${etcd.url}`,
+      `postgres=${postgres.url}`,
     ]
     cpSync(new URL('worker.mjs', import.meta.url), join(project.folder, 'worker.mjs'))
-    expect(await project.run('node', 'worker.mjs', ...ways)).toBe('redis\nredis\nredis\netcd\n')
+    expect(await project.run('node', 'worker.mjs', ...ways)).toBe('redis\nredis\nredis\netcd\npostgres\n')
   })
 })

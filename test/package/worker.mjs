@@ -3,12 +3,14 @@ import { consume, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { dashboard, serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 
 const BACKENDS = {
   redis: redisBackend,
   etcd: (hosts) => etcdBackend({ hosts }),
+  postgres: postgresBackend,
   sqlite: sqliteBackend,
   http: () => memoryBackend(),
 }
@@ -41,7 +43,7 @@ async function work(way, target) {
 /** CommonJS cannot await at its top level. */
 async function main() {
   for (const argument of process.argv.slice(2))
-    await work(...argument.split('=')).catch((error) => console.log(`${error.name}: ${error.message}`))
+    await work(...argument.split(/=(.*)/)).catch((error) => console.log(`${error.name}: ${error.message}`))
   if ('require' in globalThis || '__dirname' in globalThis) console.log('a global was left behind')
 }
 

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Backend, consume, type Delivery, type EnqueueOptions, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
 import { onTestFinished } from 'vitest'
 import { startEtcd } from '../support/servers/etcd-server.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { startTcpProxy } from '../support/servers/tcp-proxy.js'
 
@@ -18,16 +20,19 @@ export function onSqlite() {
   return { backend: closedAtEnd(sqliteBackend(file)), watched: closedAtEnd(sqliteBackend(file)) }
 }
 
+const SERVERS = {
+  Redis: { start: startRedis, open: (host: string) => redisBackend(`redis://${host}`) },
+  PostgreSQL: { start: startPostgres, open: (host: string) => postgresBackend(`postgres://postgres@${host}/postgres`) },
+  etcd: { start: startEtcd, open: (hosts: string) => etcdBackend({ hosts }) },
+}
+
 /** The dashboard reaches the server through `network`, which can fail. */
-export async function onServer(store: 'Redis' | 'etcd') {
-  const server = await (store === 'Redis' ? startRedis() : startEtcd())
+export async function onServer(store: keyof typeof SERVERS) {
+  const server = await SERVERS[store].start()
   onTestFinished(() => server.stop())
   const network = await startTcpProxy(server.port)
   onTestFinished(() => network.stop())
-  const connect = ({ port }: { port: number }) =>
-    closedAtEnd(
-      store === 'Redis' ? redisBackend(`redis://127.0.0.1:${port}`) : etcdBackend({ hosts: `127.0.0.1:${port}` }),
-    )
+  const connect = ({ port }: { port: number }) => closedAtEnd(SERVERS[store].open(`127.0.0.1:${port}`))
   return { backend: connect(server), watched: connect(network), network }
 }
 

@@ -375,6 +375,7 @@ const OTHER_VIEWS = [
 // A view gets the same status 503 from each store. So only Redis shows all views in its outage.
 describe.each([
   ['Redis', OTHER_VIEWS],
+  ['PostgreSQL', []],
   ['etcd', []],
 ] as const)('on %s', (store, otherViews) => {
   it('finds a queue, mends it, and never shows an outage as an empty store', async () => {

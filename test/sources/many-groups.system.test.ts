@@ -4,14 +4,15 @@ import { CEILINGS } from '../../src/contract/ceilings.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/differential/stores.js'
 
-// SQLite shares the rule with memory, but counts all groups for each new one. So a lower ceiling tests its count.
+// SQLite and PostgreSQL share the rule with memory, but count all groups for each new one. So a lower ceiling tests their count.
 it.each([
   ['memory', 10_000],
   ['sqlite', 300],
+  ['postgres', 100],
   ['redis', 10_000],
 ] as const)('a topic on %s takes %d groups, and no more', async (name, maximum) => {
   const ceilings = { ...CEILINGS }
-  if (name === 'sqlite') Object.assign(CEILINGS, { maxGroups: maximum })
+  if (maximum < CEILINGS.maxGroups) Object.assign(CEILINGS, { maxGroups: maximum })
   onTestFinished(() => void Object.assign(CEILINGS, ceilings))
   const store = await STORES[name]()
   onTestFinished(async () => void (await store.stop()))

@@ -11,6 +11,7 @@ import { range } from '../../src/testing/conformance/wait.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
+import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { type Begun, closuresOf, EVERY_MS, endOf, MESSAGES_OF_RUN, openApp } from './children/app.js'
 import { all, World } from './world.js'
@@ -25,9 +26,9 @@ const LIVES = fc.sample(fc.tuple(fc.integer({ min: 1, max: Math.max(60, RUNS) })
   numRuns: 999,
 })
 
-async function urlOf(kind: 'sqlite' | 'redis', folder: string): Promise<string> {
+async function urlOf(kind: 'sqlite' | 'postgres' | 'redis', folder: string): Promise<string> {
   if (kind === 'sqlite') return `sqlite:${join(folder, 'app.db')}`
-  const server = await startRedis()
+  const server = await (kind === 'redis' ? startRedis() : startPostgres())
   onTestFinished(() => server.stop())
   return server.url
 }
@@ -47,7 +48,7 @@ async function expectClosuresStoredOnce(
   for (const { run, seen = [] } of begun) if (run === id) expect(seen).toEqual(results.slice(0, seen.length))
 }
 
-it.each(['sqlite', 'redis'] as const)(
+it.each(['sqlite', 'postgres', 'redis'] as const)(
   `on %s, ${RUNS} runs end right through kills and freezes, each step and each slot is stored once, and nothing is left`,
   async (kind) => {
     const folder = mkdtempSync(join(tmpdir(), 'millrace-kills-'))

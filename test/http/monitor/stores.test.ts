@@ -11,12 +11,12 @@ import { backendOn, freshServer, inspect } from '../../sources/redis/harness.js'
 import { until } from '../../support/wait.js'
 import { watchAhead } from './rig.js'
 
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
 /** No timer of this monitor fires, so it waits for a slow store. */
 const watchStore = (store: Backend) => watchAhead(store, () => new Subscription())
 
-describe.each(KINDS)('on %s', (kind) => {
+describe.each([...KINDS, 'postgres'] as const)('on %s', (kind) => {
   it('counts all messages whose delay has ended while no worker ran', async () => {
     const { make, summaryOf, backend } = watchStore(empty(kind).backend())
     const [worker, count] = [await make('q'), kind === 'etcd' ? 500 : 2_500]

@@ -2,16 +2,18 @@ import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startEtcd } from '../../support/servers/etcd-server.js'
 import { reservePort } from '../../support/servers/free-ports.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { backendOf } from '../backends.js'
 import { clientOf, refusal } from '../client.js'
 import { listening, opened } from './mounts.js'
 
-const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
-afterAll(() => Promise.all([redis.stop(), etcd.stop()]))
+const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres()])
+afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop()]))
 
 describe.each([
   ['redis', redis.url],
+  ['postgres', postgres.url],
   ['etcd', etcd.url],
 ])('a dashboard on %s', (store, address) => {
   it('creates a queue by a push and by no read, and keeps a claim while other queues come and go', async () => {
@@ -45,11 +47,11 @@ it('finds no run on etcd, which has no workflows', async () => {
   expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(404, 'NOT_FOUND')))
 })
 
-it.each(['redis', 'etcd'])('answers 503 while %s is down, and begins a stream', async (store) => {
+it.each(['redis', 'postgres', 'etcd'])('answers 503 while %s is down, and begins a stream', async (store) => {
   const { port, release } = await reservePort()
   onTestFinished(release)
   const { ops, call } = opened({
-    backend: backendOf(store, `${store === 'redis' ? 'redis' : 'http'}://127.0.0.1:${port}`),
+    backend: backendOf(store, `${store === 'etcd' ? 'http' : store}://127.0.0.1:${port}`),
   })
   const stream = await clientOf(await listening(ops.listener), 'a').listen()
   expect(await stream.next()).toMatchObject({ event: 'reconnecting' })

@@ -6,6 +6,7 @@ const { mergeMap, pipe, Queue } = require('millrace')
 const { etcdBackend } = require('millrace/etcd')
 const { dashboard } = require('millrace/http')
 const { memoryBackend } = require('millrace/memory')
+const { postgresBackend } = require('millrace/postgres')
 const { redisBackend } = require('millrace/redis')
 const { sqliteBackend } = require('millrace/sqlite')
 const { marbles } = require('millrace/testing')
@@ -39,6 +40,7 @@ async function failOnce(options) {
 it.each([
   ['memory', () => memoryBackend()],
   ['SQLite', () => sqliteBackend('mails.db')],
+  ['PostgreSQL', () => postgresBackend(process.env.DATABASE_URL)],
   ['Redis', () => redisBackend(process.env.REDIS_URL)],
   ['etcd', () => etcdBackend({ hosts: process.env.ETCD_URL })],
 ])("passes a message through %s, with a codec of Node's promises", async (_, open) => {

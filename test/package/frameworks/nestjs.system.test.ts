@@ -4,6 +4,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { useBrowser } from '../../page/tab.system.js'
 import { HANG_MS } from '../../support/real-time.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import type { Project } from '../project.js'
 import { ROOT } from '../run.js'
@@ -33,12 +34,12 @@ it("passes its own tests with Nest's set-up of Jest", async () => {
 })
 
 it('each part of Millrace works in Jest without a configuration', async () => {
-  const [redis, etcd] = await Promise.all([startRedis(), startEtcd()])
-  onTestFinished(async () => void (await Promise.all([redis.stop(), etcd.stop()])))
-  for (const path of ['node_modules/etcd3', 'node_modules/better-sqlite3'])
+  const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres()])
+  onTestFinished(async () => void (await Promise.all([redis.stop(), etcd.stop(), postgres.stop()])))
+  for (const path of ['node_modules/etcd3', 'node_modules/pg', 'node_modules/better-sqlite3'])
     symlinkSync(join(ROOT, path), join(project.folder, path), 'junction')
   cpSync(new URL('in-jest.cjs', import.meta.url), join(project.folder, 'library.test.js'))
-  const variables = [`REDIS_URL=${redis.url}`, `ETCD_URL=${etcd.url}`]
+  const variables = [`REDIS_URL=${redis.url}`, `ETCD_URL=${etcd.url}`, `DATABASE_URL=${postgres.url}`]
   const report = await project.run('env', ...variables, ...JEST, '--config={}', 'library.test.js')
   expect(JSON.parse(report)).toMatchObject({ success: true, numPendingTests: 0 })
 })

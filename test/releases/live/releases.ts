@@ -28,6 +28,7 @@ const ENTRIES = [
   'sources/sqlite/index',
   'sources/redis/index',
   'sources/etcd/index',
+  'sources/postgres/index',
   'workflow/index',
 ]
 
@@ -70,7 +71,7 @@ async function bundle(cwd: string): Promise<void> {
     format: 'esm',
     platform: 'node',
     alias: { rxjs: join(ROOT, 'node_modules/rxjs/dist/esm') },
-    external: ['better-sqlite3', 'ioredis', 'etcd3'],
+    external: ['better-sqlite3', 'ioredis', 'etcd3', 'pg'],
     banner: {
       js: "import { createRequire as requireAt } from 'node:module'; const require = requireAt(import.meta.url)",
     },

@@ -3,15 +3,21 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { fileOf, KINDS, type Kind, type Store, startStores } from '../stores/stores.js'
 import { Process } from './process.js'
-import { OLDEST, SAME_FORMAT } from './releases.js'
+import { OLDEST, SAME_FORMAT, TODAY } from './releases.js'
 
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
 /** Runs tasks in a process of a release, and kills it with all its claims. */
 async function write(release: string, store: Store, ...tasks: [string, ...unknown[]][]): Promise<void> {
   const process = new Process(release, store)
   for (const task of tasks) await process.ask(...task)
   await process.kill()
+}
+
+async function keep(store: Store, name: string, kind: Kind): Promise<void> {
+  const text = await store.dump()
+  expect(text).toContain('millrace')
+  if (!existsSync(fileOf(name, kind))) writeFileSync(fileOf(name, kind), text)
 }
 
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
@@ -56,8 +62,12 @@ describe.each(KINDS)('on %s', (kind) => {
   it.each(names)('the releases can write the store %s', async (name) => {
     const store = empty(kind)
     await WRITERS[name](store, kind)
-    const text = await store.dump()
-    expect(text).toContain('millrace')
-    if (!existsSync(fileOf(name, kind))) writeFileSync(fileOf(name, kind), text)
+    await keep(store, name, kind)
   })
+})
+
+it('this release can write the store format-1 on postgres', async () => {
+  const store = empty('postgres')
+  await write(TODAY, store, ['fillLimitsAndTopics'], ['fillTransactions'], ['fill'])
+  await keep(store, 'format-1', 'postgres')
 })

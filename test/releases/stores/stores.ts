@@ -1,6 +1,7 @@
 /** An empty store for each test, on each backend that outlasts a process. Its content can be saved as text and loaded again. */
+import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { mkdtempSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, realpathSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -8,14 +9,21 @@ import { Etcd3 } from 'etcd3'
 import { Redis } from 'ioredis'
 import type { Backend } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, onTestFinished } from 'vitest'
+import { POSTGRES, pathOf } from '../../../scripts/programs.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { type PostgresServer, startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 
+/** The backends that all releases have. */
 export const KINDS = ['sqlite', 'redis', 'etcd'] as const
-export type Kind = (typeof KINDS)[number]
+export type Kind = (typeof KINDS)[number] | 'postgres'
+
+/** The name of the schema in a dump of PostgreSQL. */
+const DUMPED_SCHEMA = 'millrace_store'
 
 export interface Store {
   /** As the command takes it. */
@@ -29,17 +37,25 @@ export interface Store {
 
 /** The file with a store that a release has written in `live/writing.system.test.ts`. */
 export function fileOf(name: string, kind: Kind): URL {
-  return new URL(`written/${name}.${kind}.${kind === 'sqlite' ? 'sql' : 'jsonl'}`, import.meta.url)
+  return new URL(
+    `written/${name}.${kind}.${kind === 'sqlite' || kind === 'postgres' ? 'sql' : 'jsonl'}`,
+    import.meta.url,
+  )
 }
 
 /** Starts the servers for the tests of one file. */
-export async function startStores() {
-  const [redis, etcd] = await Promise.all([startRedis({ args: ['--databases', '1000'] }), startEtcd()])
-  afterAll(() => Promise.all([redis.stop(), etcd.stop()]))
+export async function startStores({ withPostgres = false } = {}) {
+  const [redis, etcd, postgres] = await Promise.all([
+    startRedis({ args: ['--databases', '1000'] }),
+    startEtcd(),
+    withPostgres ? startPostgres() : undefined,
+  ])
+  afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres?.stop()]))
   let databases = 0
   const makers = {
     sqlite: () => sqliteStore(join(mkdtempSync(join(tmpdir(), 'store-')), 'queues.db')),
     redis: () => redisStore(`${redis.url}/${++databases}`),
+    postgres: () => postgresStore(postgres, `${DUMPED_SCHEMA}_${++databases}`),
     etcd: () => etcdStore(new URL(etcd.url).host, `${randomUUID()}/`),
   }
   const empty = (kind: Kind): Store => makers[kind]()
@@ -79,6 +95,23 @@ function sqliteStore(path: string): Store {
     backend: () => closedAfterTest(sqliteBackend(path)),
     dump: async () => using((database) => `${linesOf(database).join(';\n')};\n`),
     load: async (text) => void using((database) => database.exec(`PRAGMA journal_mode = WAL; BEGIN; ${text} COMMIT`)),
+  }
+}
+
+function postgresStore(server: PostgresServer, schema: string): Store {
+  const program = join(realpathSync(pathOf(POSTGRES)), '../pg_dump')
+  const flags = ['--inserts', '--no-owner', '--no-privileges', `--schema=${schema}`]
+  return {
+    url: `${server.url}?millraceSchema=${schema}`,
+    backend: () => closedAfterTest(postgresBackend(server.url, { schema })),
+    async dump() {
+      if ((await server.query('SELECT FROM pg_namespace WHERE nspname = $1', [schema])).length === 0) return ''
+      const text = execFileSync(program, [...flags, server.url], { encoding: 'utf8', maxBuffer: 2 ** 26 })
+      // The comments, the commands of psql and the settings would tie the file to a version of the server.
+      return text.replace(/^(--.*|\\\w*restrict .*|SET \w+ = \S+;)?\n/gm, '').replaceAll(schema, DUMPED_SCHEMA)
+    },
+    load: async (text) =>
+      void (await server.query(`SET check_function_bodies = off; ${text.replaceAll(DUMPED_SCHEMA, schema)}`)),
   }
 }
 

@@ -2,10 +2,10 @@
 import { Queue, Topic } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
-import { expectEveryKind, payloadsOf, workOff } from './expectations.js'
+import { all, expectEveryKind, payloadsOf, workOff } from './expectations.js'
 import { KINDS, startStores } from './stores.js'
 
-const { written } = await startStores()
+const { written } = await startStores({ withPostgres: true })
 
 const RELEASES = ['57a0385', '3bc13bf']
 const WITH_LIMITS = RELEASES.flatMap((release) => ['sqlite', 'redis'].map((kind) => [kind, release]))
@@ -24,7 +24,18 @@ describe.each(KINDS)('on %s', (kind) => {
   })
 })
 
-describe.each(WITH_LIMITS)('on %s a store of %s', (kind, release) => {
+it('on postgres a store of format 1 has every kind of message, its history, and the commits of callers', async () => {
+  const backend = (await written('format-1', 'postgres')).backend()
+  expect(await planUpgrade(backend)).toBeUndefined()
+  await expectEveryKind(backend, { keepsClaims: true })
+  expect(await all(new Queue('within', { backend }).peek({ state: 'finished' }))).toMatchObject([
+    { payload: 'acked-within', result: 7 },
+    { payload: 'finished' },
+  ])
+  expect(await payloadsOf(backend, 'within')).toEqual(['enqueued-within'])
+})
+
+describe.each([...WITH_LIMITS, ['postgres', 'format-1']])('on %s a store of %s', (kind, release) => {
   it('keeps the turns and the pauses of keys', async () => {
     const backend = (await written(release, kind)).backend()
     expect(await payloadsOf(backend, 'limited')).toEqual(['a1', 'b1', 'a2'])

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Queue } from 'millrace'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { type DoContext, Schedules, Task, Workflow } from 'millrace/workflow'
@@ -32,7 +33,8 @@ export function endOf(number: number) {
 }
 
 export function openApp(url: string) {
-  const backend = url.startsWith('sqlite:') ? sqliteBackend(url, { durability: 'normal' }) : redisBackend(url)
+  const onServer = url.startsWith('redis:') ? redisBackend : postgresBackend
+  const backend = url.startsWith('sqlite:') ? sqliteBackend(url, { durability: 'normal' }) : onServer(url)
   const shared = { backend, leaseMs: 1_000, onWarning() {} }
   // Without outcomes the store takes an id again at once. So it would count a step or a slot that came twice.
   const forgetful = { ...shared, maxDeliveries: 1_000, retention: { maxOutcomes: 0 } }

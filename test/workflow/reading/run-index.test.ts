@@ -1,18 +1,12 @@
 import type { Backend } from 'millrace'
-import { redisBackend } from 'millrace/redis'
-import { sqliteBackend } from 'millrace/sqlite'
 import { type Run, type RunFilter, Workflow } from 'millrace/workflow'
-import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { onRecords } from '../../../src/diagnosis/open.js'
 import { updateEntry } from '../../../src/workflow/reading/run-index.js'
 import { FOR_EVER_MS } from '../../../src/workflow/records.js'
 import { firstRecord, type RunRecord } from '../../../src/workflow/runs/record.js'
-import { freshPath } from '../../sources/sqlite/rig.js'
-import { startRedis } from '../../support/servers/redis-server.js'
+import { STORES } from '../../support/differential/stores.js'
 import { all, DAY, inVirtualTime, range, viewOf, wait } from '../world.js'
-
-const redis = await startRedis()
-afterAll(() => redis.stop())
 
 async function byKind(run: Run, kind: string): Promise<void> {
   if (kind === 'fail') throw new Error('broken')
@@ -91,11 +85,12 @@ it('lists the runs of an earlier release behind the others, also behind many tim
     expect((await listed(backend, runs, { state: 'running', idPrefix: 'open' })).ids).toEqual(['open'])
   }))
 
-it.each(['sqlite', 'redis'] as const)(
+it.each(['sqlite', 'postgres', 'redis'] as const)(
   'keeps milliseconds apart in the last band, and pages through ties, on %s',
   async (kind) => {
-    const backend = kind === 'redis' ? redisBackend(redis.url) : sqliteBackend(freshPath())
-    onTestFinished(() => backend.close())
+    const store = await STORES[kind]()
+    const backend = store.client()
+    onTestFinished(() => backend.close().finally(store.stop))
     const now = Date.now()
     const ends = range(150).map((n) => now + Math.floor(n / 3))
     await onRecords(backend, 'order', (records) => {

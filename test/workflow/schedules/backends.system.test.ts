@@ -6,6 +6,7 @@ import { Cluster } from 'ioredis'
 import { type Backend, LimitError, Queue, Topic, UnsupportedError } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
+import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { faultyBackend } from 'millrace/testing'
@@ -15,14 +16,15 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { pause } from '../../support/real-time.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { until } from '../../support/wait.js'
 import { range, World } from './world.js'
 
-const [redis, etcd, cluster] = await Promise.all([startRedis(), startEtcd(), startCluster()])
+const [redis, etcd, cluster, postgres] = await Promise.all([startRedis(), startEtcd(), startCluster(), startPostgres()])
 const client = new Cluster([...cluster.nodes], { lazyConnect: true })
-afterAll(() => Promise.all([redis.stop(), etcd.stop(), cluster.stop()]))
+afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop(), cluster.stop()]))
 const program = await bundled(new URL('children/alone.ts', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'millrace-schedules-'))
 
@@ -34,6 +36,7 @@ const STORES: Record<string, (name: string) => () => Backend> = {
   },
   sqlite: (name) => () => sqliteBackend(join(folder, `${name}.db`)),
   redis: (name) => () => redisBackend(`${redis.url}?keyPrefix=${name}:`),
+  postgres: (name) => () => postgresBackend(postgres.url, { schema: `s_${name.replaceAll('-', '')}` }),
   etcd: (name) => () => etcdBackend({ hosts: etcd.url, prefix: `${name}/` }),
   cluster: (name) => () => redisBackend(client, { hashTag: name }),
 }
@@ -168,7 +171,7 @@ describe.each(Object.keys(STORES))('a schedule on %s', (kind) => {
   it.each(Object.entries(CASES))('%s', (_, test) => test(newStore(kind)))
 })
 
-it.each(['sqlite', 'redis'])('publishes to the groups of a topic on %s', async (kind) => {
+it.each(['sqlite', 'postgres', 'redis'])('publishes to the groups of a topic on %s', async (kind) => {
   const world = new World(newStore(kind)())
   const topic = new Topic('news', { backend: world.backend })
   const groups = [await topic.group('mail'), await topic.group('audit')]

@@ -16,7 +16,7 @@ const { Queue, bytes } = millrace
 const [, kind, rest] = /^(\w+):(.*)$/.exec(url)
 const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
 const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
-const backend = factory({ sqlite: rest, redis: url, etcd: { hosts, prefix } }[kind])
+const backend = factory({ sqlite: rest, redis: url, postgres: url, etcd: { hosts, prefix } }[kind])
 
 const retention = { outcomesMs: CENTURY_MS, maxOutcomes: 1_000 }
 
@@ -114,6 +114,26 @@ const tasks = {
     const news = new millrace.Topic('news', { backend })
     for (const name of ['mail', 'push']) await news.group(name)
     await news.publish('headline')
+  },
+
+  /** Stores a history, and a commit that the queue has not taken over yet. The engine would take it over, so the driver acks. */
+  async fillTransactions() {
+    const within = queue('within', { history: { keepMs: CENTURY_MS } })
+    await (await claimed(within, 'finished')).ack()
+    await add(within, 'acked-within')
+    const { claims } = await tasks.drive('within', 'claim', {
+      max: 1,
+      leaseMs: SOON_MS,
+      take: false,
+      consumer: 'acker',
+    })
+    const [{ id, token }] = claims
+    const client = new (await import('pg')).Client(url)
+    await client.connect()
+    await client.query('BEGIN')
+    await driver.asyncTransactions.ack(client, { kind: 'ack', id, token, result: Buffer.from('7') })
+    await within.enqueueWithin(client, 'enqueued-within')
+    await client.query('COMMIT')
   },
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),

@@ -50,8 +50,9 @@ export class Listener {
       this.#session?.end()
       signal.throwIfAborted()
       this.#failures += 1
-      if (this.#failures === 1) this.onState({ kind: 'down', error })
-      else if (this.database.target.hasWorked && !target.hasWorked) this.#warn(error.message)
+      // One lost connection is no outage yet: the other connections may still get answers.
+      if (this.#failures === 2) this.onState({ kind: 'down', error })
+      if (this.#failures >= 2 && this.database.target.hasWorked && !target.hasWorked) this.#warn(error.message)
       await sleep(target.clock, Math.min(this.#failures * PAUSE_STEP_MS, MAX_PAUSE_MS), { signal, unref: true })
     }
   }

@@ -96,7 +96,7 @@ it('the listener replaces a silent connection', async () => {
   await pass(5_000)
   await pass(500, 2_500)
   await pass(100)
-  await expect.poll(() => heard).toEqual(['up', 'down', 'up'])
+  await expect.poll(() => heard).toEqual(['up', 'up'])
   await server.query(`NOTIFY millrace, 'notice'`)
   await expect.poll(() => heard.at(-1)).toBe('notice')
 })

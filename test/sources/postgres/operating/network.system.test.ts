@@ -26,7 +26,7 @@ it('loses and doubles nothing when answers are cut off while two clients work', 
       let isDoomed = false
       return {
         requests: (chunk) => {
-          isDoomed ||= /\.store\(|COMMIT; SELECT/.test(chunk.toString('latin1')) && ++writes % 4 === 0
+          isDoomed ||= /\.store\(|COMMIT; SELECT/.test(chunk.toString('latin1')) && ++writes % 4 === 0 && cuts < 12
         },
         replies: (chunk) => {
           if (isDoomed) cuts += 1

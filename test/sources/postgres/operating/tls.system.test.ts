@@ -53,7 +53,7 @@ it('a URL with the folder of a Unix socket works', async () => {
 })
 
 it.each([
-  ['no TLS', urlOf(''), /no pg_hba.conf entry.*no encryption/],
+  ['no TLS', urlOf(''), /no pg_hba.conf entry.*(no encryption|SSL off)/],
   ['an unknown authority', urlOf('sslmode=require'), /self.signed certificate.*sslrootcert/],
 ])('a URL with %s is refused with the cause', (_, url, cause) =>
   expectRefusal(new Rig(onTestFinished).client(url), cause),

@@ -14,6 +14,7 @@ const HOST = '127.0.0.1'
 const SETTINGS = {
   listen_addresses: HOST,
   unix_socket_directories: '',
+  password_encryption: 'scram-sha-256',
   // A commit still waits for its write, so it outlasts `kill`. Only a crash of the machine needs these two.
   fsync: 'off',
   full_page_writes: 'off',

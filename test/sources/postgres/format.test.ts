@@ -1,0 +1,52 @@
+import { Queue, StoreVersionError } from 'millrace'
+import { postgresBackend, postgresSchema } from 'millrace/postgres'
+import { afterAll, expect, it } from 'vitest'
+import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
+import { range } from '../../../src/testing/conformance/wait.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+const open = (schema) =>
+  new Queue('q', { backend: postgresBackend(server.url, { schema }), perKey: { concurrency: 1 } })
+
+it('a later revision runs once beside a worker, which goes on and keeps the new columns', async () => {
+  await using queue = open('grown')
+  await queue.enqueueAll(range(60).map((payload) => ({ payload, key: `k${payload % 3}` })))
+  const tables = ['queue_states', 'messages', 'key_queues']
+  const addColumn = (table) =>
+    `ALTER TABLE ${table} ADD later int DEFAULT 7; ALTER TABLE ${table} ALTER later DROP DEFAULT;`
+  const migration = schemaSql('grown', [...REVISIONS, () => tables.map(addColumn).join('')])
+  const [handled, stop] = [[] as unknown[], new AbortController()]
+  const handle = async ({ payload }) => {
+    if (payload === 9) for (const _ of range(2)) await server.query(migration)
+    if (handled.push(payload) === 60) stop.abort()
+  }
+  expect(await queue.work(handle, { concurrency: 3, signal: stop.signal })).toMatchObject({ acked: 60, requeued: 0 })
+  const kept = await server.query(tables.map((table) => `SELECT later FROM grown.${table}`).join(' UNION '))
+  expect(kept).toEqual([{ later: 7 }])
+
+  await using rolledBack = open('grown')
+  await rolledBack.enqueue('from an earlier release')
+  expect(await server.query('TABLE grown.format')).toEqual([{ number: 1, revision: REVISIONS.length + 1 }])
+})
+
+it('refuses a later format, and changes nothing', async () => {
+  await server.query(
+    `${postgresSchema('later')} UPDATE later.format SET number = 2, revision = 0; ${postgresSchema('later')}`,
+  )
+  await using queue = open('later')
+  await expect(queue.enqueue('a')).rejects.toThrow(StoreVersionError)
+  expect(await server.query('TABLE later.queue_states')).toEqual([])
+})
+
+it('finds the inbox of a dump from a server that had counted more transactions', async () => {
+  await using queue = open('restored')
+  await queue.enqueue('a')
+  await server.query(
+    `UPDATE restored.queue_states SET inbox_snapshot = '9000000:9000000:', inbox_server = '2020-01-01'`,
+  )
+  await queue.enqueueWithin({ query: async (text, values) => ({ rows: await server.query(text, values) }) }, 'b')
+  expect(await queue.stats()).toMatchObject({ ready: 2 })
+})

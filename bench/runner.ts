@@ -36,13 +36,15 @@ import { formatScenario } from './report.js'
 import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
 
 const DEFAULT_ROUNDS = 7
+/** `BENCH_ROUNDS=3 npm run bench -- redis` ends sooner, and its medians vary more. */
+const MAX_ROUNDS = Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
 
 /** Runs all scenarios one after the other and prints the report. Rejects when a contender does. */
 export async function runBench(bench: Bench): Promise<void> {
   for (const scenario of bench.scenarios) checkScenario(scenario)
   console.log(headerOf(bench))
   for (const scenario of bench.scenarios) {
-    const samples = await measure(scenario, scenario.rounds ?? bench.rounds ?? DEFAULT_ROUNDS)
+    const samples = await measure(scenario, Math.min(MAX_ROUNDS, scenario.rounds ?? bench.rounds ?? DEFAULT_ROUNDS))
     console.log(formatScenario(scenario, samples))
   }
 }

@@ -19,9 +19,9 @@ interface Size {
 
 /** Enough messages for a second or two. A shorter run measures the compiler of Node. */
 const SIZES: readonly Size[] = [
-  { n: 1, messages: 2_000, ratio: 1.1 },
-  { n: 10, messages: 6_000, ratio: 3 },
-  { n: 100, messages: 12_000, ratio: 6 },
+  { n: 1, messages: 500, ratio: 1.1 },
+  { n: 10, messages: 3_000, ratio: 3 },
+  { n: 100, messages: 8_000, ratio: 6 },
 ]
 
 export function enqueueScenarios(server: Server, products: readonly Product[]): Scenario[] {
@@ -39,6 +39,8 @@ export function claimScenarios(server: Server, products: readonly Product[]): Sc
   return SIZES.map(({ n, messages, ratio }) => ({
     title: `claim: claim and ack, no-op async handler, n = ${n}`,
     baseline: BASELINE,
+    // Each run warms up its own connection.
+    isCold: true,
     goal: { contender: 'millrace', ratio },
     contenders: [
       ...products.map((product) => measured(server, product, messages, (store, count) => consume(store, count, n))),

@@ -71,9 +71,10 @@ export function scenario(
       })
     },
   }))
-  if (ratio === undefined || products.every(({ name }) => name !== PEER))
-    return { title, baseline: 'millrace', contenders }
-  return { title, baseline: PEER, contenders, goal: { contender: 'millrace', ratio } }
+  // Each run warms up its own connection, so the scenario needs no round for that.
+  const shared = { title, contenders, isCold: true }
+  if (ratio === undefined || products.every(({ name }) => name !== PEER)) return { ...shared, baseline: 'millrace' }
+  return { ...shared, baseline: PEER, goal: { contender: 'millrace', ratio } }
 }
 
 export function enqueueOneByOne(

@@ -169,8 +169,9 @@ export class EtcdClient {
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }
     }
-    const range = { key: this.#key(from), ...(end !== undefined && { range_end: this.#key(end) }) }
-    return { request_range: { ...range, limit, keys_only: keysOnly } }
+    // The spread comes last, because an object that begins with one is slow on Node 20.
+    const rangeEnd = end !== undefined && { range_end: this.#key(end) }
+    return { request_range: { key: this.#key(from), limit, keys_only: keysOnly, ...rangeEnd } }
   }
 
   #keyValue({ key, value, mod_revision }: IKeyValue): KeyValue {

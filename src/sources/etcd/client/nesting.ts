@@ -22,8 +22,12 @@ export function nested(ops: readonly IRequestOp[]): IRequestOp[] {
 }
 
 /** The responses to nested operations, in their order. A response has only one of its fields, whatever its type says. */
-export function flattened(responses: readonly IResponseOp[]): IResponseOp[] {
-  return responses.flatMap((one) => (one.response_txn ? flattened(one.response_txn.responses) : [one]))
+export function flattened(responses: readonly IResponseOp[], flat: IResponseOp[] = []): IResponseOp[] {
+  for (const one of responses) {
+    if (one.response_txn) flattened(one.response_txn.responses, flat)
+    else flat.push(one)
+  }
+  return flat
 }
 
 function innerTxn(ops: IRequestOp[]): IRequestOp {

@@ -47,9 +47,9 @@ export function tokenOf(holder: string, fence: number, secret: string | undefine
   return secret === undefined ? `${holder}.${fence}` : `${holder}.${fence}.${secret}`
 }
 
-function partsOf(token: string) {
-  const [holder = '', fence, ...secret] = token.split('.')
-  return { holder, fence, secret: secret.join('.') }
+function partsOf(token: string): Record<'holder' | 'fence' | 'secret', string> {
+  const parts = /^([^.]*)\.?([^.]*)\.?(.*)$/s.exec(token)
+  return { holder: parts?.[1] ?? '', fence: parts?.[2] ?? '', secret: parts?.[3] ?? '' }
 }
 
 /** A claim without its progress, which may cost a read. */
@@ -146,17 +146,25 @@ export class Claims {
    * lease. The row keeps the fields of a later release.
    */
   put({ id, dueAt, claim }: Message, ms: number): number {
-    const { token, progress, row: before, ...fields } = claim as EtcdClaim
+    const { token, progress, row: before } = claim as EtcdClaim
     const { holder, secret } = partsOf(token)
     if (!before) this.granted += 1
     const term = before?.dueAt === dueAt ? before : this.#termOf(holder, before?.lease, dueAt, ms)
-    const row = {
-      ...(before ?? { id, secret }),
-      ...fields,
+    const { fence, claimedAt, consumer, isAtMostOnce, isCancelRequested } = claim as EtcdClaim
+    const { lease, extender } = term
+    const fields = {
+      id,
+      fence,
+      claimedAt,
+      consumer,
+      isAtMostOnce,
+      isCancelRequested,
       dueAt: term.dueAt,
-      lease: term.lease,
-      extender: term.extender,
+      lease,
+      extender,
     }
+    // No spread for a new claim: Node 20 would give each row a shape of its own, which makes all code that reads it slow.
+    const row: ClaimRow = before ? { ...before, ...fields } : Object.assign(fields, { secret })
     const holding = this.#change(holder)
     Object.assign(row, this.progress.put(row, progress, holding.bytes))
     holding.claims.set(id, row)

@@ -103,9 +103,10 @@ BEGIN
       WITH claimed AS (
         UPDATE messages m SET ${granted('s.fence + n')}
         FROM unnest(ARRAY(SELECT ctid ${readyFrom('s.fronts[1]')} LIMIT wanted)) WITH ORDINALITY first(at, n)
-        WHERE m.ctid = first.at RETURNING size, ${messageRow()} AS claim,
+        WHERE m.ctid = first.at RETURNING id, key, size, ${messageRow()} AS claim,
           CASE WHEN n = wanted THEN ARRAY[[rank, place, arrival]] END AS pos)
-      SELECT count(*), coalesce(sum(size), 0), string_agg(claim, ','), max(pos) INTO got, got_bytes, got_rows, last_pos FROM claimed;
+      SELECT count(*), coalesce(sum(size), 0), string_agg(claim, ','), max(pos), keys || array_agg(key) FILTER (WHERE key <> id)
+      INTO got, got_bytes, got_rows, last_pos, keys FROM claimed;
       s.fronts := last_pos || s.fronts[2:];
     END IF;
     IF got > 0 THEN parts := array_append(parts, got_rows); END IF;

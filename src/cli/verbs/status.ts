@@ -166,7 +166,7 @@ function tableOf(found: readonly Status[]): string {
 function othersIn(names: readonly string[]): string[] {
   const line = (title: string, prefix: string, verb: string) => {
     const found = namesWith(prefix, names).map(shellWord)
-    return found.length > 0 ? [`${title}: ${found.join(', ')}. The verb ${verb} shows them.`] : []
+    return found.length > 0 ? [`${title}: ${found.join(', ')}. The command \`millrace ${verb}\` shows them.`] : []
   }
   return [...line('Workflows', WORKFLOW, 'runs'), ...line('Schedules', SCHEDULES, 'schedules')]
 }

@@ -12,7 +12,7 @@ import { FOLLOW_UP_DUE_AT, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 
 export const FOLLOW_UP_CHECK_MS = 5_000
-const PAGE = 100
+const FIRST_PAGE = 100
 
 /** Gives a message the id of a follow-up, if it must wait for a claim. */
 export function divertIfClaimed(queue: QueueStore, message: NewMessage): NewMessage {
@@ -60,9 +60,10 @@ export function checkFollowUps(queue: QueueStore): void {
   if (isAnyLeft) planFollowUpCheck(queue)
 }
 
+/** The pages grow, because each may cost a read of the store. */
 function* followUpsIn(queue: QueueStore): Generator<Message> {
-  for (let arrival: number | undefined = 0; arrival !== undefined; ) {
-    const delayed: readonly Message[] = queue.list('delayed', PAGE, [FOLLOW_UP_DUE_AT, arrival])
+  for (let arrival: number | undefined = 0, limit = FIRST_PAGE; arrival !== undefined; limit *= 4) {
+    const delayed: readonly Message[] = queue.list('delayed', limit, [FOLLOW_UP_DUE_AT, arrival])
     const followUps = delayed.filter(({ dueAt }) => dueAt === FOLLOW_UP_DUE_AT)
     arrival = followUps.at(-1)?.arrival
     yield* followUps

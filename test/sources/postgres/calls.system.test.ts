@@ -1,7 +1,10 @@
+import { BackendUnavailableError } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, vi } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/driver.js'
 import { requestId } from '../../../src/contract/names.js'
+import { Session } from '../../../src/sources/postgres/connection/session.js'
+import { formatEntry } from '../../../src/sources/postgres/transactions/entries.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 
@@ -56,4 +59,70 @@ it('ends large expired messages in several calls, so that their copies for the h
     UPDATE millrace.queue_states SET ready_due_from = 1 WHERE queue = 'large'`)
   expect(await driver.sweep(100)).toEqual({ moved: 9, nextDueMs: 0 })
   expect(await driver.sweep(100)).toEqual({ moved: 3 })
+})
+
+/** Commits each statement at once. */
+const transaction = { query: async (text, values) => ({ rows: await server.query(text, values) }) }
+
+it('takes large acks over in several calls', async () => {
+  const { client, driver, enqueue } = await open('acks', { history: { keepMs: HOUR_MS, maxMessages: 100 } })
+  for (let number = 0; number < 12; number += 1) await enqueue(`m${number}`, { bytes: Buffer.alloc(1_000_000) })
+  for (const { id, token } of await client.claim(12, { leaseMs: HOUR_MS }))
+    await driver.asyncTransactions.ack(transaction, { kind: 'ack', id, token })
+  expect(await client.stats()).toMatchObject({ ackedTotal: 12 })
+  expect(await server.query(`SELECT DISTINCT version FROM millrace.messages WHERE queue = 'acks'`)).toHaveLength(2)
+})
+
+it('does not chase an inbox that grows between its reads', async () => {
+  const { client } = await open('growing')
+  let added = 0
+  const { select } = Session.prototype
+  vi.spyOn(Session.prototype, 'select').mockImplementation(async function (call, ...others) {
+    const messages = [{ id: `m${added}`, bytes: Buffer.from('1'), priority: 0, delayMs: 0 }]
+    if (call.includes('load(') && ++added < 20)
+      await server.query(`SELECT millrace.enqueue_within('growing', $1, 'null', '')`, [
+        formatEntry({ messages, proposed: {} }),
+      ])
+    return select.call(this, call, ...others)
+  })
+  expect(await client.stats()).toMatchObject({ ready: 1 })
+})
+
+it('refuses only the step that is too large for a call', async () => {
+  const limits = { ...DEFAULT_SETTINGS.limits, maxPayloadBytes: 64_000_000 }
+  for (const group of 'abc') await open(`@topic/wide/${group}`, { limits })
+  const { enqueue } = await open('@topic/wide', { limits })
+  const results = await Promise.allSettled([
+    enqueue('a'),
+    enqueue('b', { bytes: Buffer.alloc(60_000_000) }),
+    enqueue('c'),
+  ])
+  expect(results).toMatchObject([
+    { value: ['enqueued'] },
+    { reason: { limit: 'maxBatchBytes' } },
+    { value: ['enqueued'] },
+  ])
+})
+
+it('still reports the missed messages of a group when the answer to its claim is lost', async () => {
+  const limits = { ...DEFAULT_SETTINGS.limits, maxLength: 1, whenFull: 'dropOldest' }
+  const { client, driver, enqueue } = await open('@topic/lossy/group', { limits })
+  for (const id of 'abc') await enqueue(id)
+  const { store } = Session.prototype
+  vi.spyOn(Session.prototype, 'store').mockImplementationOnce(async function (call) {
+    await store.call(this, call)
+    throw new BackendUnavailableError('the answer is lost')
+  })
+  const reply = await driver.claim({ token: client.token(), max: 1, leaseMs: HOUR_MS, take: false, consumer: 'c' })
+  expect(reply).toMatchObject({ claims: [{ id: 'c' }], losses: { missed: 2 } })
+})
+
+it('keeps a claim with the longest lease in its listing', async () => {
+  const { client, driver, enqueue } = await open('endless')
+  await enqueue('a')
+  const { id, token } = await client.one({ leaseMs: HOUR_MS })
+  driver.asyncTransactions.runner.cache.setTime(Date.now() - 1_000)
+  await driver.renew([{ id, token, leaseMs: Number.MAX_SAFE_INTEGER }])
+  await driver.cancel(id, client.token())
+  expect((await driver.list('claimed', { limit: 1 })).items).toMatchObject([{ id }])
 })

@@ -34,7 +34,7 @@ export interface ExactHost extends CopyHost {
   readonly skipsUpkeep: boolean
 }
 
-/** Upkeep leaves its other work to the next call once the change is so large. */
+/** Upkeep and the inbox leave their other work to the next call once the change is so large. */
 const MAX_UPKEEP_BYTES = 8 * 1024 * 1024
 const MAX_AHEAD = 10_000
 const DUE: ListName = { list: 'due' }
@@ -42,6 +42,8 @@ const DUE: ListName = { list: 'due' }
 export class ExactCopy extends QueueCopy {
   declare readonly host: ExactHost
   watchedUntil: number
+  /** The numbers of the inbox entries that have run. */
+  readonly taken: number[] = []
   readonly #lists: MessageLists
   #keyQueues: KeyQueueCopy | undefined
   #hasNewOrder = false
@@ -59,6 +61,10 @@ export class ExactCopy extends QueueCopy {
   /** Whether the server will change all rows of the queue, so that no further step may run on this copy. */
   get isOutdated(): boolean {
     return this.#hasNewOrder || this.#isRemoved
+  }
+
+  get hasEntriesLeft(): boolean {
+    return this.snapshot.hasLongerInbox || this.taken.length < this.snapshot.inbox.length
   }
 
   override get keyQueues(): KeyQueueCopy | undefined {
@@ -207,11 +213,11 @@ export class ExactCopy extends QueueCopy {
   }
 
   #changeOfOtherTables(): Fields {
-    const { state: before, inbox } = this.snapshot
+    const before = this.snapshot.state
     const key_queues = this.#keyQueues?.changedRows() ?? []
     return {
       ...(key_queues.length > 0 && { key_queues }),
-      ...(inbox.length > 0 && { taken: inbox.map(({ number }) => number) }),
+      ...(this.taken.length > 0 && { taken: this.taken }),
       ...(this.finished.deleted > before.finishedDeleted && { finished_deleted: this.finished.deleted }),
       ...(this.#hasNewOrder && { has_new_order: true }),
       ...(this.#isRemoved && { is_removed: true }),

@@ -73,6 +73,9 @@ export class Wants {
   readonly keys = new Map<string, number>()
   readonly lists = new Map<string, { readonly name: ListName; readonly limit: number }>()
 
+  /** The inbox of the first snapshot. Later snapshots leave newer entries out, or the tries would chase a busy producer. */
+  firstInbox: { readonly numbers: ReadonlySet<number>; readonly isLonger: boolean } | undefined
+
   addList(name: ListName, limit: number): void {
     const id = idOfList(name)
     this.lists.set(id, { name, limit: Math.min(Math.max(limit, this.lists.get(id)?.limit ?? 0), MAX_LIMIT) })
@@ -139,6 +142,9 @@ function snapshotOf(sent: LoadedQueue, wants: Wants, rows: Snapshot['rows']): Sn
     const { items, n } = sent.lists[lists.size] as LoadedQueue['lists'][number]
     lists.set(id, { name, items, isComplete: items.length !== n })
   }
-  const { inbox, hasLongerInbox } = sent
+  wants.firstInbox ??= { numbers: new Set(sent.inbox.map(({ number }) => number)), isLonger: sent.hasLongerInbox }
+  const { numbers, isLonger } = wants.firstInbox
+  const inbox = sent.inbox.filter(({ number }) => numbers.has(number))
+  const hasLongerInbox = isLonger || sent.hasLongerInbox
   return { state: parseState(sent.state, sent.settings), rows, keyQueues, lists, inbox, hasLongerInbox }
 }

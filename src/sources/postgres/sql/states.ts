@@ -55,6 +55,7 @@ CREATE FUNCTION next_state(s queue_states, now_ms bigint) RETURNS queue_states L
   s.latest_arrival_at := greatest(s.latest_arrival_at, now_ms);
   s.receipt := NULL;
   s.claims_granted := 0;
+  s.missed_reported := 0;
   RETURN s;
 END $$;
 

@@ -16,12 +16,14 @@ const UPKEEP_AT = 'least(s.ready_due_from, s.claimed_due_from, s.keys_due_from, 
 
 const QUICK_REPLY = replyWith(
   { claims: 'claims', records: 'records' },
-  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'missed', missed, 'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
+  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'missed', s.missed_reported,
+    'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
     'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE least(${UPKEEP_AT}, s.delayed_due_from) END`,
 )
 const FOUND_REPLY = replyWith(
   { claims: 'claims' },
-  `'now', lost.written_at, 'nextDueAt', lost.written_at, 'queues', ARRAY[json_build_object('version', lost.version)]`,
+  `'now', lost.written_at, 'nextDueAt', lost.written_at, 'missed', lost.missed_reported,
+    'queues', ARRAY[json_build_object('version', lost.version)]`,
 )
 
 export function storeFunctions(schema: string): string {
@@ -31,7 +33,7 @@ DECLARE
   changes jsonb := sent->'changes'; request jsonb := sent->'claim'; max_moved int := sent->>'max_moved';
   now_ms bigint; c jsonb; s queue_states; states queue_states[]; before queue_states;
   refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims text; records text; room int; is_cut boolean;
-  moved int; missed bigint; was_held boolean; is_changed boolean; results json[];
+  moved int; was_held boolean; is_changed boolean; results json[];
 BEGIN
   PERFORM lock_queues(changes);
   now_ms := ${NOW};
@@ -86,9 +88,9 @@ BEGIN
         s := advance_due(s);
         is_cut := room > 0 AND s.claims_granted = room;
       END IF;
-      IF request ? 'takes_losses' THEN missed := s.missed; s.missed := 0; END IF;
+      IF request ? 'takes_losses' THEN s.missed_reported := s.missed; s.missed := 0; END IF;
     END IF;
-    is_changed := c ? 'counters' OR moved + s.claims_granted > 0 OR missed > 0 OR i = 0 AND must_flush;
+    is_changed := c ? 'counters' OR moved + s.claims_granted + s.missed_reported > 0 OR i = 0 AND must_flush;
     IF ${isCleanUpDue('CASE WHEN is_changed THEN 1000 ELSE 60000 END')} THEN s := clean_up(s); is_changed := true; END IF;
     IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
     IF is_changed THEN s.version := save_state(s, before, (c->>'answered')::bigint); END IF;

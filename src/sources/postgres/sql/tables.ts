@@ -28,7 +28,7 @@ CREATE TABLE queue_states (
   queue text COLLATE "C",
   -- Rises with the time in microseconds, so that no version comes twice after a failover.
   version bigint,
-  written_at bigint, receipt text, claims_granted int,
+  written_at bigint, receipt text, claims_granted int, missed_reported bigint,
   -- The version at which something last changed that a quick call relies on: settings, a pause, a cooldown.
   terms bigint,
   ${ADDED_COUNTERS.map((name) => `${name} bigint`).join(', ')},

@@ -43,7 +43,7 @@ export class ExactAttempt extends Attempt<ExactCopy> implements ExactHost {
 
   /** No step runs before the whole inbox is taken over, because the step might miss a committed message or ack. */
   override get isFull(): boolean {
-    return super.isFull || [...this.copies.values()].some((copy) => copy.isOutdated || copy.snapshot.hasLongerInbox)
+    return super.isFull || [...this.copies.values()].some((copy) => copy.isOutdated || copy.hasEntriesLeft)
   }
 
   get hasChanges(): boolean {

@@ -60,7 +60,7 @@ export class QuickAttempt extends Attempt<QuickCopy> {
     const copy = this.enter(this.queue)
     for (const id of copy.renewed) {
       const message = copy.read(id)
-      if (message?.claim) message.dueAt += now - this.now
+      if (message?.claim) message.dueAt = Math.min(message.dueAt + now - this.now, Number.MAX_SAFE_INTEGER)
     }
   }
 

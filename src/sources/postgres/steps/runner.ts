@@ -62,7 +62,7 @@ export class Runner {
     for (await REAL_CLOCK.yieldToEventLoop(); this.#waiting.length > 0; await REAL_CLOCK.yieldToEventLoop()) {
       const steps = this.#takeSteps()
       if (steps.length === 0) continue
-      const answers = await this.#carryOut(steps).catch((error: unknown) => steps.map(() => ({ error })))
+      const answers = await this.#answer(steps)
       this.#waiting.unshift(...steps.slice(answers.length))
       for (const [index, answer] of answers.entries()) {
         if ('value' in answer) steps[index]?.resolve(answer.value)
@@ -83,6 +83,16 @@ export class Runner {
     const steps = this.#waiting.splice(0, end === -1 ? MAX_STEPS : end)
     for (const { signal, reject } of steps) if (signal?.aborted) reject(signal.reason)
     return steps.filter(({ signal }) => !signal?.aborted)
+  }
+
+  /** Answers the first steps. A call that is too large is halved, so that only the step at fault is refused. */
+  async #answer(steps: readonly Pending[]): Promise<readonly Answer[]> {
+    try {
+      return await this.#carryOut(steps)
+    } catch (error) {
+      if (error instanceof LimitError && steps.length > 1) return this.#answer(steps.slice(0, steps.length >> 1))
+      return steps.map(() => ({ error }))
+    }
   }
 
   async #carryOut(steps: readonly Pending[]): Promise<readonly Answer[]> {
@@ -171,6 +181,8 @@ export class Runner {
   ): readonly Answer[] | undefined {
     if (reply && 'conflict' in reply) {
       for (const token of reply.pinned ?? []) batch.pinned.add(token)
+      // The cause may be an ack that has entered the inbox meanwhile.
+      for (const wants of batch.wanted.values()) wants.firstInbox = undefined
       return undefined
     }
     this.cache.setTime(attempt.now)

@@ -11,7 +11,7 @@ import { planEnqueue } from '../../lifecycle/enqueueing.js'
 import type { QueueStore } from '../../lifecycle/queue-store.js'
 import { settle } from '../../lifecycle/settling.js'
 import { runStep } from '../../lifecycle/upkeep.js'
-import type { QueueCopy } from '../copy/queue-copy.js'
+import type { ExactCopy } from '../copy/exact-copy.js'
 import { fromBase64, toBase64 } from '../copy/rows.js'
 
 export type InboxEntry =
@@ -34,12 +34,16 @@ function parseEntry(text: string): InboxEntry {
   return JSON.parse(text, (_, value) => (Array.isArray(value?.base64) ? fromBase64(value.base64[0]) : value))
 }
 
-/** Runs the entries that the snapshot of a queue has. */
-export function takeOver(queue: QueueCopy): void {
+/** Runs the entries that the snapshot of a queue has, until the call is full. */
+export function takeOver(queue: ExactCopy): void {
   const { inbox } = queue.snapshot
   if (inbox.length === 0) return
   runStep(queue, () => {
-    for (const { entry, written_at } of inbox) runEntry(queue, parseEntry(entry), Math.max(0, queue.now - written_at))
+    for (const { number, entry, written_at } of inbox) {
+      if (queue.isFull) return
+      runEntry(queue, parseEntry(entry), Math.max(0, queue.now - written_at))
+      queue.taken.push(number)
+    }
   })
 }
 

@@ -15,14 +15,31 @@ import { STORES } from './stores.js'
 /** A way to the server. After `silence`, the server still runs the next claim, but no reply arrives any more. */
 type SilentLine = (rig: OutageRig<Server>, port: number) => Promise<{ readonly port: number; silence(): void }>
 
-const holdingReplies: SilentLine = async (rig, port) => {
-  const line = await rig.use(startTcpProxy(port))
-  return { port: line.port, silence: () => line.hold('replies') }
+/**
+ * After `silence`, the proxy holds all replies. With `marker`, it begins at the next request that has this text. PostgreSQL needs
+ * that: a queue has one call on its way at a time, so the held reply to an earlier poll would keep the next request back.
+ */
+async function holdingReplies(rig: OutageRig<Server>, port: number, marker?: string) {
+  let isArmed = false
+  const tap = {
+    requests(chunk: Buffer) {
+      if (!isArmed || !chunk.includes(marker)) return
+      isArmed = false
+      line.hold('replies')
+    },
+    replies: (chunk: Buffer) => ({ passed: [chunk], cut: false }),
+  }
+  const line = await rig.use(startTcpProxy(port, () => tap))
+  const silence = () => {
+    if (marker) isArmed = true
+    else line.hold('replies')
+  }
+  return Object.assign(line, { silence })
 }
 
 const SILENT_LINES: Record<(typeof STORES)[number][0], SilentLine> = {
   Redis: holdingReplies,
-  PostgreSQL: holdingReplies,
+  PostgreSQL: (rig, port) => holdingReplies(rig, port, '"lease_ms"'),
   // A claim reads before it writes, so the replies before it must pass.
   async etcd(rig, port) {
     const proxy = await rig.use(startEtcdProxy(port))
@@ -84,10 +101,10 @@ describe.concurrent('in an outage', () => {
 
   it.for(STORES)(
     'on %s, a close settles in time while the server is down, or dies in the meantime',
-    async ([, store], { onTestFinished }) => {
+    async ([name, store], { onTestFinished }) => {
       const rig = new OutageRig(store, onTestFinished)
       const server = await rig.server()
-      const network = await rig.use(startTcpProxy(server.port))
+      const network = await holdingReplies(rig, server.port, name === 'PostgreSQL' ? '"ending_claims"' : undefined)
       const behindNetwork = () => rig.queueAt(network, { leaseMs: 20_000 })
       const [idle, working, dying] = [behindNetwork(), behindNetwork(), behindNetwork()]
       const waiting = followed(idle)
@@ -95,7 +112,7 @@ describe.concurrent('in an outage', () => {
       await Promise.all([working, dying].map((queue) => queue.receive()))
       await idle.stats()
       // The server runs the release of the closing queue, and dies before the reply arrives.
-      network.hold('replies')
+      network.silence()
       const onServer = rig.queueAt(server, {}, dying.name)
       const closingMs = timed(async () => {
         expect(await dying.close({ graceMs: 300 })).toEqual({ released: 0, settledDuringGrace: 0, abandoned: 1 })

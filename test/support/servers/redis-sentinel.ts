@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { RedisOptions } from 'ioredis'
 import { until } from '../wait.js'
 import { type RedisServer, startRedis } from './redis-server.js'
@@ -69,11 +70,7 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
         : { args: [...shared.args, '--replicaof', ...master] },
     )
     // The sentinels start after the replica, so that they find it with their first request.
-    await until('the replica is in touch', () => isReplica(second))
-    // The master may hold its writes back for another second, until the replica has reported.
-    await first.command('SET', 'probe', 1)
-    await until('the replica follows', async () => (await second.command('EXISTS', 'probe')) === 1)
-    await first.command('DEL', 'probe')
+    await untilFollowing(second, first)
     const config = configFor(first, options)
     const sentinels = await Promise.all(Array.from({ length: count }, () => start({ config, args: ['--sentinel'] })))
     await Promise.all(sentinels.map(hurry))
@@ -124,6 +121,7 @@ function watched(
       await promoted()
     },
     switchOver: async (leader) => {
+      await untilFollowing(replica, master)
       // A sentinel refuses while its picture of the replica is out of date.
       const begins = async () => (await leader.command('SENTINEL', 'FAILOVER', NAME).catch(() => {})) === 'OK'
       await until('the failover begins', begins)
@@ -154,6 +152,15 @@ async function hurry(sentinel: RedisServer): Promise<void> {
   const pace = Object.entries(PACE).flat()
   // Redis 6 rejects this. Its sentinels then take some seconds more.
   await sentinel.command('SENTINEL', 'DEBUG', ...pace).catch(() => {})
+}
+
+/** After each full sync, the master may hold its writes back for a second, until the replica has reported. A failover would lose them. */
+async function untilFollowing(replica: RedisServer, master: RedisServer): Promise<void> {
+  await until('the replica is in touch', () => isReplica(replica))
+  const probe = randomUUID()
+  await master.command('SET', probe, 1)
+  await until('the replica follows', async () => (await replica.command('EXISTS', probe)) === 1)
+  await master.command('DEL', probe)
 }
 
 export async function isReplica(server: RedisServer): Promise<boolean> {

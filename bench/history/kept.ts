@@ -1,4 +1,4 @@
-/** What a read costs in a full history of a million messages and of a thousand, and whether the store grows. */
+/** Measures a read in a full history of a million messages and of a thousand, and checks whether the store grows. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

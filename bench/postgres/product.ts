@@ -1,4 +1,4 @@
-/** What the bench of PostgreSQL needs of each contender. */
+/** The interface of each contender in the bench of PostgreSQL. */
 import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
 import { numbers } from '../workflows/flows.js'
 

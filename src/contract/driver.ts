@@ -245,7 +245,7 @@ export type SettleCommand = { readonly id: string; readonly token: string; reado
       readonly kind: 'release'
       readonly delivered: boolean
       /**
-       * Starts a cooldown: for so many milliseconds nobody can claim from it. If the message has a key, and the queue lets keys
+       * Starts a cooldown: for so many milliseconds no consumer can claim from the queue. If the message has a key, and the queue lets keys
        * take turns, only that key cools down. A cooldown never shortens a longer one.
        */
       readonly restMs?: number

@@ -37,7 +37,7 @@ const WITHDRAWN: ClaimReply = { claims: [], paused: false, withdrawn: true }
 
 export type Step<T> = (queue: QueueStore) => T
 
-/** What a step does, for a store that has a quicker way for the steps of producers and workers. */
+/** The verb of a step, for a store that has a quicker way for the steps of producers and workers. */
 export type StepKind =
   /** These steps use only messages whose ids they have. */
   | { readonly verb: 'change' | 'renew' | 'read' }

@@ -20,7 +20,7 @@ import { gate } from '../../support/wait.js'
 const program = await bundled(new URL('children/leaving-late.ts', import.meta.url))
 
 const DEEDS = ['does nothing more', 'waits for a message']
-/** The driver of etcd repeats a write by itself, also after the engine has given up. That of PostgreSQL looks for a receipt. */
+/** The driver of etcd repeats a write by itself, also after the engine has given up. PostgreSQL's driver looks for a receipt. */
 const WRITES = ['tries to ack', 'tries to ack, and closes', 'tries to ack in several queues']
 
 const MISHAPS: Readonly<Record<string, (proxy: TcpProxy) => unknown>> = {

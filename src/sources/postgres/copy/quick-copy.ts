@@ -17,7 +17,7 @@ import { COUNTER_COLUMNS } from './state.js'
 const FIRST_NEW_ARRIVAL = 2 ** 52
 const EMPTY_QUEUE = { ready: 0, delayed: 0, claimed: 0, bytes: 0, readyBytes: 0 }
 
-/** What the steps have added to the counts of one key. */
+/** The amounts that the steps have added to the counts of one key. */
 interface KeyMove extends Record<Role, number> {
   readonly key: string
   /** The lowest sum of the three counts in between. */

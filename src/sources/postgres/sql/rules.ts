@@ -1,7 +1,7 @@
 /**
  * The three rules of the lifecycle that SQL knows: when a key queue is open, the end of a plain delay, and who is claimed next.
  *
- * A worker could not apply them without reading the queue first. The random courses hold them to the same answers as memory.
+ * A worker could not apply them without reading the queue first. The differential tests hold them to the same answers as memory.
  */
 import { dueIn, hasId, keyQueueOf, messageRow, openFrom, READY_OF_KEY, rankAndPlace, readyFrom } from './fragments.js'
 

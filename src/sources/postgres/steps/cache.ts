@@ -1,5 +1,5 @@
 /**
- * What a process remembers for the quick calls on one queue: its claims, the rows that it has read, the states of the queues that
+ * The data that a process remembers for the quick calls on one queue: its claims, the rows that it has read, the states of the queues that
  * its steps use, and the server's time. The server checks all of it, so a wrong value only costs another try.
  */
 import { REAL_CLOCK } from '../../../contract/clock.js'

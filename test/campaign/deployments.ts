@@ -11,7 +11,8 @@ import { startEtcdCluster } from '../support/servers/etcd-cluster.js'
 import { postgresUrl } from '../support/servers/postgres/server.js'
 import { startPostgresService } from '../support/servers/postgres/service.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
-import { isReplica, startSentinel } from '../support/servers/redis-sentinel.js'
+import { isReplica, untilFollowing } from '../support/servers/redis-replica.js'
+import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
 import type { Random } from '../workload/random.js'
@@ -195,10 +196,7 @@ async function restart(servers: readonly Pick<RedisServer, 'kill' | 'restart'>[]
 async function caughtUp(master: RedisServer, replica: RedisServer): Promise<void> {
   const fieldOf = async (server: RedisServer, name: string) =>
     Number(new RegExp(`${name}:(\\d+)`).exec(String(await server.command('INFO').catch(String)))?.[1])
-  await until('the replica is in touch', () => isReplica(replica))
-  const offset = await fieldOf(master, 'master_repl_offset')
-  await master.command('SET', `{${HASH_TAG}}probe`, 1)
-  await until('the replica follows', async () => (await fieldOf(replica, 'slave_repl_offset')) > offset)
+  await untilFollowing(replica, master, HASH_TAG)
   for (const field of ['aof_rewrite_scheduled', 'aof_rewrite_in_progress'])
     await until(`${field} is over`, async () => (await fieldOf(master, field)) + (await fieldOf(replica, field)) === 0)
 }

@@ -115,7 +115,8 @@ describe('a failover by Sentinel', async () => {
     const before = consumer.acked.size
     await until('it is at work again', () => consumer.acked.size > before + 50)
     await producer.end()
-    await until('nothing is left', async () => (await queue.stats()).ready === 0)
+    // If the failover has lost an ack, the message stays claimed until its lease ends.
+    await expect.poll(() => queue.stats()).toMatchObject({ ready: 0, claimed: 0 })
     await consumer.stop()
     const stats = await queue.stats()
     expect([stats.ready, stats.claimed, conserved(stats)]).toEqual([0, 0, true])

@@ -1,6 +1,6 @@
-import { randomUUID } from 'node:crypto'
 import type { RedisOptions } from 'ioredis'
 import { until } from '../wait.js'
+import { untilFollowing } from './redis-replica.js'
 import { type RedisServer, startRedis } from './redis-server.js'
 
 const HOST = '127.0.0.1'
@@ -37,6 +37,8 @@ export interface RedisSentinel {
   failover(): Promise<void>
   /** Asks a sentinel for a failover. Fulfils when the former master is a replica in touch with the new one. */
   switchOver(leader: RedisServer): Promise<void>
+  /** Makes the replica refuse its promotion, so that a failover begins and fails. */
+  refusePromotion(): Promise<void>
   /** Fulfils when the replica is promoted, for instance after the test has frozen the master. */
   promoted(): Promise<void>
   /** Starts the server that died. Fulfils when it is a replica in touch with the master. */
@@ -82,6 +84,12 @@ export async function startSentinel(options: RedisSentinelOptions = {}): Promise
   }
 }
 
+/** Asks a sentinel for a failover until it agrees. A sentinel refuses while its picture of the replica is out of date. */
+export function beginFailover(leader: RedisServer): Promise<void> {
+  const agrees = async () => (await leader.command('SENTINEL', 'FAILOVER', NAME).catch(() => {})) === 'OK'
+  return until('the failover begins', agrees)
+}
+
 function watched(
   first: RedisServer,
   second: RedisServer,
@@ -97,7 +105,7 @@ function watched(
     replica = demoted
   }
   const rejoined = async () => {
-    await until('the replica is in touch', () => isReplica(replica))
+    await untilFollowing(replica, master)
     await until('the sentinels know of all', () => allSee(sentinels))
   }
   return {
@@ -121,12 +129,12 @@ function watched(
       await promoted()
     },
     switchOver: async (leader) => {
-      await untilFollowing(replica, master)
-      // A sentinel refuses while its picture of the replica is out of date.
-      const begins = async () => (await leader.command('SENTINEL', 'FAILOVER', NAME).catch(() => {})) === 'OK'
-      await until('the failover begins', begins)
+      await beginFailover(leader)
       await promoted()
       await rejoined()
+    },
+    refusePromotion: async () => {
+      await replica.command('ACL', 'SETUSER', 'default', '-slaveof', '-replicaof')
     },
     rejoin: async () => {
       await replica.restart()
@@ -152,20 +160,6 @@ async function hurry(sentinel: RedisServer): Promise<void> {
   const pace = Object.entries(PACE).flat()
   // Redis 6 rejects this. Its sentinels then take some seconds more.
   await sentinel.command('SENTINEL', 'DEBUG', ...pace).catch(() => {})
-}
-
-/** After each full sync, the master may hold its writes back for a second, until the replica has reported. A failover would lose them. */
-async function untilFollowing(replica: RedisServer, master: RedisServer): Promise<void> {
-  await until('the replica is in touch', () => isReplica(replica))
-  const probe = randomUUID()
-  await master.command('SET', probe, 1)
-  await until('the replica follows', async () => (await replica.command('EXISTS', probe)) === 1)
-  await master.command('DEL', probe)
-}
-
-export async function isReplica(server: RedisServer): Promise<boolean> {
-  const info = String(await server.command('INFO', 'replication').catch(() => ''))
-  return info.includes('role:slave') && info.includes('master_link_status:up')
 }
 
 async function isMaster(server: RedisServer, sentinels: readonly RedisServer[]): Promise<boolean> {

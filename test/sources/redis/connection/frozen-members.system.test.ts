@@ -2,7 +2,8 @@
 import { Cluster } from 'ioredis'
 import { describe, it } from 'vitest'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
-import { startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
+import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { Rig } from '../rig.js'
 import { underLoad } from './load.system.js'
@@ -37,9 +38,9 @@ describe.concurrent('a frozen member', () => {
     const deployment = await rig.use(startSentinel({ sentinels: 3, downAfterMs: 60_000 }))
     const load = underLoad(rig.queue(rig.backend(deployment.options)))
     await load.goesOn()
-    const [frozen, leader] = deployment.sentinels
-    frozen?.freeze()
-    await leader?.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+    const [frozen, leader] = deployment.sentinels as [RedisServer, RedisServer]
+    frozen.freeze()
+    await beginFailover(leader)
     await expect.poll(() => deployment.master.command('INFO', 'replication')).toContain('role:slave')
     await load.goesOn()
     expect(await load.end()).toMatchObject({ lost: 0, twice: 0, errors: [] })

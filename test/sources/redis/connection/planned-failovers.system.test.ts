@@ -5,7 +5,8 @@ import { describe, it } from 'vitest'
 import { block } from '../../../support/real-time.js'
 import { scaled } from '../../../support/scale.js'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
-import { isReplica, startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { isReplica } from '../../../support/servers/redis-replica.js'
+import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
 import { until } from '../../../support/wait.js'
 import { Rig } from '../rig.js'
@@ -58,7 +59,7 @@ describe.concurrent('SENTINEL FAILOVER', () => {
     // The old master stays one, and the idle client has lost its subscription.
     await sentinel.command('SENTINEL', 'DEBUG', 'publish-period', 60_000)
     await sentinel.command('CLIENT', 'KILL', 'TYPE', 'pubsub')
-    await sentinel.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+    await beginFailover(sentinel)
     await deployment.promoted()
     await queue.enqueue('after')
     const onNewMaster = rig.queue(rig.backend(deployment.master.url), {}, queue.name)
@@ -67,12 +68,12 @@ describe.concurrent('SENTINEL FAILOVER', () => {
 
   it('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const { options, sentinels, replica } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+    const { options, sentinels, refusePromotion } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
     const [sentinel] = sentinels as [RedisServer]
     const load = underLoad(rig.queue(rig.backend(options)))
     await load.goesOn()
-    replica.freeze()
-    await sentinel.command('SENTINEL', 'FAILOVER', options.name as string)
+    await refusePromotion()
+    await beginFailover(sentinel)
     const state = async () => String(await sentinel.command('SENTINEL', 'MASTER', options.name as string))
     await until('the sentinel has given up', async () => !(await state()).includes('failover_in_progress'))
     await load.goesOn()
@@ -103,7 +104,7 @@ it('a process that was blocked during SENTINEL FAILOVER takes no reply of the ol
   const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
   const queue = rig.queue(rig.backend(deployment.options))
   await queue.enqueue('before')
-  await deployment.sentinels[0]?.command('SENTINEL', 'FAILOVER', deployment.options.name as string)
+  await beginFailover(deployment.sentinels[0] as RedisServer)
   // Linux reports a socket that was just read before others. So the next reply comes before the sentinel's event.
   await queue.size()
   block(600)

@@ -3,7 +3,7 @@ import { BackendUnavailableError } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import type { HandClock } from '../../../support/hand-clock.js'
 import type { Tap } from '../../../support/servers/proxied-connection.js'
-import { startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { RespExchange } from '../../../support/servers/resp-exchange.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
@@ -64,10 +64,8 @@ it('a reply waits 1 s for a lost sentinel that is silent, and later replies do n
 
 it('a request waits 5 s for the end of a failover whose leader has died', async () => {
   const { clock, client } = await connected()
-  // The replica refuses its promotion, so the master stays.
-  await deployment.replica.command('ACL', 'SETUSER', 'default', '-slaveof', '-replicaof')
-  const begins = () => sentinel.command('SENTINEL', 'FAILOVER', deployment.options.name as string).catch(() => {})
-  await until('the failover begins', async () => (await begins()) === 'OK')
+  await deployment.refusePromotion()
+  await beginFailover(sentinel)
   await until('the client has heard of it', () => clock.delays.includes(5_000))
   clock.advance(1_000)
   const stats = watched(client.stats())

@@ -1,0 +1,22 @@
+/** How far a replica of Redis has come. */
+import { randomUUID } from 'node:crypto'
+import { until } from '../wait.js'
+import type { RedisServer } from './redis-server.js'
+
+export async function isReplica(server: RedisServer): Promise<boolean> {
+  const info = String(await server.command('INFO', 'replication').catch(() => ''))
+  return info.includes('role:slave') && info.includes('master_link_status:up')
+}
+
+/**
+ * Fulfils when the replica receives the master's writes. After each full sync, the master may hold its writes back for a second,
+ * until the replica has reported. A failover would lose these writes. In a cluster, `hashTag` must name a slot of the master.
+ */
+export async function untilFollowing(replica: RedisServer, master: RedisServer, hashTag = 'probe'): Promise<void> {
+  await until('the replica is in touch', () => isReplica(replica))
+  const probe = `{${hashTag}}${randomUUID()}`
+  await master.command('SET', probe, 1)
+  // A replica in a cluster would redirect EXISTS to its master.
+  await until('the replica follows', async () => String(await replica.command('KEYS', probe).catch(String)) === probe)
+  await master.command('DEL', probe)
+}

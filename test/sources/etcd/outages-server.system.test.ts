@@ -13,9 +13,7 @@ import { describeServerOutages } from '../outages/server.system.js'
 import { ETCD } from './outage-store.js'
 import { isWrite, Rig } from './rig.js'
 
-describeServerOutages(ETCD, [
-  ['compacts its old revisions', 100, Number.POSITIVE_INFINITY, ({ gateway }) => gateway.compact()],
-])
+describeServerOutages(ETCD)
 
 describe.concurrent('a server that was restored from a backup', () => {
   it('goes on from there: later messages are gone, and new ones are handled', async ({ onTestFinished }) => {

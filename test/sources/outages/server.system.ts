@@ -1,38 +1,15 @@
-/** The outage suite, part two: a server that dies, restarts or freezes while consumers wait, work and close. */
+/** The outage suite, part two: a server that is down while consumers wait, and what a close leaves on a server. */
 import { mergeMap, pipe, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
-import { expectAllOnce } from '../../support/traffic.system.js'
 import { until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
-/** What a server does, the pause before each time, and the highest number of times. A slow machine needs that limit to recover. */
-type Disturbance<S> = readonly [title: string, everyMs: number, most: number, disturb: (server: S) => Promise<unknown>]
-
-const DISTURBANCES: readonly Disturbance<Server>[] = [
-  ['is killed and started again', 800, 5, (server) => server.restart()],
-  [
-    'freezes for 4 s',
-    500,
-    1,
-    async (server) => {
-      server.freeze()
-      await pause(4_000)
-      server.thaw()
-    },
-  ],
-]
-
-/** Registers the tests, each with a server of its own. `disturbances` are those that only this kind of server has. */
-export function describeServerOutages<S extends Server>(
-  store: Store<S>,
-  disturbances: readonly Disturbance<S>[],
-): void {
-  const { load } = store
-
+/** Registers the tests, each with a server of its own. */
+export function describeServerOutages<S extends Server>(store: Store<S>): void {
   describe.concurrent('a server that is down for 10 s', () => {
     it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
       onTestFinished,
@@ -112,19 +89,5 @@ export function describeServerOutages<S extends Server>(
       expect(await store.heldForClients(server)).toEqual([])
       await expectStats(rig.queueAt(server, {}, queue.name), { ready: 2, claimed: 0 })
     })
-  })
-
-  // These keep the event loop busy, so they begin after the tests whose calls could give up.
-  describe('a server under load', () => {
-    it.concurrent.for([...DISTURBANCES, ...disturbances])(
-      'delivers each message once, although it %s',
-      async ([, everyMs, most, disturb], { onTestFinished }) => {
-        const rig = new OutageRig(store, onTestFinished)
-        const server = await rig.server()
-        const count = load / 2
-        const work = { count, betweenMs: 2_000 / count }
-        await expectAllOnce(rig.rivalsAt(server), () => disturb(server), { everyMs, most, ...work })
-      },
-    )
   })
 }

@@ -78,10 +78,11 @@ describe.concurrent('in an outage', () => {
       const server = await rig.server()
       await server.kill()
       const queue = rig.queueAt(server)
+      // The call comes first, because all who wait for the first connection share one deadline.
+      const calling = timed(async () => expect(await queue.enqueue('a').catch(nameOf)).toBe('BackendUnavailableError'))
       const cancel = new AbortController()
       const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
       await until('the source reports the outage', () => cancelled.events.length > 0)
-      const calling = timed(async () => expect(await queue.enqueue('a').catch(nameOf)).toBe('BackendUnavailableError'))
       // `receive` keeps its own timeout.
       const receiving = timed(() => expect(queue.receive({ timeoutMs: 700 })).rejects.toThrow(BackendUnavailableError))
       cancel.abort()

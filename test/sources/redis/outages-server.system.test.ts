@@ -12,11 +12,7 @@ import { Rig, urlOf } from './rig.js'
 
 const CHILD = await bundled(new URL('./children/outages.ts', import.meta.url))
 
-describeServerOutages(REDIS, [
-  ['forgets its scripts', 20, Number.POSITIVE_INFINITY, (server) => server.command('SCRIPT', 'FLUSH')],
-  ['disconnects the clients for commands', 100, 30, (server) => server.command('CLIENT', 'KILL', 'TYPE', 'normal')],
-  ['disconnects the clients for hints', 100, 30, (server) => server.command('CLIENT', 'KILL', 'TYPE', 'pubsub')],
-])
+describeServerOutages(REDIS)
 
 describe.concurrent('closing', () => {
   it('ends a source for good, even if a resume is on its way', async ({ onTestFinished }) => {

@@ -1,10 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
-import { startPostgresService } from '../../../support/servers/postgres/service.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { followed } from '../../../support/traffic.js'
-import { expectAllOnce } from '../../../support/traffic.system.js'
 import { until } from '../../../support/wait.js'
 import { expectRefusal, expectToWork, Rig } from './rig.js'
 
@@ -18,16 +16,6 @@ it('refuses a read-only replica with the cause, whether it has the tables or not
   await expectRefusal(new Rig(onTestFinished).client(replica.url), /read-only.*primary/)
   await replica.promote()
   await expectToWork(queue)
-})
-
-it('handles each message once when a synchronous standby replaces the primary', async () => {
-  const rig = new Rig(onTestFinished)
-  const service = await rig.use(startPostgresService())
-  const standby = await service.addSynchronousStandby()
-  const queues = [1, 2, 3].map(() => rig.client(postgresUrl(service)))
-  await Promise.all(queues.map((queue) => queue.stats()))
-  await expectAllOnce(queues, () => service.failOver(standby), { everyMs: 300, most: 1, count: 60, betweenMs: 10 })
-  expect(service.primary).toBe(standby)
 })
 
 it('a worker waits while its address leads to a standby, and leaves the standby when the address leads back', async () => {

@@ -61,6 +61,8 @@ it('a loop of receive() opens one connection for hints', async () => {
   const rig = new Rig(onTestFinished)
   const relay = await rig.use(startRelay(server.port))
   const queue = rig.queue(rig.backend(server.url, { listenUrl: postgresUrl(relay) }))
+  // The first call creates the schema, which may take longer than a short `receive` waits.
+  await queue.stats()
   for (const _ of [1, 2, 3]) await queue.receive({ timeoutMs: 20 })
   await until('it listens', () => relay.subscribers === 1)
   expect(relay.made).toBe(1)

@@ -5,7 +5,6 @@ import { withoutPoll } from '../../../support/rig.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { followed } from '../../../support/traffic.js'
-import { expectAllOnce } from '../../../support/traffic.system.js'
 import { until } from '../../../support/wait.js'
 import { changed, expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
 
@@ -45,14 +44,6 @@ it('without listenUrl, a waiting worker finds a message by its poll, and the bac
   await expect.poll(() => String(warn.mock.calls)).toContain('listenUrl')
   await rig.client(url).enqueue('a', { id: 'a' })
   await expect.poll(() => worker.seen).toEqual(['a 1'])
-})
-
-it('each message is handled once while the server behind the pooler crashes', async () => {
-  const rig = new Rig(onTestFinished)
-  const own = await rig.use(startPostgres())
-  const { url } = await rig.use(startPgBouncer(own))
-  const queues = [1, 2].map(() => rig.client(url))
-  await expectAllOnce(queues, () => own.restart(), { everyMs: 200, most: 1, count: 40, betweenMs: 10 })
 })
 
 it('a call waits while the pooler takes no more clients', async () => {

@@ -93,8 +93,10 @@ export class Shop {
     const deploys = new Queue<Deploy>('deploys', { backend })
     const reports = new Queue('reports', { backend, consumer: 'reports-1' })
     const schedules = new Schedules('shop', { backend })
-    await schedules.set('start-email-worker', deploys, { queue: 'emails', lanes: 8 }, { cron: '0 2 * * *' })
-    await schedules.set('add-thumbnail-worker', deploys, { queue: 'thumbnails', lanes: 12 }, { cron: '0 9 * * 1' })
+    // These two schedules are remedies for the visitor to run. They must not end a trouble by themselves.
+    const fromTomorrow = (cron: string) => ({ cron, startAt: Date.now() + DAY_MS })
+    await schedules.set('start-email-worker', deploys, { queue: 'emails', lanes: 8 }, fromTomorrow('0 2 * * *'))
+    await schedules.set('add-thumbnail-worker', deploys, { queue: 'thumbnails', lanes: 12 }, fromTomorrow('0 9 * * 1'))
     await schedules.set('sales-report', reports, { kind: 'sales' }, { cron: '* * * * *' })
     this.#work(deploys, 1, ({ payload }) => deploy(payload))
     this.#work(reports, 1, async (delivery) => {

@@ -1,4 +1,5 @@
 /** The lanes of a worker, its stop, and its loss. */
+import { LeaseLostError } from 'millrace'
 import { type DoContext, type Run, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
 import { gate } from '../../support/wait.js'
@@ -120,7 +121,11 @@ export const workers: Record<string, Case> = {
     const leaseMs = 1_000
     const long = async ({ signal }: DoContext) => {
       await Promise.race([wait(3 * leaseMs), aborted(signal)]).then(note('outlived'))
-      await aborted(signal).finally(() => wait(20).then(note('ended')))
+      await aborted(signal).catch(() => {})
+      // A slow machine can cost the attempt its lease, and no undo waits for a lost attempt.
+      if (!(signal.reason instanceof LeaseLostError)) await wait(20)
+      note('ended')()
+      throw signal.reason
     }
     const work = (run: Run) => {
       run.undo('undo', note('undo'))

@@ -131,6 +131,26 @@ describe('a worker', () => {
       expect(await order.outcome('r', { timeoutMs: LEASE_MS })).toEqual({ state: 'done', result: 'well' })
     }))
 
+  it('that stops while its checkpoint is on its way costs the closure no attempt', () =>
+    inVirtualTime(async ({ backend, flow, deploy, forgetRuns }) => {
+      const work = (run: Run) => run.do('once', ({ attempt }) => attempt, { maxDeliveries: 1 })
+      const order = flow<null, unknown>()
+      await order.start(null, { id: 'r' })
+      const checkpoint = gate<() => unknown>()
+      const slow = viewOf(backend, (verb, call) =>
+        verb === 'enqueue' ? new Promise((resolve) => checkpoint.open(() => resolve(call()))) : call(),
+      )
+      const stop = deploy(new Workflow(order.name, { backend: slow }), work, { graceMs: 0 })
+      const arrive = await checkpoint.promise
+      await stop()
+      const next = stalling(backend, order, (verb) => verb === 'read')
+      deploy(next.flow, work)
+      await next.stalled.then(arrive).then(next.resume)
+
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: 1 })
+      await forgetRuns(order)
+    }))
+
   it('that wakes after a restart leaves its checkpoint to the readers of the stream', () =>
     inVirtualTime(async ({ backend, flow, deploy, forgetRuns }) => {
       const work = async (run: Run, input: unknown) => input ?? run.restart(await run.do('step', () => 'again'))

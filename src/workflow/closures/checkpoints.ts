@@ -4,7 +4,6 @@
  * The number of the part is the fence, because the store refuses a second message of an id. The activation after a crash
  * applies the checkpoints to the record, and stores one itself. So the former holder of the run cannot add another.
  */
-import { LeaseLostError } from '../../contract/errors.js'
 import { cancelled } from '../../engine/async/signals.js'
 import type { Activation } from '../runs/activation.js'
 import { cleanupOfPart } from '../runs/cleanup.js'
@@ -14,7 +13,7 @@ import { loseAttempt } from './updates.js'
 
 /** Fulfils only if the activation still holds its run afterwards. So each later activation will see the checkpoint. */
 export async function storeCheckpoint(activation: Activation): Promise<void> {
-  const { host, context, run } = activation
+  const { host, context } = activation
   const { held } = context.delivery
   const isHeld = () => !held.loseIfOverdue() && held.isHeld
   // One part at a time. Otherwise the store could refuse the first part of a former holder, and take its second.
@@ -22,7 +21,8 @@ export async function storeCheckpoint(activation: Activation): Promise<void> {
     const { message } = activation.takePart()
     try {
       const status = await host.records.insert({ ...message, ifExists: 'keep' }, context)
-      if (status !== 'enqueued') throw new LeaseLostError(run, 'taken')
+      // Another worker has the run, or the last checkpoint of a former holder has arrived late. A failure would look like a crash.
+      if (status !== 'enqueued') held.release()
     } finally {
       if (!isHeld()) await cleanUpIfStray(activation, message.id).catch(() => {})
     }

@@ -93,7 +93,7 @@ export class Shop {
     const deploys = new Queue<Deploy>('deploys', { backend })
     const reports = new Queue('reports', { backend, consumer: 'reports-1' })
     const schedules = new Schedules('shop', { backend })
-    // These two schedules are remedies for the visitor to run. They must not end a trouble by themselves.
+    // These two schedules are remedies for the visitor to run. A slot during the visit would end a trouble too early.
     const fromTomorrow = (cron: string) => ({ cron, startAt: Date.now() + DAY_MS })
     await schedules.set('start-email-worker', deploys, { queue: 'emails', lanes: 8 }, fromTomorrow('0 2 * * *'))
     await schedules.set('add-thumbnail-worker', deploys, { queue: 'thumbnails', lanes: 12 }, fromTomorrow('0 9 * * 1'))

@@ -21,7 +21,8 @@ export async function storeCheckpoint(activation: Activation): Promise<void> {
     const { message } = activation.takePart()
     try {
       const status = await host.records.insert({ ...message, ifExists: 'keep' }, context)
-      // Another worker has the run, or the last checkpoint of a former holder has arrived late. A failure would look like a crash.
+      // Another worker has the run, or the last checkpoint of a former holder has arrived late. A throw would count an
+      // attempt, and the next activation would take that attempt for a crash.
       if (status !== 'enqueued') held.release()
     } finally {
       if (!isHeld()) await cleanUpIfStray(activation, message.id).catch(() => {})
@@ -32,7 +33,10 @@ export async function storeCheckpoint(activation: Activation): Promise<void> {
   throw cancelled(context.signal)
 }
 
-/** A worker may have been frozen for so long that the history is deleted by now, and with it the fence. */
+/**
+ * A worker may have been frozen for so long that the history is deleted by now, and with it the fence. The numbers of parts rise
+ * through restarts, so the part belongs to no later history.
+ */
 async function cleanUpIfStray(activation: Activation, id: string): Promise<void> {
   const { host, run, record } = activation
   const { records, lanes } = host

@@ -63,14 +63,17 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
 
       expect(await late).toEqual({ id: 'late', status: 'enqueued' })
       await untilAcked(long, 4)
-      for (const events of [longEvents, shortEvents]) {
-        await expect.poll(() => [connects(events)[0], connects(events).at(-1)]).toEqual(['reconnecting', 'reconnected'])
-      }
+      await until('both have reconnected', () =>
+        [longEvents, shortEvents].every((events) => connects(events).at(-1) === 'reconnected'),
+      )
       await Promise.all([longSource.stop(), shortSource.stop(), ...ends])
       expect(handled.filter((line) => line.endsWith('false')).sort()).toEqual([
         'late 1 false',
         ...ids.map((id) => `${id} 1 false`),
       ])
+      for (const heard of [connects(longEvents), connects(shortEvents)]) {
+        expect([heard[0], heard.at(-1)]).toEqual(['reconnecting', 'reconnected'])
+      }
       expect(shortEvents.filter(({ type }) => type === 'lease-expired')).toHaveLength(3)
       expect(longEvents.filter(({ type }) => type.startsWith('lease-'))).toEqual([])
       store.expectAfterSilence(longEvents, shortEvents)

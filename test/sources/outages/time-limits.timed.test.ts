@@ -78,11 +78,13 @@ describe.concurrent('in an outage', () => {
       const server = await rig.server()
       await server.kill()
       const queue = rig.queueAt(server)
-      // The call comes first, because all who wait for the first connection share one deadline.
-      const calling = timed(async () => expect(await queue.enqueue('a').catch(nameOf)).toBe('BackendUnavailableError'))
+      const call = () => timed(() => expect(queue.enqueue('a')).rejects.toThrow(BackendUnavailableError))
+      const calling = call()
       const cancel = new AbortController()
       const [waiting, cancelled] = [followed(queue), followed(queue, cancel.signal)]
       await until('the source reports the outage', () => cancelled.events.length > 0)
+      // A later call shares the deadline of the first one, so it may give up sooner.
+      const joining = call()
       // `receive` keeps its own timeout.
       const receiving = timed(() => expect(queue.receive({ timeoutMs: 700 })).rejects.toThrow(BackendUnavailableError))
       cancel.abort()
@@ -90,7 +92,7 @@ describe.concurrent('in an outage', () => {
       expect(await receiving).toBeLessThan(5_000)
       const callMs = await calling
       expect(callMs).toBeGreaterThan(store.givesUpMs[0])
-      expect(callMs).toBeLessThan(store.givesUpMs[1])
+      expect(Math.max(callMs, await joining)).toBeLessThan(store.givesUpMs[1])
       expect(await Promise.race([waiting.ended, pause(100).then(() => 'waits')])).toBe('waits')
       await server.restart()
       await queue.enqueue('b', { id: 'b' })

@@ -119,16 +119,18 @@ export const workers: Record<string, Case> = {
   async 'a closure outlives three leases while its run takes a value, and its undo follows its end'(world) {
     const { flow, forgetRuns, note, log } = world
     const leaseMs = 1_000
+    let atWork = 0
     const long = async ({ signal }: DoContext) => {
       await Promise.race([wait(3 * leaseMs), aborted(signal)]).then(note('outlived'))
+      atWork += 1
       await aborted(signal).catch(() => {})
       // A slow machine can cost the attempt its lease, and no undo waits for a lost attempt.
       if (!(signal.reason instanceof LeaseLostError)) await wait(20)
-      note('ended')()
+      atWork -= 1
       throw signal.reason
     }
     const work = (run: Run) => {
-      run.undo('undo', note('undo'))
+      run.undo('undo', () => note(atWork ? 'early undo' : 'undo')())
       return Promise.all([run.do('long', long), run.waitFor('value')])
     }
     const order = flow(work, { leaseMs })
@@ -136,7 +138,7 @@ export const workers: Record<string, Case> = {
     await untilStep(order, 'long', ({ attempts }) => attempts).then(() => order.send('r', 'value'))
     await untilStep(order, 'value', ({ isOver }) => isOver)
     await until(() => log.length).then(() => order.cancel('r'))
-    expect([(await order.outcome('r')).state, ...new Set(log)]).toEqual(['cancelled', 'outlived', 'ended', 'undo'])
+    expect([(await order.outcome('r')).state, ...new Set(log)]).toEqual(['cancelled', 'outlived', 'undo'])
     await forgetRuns(order)
   },
 }

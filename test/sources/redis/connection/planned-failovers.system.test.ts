@@ -68,12 +68,14 @@ describe.concurrent('SENTINEL FAILOVER', () => {
 
   it('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const { options, sentinels, refusePromotion } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+    const { options, sentinels, replica, refusePromotion } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
     const [sentinel] = sentinels as [RedisServer]
     const load = underLoad(rig.queue(rig.backend(options)))
     await load.goesOn()
+    // A sentinel begins no failover to a replica that has been silent for a while.
     await refusePromotion()
     await beginFailover(sentinel)
+    replica.freeze()
     const state = async () => String(await sentinel.command('SENTINEL', 'MASTER', options.name as string))
     await until('the sentinel has given up', async () => !(await state()).includes('failover_in_progress'))
     await load.goesOn()

@@ -14,7 +14,7 @@ import { Rig } from '../postgres/operating/rig.js'
 import { REDIS } from '../redis/outage-store.js'
 import { OutageRig, type Server, type Store } from './store.js'
 
-/** What a server does, the pause before each time, and the highest number of times. A slow machine needs that limit to recover. */
+/** A test calls `disturb` after each pause of `everyMs`. It stops after `most` calls, so that a slow machine can recover. */
 type Disturbance<S> = readonly [title: string, everyMs: number, most: number, disturb: (server: S) => Promise<unknown>]
 
 const DISTURBANCES: readonly Disturbance<Server>[] = [

@@ -15,5 +15,10 @@ for (const key of Object.getOwnPropertySymbols(root))
 
 /** Calls `work` now, outside the caller's async context. A caller that awaits the result goes on in its own context. */
 export function inBackground<R>(work: () => R): R {
-  return root.runInAsyncScope(work)
+  return root.runInAsyncScope(isolate<R>, undefined, work)
+}
+
+/** Calls user code now, in a copy of the caller's async context. Otherwise its `enterWith` would change the caller's context. */
+export function isolate<R>(work: () => R): R {
+  return new AsyncResource('millrace.work').runInAsyncScope(work)
 }

@@ -83,6 +83,8 @@ export type SourceEvent =
   | { readonly type: 'stuck'; readonly id: string }
   /** The handler has not ended within `graceMs` after it has lost its message. Its lane takes the next one. */
   | { readonly type: 'given-up'; readonly id: string }
+  /** A handler without `afterAbort` has read its signal, and returned after the abort. For a closure, `id` is that of the run. */
+  | { readonly type: 'returned-after-abort'; readonly id: string; readonly step?: string }
   /** The message has lost its lease twice, and may kill its process. The consumer holds nothing else while it runs. */
   | { readonly type: 'runs-alone'; readonly id: string }
   /** A `circuitBreaker` has opened after this failure: nothing is claimed for so long. */
@@ -96,7 +98,7 @@ export type SourceEvent =
   | { readonly type: 'reconnected' }
   | { readonly type: 'error'; readonly error: unknown }
 
-/** A problem that no call rejects with. Each code comes once a minute at most for one queue object. */
+/** A problem that no call rejects with. A problem that repeats comes once a minute at most for one queue object. */
 export interface MillraceWarning extends Error {
   /** Such as `'MILLRACE_FAILED'`. */
   readonly code: string

@@ -4,7 +4,7 @@
 import { checkRetention } from './checks.js'
 import { describeValue, InvalidOptionError } from './errors.js'
 import type { SinkOptions } from './flow.js'
-import type { Backoff, HandlerOptions } from './handler.js'
+import type { AfterAbortOption, Backoff, HandlerOptions } from './handler.js'
 import { FOLLOW_UP, holdsRecords, REQUEST, SCHEDULES, STEP, WORKFLOW } from './names.js'
 import {
   abortSignal,
@@ -225,6 +225,8 @@ export const sourceOptions = {
   leaseMs: duration(MIN_LEASE_MS),
   maxLeaseMs: duration(MIN_LEASE_MS),
 } satisfies Rules<SourceOptions>
+
+export const afterAbortOption = { afterAbort: oneOf('keep', 'discard') } satisfies Rules<AfterAbortOption>
 
 export const handlerOptions = { storeResult: boolean, timeoutMs: duration(1) } satisfies Rules<HandlerOptions>
 

@@ -24,6 +24,7 @@ export function addUp<N extends string>(nothing: Record<N, number>, accounts: re
 export class Reporter {
   readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
   #progressedAt: number
+  #hasWarnedOfReturn = false
 
   constructor(
     readonly warnings: Warnings,
@@ -57,6 +58,14 @@ export class Reporter {
     if (onFailure) callObserver(() => onFailure(full))
     this.events.emit({ type: 'failed', ...full })
     if (!onFailure) this.warnings.warn({ type: 'failed', ...full })
+  }
+
+  /** Code without `afterAbort` has read its signal, and returned after the abort. Only the first call warns. */
+  onReturnedAfterAbort(work: Pick<Failure, 'id' | 'step'>): void {
+    const event = { type: 'returned-after-abort', ...work } as const
+    this.events.emit(event)
+    if (!this.#hasWarnedOfReturn) this.warnings.warnNow(event)
+    this.#hasWarnedOfReturn = true
   }
 
   onProgress(id: string, value: unknown): void {

@@ -4,7 +4,7 @@
 
 import type { Clock } from '../../contract/clock.js'
 import { describeValue, LeaseLostError } from '../../contract/errors.js'
-import type { MillraceWarning, SourceEvent } from '../../contract/events.js'
+import type { Failure, MillraceWarning, SourceEvent } from '../../contract/events.js'
 import { describeName, printable } from '../../contract/safe-text.js'
 import { describeReason } from './describe.js'
 import { callObserver, emitWarning } from './events.js'
@@ -28,6 +28,16 @@ export class Warnings {
     const now = this.clock.now()
     if (now - (this.#warnedAt.get(code + subject) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return
     this.#warnedAt.set(code + subject, now)
+    this.#send(event, code, text)
+  }
+
+  /** Warns whenever the last warning was. The caller limits the repeats. */
+  warnNow(event: SourceEvent): void {
+    const warning = describeEvent(event)
+    if (warning) this.#send(event, ...warning)
+  }
+
+  #send(event: SourceEvent, code: string, text: string): void {
     const { queue, onWarning } = this
     const error = new Error(`queue ${describeName(queue)}: ${printable(text)}`)
     callObserver(() => onWarning(Object.assign(error, { name: 'MillraceWarning', code, queue, event })))
@@ -38,7 +48,7 @@ export class Warnings {
 function describeEvent(event: SourceEvent): readonly [code: string, text: string] | undefined {
   switch (event.type) {
     case 'failed': {
-      const { id, step, attempt, error, next, delayMs } = event
+      const { attempt, error, next, delayMs } = event
       const then = {
         retry: `The next attempt follows in ${Math.round(delayMs)} ms.`,
         'dead-letter': 'It is a dead letter now.',
@@ -46,8 +56,7 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
           ? 'This worker had lost it before, so the failure does not count.'
           : 'It gets no other attempt.',
       }
-      const subject = step === undefined ? 'message' : `step ${describeName(step)} of run`
-      const text = `${subject} ${describeName(id)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
+      const text = `${describeWork(event)} failed on attempt ${attempt}: ${describeReason(error)}. ${then[next]}`
       // A death has a code of its own. Otherwise an earlier failure of the same minute would hide it.
       const code = next === 'dead-letter' ? 'MILLRACE_DEAD_LETTER' : 'MILLRACE_FAILED'
       return [code, `${text} To handle failures yourself, pass onFailure.`]
@@ -71,6 +80,12 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
         'MILLRACE_GIVEN_UP',
         `the handler of message ${describeName(event.id)} has not ended within graceMs, and may still run. ` +
           'Its lane takes the next message. Pass delivery.signal on to the work.',
+      ]
+    case 'returned-after-abort':
+      return [
+        'MILLRACE_AFTER_ABORT',
+        `the work on ${describeWork(event)} has returned after its signal aborted, and counts as done. ` +
+          "If an abort can cut that work short, set afterAbort: 'discard'. Otherwise set afterAbort: 'keep'.",
       ]
     case 'runs-alone':
       return [
@@ -118,6 +133,10 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
     default:
       return undefined
   }
+}
+
+function describeWork({ id, step }: Pick<Failure, 'id' | 'step'>): string {
+  return `${step === undefined ? 'message' : `step ${describeName(step)} of run`} ${describeName(id)}`
 }
 
 /** A handler may throw anything, also a proxy that throws at each access. */

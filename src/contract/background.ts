@@ -1,5 +1,5 @@
 /**
- * The empty async context, for work that outlives its caller or serves many callers.
+ * Keeps async contexts apart. Work that outlives its caller, or serves many callers, runs in the empty context.
  *
  * A timer, a socket and a loop keep the context in which they began. So the span of a program's start would get each later poll.
  */
@@ -21,4 +21,10 @@ export function inBackground<R>(work: () => R): R {
 /** Calls user code now, in a copy of the caller's async context. Otherwise its `enterWith` would change the caller's context. */
 export function isolate<R>(work: () => R): R {
   return new AsyncResource('millrace.work').runInAsyncScope(work)
+}
+
+/** Returns an `isolate` for the present async context, whichever context later calls it. */
+export function captureContext(): typeof isolate {
+  const resource = new AsyncResource('millrace.context')
+  return <R>(work: () => R): R => resource.runInAsyncScope(isolate<R>, undefined, work)
 }

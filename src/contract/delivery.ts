@@ -134,8 +134,8 @@ export interface Delivery<T> extends AsyncDisposable {
    * Adds a line to the log of the message. `peek` shows the line within a second, and later with the retry, the dead letter or
    * the finished message. A message keeps its last 100 lines, and a line its first 1,000 characters.
    *
-   * Throws `InvalidOptionError` if `line` is no string. Stores nothing after the settlement. A backend without
-   * `features.history` stores no line, and warns.
+   * Never throws. An error or any other value becomes text, as the reason of a dead letter does. Stores nothing after the
+   * settlement. A backend without `features.history` stores no line, and warns.
    */
-  log(line: string): void
+  log(line: unknown): void
 }

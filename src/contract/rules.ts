@@ -228,7 +228,11 @@ export const sourceOptions = {
 
 export const afterAbortOption = { afterAbort: oneOf('keep', 'discard') } satisfies Rules<AfterAbortOption>
 
-export const handlerOptions = { storeResult: boolean, timeoutMs: duration(1) } satisfies Rules<HandlerOptions>
+export const handlerOptions = {
+  ...afterAbortOption,
+  storeResult: boolean,
+  timeoutMs: duration(1),
+} satisfies Rules<HandlerOptions>
 
 export const receiveOptions = { signal: abortSignal, timeoutMs: duration(0) } satisfies Rules<ReceiveOptions>
 

@@ -1,4 +1,5 @@
 import { Observable } from 'rxjs'
+import { captureContext } from '../contract/background.js'
 import { CancelledError } from '../contract/errors.js'
 import type { Handler, HandlerOptions } from '../contract/handler.js'
 import { callable, checkOptions } from '../contract/options.js'
@@ -37,12 +38,13 @@ export function handle<V, R>(
       if (!shown) return subscriber.complete()
       const { deliveries } = shown
       const ending = new AbortController()
+      const inContext = captureContext()
       const observer = {
         // A signal is costly, and only a value without deliveries needs this one.
         get ended() {
           return ending.signal
         },
-        onValue: (result: R) => subscriber.next(result),
+        onValue: (result: R) => inContext(() => subscriber.next(result)),
         onSettling: () => {},
       }
       const onEnded = beginHandler(deliveries)

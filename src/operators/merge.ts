@@ -5,7 +5,7 @@ import type { Flow } from '../contract/flow.js'
 import { checkOptions, has, integer } from '../contract/options.js'
 import { Channel } from '../engine/async/channel.js'
 import { eachOf, type Reader, type Result } from '../engine/async/reader.js'
-import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import { assertDelivery, type DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
 import type { Scope } from '../engine/consumer/scope.js'
 import type { Claimant, ClaimThrottle } from '../engine/consumer/throttles.js'
@@ -140,6 +140,7 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
   }
 
   #pass(branch: Branch, delivery: DeliveryHandle<unknown>): void {
+    assertDelivery(delivery, 'merge')
     const { held } = delivery
     // The answer of a backend that was down comes late, when another branch has served the lane.
     if (this.#deliveries.demand === 0) held.release()

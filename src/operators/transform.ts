@@ -1,19 +1,21 @@
 /**
  * Operators that change values on their way: each is a function around `next()`.
  */
+
 import type { Observable } from 'rxjs'
+import { isolate } from '../contract/background.js'
 import type { Delivery } from '../contract/delivery.js'
 import { PipelineError } from '../contract/errors.js'
 import { isThenable } from '../engine/async/deferred.js'
 import { DONE, eachOf, type Reader, type Result } from '../engine/async/reader.js'
-import { type DeliveryHandle, mapDeliveries } from '../engine/claims/delivery.js'
+import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../engine/claims/delivery.js'
 import type { Policies } from '../engine/claims/failure.js'
 import { asFlow, type BaseFlow, DerivedFlow } from '../engine/flow/rxjs.js'
 
 /** The values that failure policies accept. The results of a handler are none of these. */
 export type WithDeliveries = Delivery<unknown> | readonly Delivery<unknown>[]
 
-/** Changes a value, or drops it by returning `undefined`. Must not throw or reject. */
+/** Changes a value, or drops it by returning `undefined`. If it throws, the flow fails. It must not reject. */
 type Change<T, R> = (value: T, index: number) => R | undefined | Promise<R | undefined>
 
 /** Makes a flow that passes each value through a function. */
@@ -27,16 +29,18 @@ export function transform<T, R>(source: Observable<T>, change: Change<T, R>): Ba
  * stream goes on.
  */
 export function changeDeliveries<T, R, A>(
+  name: string,
   source: Observable<Delivery<T>>,
   compute: (delivery: DeliveryHandle<T>, index: number) => A | PromiseLike<A>,
   apply: (delivery: DeliveryHandle<T>, answer: A) => DeliveryHandle<R> | undefined,
 ): BaseFlow<Delivery<R>> {
   return transform<Delivery<T>, Delivery<R>>(source, (value, index) => {
+    assertDelivery(value, name)
     const delivery = value as DeliveryHandle<T>
     const onError = (error: unknown) => delivery.with(undefined as never, { failure: { error } })
     if (delivery.passage.failure) return onError(delivery.passage.failure.error)
     try {
-      const answer = compute(delivery, index)
+      const answer = isolate(() => compute(delivery, index))
       if (!isThenable(answer)) return apply(delivery, answer)
       const applied = Promise.resolve(answer).then((value) => apply(delivery, value))
       // A function that never answers must not keep a lane waiting.
@@ -90,7 +94,7 @@ class TransformReader<T, R> implements Reader<R> {
     const pass = (value: R | undefined) => {
       if (value !== undefined) observer(value)
     }
-    await eachOf(this.source, (value) => {
+    const onValue = (value: T): void => {
       const changed = this.change(value, this.#index++)
       if (last === undefined && !(changed instanceof Promise)) return pass(changed)
       const before = last
@@ -98,6 +102,15 @@ class TransformReader<T, R> implements Reader<R> {
         await before
         pass(result)
       })
+    }
+    await new Promise((resolve, reject) => {
+      eachOf(this.source, (value) => {
+        try {
+          onValue(value)
+        } catch (error) {
+          reject(error)
+        }
+      }).then(resolve, reject)
     })
     await last
   }

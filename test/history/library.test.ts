@@ -34,10 +34,20 @@ it('refuses bad arguments, and names the field', async () => {
     'peek.key': () => queue.peek({ key: 'k' }),
     'peek.text': () => queue.peek({ state: 'finished', text: '' }),
     'rerun.number': () => queue.rerun('a', { number: 0 }),
-    'log.line': () => delivery?.log({}),
   }
   for (const [text, call] of Object.entries(calls)) await expect((async () => call())()).rejects.toThrow(text)
   await delivery?.ack()
+})
+
+it('a handler may log any value, and its message is done', async () => {
+  const queue = queueOn(memoryBackend(), { history: {} })
+  await queue.enqueue('a')
+  const delivery = await queue.receive()
+  for (const value of [new RangeError('slow'), undefined, { rows: 2 }, 1n]) delivery?.log(value)
+  await delivery?.ack()
+  const lines: string[] = []
+  for await (const { log = [] } of queue.peek({ state: 'finished' })) lines.push(...log.map(({ text }) => text))
+  expect(lines).toEqual(['RangeError: slow', 'undefined', '{"rows":2}', '1'])
 })
 
 it('a rerun pushes no waiting message out of a full queue', async () => {

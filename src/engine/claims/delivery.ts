@@ -4,7 +4,7 @@
 import { fromOtherCopy } from '../../contract/checks.js'
 import type { Delivery, RequeueOptions, Settlement } from '../../contract/delivery.js'
 import type { SqlTransaction } from '../../contract/driver.js'
-import { CancelledError, InvalidOptionError, PipelineError, UnsettledError } from '../../contract/errors.js'
+import { CancelledError, describeValue, PipelineError, UnsettledError } from '../../contract/errors.js'
 import { boolean, checkOptions, delay, duration } from '../../contract/options.js'
 import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
@@ -33,6 +33,8 @@ interface Passage {
 
 /** Its methods for user code are fields, so that `({ ack }) => ack()` works. */
 export class DeliveryHandle<T> implements Delivery<T> {
+  #isSignalRead = false
+
   constructor(
     readonly held: HeldClaim,
     readonly renewals: Renewals,
@@ -74,9 +76,8 @@ export class DeliveryHandle<T> implements Delivery<T> {
     return this.held.claim.fence
   }
   get signal(): AbortSignal {
-    // Read in any case, because it notices a lease that has ended while the event loop was blocked.
-    const { signal } = this.held
-    return this.passage.runSignal ?? signal
+    this.#isSignalRead = true
+    return this.runSignal
   }
   get settled(): boolean {
     return this.held.isSettled
@@ -131,10 +132,9 @@ export class DeliveryHandle<T> implements Delivery<T> {
     this.held.reporter.onProgress(this.id, value)
   }
 
-  log = (line: string): void => {
-    if (typeof line !== 'string') throw new InvalidOptionError('log.line', line, 'a string')
+  log = (line: unknown): void => {
     const { backend, warnings } = this.held.queue
-    if (backend.features.history) return this.renewals.log(this.held, line)
+    if (backend.features.history) return this.renewals.log(this.held, describeReason(line))
     // An error would fail work that has no fault.
     const message = `the ${backend.name} backend keeps no logs, so delivery.log() stores nothing`
     warnings.warn({ type: 'backend-warning', code: 'MILLRACE_NO_LOGS', message })
@@ -153,6 +153,22 @@ export class DeliveryHandle<T> implements Delivery<T> {
     // Ends work that user code has left running in the background.
     held.abort(new CancelledError('handling'))
     await settling.catch((error) => held.reporter.onError(error))
+  }
+
+  /** `signal`, for the engine. Only a read by user code sets `isSignalRead`. */
+  get runSignal(): AbortSignal {
+    // Read in any case, because it notices a lease that has ended while the event loop was blocked.
+    const { signal } = this.held
+    return this.passage.runSignal ?? signal
+  }
+
+  get isSignalRead(): boolean {
+    return this.#isSignalRead
+  }
+
+  /** The reason of the signal, without the cost of making one. */
+  get abortReason(): unknown {
+    return this.passage.runSignal?.reason ?? this.held.abortReason
   }
 
   /** No handler may begin: a circuit has opened since the claim, or another handler has thrown a `RetryAfter`. */
@@ -189,6 +205,14 @@ export function deliveriesOf(value: unknown): readonly DeliveryHandle<unknown>[]
   if (value instanceof DeliveryHandle) return [value]
   if (!Array.isArray(value)) return []
   return value.filter((member) => member instanceof DeliveryHandle)
+}
+
+/** Throws unless a value of a stream is one delivery. `name` is the operator or the sink that needs one. */
+export function assertDelivery(value: unknown, name: string): void {
+  // Not `instanceof`, because `{ ...delivery, payload }` works too.
+  if (typeof value === 'object' && value !== null && 'forward' in value) return
+  const found = deliveriesOf(value).length > 0 ? 'a batch' : describeValue(value)
+  throw new PipelineError(`${name}() takes the deliveries of a queue, one by one, but its source has emitted ${found}`)
 }
 
 /** Releases deliveries that another copy of Millrace has made, and returns an error for them. Nothing here could settle them. */

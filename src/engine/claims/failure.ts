@@ -6,6 +6,7 @@
  * failure, so no policy decides on it. A request is not tried later: its requester gets the error.
  */
 
+import { isolate } from '../../contract/background.js'
 import { cooldownMsOf } from '../../contract/checks.js'
 import type { Delivery, Settlement } from '../../contract/delivery.js'
 import { CancelledError, MessageCancelledError } from '../../contract/errors.js'
@@ -127,7 +128,7 @@ function isLastAttempt({ attempt, held }: FailedDelivery): boolean {
 /** Calls a function of a policy. If it throws, the next policy decides, because the message must be settled in any case. */
 async function callPolicy<R>({ held }: FailedDelivery, policy: () => R | PromiseLike<R>): Promise<R | undefined> {
   try {
-    return await policy()
+    return await isolate(policy)
   } catch (error) {
     held.reporter.onError(error)
     return undefined

@@ -9,6 +9,7 @@
  * taken it away from user code.
  */
 
+import { isolate } from '../../contract/background.js'
 import { hasKeyQueues } from '../../contract/checks.js'
 import { claimedAtOf, type Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
@@ -223,7 +224,7 @@ export class HeldClaim {
         this.giveUpWork('hung')
       })
     }
-    this.#controller?.abort(reason)
+    isolate(() => this.#controller?.abort(reason))
   }
 
   // --- settlements

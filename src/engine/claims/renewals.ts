@@ -2,6 +2,7 @@
  * Renews the leases of one consumer, and gives up the claims whose leases have ended. One timer serves all claims.
  */
 
+import { captureContext } from '../../contract/background.js'
 import { Alarm } from '../../contract/clock.js'
 import type { RenewResult } from '../../contract/driver.js'
 import type { StoreCall } from '../store/store-call.js'
@@ -21,11 +22,14 @@ export class Renewals {
   /** Calls `onTick` a few times in each lease while the consumer holds a claim. */
   constructor(context: Context, onTick: (now: number) => void) {
     this.#context = context
-    this.#alarm = new Alarm(context.queue.clock, () => {
+    // A handler sets the timer too, by `log` and `progress`. Its async context must not reach the events of other messages.
+    const inContext = captureContext()
+    const onTime = (): void => {
       const now = this.#now
       this.#renewDue(now)
       onTick(now)
-    })
+    }
+    this.#alarm = new Alarm(context.queue.clock, () => inContext(onTime))
   }
 
   /** Sets the timer for a claim that is new, or whose lease has changed. */

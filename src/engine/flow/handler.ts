@@ -4,7 +4,9 @@
  * When a handler has ended, its message is acked. When it has failed, the failure policies decide. When it has failed on a
  * batch, it runs again for each member alone, so that only the message at fault counts an attempt.
  */
+
 import { abortable } from 'abort-controller-x'
+import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
@@ -17,6 +19,7 @@ import { backoffMs, decide, fail, report } from '../claims/failure.js'
 import type { GiveUp } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResultError, encodeResultOrError } from '../store/stored-result.js'
+import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { TimeLimit } from './time-limit.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
@@ -40,6 +43,14 @@ export interface WorkObserver<R> {
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
+
+/** One call of the handler. */
+interface Call<R> {
+  /** Fulfils with the result, or with the last value of a stream. */
+  readonly result: Promise<R | undefined>
+  /** `'cut'`: an abort has ended the stream, or the result is discarded. */
+  kind: 'value' | 'stream' | 'cut'
+}
 
 /** The work on one value. */
 export class Work<V, R> {
@@ -116,12 +127,10 @@ export class Work<V, R> {
     try {
       const input = limit ? mapDeliveries(value, (delivery) => limit.apply(delivery)) : value
       if (hasWorkHooks(deliveries)) return void (await this.#attemptInHooks(input, deliveries, limit))
-      const result = this.handler(input, this.index)
-      const stream = streamOf(result)
-      if (stream) {
-        const { isComplete, last } = await this.#takeStream(stream, first && signalOf(deliveriesOf(input)), limit)
-        await (isComplete ? this.#ack(deliveries, last) : this.#release(deliveries, last))
-      } else await this.#ackAndEmit(deliveries, (await (limit ? limit.bound(result) : result)) as R)
+      const given = limit ? deliveriesOf(input) : deliveries
+      const call = this.#call(input, given, limit)
+      const result = await call.result
+      await this.#finish(deliveries, this.#endOf(call, given, limit), result)
     } catch (error) {
       await this.#onFailure(value, deliveries, error, run)
     } finally {
@@ -131,24 +140,16 @@ export class Work<V, R> {
 
   /** Runs the handler inside middleware, whose time counts towards the limit too. */
   async #attemptInHooks(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Promise<unknown> {
-    /** How the handler has ended. `'none'`: it has not run, or has failed. `'cut'`: a cancel has ended its stream. */
-    let end = 'none' as 'none' | 'value' | 'stream' | 'cut'
+    /** Stays `undefined` if the handler has not run, or has failed. */
+    let end: Call<R>['kind'] | undefined
     let last: R | undefined
     const passing = passWork(deliveriesOf(input), async (left) => {
       this.#running += 1
       try {
-        const result = this.handler(withOnly(input, left), this.index)
-        const stream = streamOf(result)
-        if (!stream) {
-          const only = await (limit ? limit.bound(result) : result)
-          end = 'value'
-          return only
-        }
-        const signal = signalOf(left)
-        const taken = await this.#takeStream(stream, signal, limit)
-        last = taken.last
-        end = taken.isComplete ? 'stream' : 'cut'
-        if (!taken.isComplete) throw signal.reason
+        const call = this.#call(withOnly(input, left), left, limit)
+        last = await call.result
+        end = this.#endOf(call, left, limit)
+        if (end === 'cut') throw left.find(isAborted)?.abortReason
         return last
       } finally {
         this.#running -= 1
@@ -160,9 +161,48 @@ export class Work<V, R> {
     } catch (error) {
       if (end !== 'cut') throw error
     }
-    if (end === 'cut') return await this.#release(deliveries, last)
-    const hasValue = end === 'value' || (end === 'none' && result !== undefined)
-    return await (hasValue ? this.#ackAndEmit(deliveries, result as R) : this.#ack(deliveries, result))
+    end ??= result === undefined ? 'stream' : 'value'
+    return await this.#finish(deliveries, end, end === 'cut' ? last : result)
+  }
+
+  /** The handler and the stream or the thenable that it returns share one async context, which no other call inherits. */
+  #call(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R> {
+    return isolate(() => {
+      const result = this.handler(input, this.index)
+      const stream = streamOf(result)
+      if (stream) return this.#takeStream(stream, deliveries, limit)
+      return { kind: 'value', result: (limit ? limit.bound(result) : Promise.resolve(result)) as Promise<R> }
+    })
+  }
+
+  #takeStream(stream: Stream<R>, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R> {
+    let last: R | undefined
+    const taking = takeValues(stream, {
+      signal: deliveries.length > 0 ? signalOf(deliveries) : this.observer.ended,
+      emit: (value) => {
+        last = value
+        this.observer.onValue(value)
+      },
+      mayGoOn: (yields) => !limit?.isGraceOver && mayGeneratorGoOn(deliveries, this.options, yields),
+    })
+    const result = (limit ? limit.bound(taking) : taking).then((isComplete) => {
+      if (!isComplete) call.kind = 'cut'
+      return last
+    })
+    const call: Call<R> = { kind: 'stream', result }
+    return call
+  }
+
+  /** Throws if the time limit has cut the call short, because that is a failure. */
+  #endOf({ kind }: Call<R>, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R>['kind'] {
+    if (kind !== 'cut' && acceptReturn(deliveries, this.options)) return kind
+    if (limit?.error) throw limit.error
+    return 'cut'
+  }
+
+  #finish(deliveries: Deliveries, end: Call<R>['kind'], result: R | undefined): Promise<unknown> | undefined {
+    if (end === 'cut') return this.#release(deliveries, result)
+    return end === 'value' ? this.#ackAndEmit(deliveries, result as R) : this.#ack(deliveries, result)
   }
 
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
@@ -172,17 +212,6 @@ export class Work<V, R> {
     const acking = this.#ack(deliveries, value)
     this.observer.onValue(value)
     return acking
-  }
-
-  async #takeStream(stream: Stream<R>, signal = this.observer.ended, limit?: TimeLimit) {
-    let last: R | undefined
-    const taking = takeValues(stream, signal, (value) => {
-      last = value
-      this.observer.onValue(value)
-    })
-    const isComplete = await (limit ? limit.bound(taking) : taking)
-    if (limit?.error && !isComplete) throw limit.error
-    return { isComplete, last }
   }
 
   async #onFailure(value: V, deliveries: Deliveries, error: unknown, run: number): Promise<void> {
@@ -300,22 +329,6 @@ async function requeueRefused({ held }: DeliveryHandle<unknown>, refusal: unknow
     // Lets the lease end, which counts the attempt. A release counts none, and would repeat the work for ever.
     held.lose('expired')
   }
-}
-
-/** Returns a signal that aborts when the signals of all deliveries have aborted. */
-function signalOf(deliveries: Deliveries): AbortSignal {
-  if (deliveries.length === 1) return (deliveries[0] as DeliveryHandle<unknown>).signal
-  const controller = new AbortController()
-  let left = deliveries.length
-  for (const { signal } of deliveries) {
-    const onAbort = () => {
-      left -= 1
-      if (left === 0) controller.abort(signal.reason)
-    }
-    if (signal.aborted) onAbort()
-    else signal.addEventListener('abort', onAbort, { once: true })
-  }
-  return controller.signal
 }
 
 function nothingToDo(): undefined {}

@@ -1,6 +1,7 @@
 /**
  * Reads the values from what a handler returns: a stream, a promise or a plain value.
  */
+import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
 
@@ -18,15 +19,23 @@ export function streamOf<R>(result: HandlerResult<R>): Stream<R> | undefined {
   return isObservableOfAnother ? (from(result as never) as Observable<R>) : undefined
 }
 
-/**
- * Emits every value of a stream. Fulfils with true at its end. Rejects with the error of the stream. When `signal` aborts
- * before, it unsubscribes, or calls `return()` of the iterator, and fulfils with false.
- */
-export function takeValues<R>(stream: Stream<R>, signal: AbortSignal, emit: (value: R) => void): Promise<boolean> {
-  return isObservable(stream) ? observe(stream as Observable<R>, signal, emit) : iterate(stream, signal, emit)
+export interface StreamTaker<R> {
+  readonly signal: AbortSignal
+  readonly emit: (value: R) => void
+  /** Whether a generator may go on, or count as complete, when it has yielded so often since the abort. */
+  readonly mayGoOn: (yields: number) => boolean
 }
 
-function observe<R>(observable: Observable<R>, signal: AbortSignal, emit: (value: R) => void): Promise<boolean> {
+/**
+ * Emits every value of a stream. Fulfils with true at its end. Rejects with the error of the stream. When the signal aborts
+ * before, it unsubscribes, or awaits `return()` of the iterator, and fulfils with false.
+ */
+export function takeValues<R>(stream: Stream<R>, taker: StreamTaker<R>): Promise<boolean> {
+  if (isObservable(stream)) return observe(stream as Observable<R>, taker)
+  return isGeneratorObject(stream) ? generate(stream, taker) : iterate(stream, taker)
+}
+
+function observe<R>(observable: Observable<R>, { signal, emit }: StreamTaker<R>): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const subscription = observable.subscribe({ next: emit, error: reject, complete: () => resolve(true) })
     if (subscription.closed) return
@@ -37,7 +46,22 @@ function observe<R>(observable: Observable<R>, signal: AbortSignal, emit: (value
   })
 }
 
-async function iterate<R>(iterator: AnyIterator<R>, signal: AbortSignal, emit: (value: R) => void): Promise<boolean> {
+/** A generator can be closed only at a `yield`, so this awaits each step, also after the abort. */
+async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }: StreamTaker<R>): Promise<boolean> {
+  let yields = 0
+  const isCut = (): boolean => signal.aborted && !mayGoOn(yields)
+  while (!isCut()) {
+    const step = await generator.next()
+    if (step.done) return !isCut()
+    if (signal.aborted) yields += 1
+    if (!isCut()) emit(step.value)
+  }
+  await generator.return?.()
+  return false
+}
+
+/** The `next()` of another iterator, such as that of `events.on`, may wait until `return()` is called. */
+async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTaker<R>): Promise<boolean> {
   let isAborted = false
   let stopWaiting = () => {}
   whenAborted(signal, () => {
@@ -52,8 +76,7 @@ async function iterate<R>(iterator: AnyIterator<R>, signal: AbortSignal, emit: (
     if (step?.done) return true
     if (step) emit(step.value)
   }
-  // The generator may take long to end, and may fail. Nobody waits for that.
-  Promise.resolve(iterator.return?.()).catch(() => {})
+  await iterator.return?.()
   return false
 }
 

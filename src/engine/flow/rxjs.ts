@@ -8,12 +8,13 @@
  */
 
 import { ConnectableObservable, Observable, type Observer, Subscriber, type Subscription } from 'rxjs'
+import { captureContext } from '../../contract/background.js'
 import { fromOtherCopy } from '../../contract/checks.js'
 import { type Clock, clockOf } from '../../contract/clock.js'
 import { defaultScheduler } from '../../contract/default-scheduler.js'
 import { CancelledError, ClosedError, PipelineError } from '../../contract/errors.js'
 import type { Flow, Operator } from '../../contract/flow.js'
-import { callable } from '../../contract/options.js'
+import { callable, has } from '../../contract/options.js'
 import { eachOf, type Reader } from '../async/reader.js'
 import { show } from '../claims/delivery.js'
 import { Scope } from '../consumer/scope.js'
@@ -83,9 +84,10 @@ export abstract class BaseFlow<T> extends Observable<T> implements Flow<T> {
     } catch (error) {
       return onError(error)
     }
+    const inContext = captureContext()
     const push = (value: T) => {
       const shown = show(value)
-      if (shown) subscriber.next(shown.value)
+      if (shown) inContext(() => subscriber.next(shown.value))
     }
     const onEnd = () => (isClosed ? this.#refusals.end(subscriber, this.clock) : subscriber.complete())
     subscriber.add(() => void reader.return())
@@ -113,6 +115,7 @@ export class DerivedFlow<T> extends BaseFlow<T> {
 /** Makes a flow of any Observable. The values that it pushes wait until a reader requests them. */
 export function asFlow<T>(observable: Observable<T>, clock: Clock = clockOf(defaultScheduler())): BaseFlow<T> {
   if (observable instanceof BaseFlow) return observable
+  has('an Observable', 'subscribe')(observable, 'source')
   if ('isHandled' in observable && 'read' in observable)
     throw new PipelineError(fromOtherCopy('the source of this operator or sink'))
   return new DerivedFlow(clock, (scope) => new PushedReader(observable, scope), false, observable)

@@ -1,7 +1,9 @@
 /**
  * Runs a flow to its end, and returns a summary of all consumers behind it.
  */
+
 import type { Observable } from 'rxjs'
+import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { Summary } from '../../contract/events.js'
 import type { SinkOptions } from '../../contract/flow.js'
@@ -63,5 +65,6 @@ function expectSettled(value: unknown, scope: Scope): void {
 /** Calls `each` as the body of a loop. So when it throws, a delivery that it has not settled has failed. */
 async function callForEach<T>(values: FlowIterator<T>, each: Each<T>): Promise<void> {
   let index = 0
-  for await (const value of { [Symbol.asyncIterator]: () => values }) await each(value, index++)
+  for await (const value of { [Symbol.asyncIterator]: () => values })
+    await isolate(() => Promise.resolve(each(value, index++)))
 }

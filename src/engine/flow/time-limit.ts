@@ -1,3 +1,4 @@
+import { isolate } from '../../contract/background.js'
 import type { Timer } from '../../contract/clock.js'
 import { HandlerTimeoutError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
@@ -13,6 +14,7 @@ const UNREF = { unref: true }
 export class TimeLimit {
   /** Set when the time was up. */
   error: HandlerTimeoutError | undefined
+  isGraceOver = false
   readonly #graceIsOver = deferred<never>()
   readonly #controllers: AbortController[] = []
   #timer: Timer
@@ -27,8 +29,8 @@ export class TimeLimit {
     const onTime = () => {
       const error = new HandlerTimeoutError(timeoutMs)
       this.error = error
-      this.#timer = clock.after(held.options.graceMs, () => this.#graceIsOver.reject(error), UNREF)
-      for (const controller of this.#controllers) controller.abort(error)
+      this.#timer = clock.after(held.options.graceMs, () => this.#endGrace(error), UNREF)
+      for (const controller of this.#controllers) isolate(() => controller.abort(error))
     }
     this.#timer = clock.after(timeoutMs, onTime, UNREF)
   }
@@ -56,5 +58,10 @@ export class TimeLimit {
 
   stop(): void {
     this.#timer.stop()
+  }
+
+  #endGrace(error: HandlerTimeoutError): void {
+    this.isGraceOver = true
+    this.#graceIsOver.reject(error)
   }
 }

@@ -4,7 +4,7 @@
  * A batch may hold messages of several queues. The middleware of each queue then wraps the one run, and decides only on its
  * own messages.
  */
-import { AsyncResource } from 'node:async_hooks'
+import { isolate } from '../../contract/background.js'
 import { MiddlewareError } from '../../contract/errors.js'
 import type { HandlerRun } from '../../contract/middleware.js'
 import { around } from '../async/around.js'
@@ -60,9 +60,7 @@ export function runHooks(
     const hook = hooks[index]
     if (!hook) return handler()
     const inner = () => pass(index + 1)
-    if (hook.isTrusted) return hook.call(run, inner)
-    // Otherwise `AsyncLocalStorage.enterWith` would change the context of the lane, and so of its next message.
-    return new AsyncResource('millrace.work').runInAsyncScope(guard, undefined, hook, inner)
+    return hook.isTrusted ? hook.call(run, inner) : isolate(() => guard(hook, inner))
   }
   const guard = async ({ name, call }: Hook<'work'>, next: () => Promise<unknown>) => {
     const hook = (given: () => Promise<unknown>) => call(run, given)

@@ -1,8 +1,10 @@
 /**
  * The events of a source. An observer that throws does not break the source: its error becomes a warning of the process.
  */
+
 import { isPromise } from 'node:util/types'
 import { Observable, type Observer, Subscriber } from 'rxjs'
+import { isolate } from '../../contract/background.js'
 import type { SourceEvent } from '../../contract/events.js'
 
 /** Where a consumer sends its events. */
@@ -28,7 +30,7 @@ export class EventStream<E = SourceEvent> extends Observable<E> {
   }
 
   emit(event: E): boolean {
-    for (const observer of [...this.#observers]) observer.next(event)
+    for (const observer of [...this.#observers]) isolate(() => observer.next(event))
     return false
   }
 
@@ -55,7 +57,7 @@ export function callObserver(work: () => unknown): void {
   const warn = (error: unknown) =>
     error instanceof Error ? emitWarning(error) : process.emitWarning(String(error), 'MillraceObserverWarning')
   try {
-    const result = work()
+    const result = isolate(work)
     if (isPromise(result)) result.catch(warn)
   } catch (error) {
     warn(error)

@@ -3,6 +3,7 @@
  *
  * Middleware changes only headers. So each way to store encodes its payloads as it does without middleware, and adds the headers.
  */
+import { isolate } from '../../contract/background.js'
 import { Encoded, json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
 import type { Enqueued, Entry } from '../../contract/entry.js'
@@ -75,7 +76,9 @@ export async function passEnqueue(
     const hook = hooks[index]
     if (!hook) return store(passed)
     const next = (changed: Entries) => pass(index + 1, changed)
-    return hook.isTrusted ? hook.call(new HookCall(queue, passed, cause), next) : guard(hook, passed, next)
+    return hook.isTrusted
+      ? hook.call(new HookCall(queue, passed, cause), next)
+      : isolate(() => guard(hook, passed, next))
   }
   const guard = async ({ name, call: hook }: Hook<'enqueue'>, passed: Entries, next: Store) => {
     const checked = async (changed: Entries) => {

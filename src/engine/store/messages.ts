@@ -3,8 +3,9 @@
  */
 
 import { isAnyArrayBuffer } from 'node:util/types'
+import { isolate } from '../../contract/background.js'
 import { requireFeature } from '../../contract/checks.js'
-import { bytes, type Codec, Encoded, json } from '../../contract/codec.js'
+import { type AsyncCodec, bytes, type Codec, Encoded, json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { describeValue, LimitError, PayloadError, SchemaError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
@@ -20,7 +21,7 @@ export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessa
   const payload = entry.payload as T
   if (payload instanceof Encoded) return prepareEncoded(queue, entry, payload.bytes)
   const codec = queue.codec ?? likelyCodec(payload)
-  const encode = () => andThen(codec.encode(payload), (encoded) => messageOf(queue, entry, bytesOf(queue, encoded)))
+  const encode = () => andThen(encodeBy(codec, payload), (encoded) => messageOf(queue, entry, bytesOf(queue, encoded)))
   return queue.options.schema ? andThen(validate(queue.options.schema, payload), encode) : encode()
 }
 
@@ -50,8 +51,16 @@ export function confirmCodec<T>({ codec, options }: OpenQueue<T>, payload: unkno
 /** Decodes and checks a stored payload. Throws or rejects if it does not fit the codec or the schema. */
 export function decode<T>(queue: OpenQueue<T>, stored: Uint8Array): T | Promise<T> {
   const { schema } = queue.options
-  const input = (queue.codec ?? json<T>()).decode(stored)
+  const input = decodeBy(queue.codec ?? json<T>(), stored)
   return isThenable(input) ? Promise.resolve(input).then((value) => validate(schema, value)) : validate(schema, input)
+}
+
+export function encodeBy<T>(codec: AsyncCodec<T>, value: T): Uint8Array | PromiseLike<Uint8Array> {
+  return codec === json() ? codec.encode(value) : isolate(() => codec.encode(value))
+}
+
+export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | PromiseLike<T> {
+  return codec === json() ? codec.decode(stored) : isolate(() => codec.decode(stored))
 }
 
 function andThen<A, B>(value: A | PromiseLike<A>, next: (value: A) => B | Promise<B>): B | Promise<B> {
@@ -93,7 +102,7 @@ function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Arra
 
 function validate<T>(schema: StandardSchemaV1<unknown, T> | undefined, value: unknown): T | Promise<T> {
   if (!schema) return value as T
-  const result = schema['~standard'].validate(value)
+  const result = isolate(() => schema['~standard'].validate(value))
   if ('then' in result) return Promise.resolve(result).then((checked) => accepted(checked, value))
   return accepted(result, value)
 }

@@ -1,0 +1,56 @@
+/**
+ * Decides what the work of a handler counts for once its signal has aborted: the option `afterAbort`.
+ */
+import { MessageCancelledError } from '../../contract/errors.js'
+import type { AfterAbortOption } from '../../contract/handler.js'
+import type { DeliveryHandle } from '../claims/delivery.js'
+
+type Deliveries = readonly DeliveryHandle<unknown>[]
+
+/**
+ * Call this when a handler has returned. Says whether its result counts, and warns if the program has left that open.
+ *
+ * One aborted member discards a whole batch, because the handler may have used that member's signal for all the work.
+ */
+export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption): boolean {
+  if (afterAbort === 'keep' || !deliveries.some(isAborted)) return true
+  if (afterAbort === 'discard') return false
+  const doubtful = deliveries.find((delivery) => isAborted(delivery) && delivery.isSignalRead && !delivery.settled)
+  doubtful?.held.reporter.onReturnedAfterAbort({ id: doubtful.id })
+  return true
+}
+
+/**
+ * Whether a generator may go on, or count as complete, when it has yielded so often since the abort.
+ *
+ * By default it may pass one `yield`: `yield await charge()` must end as `return await charge()` does, but an endless loop must not
+ * use up the grace. A generator that has read its signal may have been cut short, so it does not complete.
+ */
+export function mayGeneratorGoOn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, yields: number): boolean {
+  if (!deliveries.some(({ held }) => held.isHeld)) return false
+  if (afterAbort) return afterAbort === 'keep'
+  return (
+    yields <= 1 &&
+    !deliveries.some(({ isSignalRead, abortReason }) => isSignalRead || abortReason instanceof MessageCancelledError)
+  )
+}
+
+/** Returns a signal that aborts when the signals of all deliveries have aborted. */
+export function signalOf(deliveries: Deliveries): AbortSignal {
+  if (deliveries.length === 1) return (deliveries[0] as DeliveryHandle<unknown>).runSignal
+  const controller = new AbortController()
+  let left = deliveries.length
+  for (const { runSignal: signal } of deliveries) {
+    const onAbort = (): void => {
+      left -= 1
+      if (left === 0) controller.abort(signal.reason)
+    }
+    if (signal.aborted) onAbort()
+    else signal.addEventListener('abort', onAbort, { once: true })
+  }
+  return controller.signal
+}
+
+export function isAborted({ abortReason }: DeliveryHandle<unknown>): boolean {
+  return abortReason !== undefined
+}

@@ -45,7 +45,7 @@ describe.each(KINDS)('a store of an older release on %s', (kind) => {
 })
 
 it('finds nothing to upgrade on PostgreSQL, and changes nothing there', async () => {
-  for (const { url, dump } of [empty('postgres'), await written('format-1', 'postgres')]) {
+  for (const { url, dump } of [empty('postgres'), await written('55cebfad', 'postgres')]) {
     const before = await dump()
     const { out, err } = await millrace('upgrade', url, '--yes')
     expect(out + err).toContain(before.includes('kinds') ? 'The store needs no upgrade' : 'The store has no queues')

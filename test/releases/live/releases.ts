@@ -17,7 +17,9 @@ declare module 'vitest' {
 
 export const OLDEST = '6f59bc4'
 /** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf']
+export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad']
+/** The releases that have closures, a history of messages, and PostgreSQL. */
+export const WITH_CLOSURES = SAME_FORMAT.slice(2)
 export const TODAY = 'today'
 
 /** The modules that the tests load. The older releases lack some. */

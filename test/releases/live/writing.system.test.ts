@@ -1,9 +1,9 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fileOf, KINDS, type Kind, type Store, startStores } from '../stores/stores.js'
+import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
 import { Process } from './process.js'
-import { OLDEST, SAME_FORMAT, TODAY } from './releases.js'
+import { OLDEST, SAME_FORMAT, WITH_CLOSURES } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
 
@@ -20,6 +20,24 @@ async function keep(store: Store, name: string, kind: Kind): Promise<void> {
   if (!existsSync(fileOf(name, kind))) writeFileSync(fileOf(name, kind), text)
 }
 
+/** Runs a stage of `children/fill-bank.js`, and fulfils with whether the stage has killed its process. */
+async function crashesIn(stage: string, store: Store): Promise<boolean> {
+  try {
+    await write('55cebfad', store, ['fillBank', stage])
+    return false
+  } catch (error) {
+    if (!error.message.includes('SIGKILL')) throw error
+    return true
+  }
+}
+
+/** The tasks that fill the queues with all that a release can store on a backend. */
+function tasksOf(release: string, kind: Kind): [string][] {
+  if (kind === 'etcd') return [['fill']]
+  const history = WITH_CLOSURES.includes(release) ? [['fillHistory']] : []
+  return [['fillLimitsAndTopics'], ...history, ...(kind === 'postgres' ? [['fillTransactions']] : []), ['fill']]
+}
+
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   [OLDEST]: (store) =>
     write(
@@ -34,11 +52,13 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   'reserved-id': (store) => write(OLDEST, store, ['add', 'a', [['fine']]], ['add', 'b', [['fine'], ['@request/1']]]),
   'reserved-queue': (store) => write(OLDEST, store, ['add', 'a', [['fine']]], ['add', '@topic/b', [['fine']]]),
   ...Object.fromEntries(
-    SAME_FORMAT.map((release) => [
-      release,
-      (store, kind) => write(release, store, ...(kind === 'etcd' ? [] : [['fillLimitsAndTopics']]), ['fill']),
-    ]),
+    SAME_FORMAT.map((release) => [release, (store, kind) => write(release, store, ...tasksOf(release, kind))]),
   ),
+  async '55cebfad-runs'(store) {
+    for (const stage of ['suspect', 'suspect', 'accounts']) expect(await crashesIn(stage, store)).toBe(true)
+    while (await crashesIn('lethal', store));
+    await write('55cebfad', store, ['fillBank', 'unseen'])
+  },
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -54,20 +74,19 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   },
 }
 
-/** 57a0385 refused an old SQLite file, and etcd has no workflows. */
-const IMPOSSIBLE = { sqlite: 'both-formats', etcd: '3bc13bf-runs' }
+const NAMES = Object.keys(WRITERS)
+/** 57a0385 refused an old SQLite file, etcd has no workflows, and PostgreSQL came with 55cebfad. */
+const POSSIBLE: Record<Kind, string[]> = {
+  sqlite: NAMES.filter((name) => name !== 'both-formats'),
+  redis: NAMES,
+  etcd: NAMES.filter((name) => !name.endsWith('-runs')),
+  postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
+}
 
-describe.each(KINDS)('on %s', (kind) => {
-  const names = Object.keys(WRITERS).filter((name) => name !== IMPOSSIBLE[kind])
+describe.each(Object.entries(POSSIBLE))('on %s', (kind, names) => {
   it.each(names)('the releases can write the store %s', async (name) => {
     const store = empty(kind)
     await WRITERS[name](store, kind)
     await keep(store, name, kind)
   })
-})
-
-it('this release can write the store format-1 on postgres', async () => {
-  const store = empty('postgres')
-  await write(TODAY, store, ['fillLimitsAndTopics'], ['fillTransactions'], ['fill'])
-  await keep(store, 'format-1', 'postgres')
 })

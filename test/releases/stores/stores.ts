@@ -20,6 +20,7 @@ import { startRedis } from '../../support/servers/redis-server.js'
 
 /** The backends that all releases have. */
 export const KINDS = ['sqlite', 'redis', 'etcd'] as const
+export const WORKFLOW_KINDS = ['sqlite', 'redis', 'postgres'] as const
 export type Kind = (typeof KINDS)[number] | 'postgres'
 
 /** The name of the schema in a dump of PostgreSQL. */

@@ -3,11 +3,11 @@ import { Queue, Topic } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
 import { all, expectEveryKind, payloadsOf, workOff } from './expectations.js'
-import { KINDS, startStores } from './stores.js'
+import { KINDS, startStores, WORKFLOW_KINDS } from './stores.js'
 
 const { written } = await startStores({ withPostgres: true })
 
-const RELEASES = ['57a0385', '3bc13bf']
+const RELEASES = ['57a0385', '3bc13bf', '55cebfad']
 const WITH_LIMITS = RELEASES.flatMap((release) => ['sqlite', 'redis'].map((kind) => [kind, release]))
 
 describe.each(KINDS)('on %s', (kind) => {
@@ -24,8 +24,8 @@ describe.each(KINDS)('on %s', (kind) => {
   })
 })
 
-it('on postgres a store of format 1 has every kind of message, its history, and the commits of callers', async () => {
-  const backend = (await written('format-1', 'postgres')).backend()
+it('on postgres a store of 55cebfad has every kind of message, its history, and the commits of callers', async () => {
+  const backend = (await written('55cebfad', 'postgres')).backend()
   expect(await planUpgrade(backend)).toBeUndefined()
   await expectEveryKind(backend, { keepsClaims: true })
   expect(await all(new Queue('within', { backend }).peek({ state: 'finished' }))).toMatchObject([
@@ -35,7 +35,19 @@ it('on postgres a store of format 1 has every kind of message, its history, and 
   expect(await payloadsOf(backend, 'within')).toEqual(['enqueued-within'])
 })
 
-describe.each([...WITH_LIMITS, ['postgres', 'format-1']])('on %s a store of %s', (kind, release) => {
+it.each(WORKFLOW_KINDS)('on %s a store of 55cebfad keeps its finished messages, and adds to them', async (kind) => {
+  const kept = new Queue('kept', { backend: (await written('55cebfad', kind)).backend() })
+  await kept.rerun('done')
+  await workOff(kept)
+  const message = { payload: 'done', key: 'k', headers: { h: 'v' } }
+  expect(await all(kept.peek({ state: 'finished' }))).toMatchObject([
+    message,
+    { id: 'cancelled', payload: 'cancelled' },
+    { ...message, id: 'done', result: { total: 7 }, errors: ['first try'], log: [{ text: 'a line' }] },
+  ])
+})
+
+describe.each([...WITH_LIMITS, ['postgres', '55cebfad']])('on %s a store of %s', (kind, release) => {
   it('keeps the turns and the pauses of keys', async () => {
     const backend = (await written(release, kind)).backend()
     expect(await payloadsOf(backend, 'limited')).toEqual(['a1', 'b1', 'a2'])

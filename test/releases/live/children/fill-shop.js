@@ -35,14 +35,14 @@ export async function fillShop(library, backend) {
 }
 
 /** Fulfils with the first truthy value of `read`. */
-async function until(read) {
+export async function until(read) {
   for (; ; await sleep(5)) {
     const value = await read()
     if (value) return value
   }
 }
 
-function reach(workflow, id, step, isThere = () => true) {
+export function reach(workflow, id, step, isThere = () => true) {
   return until(async () => (await workflow.status(id))?.steps.find((each) => each.name === step && isThere(each)))
 }
 

@@ -5,6 +5,7 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { fillBank } from './fill-bank.js'
 import { fillShop } from './fill-shop.js'
 import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
 
@@ -135,6 +136,19 @@ const tasks = {
     await within.enqueueWithin(client, 'enqueued-within')
     await client.query('COMMIT')
   },
+
+  /** Stores finished messages, with a result, an error and a log. */
+  async fillHistory() {
+    const kept = queue('kept', { history: { keepMs: CENTURY_MS } })
+    const first = await claimed(kept, 'done', { key: 'k', headers: { h: 'v' } })
+    first.log('a line')
+    await first.requeue({ reason: 'first try' })
+    await (await kept.tryReceive()).ack({ total: 7 })
+    await add(kept, 'cancelled')
+    await kept.cancel('cancelled')
+  },
+
+  fillBank: async (stage) => fillBank(await load('workflow/index.js'), backend, stage),
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 

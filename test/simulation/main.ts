@@ -4,7 +4,7 @@ import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
-const { seeds, from, seed, shrink, runs, plant } = new Command('npm run simulate --')
+const { seeds, from, seed, shrink, rule, runs, programs, plant } = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
   .option('--from <seed>', 'the first of these seeds', wholeNumber, 1)
@@ -12,29 +12,33 @@ const { seeds, from, seed, shrink, runs, plant } = new Command('npm run simulate
     new Option('--seed <seed>', 'print the record of one seed').argParser(wholeNumber).conflicts(['seeds', 'from']),
   )
   .option('--runs', 'draw other scenarios, which aim at the runs of a workflow')
+  .addOption(new Option('--programs', 'draw the function of a workflow, and check its effects').conflicts('runs'))
+  .option('--rule <rule>', 'with --seed: the broken rule to keep while shrinking. Default: the first')
   .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
   .addOption(
-    new Option('--plant <bug>', 'put a known bug into the library. For a bug in workflows, add --runs').choices(
+    new Option('--plant <bug>', 'put a known bug into the library, and draw the scenarios that find it').choices(
       Object.keys(PLANTED_FAULTS),
     ),
   )
   .parse()
   .opts()
 const planted = PLANTED_FAULTS[plant]
+const family = programs ? 'programs' : runs ? 'runs' : planted?.family
 
 if (seed === undefined) {
-  const total = await search({ from, seeds, runs }, planted)
+  const total = await search({ from, seeds, family }, planted)
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)
-  console.log(`${total.seeds} seeds, ${hours} simulated hours, ${total.claims} claims, ${total.faults} faults`)
+  const counts = Object.entries(total.counts).map(([name, count]) => `${count} ${name}`)
+  console.log(`${total.seeds} seeds, ${hours} simulated hours, ${counts.join(', ')}`)
   const broken = Object.entries(total.broken)
-  const flags = [plant && `--plant ${plant}`, runs && '--runs', '--seed'].filter(Boolean).join(' ')
+  const flags = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
   for (const [rule, all] of broken)
     console.log(`BROKEN ${rule}: by ${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`)
   end(broken.length)
 } else {
   if (shrink) console.error('If the seed breaks a rule, shrinking can take minutes. --no-shrink skips it.')
-  const { scenario, lines, violations } = await replay({ seed, shrinks: shrink, runs }, planted)
-  console.log([JSON.stringify(scenario), ...lines].join('\n'))
+  const { lines, violations } = await replay({ seed, shrinks: shrink, rule, family }, planted)
+  console.log(lines.join('\n'))
   for (const { rule, detail } of violations) console.log(`BROKEN ${rule}: ${detail}`)
   end(violations.length)
 }

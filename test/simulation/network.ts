@@ -3,7 +3,9 @@
  *
  * The link keeps the driver contract. So it tests the engine, and cannot show that a real driver breaks the contract.
  */
+import assert from 'node:assert'
 import { type Backend, type BackendOwner, BackendUnavailableError, type Hint, type QueueDriver } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
 import type { Random } from '../workload/random.js'
 import { type Process, world } from './world.js'
@@ -22,7 +24,15 @@ export interface Network {
   hintLoss: number
 }
 
+export type FaultKind = 'cut' | 'silence' | 'lag' | 'freeze' | 'kill'
+
 const MAX_LATENESS_MS = 20_000
+
+export function simulatedStore(): Backend {
+  return memoryBackend({
+    scheduler: { now: () => world.now, schedule: () => assert.fail('the store has set a timer') },
+  })
+}
 
 function unavailable(): Error {
   return new BackendUnavailableError('the link is down')
@@ -53,19 +63,23 @@ export class Link implements Backend {
     this.features = { ...store.features, multiProcess: true, exactHints, ordered: isOrdered, pipelined: isOrdered }
   }
 
+  /** Lets a fault meet the link or its process. In a lag, the requests of the next `ms` arrive only then. */
+  strike(kind: FaultKind, ms: number): void {
+    const { process } = this
+    if (kind === 'kill') process.isDead = true
+    else if (kind === 'freeze') process.frozenUntil = Math.max(process.frozenUntil, world.now + ms)
+    else if (kind === 'lag') this.#lagsUntil = world.now + ms
+    else this.#cut(ms, kind === 'silence')
+  }
+
   /** Breaks the link for `ms`. In a silent outage, calls fail only at its end. */
-  cut(ms: number, isSilent: boolean): void {
+  #cut(ms: number, isSilent: boolean): void {
     this.#downUntil = Math.max(this.#downUntil, world.now + ms)
     this.#isSilent = isSilent
     this.#connection += 1
     for (const reject of this.#openCalls) this.#fail(reject)
     this.#openCalls.clear()
     for (const listener of this.listeners) listener.drop()
-  }
-
-  /** The requests of the next `ms` arrive only then. */
-  lag(ms: number): void {
-    this.#lagsUntil = world.now + ms
   }
 
   open(queue: string, owner: BackendOwner): QueueDriver {
@@ -120,7 +134,7 @@ export class Link implements Backend {
   #isLost(reject: (error: Error) => void): boolean {
     const { random, network } = this
     if (!random.chance(network.loss)) return false
-    if (network.isOrdered) this.cut(random.span(200), random.chance(0.3))
+    if (network.isOrdered) this.#cut(random.span(200), random.chance(0.3))
     else if (random.chance(0.7)) world.after(random.span(3_000), this.process, () => reject(unavailable()))
     return true
   }

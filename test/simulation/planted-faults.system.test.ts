@@ -6,8 +6,7 @@ import { replay, search } from './simulator.js'
 const MAX_SEEDS = 3_000
 
 it.each(Object.entries(PLANTED_FAULTS))('the simulator finds the planted fault %s', async (_, fault) => {
-  const runs = fault.file.startsWith('src/workflow/')
-  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: fault.rule, runs }, fault)
+  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: fault.rule, family: fault.family }, fault)
   expect(Object.keys(broken)).toContain(fault.rule)
 })
 

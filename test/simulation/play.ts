@@ -1,16 +1,14 @@
 /** Plays one scenario: starts its processes and its faults, ends the faults, lets all work drain, and checks the history. */
 
-import assert from 'node:assert'
-import { type Backend, type ClaimReply, type ClaimRequest, Queue } from 'millrace'
-import { memoryBackend } from 'millrace/memory'
+import { type ClaimReply, type ClaimRequest, Queue } from 'millrace'
 import { Actor, type Queues, sleep } from '../workload/actor.js'
-import { check } from '../workload/checker/check.js'
-import { type Entry, type Note, witnessed } from '../workload/history.js'
+import { check, type Violation } from '../workload/checker/check.js'
+import { type Entry, lineOf, type Note, witnessed } from '../workload/history.js'
 import { runProducer } from '../workload/producer.js'
 import { Random } from '../workload/random.js'
 import { runFinisher, runWorker } from '../workload/workers.js'
-import { Link, type Network } from './network.js'
-import type { FaultKind, Host, Scenario } from './scenario.js'
+import { type FaultKind, Link, type Network, simulatedStore } from './network.js'
+import type { Host, Scenario } from './scenario.js'
 import { Process, world } from './world.js'
 
 /** After the storm, the last fault and the last late packet need this long to pass. */
@@ -20,6 +18,14 @@ const MAX_MS = 900_000
 const MAX_STEPS = 300_000
 /** Longer than any call tries, and than any lease. */
 const LAST_CALL_MS = 45_000
+
+export interface Played {
+  readonly violations: readonly Violation[]
+  /** How much has happened, such as the number of faults. */
+  readonly counts: Readonly<Record<string, number>>
+  /** The scenario and its record, for a reader. */
+  lines(): string[]
+}
 
 interface Member {
   readonly actor: Actor
@@ -31,7 +37,7 @@ export class Play {
   readonly history: Entry[] = []
   readonly #members: Member[] = []
   readonly #network: Network
-  readonly #store: Backend
+  readonly #store = simulatedStore()
   readonly #random: Random
   #isOver = false
 
@@ -40,13 +46,10 @@ export class Play {
     world.reset()
     this.#network = { isOrdered, latencyMs, hasExactHints, loss: 0, lateness: 0, hintLoss: 0 }
     for (const { kind, share } of noise) this.#network[kind] = share
-    this.#store = memoryBackend({
-      scheduler: { now: () => world.now, schedule: () => assert.fail('the store has set a timer') },
-    })
     this.#random = new Random(finisher.seed + 1)
   }
 
-  async run() {
+  async run(): Promise<Played> {
     const { plan, stormMs, noise } = this.scenario
     const onRejection = (error: Error) => this.#break('no rejection is unhandled', `${error?.stack}`)
     this.#startProcesses()
@@ -61,7 +64,13 @@ export class Play {
     process.off('unhandledRejection', onRejection)
     if (!this.#isOver)
       this.#break('all work ends when the faults end', `${this.#busy().map(({ actor }) => actor.name)} went on`)
-    return check(this.history, { plan, isExact: true, clockErrorMs: 0, slackMs: 0, isNetworkSound: noise.length === 0 })
+    const facts = { plan, isExact: true, clockErrorMs: 0, slackMs: 0, isNetworkSound: noise.length === 0 }
+    const { violations, ledger } = check(this.history, facts)
+    return {
+      violations,
+      counts: { claims: ledger.claims.length, faults: ledger.notes('fault').length },
+      lines: () => [JSON.stringify(this.scenario), ...this.history.map(lineOf)],
+    }
   }
 
   #startProcesses(): void {
@@ -173,10 +182,7 @@ export class Play {
   #strike({ actor, link }: Member, kind: FaultKind, ms: number): void {
     if (kind === 'kill' && actor.name.startsWith('finisher')) return
     this.#note('outside', { type: 'fault', kind, target: actor.name, ms })
-    if (kind === 'kill') link.process.isDead = true
-    else if (kind === 'freeze') link.process.frozenUntil = Math.max(link.process.frozenUntil, world.now + ms)
-    else if (kind === 'lag') link.lag(ms)
-    else link.cut(ms, kind === 'silence')
+    link.strike(kind, ms)
   }
 
   #break(rule: string, detail: string): void {

@@ -5,8 +5,7 @@
  */
 import fc from 'fast-check'
 import { ACTS, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
-
-export type FaultKind = 'cut' | 'silence' | 'lag' | 'freeze' | 'kill'
+import type { FaultKind } from './network.js'
 
 /** `start`, `life` and `at` are percentages of the storm. */
 export interface Scenario {

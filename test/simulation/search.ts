@@ -1,29 +1,34 @@
-/** The program that `run.ts` bundles and starts. It needs a process of its own, because `world.ts` replaces Node's timers. */
+/** The program that `simulator.ts` bundles and starts. It needs a process of its own, because `world.ts` replaces Node's timers. */
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
-import { lineOf } from '../workload/history.js'
-import { Play } from './play.js'
+import { Play, type Played } from './play.js'
+import { ProgramPlay } from './programs/play.js'
+import { PROGRAM_SCENARIOS, type ProgramScenario } from './programs/scenario.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { world } from './world.js'
 
-/** With `runs`, a seed draws from the scenarios for workflows. */
-export type Order = { readonly runs?: boolean } & (
+const FAMILIES = { queues: SCENARIOS, runs: RUN_SCENARIOS, programs: PROGRAM_SCENARIOS }
+
+/** The kind of scenario that a seed draws. Default `'queues'`. */
+export type Family = keyof typeof FAMILIES
+type AnyScenario = Scenario | ProgramScenario
+
+export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
-  | { readonly task: 'replay'; readonly seed: number; readonly shrinks: boolean }
+  | { readonly task: 'replay'; readonly seed: number; readonly shrinks: boolean; readonly rule?: string }
 )
 
 export interface Searched {
   seeds: number
-  claims: number
-  faults: number
+  readonly counts: Record<string, number>
   simulatedMs: number
   /** The seeds that break each rule. */
   readonly broken: Record<string, number[]>
 }
 
 export interface Replayed {
-  readonly scenario: Scenario
+  readonly scenario: AnyScenario
   readonly lines: readonly string[]
   readonly violations: readonly Violation[]
 }
@@ -32,17 +37,20 @@ function drawing(seed: number) {
   return { seed, numRuns: 1, unbiased: true }
 }
 
-function scenarioOf(seed: number): Scenario {
-  return fc.sample(scenarios, drawing(seed))[0] as Scenario
+function scenarioOf(seed: number): AnyScenario {
+  return fc.sample(scenarios, drawing(seed))[0] as AnyScenario
+}
+
+function play(scenario: AnyScenario): Promise<Played> {
+  return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, claims: 0, faults: 0, simulatedMs: 0, broken: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {} }
   for (let seed = from; seed < from + seeds; seed++) {
-    const { violations, ledger } = await new Play(scenarioOf(seed)).run()
+    const { violations, counts } = await play(scenarioOf(seed))
     total.seeds += 1
-    total.claims += ledger.claims.length
-    total.faults += ledger.notes('fault').length
+    for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
     for (const rule of new Set(violations.map(({ rule }) => rule)))
       total.broken[rule] = [...(total.broken[rule] ?? []), seed]
@@ -51,11 +59,11 @@ async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'sear
   return total
 }
 
-/** Returns the smallest scenario that fast-check finds to break the first rule that the seed breaks. */
-async function shrunk(seed: number): Promise<Scenario> {
-  let rule: string | undefined
-  const keepsRule = async (scenario: Scenario) => {
-    const { violations } = await new Play(scenario).run()
+/** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */
+async function shrunk(seed: number, wanted: string | undefined): Promise<AnyScenario> {
+  let rule = wanted
+  const keepsRule = async (scenario: AnyScenario) => {
+    const { violations } = await play(scenario)
     rule ??= violations[0]?.rule
     return !violations.some((violation) => violation.rule === rule)
   }
@@ -63,17 +71,16 @@ async function shrunk(seed: number): Promise<Scenario> {
   return counterexample?.[0] ?? scenarioOf(seed)
 }
 
-async function replay({ seed, shrinks }: Extract<Order, { task: 'replay' }>): Promise<Replayed> {
-  const scenario = shrinks ? await shrunk(seed) : scenarioOf(seed)
+async function replay({ seed, shrinks, rule }: Extract<Order, { task: 'replay' }>): Promise<Replayed> {
+  const scenario = shrinks ? await shrunk(seed, rule) : scenarioOf(seed)
   Error.stackTraceLimit = 12
-  const play = new Play(scenario)
-  const { violations } = await play.run()
-  return { scenario, lines: play.history.map(lineOf), violations }
+  const { violations, lines } = await play(scenario)
+  return { scenario, lines: lines(), violations }
 }
 
 // Stacks would take most of the time of a search.
 Error.stackTraceLimit = 0
 const order: Order = JSON.parse(process.argv[2] as string)
-const scenarios = order.runs ? RUN_SCENARIOS : SCENARIOS
+const scenarios: fc.Arbitrary<AnyScenario> = FAMILIES[order.family ?? 'queues']
 const result = await (order.task === 'search' ? search(order) : replay(order))
 process.stdout.write(JSON.stringify(result))

@@ -3,10 +3,10 @@ import { scaled } from '../support/scale.js'
 import { replay, search } from './simulator.js'
 
 it('the first 300 seeds of the simulator break no rule', async () => {
-  const { broken, claims, faults } = await search({ from: 1, seeds: scaled(300) })
+  const { broken, counts } = await search({ from: 1, seeds: scaled(300) })
   // `npm run simulate -- --seed N` shows the history of a seed.
   expect(broken).toEqual({})
-  expect(Math.min(claims, faults)).toBeGreaterThan(300)
+  expect(Math.min(counts.claims, counts.faults)).toBeGreaterThan(300)
 })
 
 it('a seed replays exactly', async () => {

@@ -6,6 +6,7 @@
  *   search.ts          plays many seeds, or replays and shrinks one
  *   scenario.ts        draws the processes and the faults of a seed
  *   play.ts            plays one scenario with the workload of `../workload`, and checks its history
+ *   programs/          draws and plays the function of a workflow instead, and checks its effects
  *   network.ts         the link between a process and the store
  *   world.ts           virtual time
  *   planted-faults.ts  changes to the library that the simulator must find

@@ -1,0 +1,73 @@
+/** All that the application and its operator have seen. The rules read nothing else, so they need no knowledge of the store. */
+import type { RunStatus } from 'millrace/workflow'
+import { world } from '../world.js'
+import type { Work } from './program.js'
+
+/** One call of the service. */
+export interface Job {
+  readonly run: string
+  readonly place: string
+  readonly work: Work & { readonly undo?: 'early' | 'late' }
+  /** The place of the effect that this job reverses. */
+  readonly reverses?: string
+  /** The lives of the run and of its ancestors, the run's own first. A run that starts over begins a new life. */
+  readonly lives: readonly string[]
+  /** The side of each change that the function has taken on its way here. */
+  readonly sides: Readonly<Record<string, boolean>>
+}
+
+/** A place is the path to one call: `A/4/7.2` is statement 7, in round 2 of its loop, in the child run of statement 4 of run A. */
+export type Note =
+  // The function.
+  | { type: 'called'; run: string; version: number }
+  | { type: 'got'; run: string; place: string; from: string }
+  | { type: 'used'; run: string; place: string; value: string }
+  // The service.
+  | ({ type: 'attempted'; id: string; attempt: number } & Job)
+  | ({ type: 'succeeded'; id: string } & Job)
+  // The workers.
+  | { type: 'warned'; code: string; message: string }
+  | { type: 'reported'; run: string; error: string }
+  // The operator.
+  | { type: 'sent'; run: string; verb: 'send' | 'post'; name: string; value: string; answer: string; sentAt: number }
+  | { type: 'retried'; run: string; answer: string }
+  | { type: 'ended'; run: string; status: RunStatus }
+  // The world.
+  | { type: 'fault'; kind: string; target: string; ms: number }
+  | { type: 'broken'; rule: string; detail: string }
+
+export type Entry<Type extends Note['type'] = Note['type']> = Extract<Note, { type: Type }> & {
+  at: number
+  process: string
+}
+
+export class Journal {
+  readonly entries: Entry[] = []
+
+  constructor(readonly onNote: (note: Note) => void) {}
+
+  note(note: Note): void {
+    this.entries.push(Object.assign({ at: world.now, process: world.current.name }, note))
+    this.onNote(note)
+  }
+
+  break(rule: string, detail: string): void {
+    this.note({ type: 'broken', rule, detail })
+  }
+
+  all<Type extends Note['type']>(type: Type): Entry<Type>[] {
+    return this.entries.filter((entry): entry is Entry<Type> => entry.type === type)
+  }
+
+  /** One line of JSON for each entry, without the fields that only the rules need. */
+  lines(): string[] {
+    return this.entries.map((entry) => {
+      if (entry.type !== 'ended') return JSON.stringify(entry, BRIEF)
+      const { end, steps, undoFailed, unusedValues } = entry.status
+      const states = steps.map((step) => `${step.name}: ${step.end?.state}`)
+      return JSON.stringify({ ...entry, status: { end, steps: states, undoFailed, unusedValues } })
+    })
+  }
+}
+
+const BRIEF = (key: string, value: unknown): unknown => (['work', 'lives', 'sides'].includes(key) ? undefined : value)

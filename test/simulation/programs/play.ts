@@ -1,0 +1,134 @@
+/**
+ * Plays one generated program, and checks its effects:
+ *
+ *   program.ts   draws a program, and source.ts prints it as JavaScript
+ *   scenario.ts  adds the workers, the runs and the incidents, and shrinks them all
+ *   play.ts      starts the processes, and lets the incidents happen
+ *   worker.ts    runs one version of the program, with the helpers of app.ts
+ *   service.ts   carries out the effects
+ *   operator.ts  starts, retries and cancels the runs, and sends them values
+ *   journal.ts   the notes of all these, and rules.ts what must hold for them
+ */
+import { sleep } from '../../workload/actor.js'
+import { Random } from '../../workload/random.js'
+import { Link, simulatedStore } from '../network.js'
+import type { Played } from '../play.js'
+import { Process, world } from '../world.js'
+import { Journal, type Note } from './journal.js'
+import { Operator } from './operator.js'
+import { LAST_VERSION } from './program.js'
+import { check } from './rules.js'
+import type { Incident, ProgramScenario } from './scenario.js'
+import { Service } from './service.js'
+import { sourceOf } from './source.js'
+import { Worker } from './worker.js'
+
+/** By then, a rolling deploy has reached each worker. */
+const DEPLOY_MS = 6_000
+/** Longer than the absence of a worker and a lease together. So a worker sees the last value, and the last closure ends. */
+const AFTERMATH_MS = 5_000
+/** A play that takes more time or more events has hung. */
+const MAX_MS = 600_000
+const MAX_STEPS = 100_000
+
+export class ProgramPlay {
+  readonly #journal = new Journal((note) => this.#onNote(note))
+  readonly #service = new Service(this.#journal)
+  readonly #store = simulatedStore()
+  /** The workers that are neither stopped nor dead. */
+  readonly #workers = new Set<Worker>()
+  readonly #versions = new Set<number>()
+  readonly #incidents: Incident[]
+  readonly #operatorsLink: Link
+  readonly #operator: Operator
+  #processes = 0
+  #beats: number
+  #isOver = false
+
+  constructor(readonly scenario: ProgramScenario) {
+    world.reset()
+    this.#incidents = [...scenario.incidents]
+    this.#beats = -scenario.calmBeats
+    this.#operatorsLink = this.#newLink('operator')
+    this.#operator = new Operator(this.#operatorsLink, this.#service)
+  }
+
+  async run(): Promise<Played> {
+    const journal = this.#journal
+    const onRejection = (error: Error): void => journal.break('no rejection is unhandled', `${error?.stack}`)
+    for (const version of this.scenario.workers) this.#startWorker(version, 0)
+    world.after(0, this.#operatorsLink.process, () => void this.#operate())
+    world.after(DEPLOY_MS, world.outside, () => this.#finishDeploy())
+    process.on('unhandledRejection', onRejection)
+    await world.play(() => this.#isOver || world.elapsedMs > MAX_MS || world.steps > MAX_STEPS)
+    process.off('unhandledRejection', onRejection)
+    if (!this.#isOver) journal.break('a run ends without a person', `${journal.all('reported').at(-1)?.error}`)
+    return {
+      violations: check(journal, this.scenario),
+      counts: { effects: journal.all('succeeded').length, faults: journal.all('fault').length },
+      lines: () => [JSON.stringify({ ...this.scenario, program: undefined }), ...this.#sources(), ...journal.lines()],
+    }
+  }
+
+  async #operate(): Promise<void> {
+    await Promise.all(this.scenario.runs.map((run, index) => this.#operator.follow('AB'.charAt(index), run)))
+    await sleep(AFTERMATH_MS)
+    await this.#operator.review()
+    this.#isOver = true
+  }
+
+  #onNote(note: Note): void {
+    if (note.type !== 'called' && note.type !== 'attempted' && note.type !== 'succeeded' && note.type !== 'used') return
+    const worker = [...this.#workers].find(({ link }) => link.process === world.current)
+    if (!worker) return
+    this.#beats += 1
+    while (this.#incidents[0] && this.#incidents[0].beats <= this.#beats) {
+      const incident = this.#incidents.shift() as Incident
+      this.#beats = 0
+      world.after(incident.delayMs ?? 0, this.#operatorsLink.process, () => this.#strike(incident, worker, note.run))
+    }
+  }
+
+  #strike({ kind, ms = 0, value = '' }: Incident, worker: Worker, run: string): void {
+    if (kind === 'cancel') void this.#operator.cancel(run)
+    else if (kind === 'send' || kind === 'post') void this.#operator.send(kind, run, value)
+    else {
+      this.#journal.note({ type: 'fault', kind, target: worker.link.process.name, ms })
+      if (kind !== 'stop' && kind !== 'deploy') worker.link.strike(kind, ms)
+      if (kind === 'stop' || kind === 'kill') this.#replace(worker, worker.version, ms)
+      if (kind === 'deploy') this.#replace(worker, Math.min(worker.version + 1, LAST_VERSION), ms)
+    }
+  }
+
+  /** An old worker could otherwise take a run of the new version at each try. */
+  #finishDeploy(): void {
+    const newest = Math.max(...this.#versions)
+    for (const worker of [...this.#workers])
+      if (worker.version < newest) this.#strike({ kind: 'deploy', beats: 0 }, worker, '')
+    world.after(DEPLOY_MS, world.outside, () => this.#finishDeploy())
+  }
+
+  #replace(worker: Worker, version: number, inMs: number): void {
+    if (!this.#workers.delete(worker)) return
+    world.after(0, worker.link.process, () => worker.stop())
+    this.#startWorker(version, inMs)
+  }
+
+  #startWorker(version: number, inMs: number): void {
+    const worker = new Worker(this.#newLink(`worker${this.#processes}`), version)
+    this.#workers.add(worker)
+    this.#versions.add(version)
+    world.after(inMs, worker.link.process, () => void worker.work(this.scenario, this.#service))
+  }
+
+  #newLink(name: string): Link {
+    const { isOrdered, latencyMs } = this.scenario
+    const seed = this.scenario.seed + 2 * this.#processes++
+    const network = { isOrdered, latencyMs, hasExactHints: false, loss: 0, lateness: 0, hintLoss: 0 }
+    return new Link(new Process(name, seed), this.#store, network, new Random(seed + 1))
+  }
+
+  #sources(): string[] {
+    return [...this.#versions].sort().map((each) => `// version ${each}\n${sourceOf(this.scenario.program, each)}`)
+  }
+}

@@ -1,0 +1,130 @@
+/** A program, its workers, and all that happens to them. A seed draws the scenario, and fast-check shrinks it. */
+import fc from 'fast-check'
+import { Random } from '../../workload/random.js'
+import { type Block, drawProgram, statementsIn } from './program.js'
+
+const INCIDENTS = ['stop', 'kill', 'kill', 'freeze', 'cut', 'lag', 'cancel'] as const
+
+/**
+ * A beat is an instant at which the code of the application runs. Incidents count beats, because a run spends most of its time in
+ * waits, where an incident shows little. An incident meets the worker and the run of its beat.
+ */
+export interface Incident {
+  readonly kind: (typeof INCIDENTS)[number] | 'deploy' | 'send' | 'post'
+  /** The beats since the incident before, and then the time from the last beat. */
+  readonly beats: number
+  readonly delayMs?: number
+  /** How long the worker is frozen, cut off or gone. */
+  readonly ms?: number
+  /** The name of the value. */
+  readonly value?: string
+}
+
+export interface ProgramScenario {
+  readonly program: Block
+  readonly seed: number
+  readonly isOrdered: boolean
+  readonly latencyMs: number
+  readonly graceMs: number
+  readonly concurrency: number
+  /** The first version of each worker. A deploy raises it. */
+  readonly workers: readonly number[]
+  /** The operator retries a run so often, but only after the run has ended. */
+  readonly runs: readonly { readonly retries: number; readonly timeoutMs?: number | undefined }[]
+  /** The beats before the incidents begin to count. */
+  readonly calmBeats: number
+  readonly incidents: readonly Incident[]
+}
+
+function drawScenario(random: Random): ProgramScenario {
+  const times = <T>(length: number, draw: () => T): T[] => Array.from({ length }, draw)
+  const program = drawProgram(random)
+  const statements = statementsIn(program)
+  const hasChanges = statements.some(({ kind }) => kind === 'changed')
+  const waits = statements.filter((each) => 'value' in each)
+  const latencyMs = random.pick([1, 5, 20])
+  const kinds: Incident['kind'][] = random.shuffled(INCIDENTS).slice(0, 1 + random.below(3))
+  if (hasChanges) kinds.push('deploy', 'deploy')
+  // With short gaps, each new worker meets a fault during its first replay.
+  const gap = random.pick([1, 8, 8])
+  const faults = times(random.below(8), (): Incident => {
+    const ms = random.pick([0, 100, 1_500])
+    return { kind: random.pick(kinds), beats: 1 + random.span(gap), delayMs: random.span(4 * latencyMs), ms }
+  })
+  const values = times(waits.length > 0 ? random.below(6) : 0, (): Incident => {
+    const { kind, value } = random.pick(waits)
+    return { kind: kind === 'waitFor' ? 'send' : 'post', value, beats: random.span(4), delayMs: random.span(1_500) }
+  })
+  return {
+    program,
+    seed: random.below(2 ** 30),
+    isOrdered: random.chance(0.5),
+    latencyMs,
+    graceMs: random.pick([0, 2_000, 2_000]),
+    concurrency: random.pick([1, 16, 16]),
+    workers: times(random.pick([1, 2]), () => (hasChanges ? random.pick([0, 0, 1]) : 0)),
+    runs: times(random.pick([1, 1, 1, 2]), () => ({
+      retries: random.pick([1, 2, 3]),
+      timeoutMs: random.chance(0.15) ? 1 + random.below(3_000) : undefined,
+    })),
+    calmBeats: random.span(12),
+    incidents: random.shuffled([...faults, ...values]),
+  }
+}
+
+const OPTIONAL = new Set([
+  'name',
+  'ms',
+  'delayMs',
+  'timeoutMs',
+  'fails',
+  'atAbort',
+  'undo',
+  'isEarly',
+  'isMessage',
+  'isCaught',
+])
+const COUNTS = new Set(['beats', 'calmBeats', 'retries'])
+
+/** Each copy of the data that lacks one item or one optional field, or has the blocks of a statement in its place. */
+function simpler(data: unknown): Iterable<unknown> {
+  if (Array.isArray(data)) return simplerArrays(data)
+  return typeof data === 'object' && data !== null ? simplerObjects(data) : []
+}
+
+function* simplerArrays(items: readonly { readonly blocks?: Block[] }[]): Generator<unknown> {
+  for (const index of items.keys()) yield items.toSpliced(index, 1)
+  for (const [index, item] of items.entries()) {
+    const around = (...middle: unknown[]): unknown[] => [...items.slice(0, index), ...middle, ...items.slice(index + 1)]
+    if (item.blocks) yield around(...item.blocks.flat())
+    for (const each of simpler(item)) yield around(each)
+  }
+}
+
+function* simplerObjects(object: object): Generator<unknown> {
+  for (const [key, value] of Object.entries(object)) {
+    if (OPTIONAL.has(key) && value !== undefined) yield { ...object, [key]: undefined }
+    if (COUNTS.has(key) && value > 0) yield { ...object, [key]: value - 1 }
+    for (const each of simpler(value)) yield { ...object, [key]: each }
+  }
+}
+
+/** The trees of `fc.letrec` would keep their depth when they shrink. */
+class ProgramScenarios extends fc.Arbitrary<ProgramScenario> {
+  generate(random: fc.Random): fc.Value<ProgramScenario> {
+    return new fc.Value(drawScenario(new Random(random.nextInt())), undefined)
+  }
+
+  canShrinkWithoutContext(_: unknown): _ is ProgramScenario {
+    return false
+  }
+
+  shrink(scenario: ProgramScenario): fc.Stream<fc.Value<ProgramScenario>> {
+    return fc
+      .stream(simplerObjects(scenario) as Generator<ProgramScenario>)
+      .filter(({ workers }) => workers.length > 0)
+      .map((each) => new fc.Value(each, undefined))
+  }
+}
+
+export const PROGRAM_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios()

@@ -96,8 +96,7 @@ export class Gateway {
   }
 
   /** Runs a request that may wait for long. Rejects at once if too many others do. */
-  async asWaiter<T>(run: () => Promise<T>): Promise<T> {
-    const { maxWaiters } = this.shared.options
+  async asWaiter<T>(run: () => Promise<T>, maxWaiters = this.shared.options.maxWaiters): Promise<T> {
     if (this.#waiters >= maxWaiters)
       throw new Refusal('TOO_MANY_WAITERS', `maxWaiters is ${maxWaiters}, and so many requests wait: try again later`)
     this.#waiters += 1

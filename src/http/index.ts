@@ -31,5 +31,5 @@ export type {
   DashboardOptions,
 } from './dashboard/options.js'
 export type { HttpAccess, HttpAction, HttpOptions, HttpServer, Served } from './options.js'
-export { runEvents } from './run-events.js'
+export { type RunEventsOptions, runEvents } from './run-events.js'
 export { serve } from './server.js'

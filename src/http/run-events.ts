@@ -5,26 +5,28 @@
  */
 import { stringify } from '../contract/codec.js'
 import { describeValue } from '../contract/errors.js'
-import { has } from '../contract/options.js'
-import type { RunEvent, RunOutcome, Workflow } from '../workflow/index.js'
+import { checkOptions, has } from '../contract/options.js'
+import type { RunEvent, Workflow } from '../workflow/index.js'
 import { Refusal } from './errors.js'
-import { Gateway } from './gateway.js'
+import { Gateway, LIMIT_RULES } from './gateway.js'
 import { withoutQuotes } from './hidden-quotes.js'
 import type { HttpCall } from './http-call.js'
 import { FetchTransport } from './transport/fetch.js'
 
-interface WatchedRun {
-  readonly workflow: Pick<Workflow, 'name' | 'watch'>
-  readonly id: string
-  readonly state: RunOutcome['state']
+export interface RunEventsOptions {
+  /** How many streams of this `Workflow` object may be open at once, for all its runs. One more gets status 429. Default 1 000. */
+  readonly maxWaiters?: number
 }
+
+/** The streams of one workflow object share their limits. */
+const gateways = new WeakMap<object, Gateway>()
 
 /**
  * Answers a request with the stream of a run. Each event has a `RunEvent` as its JSON `data`, and the event's `number` as its
  * `id`. The stream goes on after `Last-Event-ID`. It ends with the run, when the client leaves, and when the workflow closes.
  *
  * Fulfils with status 204 if the run has ended and the client has all events, with 404 if there is no such run, and with 400 for a
- * bad `id` or header. Rejects with an `InvalidOptionError` if `workflow` or `request` has another type.
+ * bad `id` or header. Rejects with an `InvalidOptionError` if another argument is bad.
  * It checks no rights, so first check that the user may see the run.
  *
  * @example
@@ -33,22 +35,34 @@ interface WatchedRun {
  * new EventSource('/runs/7').onmessage = ({ data }) => console.log(JSON.parse(data)) // in the browser
  * ```
  */
-export async function runEvents<I, O>(workflow: Workflow<I, O>, id: string, request: Request): Promise<Response> {
+export async function runEvents<I, O>(
+  workflow: Workflow<I, O>,
+  id: string,
+  request: Request,
+  options: RunEventsOptions = {},
+): Promise<Response> {
   has('a Workflow', 'watch', 'outcome')(workflow, 'runEvents.workflow')
   has('a Request of the Fetch API', 'clone')(request, 'runEvents.request')
+  const { maxWaiters } = checkOptions(options, 'runEvents', { maxWaiters: LIMIT_RULES.maxWaiters })
+  const gateway = gateways.get(workflow) ?? new Gateway({})
+  gateways.set(workflow, gateway)
   const transport = new FetchTransport(request)
-  void new Gateway({}).answer(transport, async (httpCall) => {
+  void gateway.answer(transport, (httpCall) => {
     httpCall.isForEvents = true
-    const { state } = await workflow.outcome(id, { timeoutMs: 0, signal: httpCall.signal })
-    return sendRunEvents(httpCall, { workflow, id, state })
+    return gateway.asWaiter(() => sendRunEvents(httpCall, workflow, id), maxWaiters)
   })
   return transport.response
 }
 
 /** @internal The types of an `HttpCall` need those of Node. */
-export async function sendRunEvents(httpCall: HttpCall, { workflow, id, state }: WatchedRun): Promise<undefined> {
+export async function sendRunEvents<I, O>(
+  httpCall: HttpCall,
+  workflow: Workflow<I, O>,
+  id: string,
+): Promise<undefined> {
   const { transport, signal, shared } = httpCall
   const after = parseEventId(transport.headers['last-event-id'])
+  const state = await workflow.watchedState(id, signal)
   if (state === 'unknown') throw unknownRun(workflow.name)
   if (transport.method === 'HEAD') return void httpCall.beginEvents()
   if (state === 'pending') httpCall.beginEvents()

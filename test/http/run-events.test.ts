@@ -21,7 +21,8 @@ async function startAgent(options: Partial<DashboardOptions> = {}) {
   onTestFinished(ops.close)
   const route = (id: string, init?: RequestInit) =>
     ops.fetch(new Request(`http://localhost/workflows/agent/run-events?id=${id}`, init))
-  const own = (id: string, init?: RequestInit) => runEvents(agent, id, new Request('http://localhost/', init))
+  const own = (id: string, init?: RequestInit) =>
+    runEvents(agent, id, new Request('http://localhost/', init), { maxWaiters: options.maxWaiters })
   return { agent, route: { get: route, close: ops.close }, runEvents: { get: own, close: () => agent.close() } }
 }
 
@@ -65,8 +66,8 @@ describe.each(['route', 'runEvents'] as const)('%s', (door) => {
   })
 })
 
-it('counts as a waiter until its client leaves', async () => {
-  const { get } = (await startAgent({ maxWaiters: 1 })).route
+it.each(['route', 'runEvents'] as const)('%s counts as a waiter until its client leaves', async (door) => {
+  const { get } = (await startAgent({ maxWaiters: 1 }))[door]
   const first = await get('r', withLastId('999999'))
   expect((await get('r')).status).toBe(429)
   await first.body?.cancel()
@@ -81,7 +82,8 @@ it('hides values and quotes with hidePayloads', async () => {
   expect(JSON.stringify(events)).not.toContain('sesame')
 })
 
-it("refuses Node's request", async () => {
+it("refuses Node's request, and a bad limit", async () => {
   const { agent } = await startAgent()
   await expect(runEvents(agent, 'r', { url: '/', headers: {} })).rejects.toThrow(InvalidOptionError)
+  await expect(runEvents(agent, 'r', new Request('http://localhost/'), { maxWaiters: 0 })).rejects.toThrow('maxWaiters')
 })

@@ -5,7 +5,9 @@
 import { abortable } from 'abort-controller-x'
 import { describeValue } from '../../contract/errors.js'
 import { name as nameRule } from '../../contract/options.js'
+import { SharedByKey } from '../../engine/async/shared-by-key.js'
 import { Queue } from '../../queue.js'
+import { Workflow } from '../../workflow/index.js'
 import { ACTIONS } from '../actions.js'
 import { Refusal } from '../errors.js'
 import { Gateway } from '../gateway.js'
@@ -52,6 +54,7 @@ export class Dispatcher {
   readonly #gateway: Gateway
   readonly #queues: StoreQueues
   readonly #monitor: Monitor
+  readonly #workflows = new SharedByKey((name) => new Workflow(name, { backend: this.options.backend }))
   readonly #route = routerOf(this.#endpoints().map((endpoint) => [endpoint.path, endpoint]))
   #closed: Promise<void> | undefined
 
@@ -143,7 +146,8 @@ export class Dispatcher {
     const { backend, readOnly = false, hidePayloads = false } = this.options
     const args = (await readArguments(httpCall, access, route)) as never
     const queue = () => abortable(signal, this.#openQueue(call))
-    const context = { backend, monitor: this.#monitor, name, readOnly, hidePayloads, signal, queue, httpCall }
+    const [monitor, workflows] = [this.#monitor, this.#workflows]
+    const context = { backend, monitor, workflows, name, readOnly, hidePayloads, signal, queue, httpCall }
     if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
     const running = route.run(context, args)
     // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.

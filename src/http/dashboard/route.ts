@@ -2,8 +2,11 @@
  * The type of a route that shows or steers a store. The server has checked the request before `run` begins: its host and
  * origin, `authorize`, `readOnly`, and its arguments.
  */
+
 import type { Backend } from '../../contract/driver.js'
+import type { SharedByKey } from '../../engine/async/shared-by-key.js'
 import type { Queue } from '../../queue.js'
+import type { Workflow } from '../../workflow/index.js'
 import type { HttpCall } from '../http-call.js'
 import type { Signature } from '../input/arguments.js'
 import type { Monitor } from './monitor/monitor.js'
@@ -36,6 +39,8 @@ export interface RouteContext {
   readonly readOnly: boolean
   /** No payload, header, progress, log or result may leave, and no search may read one. */
   readonly hidePayloads: boolean
+  /** The streams of a workflow use one object, because its watchers share their reads. */
+  readonly workflows: SharedByKey<Workflow>
   /** Aborts when the client goes away, or the dashboard closes. */
   readonly signal: AbortSignal
   /**

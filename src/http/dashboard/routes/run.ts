@@ -4,11 +4,10 @@
 import { asBuffer, type Encoded } from '../../../contract/codec.js'
 import { parseExactly } from '../../../contract/exact-json.js'
 import { firstLine } from '../../../diagnosis/errors.js'
-import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
+import { onWorkflow } from '../../../diagnosis/open.js'
 import { adviseOnRun } from '../../../diagnosis/run-advice.js'
 import { pageOfSteps } from '../../../diagnosis/steps.js'
 import type { StepStatus } from '../../../workflow/index.js'
-import { readRecord } from '../../../workflow/reading/read-record.js'
 import { Refusal } from '../../errors.js'
 import { sendRunEvents, unknownRun } from '../../run-events.js'
 import type { Content, RunDetail, StepEnd } from '../answers.js'
@@ -51,12 +50,12 @@ function endOf({ name: step, end }: StepStatus, show: (result: unknown) => Conte
   return end && { step, state: end.state, reason: firstLine(end.reason) }
 }
 
-export async function streamRun(context: RouteContext, { id }: { id: string }): Promise<undefined> {
-  const { backend, name, httpCall, signal } = context
-  // `workflow.outcome` would need the codec of the workflow.
-  const record = await onRecords(backend, name, (records) => readRecord(records, id, signal))
-  const state = record ? (record.end?.state ?? 'pending') : 'unknown'
-  return onWorkflow(backend, name, (workflow) => sendRunEvents(httpCall, { workflow, id, state }))
+export async function streamRun(
+  { workflows, name, httpCall }: RouteContext,
+  { id }: { id: string },
+): Promise<undefined> {
+  const { value: workflow, leave } = workflows.join(name)
+  return sendRunEvents(httpCall, workflow, id).finally(leave)
 }
 
 export function giveValue(verb: 'send' | 'post'): Route['run'] {

@@ -1,0 +1,37 @@
+/**
+ * Lets the users of one key share an object. The first user opens the object, and the last one closes it.
+ */
+
+interface Shared<T> {
+  readonly value: T
+  users: number
+}
+
+export class SharedByKey<T extends { close(): unknown }> {
+  readonly #shared = new Map<string, Shared<T>>()
+
+  constructor(readonly open: (key: string) => T) {}
+
+  get isEmpty(): boolean {
+    return this.#shared.size === 0
+  }
+
+  /** Call `leave` once. For the last user it returns the result of `close`. */
+  join(key: string): { readonly value: T; leave(): unknown } {
+    const shared = this.#shared.get(key) ?? { value: this.open(key), users: 0 }
+    this.#shared.set(key, shared)
+    shared.users += 1
+    const leave = (): unknown => {
+      shared.users -= 1
+      if (shared.users > 0) return undefined
+      if (this.#shared.get(key) === shared) this.forget(key)
+      return shared.value.close()
+    }
+    return { value: shared.value, leave }
+  }
+
+  /** Later users of the key get a new object. The present users keep theirs. */
+  forget(key: string): void {
+    this.#shared.delete(key)
+  }
+}

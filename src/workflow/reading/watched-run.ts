@@ -1,0 +1,134 @@
+/**
+ * Reads one run for all its watchers. The first watcher that needs an answer calls the store, and the others get the same answer.
+ *
+ * Each watcher pulls at its own pace, so nothing piles up for a slow one. A store sends no hint for a new part of a history. So
+ * watchers poll, the less often the longer the run has been quiet.
+ */
+import type { Records } from '../records.js'
+import { Ids, type RunRecord, series } from '../stored/record.js'
+import type { PartCache } from './part-cache.js'
+import { readRecordWith } from './read-record.js'
+
+/** The delay between two polls is this share of the quiet time, within the bounds below. */
+const POLL_SHARE = 1 / 4
+const MIN_POLL_MS = 25
+const MAX_POLL_MS = 1_000
+/** A test in virtual time may wait for weeks. */
+const MAX_VIRTUAL_POLL_MS = 3_600_000
+const PARTS_PER_READ = 16
+/** Stands for the text of a part that the store does not have. */
+const MISSING = ''
+
+/** The answer to one poll. */
+export interface Poll {
+  readonly record: RunRecord | undefined
+  /** The number behind the last known part. Checkpoints make it higher than the record says. */
+  readonly nextPart: number
+  readonly answeredAt: number
+  /** When a poll has last found a new part. */
+  readonly changedAt: number
+  readonly nextPollAt: number
+}
+
+export class WatchedRun {
+  readonly #closing = new AbortController()
+  /** The reads of older parts that are on their way. */
+  readonly #blocks = new Map<string, Promise<string[]>>()
+  #polling: Promise<Poll> | undefined
+  #last: Poll | undefined
+
+  constructor(
+    readonly records: Records,
+    readonly id: string,
+    readonly cache: PartCache,
+  ) {}
+
+  /** Fulfils with a poll for a new watcher. An earlier poll serves only if the run was open, because a start or a retry may follow. */
+  async firstPoll(): Promise<Poll> {
+    const earlier = await (this.#polling ?? this.#last)
+    if (!earlier?.record || earlier.record.end) return this.#poll()
+    const isFresh = this.records.queue.clock.now() < Math.min(earlier.nextPollAt, earlier.answeredAt + MAX_POLL_MS)
+    return isFresh ? earlier : this.#poll()
+  }
+
+  async pollAfter(seen: Poll): Promise<Poll> {
+    return this.#last && this.#last !== seen ? this.#last : this.#poll()
+  }
+
+  /** Fulfils with the texts of one or more parts from `from` to below `to`, or with none if the part `from` is missing. */
+  async readParts(record: RunRecord, from: number, to: number): Promise<string[]> {
+    if (from >= to) return []
+    const cached = this.cache.get(keyOf(record, from))
+    if (cached !== undefined) return upToMissing([cached])
+    // Blocks begin at fixed numbers, so watchers that resume at different events still share them.
+    const start = from - (from % PARTS_PER_READ)
+    const end = Math.min(to, start + PARTS_PER_READ)
+    const key = keyOf(record, end)
+    const block = this.#blocks.get(key) ?? this.#readBlock(record, start, end).finally(() => this.#blocks.delete(key))
+    this.#blocks.set(key, block)
+    return upToMissing((await block).slice(from - start))
+  }
+
+  /** Ends the reads. In an outage their repeats would keep the process alive. */
+  close(): void {
+    this.#closing.abort()
+  }
+
+  #poll(): Promise<Poll> {
+    this.#polling ??= this.#readChanges().finally(() => {
+      this.#polling = undefined
+    })
+    return this.#polling
+  }
+
+  /** One call reads the record and the next parts. */
+  async #readChanges(): Promise<Poll> {
+    const last = this.#last
+    const from = last?.nextPart ?? 0
+    const count = last?.changedAt === last?.answeredAt ? PARTS_PER_READ : 1
+    const ids = last?.record ? this.#partIds(last.record, from, from + count) : []
+    const { record, values } = await readRecordWith(this.records, this.id, ids, this.#closing.signal)
+    let nextPart = record?.nextPart ?? 0
+    if (record && record.historyId === last?.record?.historyId) {
+      const texts = upToMissing(values.map(textOf))
+      for (const [at, text] of texts.entries()) this.cache.add(keyOf(record, from + at), text)
+      nextPart = Math.max(nextPart, from + texts.length)
+    }
+    const now = this.records.queue.clock.now()
+    const changedAt = last?.nextPart === nextPart ? last.changedAt : now
+    this.#last = { record, nextPart, answeredAt: now, changedAt, nextPollAt: now + this.#delayAfter(now - changedAt) }
+    return this.#last
+  }
+
+  #delayAfter(quietMs: number): number {
+    const maxMs = this.records.queue.backend.scheduler ? MAX_VIRTUAL_POLL_MS : MAX_POLL_MS
+    return Math.min(maxMs, Math.max(MIN_POLL_MS, POLL_SHARE * quietMs))
+  }
+
+  async #readBlock(record: RunRecord, start: number, end: number): Promise<string[]> {
+    const ids = this.#partIds(record, start, end)
+    const cached = ids.map((_, at) => this.cache.get(keyOf(record, start + at)))
+    const lacking = ids.filter((_, at) => cached[at] === undefined)
+    const stored = await this.records.read(lacking, this.#closing.signal)
+    const texts = cached.map((text) => text ?? textOf(stored.shift()))
+    for (const [at, text] of texts.entries()) this.cache.add(keyOf(record, start + at), text)
+    return texts
+  }
+
+  #partIds(record: RunRecord, from: number, to: number): string[] {
+    return series(new Ids(this.records.name, this.id, record).partPrefix, from, to)
+  }
+}
+
+/** A restart changes the tag. Otherwise the cache would go on showing the parts that the restart deletes. */
+function keyOf({ tag }: RunRecord, part: number): string {
+  return `${tag}/${part}`
+}
+
+function textOf(part: unknown): string {
+  return part === undefined ? MISSING : JSON.stringify(part)
+}
+
+function upToMissing(texts: string[]): string[] {
+  return texts.includes(MISSING) ? texts.slice(0, texts.indexOf(MISSING)) : texts
+}

@@ -1,11 +1,5 @@
 /**
  * The stored form of a step. The record has the open steps, and the history has the last state of all others.
- *
- *   begin.ts    begins a step of any kind
- *   inputs.ts   makes the messages of a step, and sending.ts sends them
- *   results.ts  counts their reports, and reads results
- *   checks.ts   cancels messages, and finds those that have ended without a report
- *   waits.ts    ends sleeps, and gives values to the steps that wait for them
  */
 import type { End, Report } from '../../engine/claims/report.js'
 

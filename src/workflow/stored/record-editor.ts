@@ -1,0 +1,230 @@
+/**
+ * The one owner of a run's record. All other code sees the record as read-only, and asks for a change by its name.
+ *
+ *     running ──stop──▶ stopping ──beginUndoing──▶ undoing ──finish──▶ done, failed, cancelled
+ *        ▲                  │                         ▲                          │
+ *        ├─────restart──────┘                         └────────retryUndos────────┤
+ *        └────────────────────────────retrySteps, restart────────────────────────┘
+ *
+ * A run skips the states in which it has no work. The changes stay in memory until an activation stores the record.
+ */
+import { newSecret } from '../../contract/secret.js'
+import type { Report } from '../../engine/claims/report.js'
+import type { StoredValue } from '../../engine/store/stored-result.js'
+import { type HistoryEvent, sizeOf } from './events.js'
+import { MAX_INLINE_BYTES } from './limits.js'
+import type { Restart, RunRecord, RunState, RunTimer, TimerName } from './record.js'
+import type { Step } from './step.js'
+import { eventsOfOldRecord, type OldRecord } from './upgrade-record.js'
+
+const NEXT: Readonly<Record<RunState, readonly RunState[]>> = {
+  running: ['stopping', 'cancelled'],
+  stopping: ['undoing', 'running', 'done', 'failed', 'cancelled'],
+  undoing: ['failed', 'cancelled'],
+  done: ['running'],
+  failed: ['running', 'undoing'],
+  cancelled: ['running', 'undoing'],
+}
+
+type Writable<T> = { -readonly [Field in keyof T]: T[Field] }
+
+export class RecordEditor {
+  readonly #record: Writable<OldRecord>
+
+  constructor(record: RunRecord) {
+    this.#record = record
+  }
+
+  // --- the start
+
+  begin(at: number): void {
+    this.#record.startedAt = at
+    this.#startTimeout(at)
+  }
+
+  /** Also gives the run a new tag for the ids of its steps. If the input stands apart afterwards, the caller must store it. */
+  setInput({ result: input, isEncoded }: StoredValue): void {
+    const record = this.#record
+    const isApart = JSON.stringify(input ?? null).length > MAX_INLINE_BYTES
+    record.tag = newSecret()
+    record.input = isApart ? undefined : input
+    record.isInputApart = isApart || undefined
+    record.isInputEncoded = isEncoded
+  }
+
+  // --- the history
+
+  beginHistory(): void {
+    this.#record.historyId ??= this.#record.tag as string
+  }
+
+  /** Takes the past out of a record of version 0.3.0, and returns it as events. */
+  takeOldPast(run: string): HistoryEvent[] {
+    const record = this.#record
+    const events = eventsOfOldRecord(run, record)
+    if (record.steps.some(({ isUndo }) => isUndo)) record.hasUndone = true
+    record.steps = []
+    this.#clear('journal', 'undos', 'received')
+    return events
+  }
+
+  /** After a crash, the same events bring a stored record up to its checkpoints. */
+  apply(event: HistoryEvent, bytes: number): void {
+    const record = this.#record
+    const stepNamed = (name: string): Step => record.steps.find((step) => step.name === name) as Step
+    this.countBytes(bytes)
+    if (event.type === 'began') record.steps = [...record.steps, event.step]
+    else if (event.type === 'ended') record.steps = record.steps.filter(({ name }) => name !== event.step.name)
+    else if (event.type === 'cancelled') record.cancelReason = event.reason
+    else if (event.type === 'emitted') record.emittedBytes = (record.emittedBytes ?? 0) + sizeOf(event.value)
+    else if (event.type === 'attempted') {
+      const step = stepNamed(event.name)
+      Object.assign(step, { attempt: (step.attempt ?? 0) + 1, sent: 1, running: event.running, dueAt: undefined })
+    } else if (event.type === 'requeued') {
+      const step = Object.assign(stepNamed(event.name), { sent: 0, running: undefined, dueAt: event.dueAt })
+      if (event.how === 'released') step.attempt = event.attempt - 1
+      if (event.how === 'lost') step.lost = (step.lost ?? 0) + 1
+    }
+  }
+
+  countBytes(bytes: number): void {
+    this.#record.bytes = (this.#record.bytes ?? 0) + bytes
+  }
+
+  countParts(parts: number): void {
+    this.#record.nextPart = (this.#record.nextPart ?? 0) + parts
+  }
+
+  setUnread(values: number): void {
+    this.#record.unread = values
+  }
+
+  allowCheckpoints(): void {
+    this.#record.allowsCheckpoints = true
+  }
+
+  endCheckpoints(): void {
+    this.#clear('allowsCheckpoints')
+  }
+
+  // --- timers
+
+  setTimer(name: TimerName, timer: RunTimer): void {
+    this.#record.timers = { ...this.#record.timers, [name]: timer }
+  }
+
+  clearTimer(name: TimerName): void {
+    if (!this.#record.timers[name]) return
+    const { [name]: _, ...others } = this.#record.timers
+    this.#record.timers = others
+  }
+
+  /** Notes when the record and its entry in the index are due. */
+  schedule(wakeAt: number, entryDueAt: number): void {
+    this.#record.wakeAt = wakeAt
+    this.#record.entryDueAt = entryDueAt
+  }
+
+  // --- the function
+
+  /** The function gets another try, so the run is not blocked any more. */
+  beginReplay(): void {
+    this.clearTimer('replay')
+    this.#clear('error', 'isRetryPending')
+  }
+
+  block(error: string, nextTry: RunTimer): void {
+    this.#record.error = error
+    this.setTimer('replay', nextTry)
+    this.clearTimer('lane')
+  }
+
+  setLethal(isLethal: boolean): void {
+    if (isLethal) this.#record.isLethal = true
+    else this.#clear('isLethal')
+  }
+
+  setStack(stack: string | undefined): void {
+    this.#record.stack = stack
+  }
+
+  // --- the end
+
+  cancel(): void {
+    this.#clear('timesOutAt')
+  }
+
+  /** Fixes how the run will end when its steps have stopped and its undos have run. */
+  stop(ending: Report | Restart): void {
+    this.#record.ending = ending
+    // A record of version 0.3.0 may be undoing without a stored ending.
+    if (this.#record.state === 'running') this.#enter('stopping')
+  }
+
+  blameStep(name: string | undefined): void {
+    this.#record.failedStep = name
+  }
+
+  beginUndoing(): void {
+    this.#enter('undoing')
+    this.#record.hasUndone = true
+  }
+
+  setFailedUndos(failed: readonly (readonly [name: string, reason: string])[]): void {
+    this.#record.undoFailed = failed.map(([name]) => name)
+    this.#record.undoReasons = Object.fromEntries(failed)
+  }
+
+  finish(end: Report, at: number): void {
+    this.#enter(end.state)
+    this.#set({ end, endedAt: at, timers: {} })
+    this.#clear('ending', 'timesOutAt')
+  }
+
+  // --- after the end
+
+  /** Opens an ended run again. `retrySteps`, `retryUndos` or `restart` must follow. */
+  reopen(at: number): void {
+    const { retries = 0 } = this.#record
+    this.#set({ retries: retries + 1, isRetryPending: true, emittedBytes: 0, timers: { replay: { at, pauseMs: 0 } } })
+    this.#clear('end', 'endedAt', 'isLethal')
+  }
+
+  retrySteps(at: number): void {
+    this.#enter('running')
+    this.#startTimeout(at)
+  }
+
+  retryUndos(ending: Report): void {
+    this.#enter('undoing')
+    this.#record.ending = ending
+  }
+
+  /** Begins an empty history behind the stored parts. */
+  restart(at: number): void {
+    const { nextPart: firstPart = 0 } = this.#record
+    this.#enter('running')
+    // An activation of its own begins the function. So the function finds the ids of the old values free.
+    this.#set({ firstPart, bytes: 0, emittedBytes: 0, restartedAt: at, timers: { replay: { at, pauseMs: 0 } } })
+    this.#clear('ending', 'cancelReason', 'hasUndone', 'undoFailed', 'undoReasons', 'isLethal')
+  }
+
+  #enter(next: RunState): void {
+    const { state } = this.#record
+    if (next !== state && !NEXT[state].includes(next)) throw new Error(`a run cannot go from ${state} to ${next}`)
+    this.#record.state = next
+  }
+
+  #startTimeout(at: number): void {
+    const { timeoutMs } = this.#record
+    if (timeoutMs !== undefined) this.#record.timesOutAt = at + Math.ceil(timeoutMs)
+  }
+
+  #set(fields: Partial<RunRecord>): void {
+    Object.assign(this.#record, fields)
+  }
+
+  #clear(...fields: (keyof OldRecord)[]): void {
+    for (const field of fields) if (field in this.#record) delete this.#record[field]
+  }
+}

@@ -23,6 +23,8 @@ import type { DriverFeatures } from './features.js'
 import type { Hint } from './hints.js'
 import type {
   Explanation,
+  FoundHeads,
+  HeadSearch,
   HistoryPage,
   InspectedMessage,
   NewLines,
@@ -415,6 +417,8 @@ export interface QueueDriver {
   explain(id: string): Promise<Explanation<Uint8Array>>
   /** Answers for each id the payload of its message, if that is ready, delayed or claimed. Workflows and schedules need it. */
   read?(ids: readonly string[]): Promise<readonly (Uint8Array | undefined)[]>
+  /** Searches one page of `list` inside the store. A listing of runs finds the runs without an index entry in this way. */
+  findHeads?(state: StoredMessage['state'], search: HeadSearch): Promise<FoundHeads>
   /** Answers the queues of this topic's groups. A group exists from its first `codec` on. Needs `features.topics`. */
   groups?(): Promise<readonly string[]>
   /** Deletes the queue of one of this topic's groups, with all that it holds. Answers whether it existed. */

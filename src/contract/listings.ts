@@ -47,6 +47,20 @@ export interface Page {
   readonly limit: number
   /** Lets the first page of delayed messages skip those that are due before this instant. A driver may ignore it. */
   readonly dueFrom?: number
+  /** Lets a listing of delayed messages end before this instant. A driver may ignore it in `list`. */
+  readonly dueBefore?: number
+}
+
+/** A *head* is a message whose id is its key, as the record of a run is. `limit` counts the messages to search. */
+export interface HeadSearch extends Page {
+  /** The search leaves a head out if `read` finds a message under this text followed by the head's id. */
+  readonly without: string
+}
+
+/** The items are ids. A page may be empty although another follows. */
+export interface FoundHeads extends Paged<string> {
+  /** If another page follows, the last message that this page has searched. */
+  readonly lastId?: string | undefined
 }
 
 export interface Paged<T> {

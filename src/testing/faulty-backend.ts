@@ -114,6 +114,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   outcome: true,
   explain: true,
   read: true,
+  findHeads: true,
   groups: true,
   removeGroup: true,
   remove: true,

@@ -16,6 +16,10 @@ export class SharedByKey<T extends { close(): unknown }> {
     return this.#shared.size === 0
   }
 
+  has(key: string): boolean {
+    return this.#shared.has(key)
+  }
+
   /** Call `leave` once. For the last user it returns the result of `close`. */
   join(key: string): { readonly value: T; leave(): unknown } {
     const shared = this.#shared.get(key) ?? { value: this.open(key), users: 0 }

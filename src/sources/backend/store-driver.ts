@@ -5,6 +5,8 @@ import { isTransient } from '../../contract/checks.js'
 import type {
   ClaimReply,
   ClaimRequest,
+  FoundHeads,
+  HeadSearch,
   HistoryPage,
   NewMessage,
   Page,
@@ -137,6 +139,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   list(state: StoredMessage['state'], page: Page) {
     return this.#read((queue) => administration.listMessages(queue, state, page))
+  }
+
+  findHeads(state: StoredMessage['state'], search: HeadSearch): Promise<FoundHeads> {
+    return this.#read((queue) => administration.findHeads(queue, state, search))
   }
 
   deadLetters(page: Page) {

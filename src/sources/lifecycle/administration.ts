@@ -9,6 +9,8 @@ import { isTransient, keyWithoutKeyQueue } from '../../contract/checks.js'
 import type {
   CancelReply,
   Explanation,
+  FoundHeads,
+  HeadSearch,
   InspectedMessage,
   Page,
   Paged,
@@ -213,6 +215,15 @@ export function listMessages(queue: QueueStore, state: StoredMessage['state'], p
   return pageOf(queue, state, page, storedMessage)
 }
 
+export function findHeads(queue: QueueStore, state: StoredMessage['state'], search: HeadSearch): FoundHeads {
+  const { limit, without } = search
+  const isLive = (message: Message | undefined): boolean => message !== undefined && !message.ending
+  const messages = messagesOf(queue, state, search, 0)
+  const heads = messages.slice(0, limit).filter(({ id, key }) => id === key && !isLive(queue.read(without + id)))
+  const last = messages.length > limit && messages[limit - 1]
+  return { items: heads.map(({ id }) => id), ...(last && { next: positionIn(state, last).join(':'), lastId: last.id }) }
+}
+
 export function listDeadLetters(queue: QueueStore, page: Page): Paged<StoredDeadLetter> {
   return pageOf(queue, 'dead', page, storedDeadLetter)
 }
@@ -274,10 +285,20 @@ function shown({ id, bytes, deliveryCount, priority, key, headers, enqueuedAt, l
 }
 
 /** Reads one message more than the page has, to know whether there is another page. */
+function messagesOf(queue: QueueStore, state: Listed, page: Page, maxBytes: number): readonly Message[] {
+  const { limit, dueBefore } = page
+  const messages = queue.list(state, limit + 1, startOf(state, page), maxBytes)
+  return state === 'delayed' && dueBefore !== undefined ? messages.filter(({ dueAt }) => dueAt < dueBefore) : messages
+}
+
+/** The position behind which a page begins. */
+export function startOf(state: Listed, { after, dueFrom }: Page): number[] | undefined {
+  if (after !== undefined) return positionOf(after)
+  return state === 'delayed' && dueFrom !== undefined ? [dueFrom, 0] : undefined
+}
+
 function pageOf<T>(queue: QueueStore, state: Listed, page: Page, show: (message: Message) => T): Paged<T> {
-  const first = state === 'delayed' && page.dueFrom !== undefined ? [page.dueFrom, 0] : undefined
-  const after = page.after === undefined ? first : positionOf(page.after)
-  const messages = queue.list(state, page.limit + 1, after, PAGE_BYTES + 1)
+  const messages = messagesOf(queue, state, page, PAGE_BYTES + 1)
   const items = firstPage(messages, page.limit)
   if (items.length === messages.length) return { items: items.map(show) }
   const last = items.at(-1) as Message

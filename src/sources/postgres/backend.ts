@@ -6,18 +6,28 @@
  *   sql/           the tables and their functions. Read schema.ts first
  *   transactions/  enqueues and acks inside the transactions of callers
  *   connection/    the pool, the listener, errors, and the check of the format
+ *   find-heads.ts  searches for the runs that are not in the index
  *   url.ts         checks the caller's URL
  *   hints.ts       wakes the consumers of all processes
  */
 import type { Observable } from 'rxjs'
 import { REAL_CLOCK } from '../../contract/clock.js'
-import type { DriverFeatures, Hint, QueueDriver, ServerAddress } from '../../contract/driver.js'
+import type {
+  DriverFeatures,
+  FoundHeads,
+  HeadSearch,
+  Hint,
+  QueueDriver,
+  ServerAddress,
+  StoredMessage,
+} from '../../contract/driver.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { waitInClose } from '../backend/store-clock.js'
 import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { Database } from './connection/database.js'
 import type { Target } from './connection/target.js'
 import { fromText } from './copy/rows.js'
+import { findHeads } from './find-heads.js'
 import { PostgresHints } from './hints.js'
 import { Runner } from './steps/runner.js'
 import { Within } from './transactions/within.js'
@@ -56,13 +66,23 @@ interface Connection {
 class PostgresDriver extends StoreDriver {
   readonly asyncTransactions: Within
 
-  constructor(backend: PostgresBackend, runner: Runner, database: Database) {
+  constructor(
+    backend: PostgresBackend,
+    runner: Runner,
+    readonly database: Database,
+  ) {
     super(runner.queue, backend)
     this.asyncTransactions = new Within(runner, database, (batch) => {
       const error = this.closedError()
       if (error) throw error
       this.checkBatch(batch)
     })
+  }
+
+  override async findHeads(state: StoredMessage['state'], search: HeadSearch): Promise<FoundHeads> {
+    // A step waits for the earlier calls, and takes over the inbox.
+    if (search.after === undefined) await this.usedBytes()
+    return findHeads(this.database, this.queue, state, search)
   }
 }
 

@@ -5,6 +5,8 @@ import type {
   CancelReply,
   ClaimRequest,
   EnqueueStatus,
+  FoundHeads,
+  HeadSearch,
   Hint,
   HistoryPage,
   NewMessage,
@@ -137,6 +139,14 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   async list(state: StoredMessage['state'], page: Page) {
     const decode = (reply: Reply) => listings.pageIn(reply, (item) => listings.storedMessage(item, state))
     return this.#request({ ...requests.list('list_messages', page, state), decode, messages: page.limit })
+  }
+
+  async findHeads(state: StoredMessage['state'], search: HeadSearch): Promise<FoundHeads> {
+    return this.#request({
+      ...requests.list('find_heads', search, state),
+      decode: listings.headsIn,
+      messages: search.limit,
+    })
   }
 
   async deadLetters(page: Page) {

@@ -78,6 +78,8 @@ describe.for([
       stats: () => driver.stats(),
       ready: () => driver.list('ready', { limit: 5 }),
       delayed: () => driver.list('delayed', { limit: 5 }),
+      heads: () =>
+        Promise.all(['ready', 'delayed'].map((state) => driver.findHeads(state, { limit: 5, without: 'x' }))),
       dead: () => Promise.all([driver.deadLetters({ limit: 5 }), driver.lastDeadLetters(5)]),
       finished: () => Promise.all([driver.finished({ limit: 5 }), driver.finished({ limit: 5, id: 'none' })]),
       purge: () => driver.purge(['ready'], 2, client.token()),

@@ -15,6 +15,7 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   sweep: ({ driver }) => driver.sweep(10),
   stats: ({ driver }) => driver.stats(),
   list: ({ driver }) => driver.list('ready', { limit: 1 }),
+  findHeads: async ({ driver }) => driver.findHeads?.('ready', { limit: 1, without: 'x' }),
   deadLetters: ({ driver }) => driver.deadLetters({ limit: 1 }),
   requeueDead: ({ driver }, token) => driver.requeueDead(['d'], token),
   purgeDead: ({ driver }, token) => driver.purgeDead(['d'], token),

@@ -55,10 +55,10 @@ describe.each(Object.entries(DOORS))('through %s', (_, open) => {
     return cost
   }
 
-  it.each([0, 170])('100 watchers that join %i ms apart cost at most twice what one does', (gapMs) =>
+  it.each([0, 170])('100 watchers that join %i ms apart cost the store what one does', (gapMs) =>
     onFakeClock(async () => {
       const [one, many] = [await callsOf(1, gapMs), await callsOf(100, gapMs)]
-      expect(many.first).toBeLessThanOrEqual(2 * one.first)
+      expect(many.first).toBe(one.first)
       expect([one.next, many.next]).toEqual([10, 10])
     }),
   )

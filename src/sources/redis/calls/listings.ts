@@ -4,6 +4,7 @@
 import type {
   ClaimLimit,
   Explanation,
+  FoundHeads,
   InspectedMessage,
   LogLine,
   Paged,
@@ -19,13 +20,18 @@ import { arrayIn, bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn }
 export function pageIn<T>(reply: Reply, show: (item: Fields) => T): Paged<T> {
   const { items: list, last } = fieldsIn(reply)
   const items = arrayIn(list).map((item) => show(fieldsIn(item)))
-  if (last === undefined) return { items }
+  return last === undefined ? { items } : { items, next: cursorIn(last) }
+}
+
+export function headsIn(reply: Reply): FoundHeads {
+  const { ids, last, lastId } = fieldsIn(reply)
+  return { items: arrayIn(ids).map(textIn), ...(last && { next: cursorIn(last), lastId: textIn(lastId) }) }
+}
+
+function cursorIn(last: Reply): string {
   const { fence, score, member } = fieldsIn(last)
   // A member has bytes that are not valid UTF-8.
-  return {
-    items,
-    next: fence ? `${hexOf(numberIn(fence))}-` : `${textIn(score)}:${bytesIn(member).toString('latin1')}`,
-  }
+  return fence ? `${hexOf(numberIn(fence))}-` : `${textIn(score)}:${bytesIn(member).toString('latin1')}`
 }
 
 function shown({ id, record, log }: Fields) {

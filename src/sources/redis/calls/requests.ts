@@ -9,6 +9,7 @@ import { asBuffer } from '../../../contract/codec.js'
 import type {
   CarriedMessage,
   ClaimRequest,
+  HeadSearch,
   HistoryPage,
   NewLines,
   NewMessage,
@@ -213,13 +214,16 @@ export function settingsOf(settings: Partial<SharedSettings>, topic: string | un
 /** A fence among claims, or a score and a member among other messages. `pageIn` in `listings.ts` makes the cursors. */
 const CURSOR = /^(?:(?<fence>[0-9a-f]{14})[-!]|(?<score>\d{1,20}(?:\.\d{1,20})?(?:e\+\d{1,2})?):(?<member>.*))/s
 
-export function list(verb: string, { after = '', limit, dueFrom }: Page, state?: string): Encoded {
+export function list(verb: string, page: Page & Partial<HeadSearch>, state?: string): Encoded {
+  const { after = '', limit, dueFrom, dueBefore, without } = page
   const first = state === 'delayed' && dueFrom !== undefined ? { score: String(dueFrom), member: '' } : {}
   const position = after === '' ? first : CURSOR.exec(after)?.groups
   if (!position) throw new InvalidOptionError('after', after, 'the cursor of a page of this listing')
   const { fence, score, member }: Record<string, string | undefined> = position
   return generalStep(verb, (attach) => ({
     state,
+    without,
+    dueBefore: state === 'delayed' ? dueBefore : undefined,
     limit: whole(limit),
     after: {
       fence: fence && Number.parseInt(fence, 16),

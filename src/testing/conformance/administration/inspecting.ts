@@ -131,6 +131,25 @@ export const inspecting: Concern = {
         }),
       LISTS_LAST,
     ),
+
+    scenario(
+      'findHeads pages through each state, and leaves out the heads that have a partner',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          for (const state of ['claimed', 'ready', 'delayed'] as const) {
+            const delayMs = state === 'delayed' ? HOUR_MS : 0
+            await stage.put({ id: `of/${state}1`, delayMs: 2 * HOUR_MS })
+            await stage.put(...range(4).map((n) => ({ id: state + n, key: n === 2 ? 'other' : state + n, delayMs })))
+            if (state === 'claimed') await stage.claim(4)
+            const search = { limit: 3, without: 'of/' }
+            const { next: after = '', ...first } = (await stage.driver.findHeads?.(state, search)) ?? {}
+            assert.deepEqual(first, { items: [`${state}0`], lastId: `${state}2` })
+            const rest = await stage.driver.findHeads?.(state, { ...search, after, limit: 4 })
+            assert.deepEqual(rest, { items: [`${state}3`] })
+          }
+        }),
+      havingVerb('findHeads'),
+    ),
   ],
 }
 

@@ -108,11 +108,15 @@ local function entries_of(queue, set, page)
   local after = page.after or {}
   if set == CLAIMED_KEY then return claims_after(queue, after.fence or 0, page.limit) end
   local from = after.member and rank_after(queue[set], after.score, Wire.attachment(after.member)) or 0
-  return entries_in(queue[set], from, math.min(from + page.limit, NEVER))
+  local entries = entries_in(queue[set], from, math.min(from + page.limit, NEVER))
+  while page.dueBefore and entries[1] and tonumber(entries[#entries].score) >= page.dueBefore do table.remove(entries) end
+  return entries
 end
 
--- Returns the items of a page, and the position of its last entry if another page follows. The position of a claim is only
--- its fence, because its member is a secret.
+-- The position of a claim is only its fence, because its member is a secret.
+local function position_of(entry) return entry.fence and { fence = entry.fence } or entry end
+
+-- Returns the items of a page, and the position of its last entry if another page follows.
 local function page_of(queue, set, entries, limit, show)
   local items, bytes = {}, 0
   for i, entry in ipairs(entries) do
@@ -120,8 +124,7 @@ local function page_of(queue, set, entries, limit, show)
     local record = call('HGET', queue[MESSAGES_KEY], id)
     bytes = bytes + #(record or '')
     if #items > 0 and (#items >= limit or bytes > MAX_PAGE_BYTES) then
-      local last = entries[i - 1]
-      return { items = items, last = last.fence and { fence = last.fence } or last }
+      return { items = items, last = position_of(entries[i - 1]) }
     end
     local message = record and Message.decode(id, record)
     if message and message.kind < DONE then
@@ -142,6 +145,25 @@ function Listings.list_messages(queue, args)
       holder = set == CLAIMED_KEY and holder_of(queue, entry.member, entry.score),
     }
   end)
+end
+
+-- Lua reads a message only with its payload. So the search also ends at the size of a page.
+function Listings.find_heads(queue, args)
+  local set, ids, bytes = QueueStore.set_of(args.state), {}, 0
+  local entries = entries_of(queue, set, args)
+  for i, entry in ipairs(entries) do
+    local id = QueueStore.id_in(set, entry.member)
+    local other = call('HGET', queue[MESSAGES_KEY], args.without .. id)
+    local message = not (other and string.byte(other) == LIVE) and QueueStore.read(queue, id)
+    if message and message.kind == LIVE then
+      if Message.key_of(message) == id then ids[#ids + 1] = id end
+      bytes = bytes + message.size
+    end
+    if i < #entries and (i >= args.limit or bytes > MAX_PAGE_BYTES) then
+      return { ids = ids, last = position_of(entry), lastId = id }
+    end
+  end
+  return { ids = ids }
 end
 
 local function death_of(message)

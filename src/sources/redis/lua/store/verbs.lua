@@ -9,7 +9,7 @@ local function module_of(verb)
   if verb == 'sweep' then return Upkeep end
   if verb == 'groups' or verb == 'remove_group' or verb == 'remove' or verb == 'begin_idle' then return Transient end
   if verb == 'read_settings' or verb == 'propose_settings' or verb == 'configure' then return Settings end
-  if verb == 'explain' or verb == 'inspect' then return Listings end
+  if verb == 'explain' or verb == 'inspect' or verb == 'find_heads' then return Listings end
   if verb == 'list_messages' or verb == 'list_dead_letters' or verb == 'last_dead_letters' then return Listings end
   if verb == 'list_finished' or verb == 'trim_history' then return History end
   return Administration

@@ -1,0 +1,49 @@
+/**
+ * The verb `findHeads` in SQL. The shared lifecycle would fetch each row that it searches.
+ *
+ * The statement is no function of the schema, so it also works on a schema of an earlier release.
+ */
+import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver.js'
+import { startOf } from '../lifecycle/administration.js'
+import type { Database } from './connection/database.js'
+import { fromText, toText } from './copy/rows.js'
+
+/** The columns of `positionIn`, and a condition that lets the search use an index. */
+const LISTS = {
+  ready: { columns: ['rank', 'place', 'arrival'], condition: 'true' },
+  delayed: { columns: ['due_at', 'arrival'], condition: 'due_at IS NOT NULL' },
+  claimed: { columns: ['fence'], condition: 'due_at IS NOT NULL' },
+} as const
+
+type Answer = [ids: string[], lastId: string | null, next: string | null]
+
+export async function findHeads(
+  database: Database,
+  queue: string,
+  state: StoredMessage['state'],
+  search: HeadSearch,
+): Promise<FoundHeads> {
+  const { schema } = database
+  const { columns, condition } = LISTS[state]
+  const start = startOf(state, search)
+  const values = [toText(queue), toText(search.without), String(search.limit)]
+  const bind = (value = 0): string => `$${values.push(String(Math.ceil(value)))}::bigint`
+  const conditions = [
+    `queue = $1 AND state = '${state}' AND ${condition}`,
+    start && `(${columns}) > (${columns.map((_, at) => bind(start[at]))})`,
+    state === 'delayed' && search.dueBefore !== undefined && `due_at < ${bind(search.dueBefore)}`,
+  ]
+  // The page has one row too many, which shows that another page follows.
+  const statement = `WITH page AS (
+      SELECT id, key, concat_ws(':', ${columns}) AS cursor, row_number() OVER (ORDER BY ${columns}) AS n FROM (
+        SELECT id, key, ${columns} FROM ${schema}.messages WHERE ${conditions.filter(Boolean).join(' AND ')}
+        ORDER BY ${columns} LIMIT $3::int + 1) listed)
+    SELECT json_build_array(
+      ARRAY(SELECT id FROM page WHERE n <= $3 AND id = key
+        AND (SELECT m.ended IS NULL FROM ${schema}.messages m WHERE (m.id, m.queue) = ($2 || page.id, $1)) IS NOT TRUE ORDER BY n),
+      (SELECT id FROM page WHERE n = $3),
+      (SELECT cursor FROM page WHERE n = $3 AND EXISTS (SELECT FROM page WHERE n > $3)))`
+  const [answer] = await database.use((session) => session.query(statement, values))
+  const [ids, lastId, next] = JSON.parse(answer as string) as Answer
+  return { items: ids.map(fromText), ...(next !== null && { next, lastId: fromText(lastId as string) }) }
+}

@@ -1,6 +1,7 @@
 /**
  * Checks of settings and errors that the engine and the backends share.
  */
+import { codecOutageMsOf } from './codec-calls.js'
 import { InvalidOptionError, RetryAfter, UnsupportedError } from './errors.js'
 import type { DriverFeatures } from './features.js'
 import { isGroup } from './names.js'
@@ -64,10 +65,10 @@ export function isTransient(queue: string, settings: { readonly ephemeral?: unkn
   return Boolean(settings?.ephemeral) || isGroup(queue)
 }
 
-/** The length of the cooldown, if the error is a `RetryAfter`. */
+/** The length of the cooldown, if the error is a `RetryAfter`, or the outage of a codec. */
 export function cooldownMsOf(error: unknown): number | undefined {
   try {
-    return error instanceof RetryAfter && error.ms >= 0 ? error.ms : undefined
+    return error instanceof RetryAfter && error.ms >= 0 ? error.ms : codecOutageMsOf(error)
   } catch {
     // A handler can throw a proxy that refuses `instanceof`.
     return undefined

@@ -13,7 +13,12 @@ export interface Codec<T> {
   decode(bytes: Uint8Array): T
 }
 
-/** A codec whose functions may be async, such as one that compresses or encrypts. */
+/**
+ * A codec whose functions may be async, such as one that compresses or encrypts.
+ *
+ * While a service that the codec needs is down, throw a `RetryAfter`, or a `BackendUnavailableError` for a wait of 1 s. A worker then
+ * releases the message uncounted, and pauses. Any other error of `decode` makes a dead letter. The same holds for a schema.
+ */
 export interface AsyncCodec<T> {
   readonly name: string
   encode(value: T): Uint8Array | PromiseLike<Uint8Array>

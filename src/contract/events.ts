@@ -70,6 +70,8 @@ export type SourceEvent =
   | { readonly type: 'lease'; readonly state: 'expired' | 'restored' | 'failed' }
   /** The payload does not decode, or does not fit the schema. The message becomes a dead letter. */
   | { readonly type: 'decode-failed'; readonly id: string; readonly error: unknown }
+  /** A codec or a schema cannot work now. The consumer tries again after `delayMs`, and counts no attempt. */
+  | { readonly type: 'codec-unavailable'; readonly id: string; readonly error: unknown; readonly delayMs: number }
   /** As many deliveries are unsettled as `credit` allows, so the source delivers no more for now. */
   | { readonly type: 'credit-limited'; readonly credit: number }
   /**

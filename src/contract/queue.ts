@@ -46,6 +46,11 @@ export interface QueueOptions<T, In = never> {
    */
   readonly codec?: Codec<T> | AsyncCodec<T> | AsyncCodec<Input<T, In>>
   /**
+   * How the results of handlers become bytes: outcomes, replies, and results of steps. May be async, except for `ackIn`. Pass it in
+   * every process. A reader without it gets a `resultError`. Results that were stored without it stay readable. Default: JSON.
+   */
+  readonly resultCodec?: AsyncCodec<unknown>
+  /**
    * How soon the messages of a dead consumer come back, in milliseconds. Default 30 000, at least 50. A handler may take
    * longer, because a live consumer renews its leases.
    */

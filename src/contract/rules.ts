@@ -133,6 +133,7 @@ const queueRules = {
   history,
   backend,
   schema,
+  resultCodec: codec,
   leaseMs: duration(MIN_LEASE_MS),
   ttlMs: duration(1),
   whenExpired: oneOf('drop', 'dead-letter'),

@@ -6,10 +6,12 @@
  *
  * The engine forgets a claim before the write. So no server renews its lease, and every server can settle it.
  */
+
 import { claimedAtOf } from '../contract/clock.js'
 import type { Encoded } from '../contract/codec.js'
 import type { Claim, SettleState } from '../contract/driver.js'
 import { describeValue } from '../contract/errors.js'
+import { parseExactly } from '../contract/exact-json.js'
 import { isRequest } from '../contract/names.js'
 import { type Command, RELEASE } from '../engine/claims/commands.js'
 import { consumerOptions } from '../engine/claims/context.js'
@@ -17,7 +19,7 @@ import { backoffMs } from '../engine/claims/failure.js'
 import { withReport } from '../engine/claims/report.js'
 import { receiveOne } from '../engine/consumer/receive.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { encodeResult } from '../engine/store/stored-result.js'
+import { encodeResultBy } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
 import { type Context, formatJson } from './http-call.js'
 import { type ClaimToken, decodeToken, encodeToken, showMessage, tokenOf } from './wire.js'
@@ -72,10 +74,12 @@ export async function receive(context: Context, { timeoutMs = RECEIVE_MS }): Pro
   if (!transport.hasBegun) transport.begin(204)
 }
 
-export function ack(context: Context, { token, result }: { token: string; result?: Encoded }): Promise<object> {
+export async function ack(context: Context, { token, result }: { token: string; result?: Encoded }): Promise<object> {
+  const { resultCodec } = context.open
+  const value = result && resultCodec ? parseExactly(Buffer.from(result.bytes).toString(), 'result') : result
   return settle(context, decodeToken(token), {
     kind: 'ack',
-    ...(result && { result: encodeResult(result) }),
+    ...(result && { result: await encodeResultBy(resultCodec, value) }),
   })
 }
 

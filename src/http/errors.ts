@@ -1,8 +1,10 @@
 /**
  * Errors as clients and logs see them. Neither sees the key of a request, or the password of a store.
  */
+
 import { STATUS_CODES } from 'node:http'
 import { unescape as percentDecode } from 'node:querystring'
+import { isCodecOutage } from '../contract/codec-calls.js'
 import { MillraceError } from '../contract/errors.js'
 import { printable } from '../contract/safe-text.js'
 import { describeReason } from '../engine/reporting/describe.js'
@@ -67,13 +69,18 @@ export interface Failure {
 
 /** Makes the reply for an error. A fault of the server becomes a warning, because its text is not for clients. */
 export function reportError(error: unknown, request?: Head, warnings?: Warnings): Failure {
-  const code = error instanceof MillraceError ? error.code : `${PREFIX}INTERNAL`
+  const code = codeOf(error)
   const status = (STATUSES as Record<string, number>)[code.slice(PREFIX.length)]
   if (status) return { status, body: { code, message: describeSafely((error as Error).message, request) } }
   const warning = { code: 'MILLRACE_HTTP', message: `an HTTP request failed: ${describeSafely(error, request)}` }
   if (warnings) warnings.warn({ type: 'backend-warning', ...warning })
   else process.emitWarning(warning.message, { type: 'MillraceWarning', code: warning.code })
   return { status: 500, body: { code, message: 'the server has failed, and its log says why' } }
+}
+
+function codeOf(error: unknown): string {
+  if (isCodecOutage(error)) return `${PREFIX}BACKEND_UNAVAILABLE`
+  return error instanceof MillraceError ? error.code : `${PREFIX}INTERNAL`
 }
 
 /** Makes the whole response to a request that Node's parser has refused. */

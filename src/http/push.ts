@@ -1,7 +1,9 @@
 /**
  * Stores a payload as the client has written it. Only another codec than JSON makes the server parse and encode it.
  */
+
 import { asBuffer, Encoded, json } from '../contract/codec.js'
+import { decodeBy, isCodecOutage } from '../contract/codec-calls.js'
 import { PayloadError } from '../contract/errors.js'
 import { compact, parseExactly } from '../contract/exact-json.js'
 import type { Enqueued, EnqueueOptions } from '../contract/queue.js'
@@ -41,9 +43,9 @@ async function payloadOf(open: OpenQueue<unknown>, { payload, payloadBase64 = ''
   const bytes = Buffer.from(payloadBase64, 'base64')
   try {
     if (isJson) return new Encoded(compact(UTF8.decode(bytes), 'payload'))
-    return new Decoded(bytes, await codec.decode(bytes))
+    return new Decoded(bytes, await decodeBy(codec, bytes))
   } catch (cause) {
-    if (cause instanceof PayloadError) throw cause
+    if (cause instanceof PayloadError || isCodecOutage(cause)) throw cause
     throw new PayloadError('payloadBase64', payloadBase64, `does not fit the codec ${codec.name}`, { cause })
   }
 }

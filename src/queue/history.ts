@@ -8,7 +8,7 @@ import { InvalidOptionError } from '../contract/errors.js'
 import { wantsReport } from '../contract/names.js'
 import type { Enqueued, FinishedFilter, FinishedMessage } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/store/stored-result.js'
+import { decodeResultBy } from '../engine/store/stored-result.js'
 import { refuseToDrop } from './dead-scan.js'
 import { enqueue } from './enqueue.js'
 import { tryDecode } from './listing.js'
@@ -52,7 +52,7 @@ export async function* listFinished<T>(
 async function toFinishedMessage<T>(queue: OpenQueue<T>, stored: StoredFinished): Promise<FinishedMessage<T>> {
   const { key, headers = {}, result, ...rest } = stored
   const payload = await tryDecode(queue, stored.bytes)
-  return { ...rest, payload, key, headers, ...(result ? decodeResult(result) : { result }) }
+  return { ...rest, payload, key, headers, ...(result ? await decodeResultBy(queue.resultCodec, result) : { result }) }
 }
 
 /** The copy gets a new id. Under the old id it would be a duplicate, or would replace a newer message. */

@@ -1,3 +1,4 @@
+import { isCodecOutage } from '../contract/codec-calls.js'
 import type { Explanation, StoredMessage } from '../contract/driver.js'
 import type { QueuedMessage } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
@@ -38,7 +39,9 @@ async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): P
 export async function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): Promise<T | undefined> {
   try {
     return await decode(queue, bytes)
-  } catch {
+  } catch (error) {
+    // Otherwise a filter could take a healthy message for a broken one, and purge it.
+    if (isCodecOutage(error)) throw error
     // The listing shows the bytes.
     return undefined
   }

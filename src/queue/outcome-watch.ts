@@ -12,7 +12,7 @@ import { isRequest } from '../contract/names.js'
 import type { Outcome } from '../contract/queue.js'
 import type { Member } from '../engine/store/hints.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/store/stored-result.js'
+import { decodeResult, decodeResultBy, isEncodedResult, type LoadedResult } from '../engine/store/stored-result.js'
 
 const POLL_MS = 1_000
 /** How many outcomes one poll reads. The next poll reads the next ones. */
@@ -38,7 +38,8 @@ export class OutcomeWatch<T> implements Member {
 
   constructor(
     readonly queue: OpenQueue<T>,
-    readonly decode = decodeResult,
+    /** Takes the place of all decoding, for a reader that shows results as they are stored. */
+    readonly show?: (stored: Uint8Array) => LoadedResult,
   ) {
     this.#poll = new Alarm(queue.clock, () => this.#onPoll())
   }
@@ -80,7 +81,8 @@ export class OutcomeWatch<T> implements Member {
     if (hint.kind === 'up') for (const waiter of this.#waiters) void this.read(waiter)
     if (hint.kind !== 'outcome') return
     for (const waiter of this.#waitersOf.get(hint.id) ?? []) {
-      if (hint.result) waiter.resolve({ state: 'done', ...this.decode(hint.result) })
+      if (hint.result && !isEncodedResult(hint.result))
+        waiter.resolve({ state: 'done', ...(this.show ?? decodeResult)(hint.result) })
       else void this.read(waiter)
     }
   }
@@ -113,12 +115,14 @@ export class OutcomeWatch<T> implements Member {
 }
 
 export async function readOutcome<T>(
-  { queue, decode }: OutcomeWatch<T>,
+  { queue, show }: OutcomeWatch<T>,
   id: string,
   isWatched: boolean,
   signal: AbortSignal | undefined,
 ): Promise<Outcome> {
   const outcome = await queue.call((driver) => driver.outcome(id, isWatched), signal)
   if (outcome.state !== 'done') return outcome
-  return { state: 'done', ...(outcome.result ? decode(outcome.result) : { result: undefined }) }
+  const { result } = outcome
+  if (!result) return { state: 'done', result: undefined }
+  return { state: 'done', ...(show?.(result) ?? (await decodeResultBy(queue.resultCodec, result))) }
 }

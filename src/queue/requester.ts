@@ -6,6 +6,7 @@
  */
 
 import { waitAtMost } from '../contract/clock.js'
+import { isCodecOutage } from '../contract/codec-calls.js'
 import { BackendUnavailableError, describeValue, RequestFailedError, RequestTimeoutError } from '../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
 import { requestId } from '../contract/names.js'
@@ -109,7 +110,7 @@ export class Requester<T> implements Member {
       if (outcome.state !== 'pending') resolve(outcome)
     } catch (error) {
       // After an outage, the next poll reads the reply.
-      if (!(error instanceof BackendUnavailableError)) reject(error)
+      if (!(error instanceof BackendUnavailableError || isCodecOutage(error))) reject(error)
     }
   }
 

@@ -214,7 +214,7 @@ function queueRecipient(to: unknown, field: string): Recipient {
   return {
     queue,
     hooked: queue,
-    codec: queue.options.codec,
+    codec: queue.resultCodec ?? queue.options.codec,
     async messageFor(entry) {
       // Encodes before it stores the settings. Otherwise a bad payload would create the queue.
       const message = await prepare(queue, entry)

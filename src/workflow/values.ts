@@ -1,10 +1,18 @@
 /**
  * Stores and loads the values of a run: its input, its results, and the values that it receives or emits.
  */
+
 import { type AsyncCodec, type Codec, json } from '../contract/codec.js'
-import { describeValue, InvalidOptionError, LimitError } from '../contract/errors.js'
+import { encodeBy } from '../contract/codec-calls.js'
+import { InvalidOptionError, LimitError } from '../contract/errors.js'
 import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claims/report.js'
-import { type EncodedValue, encodeResult, type StoredValue, wrapEncoded } from '../engine/store/stored-result.js'
+import {
+  type EncodedValue,
+  encodeJson,
+  type StoredValue,
+  unwrapEncoded,
+  wrapEncoded,
+} from '../engine/store/stored-result.js'
 
 /** Copies a value. Throws a `PayloadError` if the codec cannot hold it, and a `LimitError` if it is too large. */
 export function storeValue(
@@ -14,14 +22,14 @@ export function storeValue(
 ): StoredValue {
   if (value === undefined) return { result: undefined }
   const encoded = codec && wrapEncoded(codec.name, encodeNow(codec, value))
-  const bytes = encodeResult(encoded ? encoded.result : value, field)
+  const bytes = encodeJson(encoded ? encoded.result : value, field)
   if (bytes.byteLength > MAX_REPORTED_BYTES)
     throw new LimitError('maxPayloadBytes', MAX_REPORTED_BYTES, bytes.byteLength)
   return encoded ?? { result: json().decode(bytes) }
 }
 
 function encodeNow(codec: Codec<unknown>, value: unknown): Uint8Array {
-  const bytes = codec.encode(value)
+  const bytes = encodeBy(codec, value)
   if (ArrayBuffer.isView(bytes)) return bytes
   throw new InvalidOptionError('WorkflowOptions.codec', codec.name, 'a codec that returns bytes, and no promise')
 }
@@ -30,10 +38,7 @@ function encodeNow(codec: Codec<unknown>, value: unknown): Uint8Array {
 export function loadValue({ result, isEncoded }: StoredValue, codec: AsyncCodec<unknown> | undefined): unknown {
   if (!isEncoded)
     return result === undefined || typeof result === 'string' ? result : JSON.parse(JSON.stringify(result))
-  const encoded = result as EncodedValue
-  if (codec?.name !== encoded.codec)
-    throw new InvalidOptionError('codec', codec?.name, `${describeValue(encoded.codec)}, which has stored the value`)
-  return codec.decode('text' in encoded ? Buffer.from(encoded.text) : Buffer.from(encoded.base64, 'base64'))
+  return unwrapEncoded(result as EncodedValue, codec, 'codec')
 }
 
 /** As `loadValue`, but a value of another codec stays in its stored form. So the CLI and the dashboard can show it. */

@@ -1,4 +1,5 @@
 import { consume } from 'millrace'
+import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { expectStats, filled, memoryQueue } from '../support/queues.js'
 
@@ -16,6 +17,14 @@ describe('a value past its limit is refused by name, and costs nothing else', ()
     await expect(queue.enqueueAll([{ payload: 'a' }, { payload: 'b', headers }])).rejects.toMatchObject(refusal)
     await expect(queue.request('a', { headers })).rejects.toMatchObject(refusal)
     await expectStats(queue, { ready: 1 })
+  })
+
+  it('the input of a run, however large', async () => {
+    await using workflow = new Workflow('flow', { backend: memoryQueue().backend })
+    await expect(workflow.start(jsonOf(17 * KIB * KIB))).rejects.toMatchObject({
+      limit: 'maxPayloadBytes',
+      maximum: KIB * KIB,
+    })
   })
 
   it('progress', async () => {

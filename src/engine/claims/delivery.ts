@@ -88,7 +88,7 @@ export class DeliveryHandle<T> implements Delivery<T> {
   }
 
   ackIn = (connection: object, result?: unknown): Settlement => {
-    const settlement = ackIn(this.held, connection, result === undefined ? undefined : encodeResult(result))
+    const settlement = ackIn(this.held, connection, result)
     if (settlement === 'settled') void this.renewals.confirm(this.held)
     return settlement
   }

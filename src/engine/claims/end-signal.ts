@@ -13,6 +13,11 @@ export function endSignalOf(claim: { whenOver(): Promise<void> }): AbortSignal {
   return controller.signal
 }
 
+/** The error of a preparation that has ended with its claim. */
+export function endedWithClaim(): CancelledError {
+  return new CancelledError('idle', { cause: CLAIM_IS_OVER })
+}
+
 /** Whether such a signal has ended a read. That is no failure: the settlement would have been stale. */
 export function isEndedWithClaim(error: unknown): boolean {
   return error instanceof CancelledError && error.cause === CLAIM_IS_OVER

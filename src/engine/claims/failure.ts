@@ -15,6 +15,7 @@ import type { Backoff, RetryDelay } from '../../contract/handler.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
 import type { ForwardTarget } from '../../contract/queue.js'
 import { describeReason, topOfStack } from '../reporting/describe.js'
+import { outlastCodecOutage } from './ack-with.js'
 import { type Command, RELEASE } from './commands.js'
 import { moveCommand } from './forward.js'
 import type { HeldClaim } from './held-claim.js'
@@ -164,5 +165,8 @@ async function commandFor(delivery: FailedDelivery, error: unknown, decision: De
   const reason = describeReason(error)
   if (decision.kind === 'release') return releaseCommand(delivery, decision.cooldownMs)
   if (decision.kind !== 'dead-letter') return { kind: 'requeue', delayMs: decision.delayMs, countAttempt: true, reason }
-  return decision.to ? moveCommand(delivery, decision.to, reason) : { kind: 'dead-letter', reason }
+  const { to } = decision
+  return to
+    ? outlastCodecOutage(delivery.held, () => moveCommand(delivery, to, reason))
+    : { kind: 'dead-letter', reason }
 }

@@ -11,6 +11,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isTransient } from '../../contract/checks.js'
 import { claimedAtOf } from '../../contract/clock.js'
 import { Encoded } from '../../contract/codec.js'
+import { decodeBy } from '../../contract/codec-calls.js'
 import type { Delivery } from '../../contract/delivery.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { describeValue, LeaseLostError, PayloadError, SchemaError } from '../../contract/errors.js'
@@ -73,7 +74,7 @@ export async function moveCommand(cause: Cause, to: ForwardTarget<never>, reason
     const { codec, options } = held.queue as OpenQueue<unknown>
     if (!options.schema || !(error instanceof SchemaError || error instanceof PayloadError)) throw error
     // The output of a schema need not be a valid input. The stored payload is one.
-    return carryOrStore(cause, to, { ...entry, payload: (await codec?.decode(held.claim.bytes)) as never })
+    return carryOrStore(cause, to, { ...entry, payload: (await (codec && decodeBy(codec, held.claim.bytes))) as never })
   })
   if (carry) return { kind: 'dead-letter', reason, carry }
   const moved = `moved to queue ${describeValue(to.name)}: ${reason}`
@@ -88,7 +89,7 @@ async function payloadToMove(held: HeldClaim, to: ForwardTarget<never>): Promise
   const target = openQueueOf(to)
   await target?.ready(endSignalOf(held))
   if (codec?.name !== 'json' || target?.codec?.name !== 'json') return payload
-  const isChanged = options.schema && !isDeepStrictEqual(payload, await codec.decode(claim.bytes))
+  const isChanged = options.schema && !isDeepStrictEqual(payload, await decodeBy(codec, claim.bytes))
   return isChanged ? payload : new Encoded(claim.bytes)
 }
 

@@ -1,6 +1,7 @@
 /**
  * Enqueues and acks inside the caller's own transaction.
  */
+
 import type { Settlement } from '../../contract/delivery.js'
 import type {
   AsyncTransactions,
@@ -16,6 +17,7 @@ import type { Enqueued, Entry } from '../../contract/queue.js'
 import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
 import { prepare } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
+import { encodeResultBy } from '../store/stored-result.js'
 import { AckWatch } from './ack-watch.js'
 import { ackCommand } from './ack-with.js'
 import { ACK, forClaim, withLog } from './commands.js'
@@ -39,8 +41,13 @@ export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Ent
   return passAtOnce(queue, entry, (passed) => store(withHeaders([message], passed)))
 }
 
-export function ackIn(held: HeldClaim, connection: object, result: Uint8Array | undefined): Settlement {
+export function ackIn(held: HeldClaim, connection: object, value: unknown): Settlement {
   const { claim, queue } = held
+  const result = value === undefined ? undefined : encodeResultBy(queue.resultCodec, value)
+  if (result instanceof Promise) {
+    result.catch(() => {})
+    throw new InvalidOptionError('QueueOptions.resultCodec', queue.resultCodec, 'a codec that encodes at once')
+  }
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim, queue)
   return held.settleInTransaction(() => verbs.settle(connection, withLog(command, held.lease)))

@@ -6,7 +6,7 @@
 import type { CarriedMessage, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { reportAddress } from '../../contract/names.js'
 import { describeReason } from '../reporting/describe.js'
-import { decodeResult, type StoredValue } from '../store/stored-result.js'
+import { decodeResult, isEncodedResult, type StoredValue } from '../store/stored-result.js'
 
 /** How a step or a run has ended. */
 export type End<R = unknown> =
@@ -94,9 +94,10 @@ export function failureBy(error: unknown, cause: unknown = error): Report {
 }
 
 /** The end of a message that was acked with this stored result. */
-function endOfAck(stored: Uint8Array | undefined): End {
+function endOfAck(stored: Uint8Array | undefined): Report {
   if (!stored) return { state: 'done', result: undefined }
   if (stored.byteLength > MAX_REPORTED_BYTES) return TOO_LARGE
   const { result, resultError } = decodeResult(stored)
+  if (isEncodedResult(stored)) return { state: 'done', result, isEncoded: true }
   return resultError === undefined ? { state: 'done', result } : unstored(resultError)
 }

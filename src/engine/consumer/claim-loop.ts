@@ -66,7 +66,9 @@ export class ClaimLoop {
     // Waits for the end of this tick, so that one claim serves all lanes that become free in it.
     await (queue.backend.features.costlyCalls && new Promise<void>((resolve) => queue.clock.afterMicrotasks(resolve)))
     if (calls.wanted <= 0) return
-    const max = calls.claimant.admit(this.#share)
+    const { pauseMs } = calls.inbox
+    const max = calls.claimant.admit(pauseMs > 0 ? 0 : this.#share)
+    if (pauseMs > 0) return calls.waiter.pause(pauseMs)
     if (max === 0) return calls.waiter.untilThrottleOpens()
     const hintsBefore = queue.hints.count
     until.onClaim()

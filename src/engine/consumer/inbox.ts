@@ -1,6 +1,7 @@
 /**
  * Takes over the claims that the store grants, decodes their messages, and hands them to the waiting readers in order.
  */
+import { codecOutageMsOf } from '../../contract/codec-calls.js'
 import type { Claim } from '../../contract/driver.js'
 import { DecodeError } from '../../contract/errors.js'
 import { shellWord } from '../../contract/safe-text.js'
@@ -18,6 +19,7 @@ export class Inbox<T> {
   readonly #cancelled = new Set<string>()
   /** An outage has ended while a claim was on its way. So any message that it grants may have been cancelled. */
   #hasMissedHints = false
+  #pausedUntil: number | undefined
 
   constructor(
     readonly context: Context,
@@ -26,6 +28,11 @@ export class Inbox<T> {
     readonly quarantine: Quarantine,
     readonly readers: Channel<DeliveryHandle<T>>,
   ) {}
+
+  /** How much longer the consumer must claim nothing, because its codec or its schema is unavailable. */
+  get pauseMs(): number {
+    return this.#pausedUntil === undefined ? 0 : Math.max(0, this.#pausedUntil - this.queue.clock.now())
+  }
 
   get expectsCancels(): boolean {
     return this.#cancelled.size > 0 || this.#hasMissedHints
@@ -56,11 +63,11 @@ export class Inbox<T> {
     return held
   }
 
-  /** Answers false if it has released messages, so that one of them could run alone. Returns a promise only if it must wait. */
+  /** Answers false if it may have released messages. Returns a promise only if it must wait. */
   deliver(granted: readonly HeldClaim[]): boolean | Promise<boolean> {
     const { workload, reporter } = this.context
     const { quarantine } = this
-    if (!workload.isOpen || quarantine.room === 0) {
+    if (!workload.isOpen || quarantine.room === 0 || this.pauseMs > 0) {
       releaseNewestFirst(granted)
       return false
     }
@@ -69,7 +76,7 @@ export class Inbox<T> {
     const index = granted.findIndex(isSuspect)
     if (index >= 0) return this.#deliverAlone(granted, index)
     quarantine.lift()
-    return this.#deliverAll(granted)?.then(() => true) ?? true
+    return this.#deliverAll(granted)
   }
 
   /** Delivers the messages before the suspect, releases those behind it, and runs it when nothing else is held. */
@@ -78,31 +85,35 @@ export class Inbox<T> {
     releaseNewestFirst(granted.slice(index + 1))
     const decoding = this.#deliverAll(granted.slice(0, index))
     await this.quarantine.run(suspect, async () => {
-      await decoding
-      await this.#deliverAll([suspect])
+      if (await decoding) await this.#deliverAll([suspect])
+      else suspect.release()
     })
     return false
   }
 
   /** Waits only for an asynchronous schema. Otherwise all messages are delivered in this tick. */
-  #deliverAll(granted: readonly HeldClaim[], from = 0): Promise<void> | undefined {
+  #deliverAll(granted: readonly HeldClaim[], from = 0): boolean | Promise<boolean> {
     for (let at = from; at < granted.length; at += 1) {
-      const decoding = this.#decode(granted[at] as HeldClaim)
-      if (decoding) return decoding.then(() => this.#deliverAll(granted, at + 1))
+      const held = granted[at] as HeldClaim
+      try {
+        const payload = decode(this.queue, held.claim.bytes)
+        if (payload instanceof Promise) return this.#deliverWhenDecoded(payload, granted, at)
+        this.#deliverOne(held, payload)
+      } catch (error) {
+        if (!this.#onDecodeError(error, granted, at)) return false
+      }
     }
+    return true
   }
 
-  #decode(held: HeldClaim): Promise<void> | void {
+  async #deliverWhenDecoded(payload: Promise<T>, granted: readonly HeldClaim[], at: number): Promise<boolean> {
+    const held = granted[at] as HeldClaim
     try {
-      const payload = decode(this.queue, held.claim.bytes)
-      if (!(payload instanceof Promise)) return this.#deliverOne(held, payload)
-      return held.whileLive(payload).then(
-        (decoded) => this.#deliverOne(held, decoded as T),
-        (error) => this.#onPoison(held, error),
-      )
+      this.#deliverOne(held, (await held.whileLive(payload)) as T)
     } catch (error) {
-      this.#onPoison(held, error)
+      if (!this.#onDecodeError(error, granted, at)) return false
     }
+    return this.#deliverAll(granted, at + 1)
   }
 
   #deliverOne(held: HeldClaim, payload: T): void {
@@ -114,6 +125,20 @@ export class Inbox<T> {
     if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })
     if (this.expectsCancels && this.#cancelled.delete(id)) void this.renewals.renewNow([held])
     this.readers.push(new DeliveryHandle(held, this.renewals, payload))
+  }
+
+  /** Returns whether the later messages can go on. In an outage they go back too, so that they keep their order. */
+  #onDecodeError(error: unknown, granted: readonly HeldClaim[], at: number): boolean {
+    const held = granted[at] as HeldClaim
+    const delayMs = codecOutageMsOf(error)
+    if (delayMs === undefined) {
+      this.#onPoison(held, error)
+      return true
+    }
+    this.#pausedUntil = this.queue.clock.now() + delayMs
+    releaseNewestFirst(granted.slice(at))
+    this.context.reporter.emit({ type: 'codec-unavailable', id: held.claim.id, error, delayMs })
+    return false
   }
 
   #onPoison(held: HeldClaim, cause: unknown): void {

@@ -30,12 +30,17 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
   queue.assertUsable()
   if (signal?.aborted) throw new CancelledError('idle', { cause: signal.reason })
   let down: unknown
+  let codecOutage: unknown
   const timeUp = deferred<never>()
   const events = {
     isObserved: false,
     emit: (event: SourceEvent) => {
       if (event.type === 'reconnecting') down = event.error
       else if (event.type === 'reconnected') down = undefined
+      else if (event.type === 'codec-unavailable') {
+        codecOutage = event.error
+        if (triesOnce) void consumer.stop({})
+      }
       // A worker waits out a refusal that may pass, such as a full disk. For a single try it is the answer.
       const cause = (down as Error | undefined)?.cause
       if (triesOnce && event.type === 'reconnecting' && cause instanceof BackendError) {
@@ -54,6 +59,10 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     const why = cause === undefined ? 'it has not answered yet' : describeReason(cause)
     return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause })
   }
+  const assertNoneMissed = (): void => {
+    if (consumer.summary.abandoned > 0) throw unreachable()
+    if (codecOutage) throw undecoded(codecOutage)
+  }
   const onTime = () => {
     // Rejects at once when the backend is down. The consumer still releases what a late answer grants.
     if (down !== undefined) timeUp.reject(unreachable())
@@ -64,7 +73,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
   try {
     const { done, value } = await Promise.race([consumer.next(), timeUp.promise])
     if (done) {
-      if (consumer.summary.abandoned > 0) throw unreachable()
+      assertNoneMissed()
       if (consumer.wasAnswered) return undefined
       if (triesOnce) throw unreachable()
       // The backend has not answered yet. It may still be connecting, or be busy, which is no outage.
@@ -83,4 +92,8 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     // An abort from now on must not affect a delivery that the caller has received.
     consumer.forgetSignal()
   }
+}
+
+function undecoded(cause: unknown): BackendUnavailableError {
+  return new BackendUnavailableError(`the codec or the schema was unavailable: ${describeReason(cause)}`, { cause })
 }

@@ -13,7 +13,7 @@ const POLL_MS = 200
 export class Waiter {
   #resumed: Deferred<void> | undefined
   #hasUnusedHint = false
-  #pollTimer: Timer | undefined
+  #timer: Timer | undefined
 
   constructor(readonly queue: AnyQueue) {}
 
@@ -44,12 +44,19 @@ export class Waiter {
     return this.#resumed.promise
   }
 
+  /** Waits for `ms` at most, and leaves the hints to other consumers meanwhile. */
+  async pause(ms: number): Promise<void> {
+    this.#timer = this.queue.clock.after(ms, () => this.resume())
+    await this.untilThrottleOpens()
+    this.#leave()
+  }
+
   async untilHint({ polls }: { readonly polls: boolean }): Promise<void> {
     const { hints, clock } = this.queue
     this.#resumed = deferred()
     hints.waiting.add(this)
     // The wait varies. Otherwise one of two consumers always claims first, also what its filter sends back to the other.
-    if (polls) this.#pollTimer = clock.after(POLL_MS * (1 - clock.random() / 2), () => this.wake())
+    if (polls) this.#timer = clock.after(POLL_MS * (1 - clock.random() / 2), () => this.wake())
     await this.#resumed.promise
     this.#leave()
   }
@@ -61,7 +68,7 @@ export class Waiter {
   }
 
   #leave(): void {
-    this.#pollTimer?.stop()
+    this.#timer?.stop()
     this.queue.hints.waiting.delete(this)
   }
 }

@@ -18,7 +18,7 @@ import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../c
 import { backoffMs, decide, fail, report } from '../claims/failure.js'
 import type { GiveUp } from '../claims/held-claim.js'
 import { describeReason } from '../reporting/describe.js'
-import { encodeResultError, encodeResultOrError } from '../store/stored-result.js'
+import { encodeResultError } from '../store/stored-result.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { TimeLimit } from './time-limit.js'
@@ -252,9 +252,10 @@ export class Work<V, R> {
       if (held.ackWatch) return held.ackWatch.finish()
       if (value === undefined) return held.settle(ACK)
       const { storeResult } = this.options
-      if (storeResult || (!this.#isBatch && isAwaited(delivery))) return ackWithResult(delivery, value)
+      if (storeResult || (!this.#isBatch && isAwaited(delivery)))
+        return ackWithResult(delivery, value, { isWanted: true })
       const isForHistory = storeResult === undefined && !this.#isBatch && held.queue.settings?.history
-      return held.settle(isForHistory ? { kind: 'ack', result: encodeResultOrError(value) } : ACK)
+      return isForHistory ? ackWithResult(delivery, value, { isWanted: false }) : held.settle(ACK)
     }
     return this.#settle(deliveries, ack, value)
   }
@@ -308,12 +309,16 @@ async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: n
 }
 
 /** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */
-async function ackWithResult({ held, id, attempt }: DeliveryHandle<unknown>, value: unknown): Promise<unknown> {
+async function ackWithResult(
+  { held, id, attempt }: DeliveryHandle<unknown>,
+  value: unknown,
+  result: { readonly isWanted: boolean },
+): Promise<unknown> {
   try {
     return await ackWith(held, value)
   } catch (error) {
     if (!held.isHeld) throw error
-    held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
+    if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
     return held.settle({ kind: 'ack', result: encodeResultError(error) })
   }
 }

@@ -63,6 +63,11 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
     }
     case 'decode-failed':
       return ['MILLRACE_DEAD_LETTER', `${describeReason(event.error)}. It is a dead letter now.`]
+    case 'codec-unavailable':
+      return [
+        'MILLRACE_CODEC_UNAVAILABLE',
+        `message ${describeName(event.id)} waits for a codec or a schema: ${describeReason(event.error)}. Millrace keeps trying.`,
+      ]
     case 'stalled':
       return [
         'MILLRACE_STALLED',

@@ -2,17 +2,16 @@
  * Makes messages of payloads, and payloads of messages.
  */
 
-import { isAnyArrayBuffer } from 'node:util/types'
-import { isolate } from '../../contract/background.js'
 import { requireFeature } from '../../contract/checks.js'
-import { type AsyncCodec, bytes, type Codec, Encoded, json } from '../../contract/codec.js'
+import { bytes, type Codec, Encoded, json } from '../../contract/codec.js'
+import { asBytes, callCodec, decodeBy, encodeBy } from '../../contract/codec-calls.js'
 import type { NewMessage } from '../../contract/driver.js'
-import { describeValue, LimitError, PayloadError, SchemaError } from '../../contract/errors.js'
+import { LimitError, SchemaError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import type { AllFields } from '../../contract/options.js'
 import type { Entry } from '../../contract/queue.js'
 import type { StandardSchemaV1 } from '../../contract/schema.js'
-import { isThenable } from '../async/deferred.js'
+import { andThen } from '../async/deferred.js'
 import { frozenCopyOf } from './enqueue-hooks.js'
 import type { OpenQueue } from './open-queue.js'
 
@@ -25,17 +24,11 @@ export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessa
   return queue.options.schema ? andThen(validate(queue.options.schema, payload), encode) : encode()
 }
 
-/** Web Crypto returns an `ArrayBuffer`. The client of Redis would store any object as its `toString()`. */
+/** The client of Redis would store any object as its `toString()`. */
 function bytesOf<T>({ backend }: OpenQueue<T>, encoded: unknown): Uint8Array {
-  if (encoded instanceof Uint8Array || typeof encoded === 'string' || !backend.features.durable)
-    return encoded as Uint8Array
-  if (isAnyArrayBuffer(encoded)) return new Uint8Array(encoded)
-  if (ArrayBuffer.isView(encoded)) return new Uint8Array(encoded.buffer, encoded.byteOffset, encoded.byteLength)
-  throw new PayloadError(
-    'payload',
-    encoded,
-    `has become ${describeValue(encoded)}, but its codec must return a Uint8Array`,
-  )
+  return typeof encoded === 'string' || !backend.features.durable
+    ? (encoded as Uint8Array)
+    : asBytes(encoded, 'payload')
 }
 
 /** The schema checks the decoded payload, and the store gets the bytes as they are. */
@@ -52,19 +45,7 @@ export function confirmCodec<T>({ codec, options }: OpenQueue<T>, payload: unkno
 export function decode<T>(queue: OpenQueue<T>, stored: Uint8Array): T | Promise<T> {
   const { schema } = queue.options
   const input = decodeBy(queue.codec ?? json<T>(), stored)
-  return isThenable(input) ? Promise.resolve(input).then((value) => validate(schema, value)) : validate(schema, input)
-}
-
-export function encodeBy<T>(codec: AsyncCodec<T>, value: T): Uint8Array | PromiseLike<Uint8Array> {
-  return codec === json() ? codec.encode(value) : isolate(() => codec.encode(value))
-}
-
-export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | PromiseLike<T> {
-  return codec === json() ? codec.decode(stored) : isolate(() => codec.decode(stored))
-}
-
-function andThen<A, B>(value: A | PromiseLike<A>, next: (value: A) => B | Promise<B>): B | Promise<B> {
-  return isThenable(value) ? Promise.resolve(value).then(next) : next(value)
+  return schema ? andThen(input, (value) => validate(schema, value)) : input
 }
 
 /** Guesses the codec from a payload, while the stored one is not known. */
@@ -100,11 +81,9 @@ function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Arra
   }
 }
 
-function validate<T>(schema: StandardSchemaV1<unknown, T> | undefined, value: unknown): T | Promise<T> {
-  if (!schema) return value as T
-  const result = isolate(() => schema['~standard'].validate(value))
-  if ('then' in result) return Promise.resolve(result).then((checked) => accepted(checked, value))
-  return accepted(result, value)
+function validate<T>(schema: StandardSchemaV1<unknown, T>, value: unknown): T | Promise<T> {
+  const result = callCodec(() => schema['~standard'].validate(value))
+  return andThen(result, (checked) => accepted(checked, value))
 }
 
 function accepted<T>(result: StandardSchemaV1.Result<T>, value: unknown): T {

@@ -124,6 +124,10 @@ export class OpenQueue<T> implements Closable {
     return this.#settings
   }
 
+  get resultCodec(): AsyncCodec<unknown> | undefined {
+    return this.options.resultCodec
+  }
+
   get isEphemeral(): boolean {
     return Boolean(this.options.ephemeral || this.#settings?.ephemeral)
   }

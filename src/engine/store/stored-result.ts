@@ -1,22 +1,50 @@
 /**
- * Stores the result of a handler with the outcome of its message: as JSON, or as the reason why it could not be stored.
+ * Stores the result of a handler with the outcome of its message: as JSON, by the `resultCodec`, or as the reason why it could not
+ * be stored.
  */
+
 import { isUtf8 } from 'node:buffer'
 import { checkCeiling } from '../../contract/ceilings.js'
-import { asBuffer, json } from '../../contract/codec.js'
-import { PayloadError } from '../../contract/errors.js'
+import { type AsyncCodec, asBuffer, json } from '../../contract/codec.js'
+import { asBytes, decodeBy, encodeBy, isCodecOutage } from '../../contract/codec-calls.js'
+import { describeValue, InvalidOptionError, PayloadError } from '../../contract/errors.js'
 import { printable } from '../../contract/safe-text.js'
+import { andThen } from '../async/deferred.js'
 import { describeReason } from '../reporting/describe.js'
 
 /** The first byte of a stored reason. No JSON text begins with it. */
 const ERROR_PREFIX = 0
+/** A tab, before the JSON of an `EncodedValue`. No other result begins with white space, and a tool can still show it as JSON. */
+const ENCODED_PREFIX = 9
+
+export interface LoadedResult {
+  readonly result: unknown
+  readonly resultError?: string
+}
 
 /** Throws a `PayloadError` for a value that JSON would change, and a `LimitError` for one that is too large. */
-export function encodeResult(result: unknown, field: 'result' | 'progress' | 'input' | 'value' = 'result'): Uint8Array {
+export function encodeResult(result: unknown, field: 'result' | 'progress' = 'result'): Uint8Array {
+  const bytes = encodeJson(result, field)
+  checkCeiling(field === 'progress' ? 'maxProgressBytes' : 'maxResultBytes', bytes.byteLength)
+  return bytes
+}
+
+/** As `encodeResult`, but by a `resultCodec` if the queue has one. Only an async codec makes it a promise. */
+export function encodeResultBy(
+  codec: AsyncCodec<unknown> | undefined,
+  result: unknown,
+): Uint8Array | Promise<Uint8Array> {
+  if (!codec) return encodeResult(result)
+  return andThen(encodeBy(codec, result), (bytes) => {
+    const wrapped = wrapEncoded(codec.name, asBytes(bytes, 'result'))
+    return Buffer.concat([Buffer.of(ENCODED_PREFIX), encodeResult(wrapped.result)])
+  })
+}
+
+/** As the JSON codec, but its `PayloadError` names `field`. */
+export function encodeJson(value: unknown, field: string): Uint8Array {
   try {
-    const bytes = json().encode(result)
-    checkCeiling(field === 'progress' ? 'maxProgressBytes' : 'maxResultBytes', bytes.byteLength)
-    return bytes
+    return json().encode(value)
   } catch (error) {
     if (!(error instanceof PayloadError)) throw error
     const problem = error.message.slice(printable(error.field).length + 1)
@@ -30,18 +58,27 @@ export function encodeResultError(error: unknown): Uint8Array {
   return Buffer.concat([Buffer.of(ERROR_PREFIX), Buffer.from(describeReason(error))])
 }
 
-/** For a result that no caller has asked to store. So its fault is no failure. */
-export function encodeResultOrError(result: unknown): Uint8Array {
+export function decodeResult(stored: Uint8Array): LoadedResult {
+  const resultError = resultErrorIn(stored)
+  return resultError === undefined ? { result: json().decode(stored) } : { result: undefined, resultError }
+}
+
+/** As `decodeResult`, but also decodes the result of a `resultCodec`. Rejects only in an outage of that codec. */
+export async function decodeResultBy(
+  codec: AsyncCodec<unknown> | undefined,
+  stored: Uint8Array,
+): Promise<LoadedResult> {
+  if (!isEncodedResult(stored)) return decodeResult(stored)
   try {
-    return encodeResult(result)
+    return { result: await unwrapEncoded(json<EncodedValue>().decode(stored), codec, 'resultCodec') }
   } catch (error) {
-    return encodeResultError(error)
+    if (isCodecOutage(error)) throw error
+    return { result: undefined, resultError: describeReason(error) }
   }
 }
 
-export function decodeResult(stored: Uint8Array): { readonly result: unknown; readonly resultError?: string } {
-  const resultError = resultErrorIn(stored)
-  return resultError === undefined ? { result: json().decode(stored) } : { result: undefined, resultError }
+export function isEncodedResult(stored: Uint8Array): boolean {
+  return stored[0] === ENCODED_PREFIX
 }
 
 /** Why a result could not be stored. `undefined` if the bytes are the result. */
@@ -62,4 +99,11 @@ export function wrapEncoded(codec: string, bytes: Uint8Array): StoredValue {
   const buffer = asBuffer(bytes)
   const content = isUtf8(buffer) ? { text: buffer.toString() } : { base64: buffer.toString('base64') }
   return { result: { codec, ...content } satisfies EncodedValue, isEncoded: true }
+}
+
+/** Returns the value, or the promise of an async codec. Throws if the value needs another codec than the option `field` has. */
+export function unwrapEncoded(encoded: EncodedValue, codec: AsyncCodec<unknown> | undefined, field: string): unknown {
+  if (codec?.name !== encoded.codec)
+    throw new InvalidOptionError(field, codec?.name, `${describeValue(encoded.codec)}, which has stored the value`)
+  return decodeBy(codec, 'text' in encoded ? Buffer.from(encoded.text) : Buffer.from(encoded.base64, 'base64'))
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { deserialize, serialize } from 'node:v8'
 import { mergeMap } from '../../../operators/merge-map.js'
 import { pipe } from '../../../pipe.js'
 import { run } from '../../../sinks/run.js'
@@ -204,6 +205,13 @@ export const outcomes: Concern = {
         await (await nextNow(queue)).ack(result)
         assert.deepEqual(await queue.outcome(id), { state: 'done', result })
       }
+    }),
+
+    scenario('the result of a resultCodec comes back whole', async (bench) => {
+      const queue = bench.queue({ resultCodec: { name: 'v8', encode: serialize, decode: deserialize } })
+      await queue.enqueue('a', { id: 'a' })
+      await (await nextNow(queue)).ack(1n)
+      assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 1n })
     }),
 
     scenario('only a handler with storeResult stores its result', async (bench) => {

@@ -1,7 +1,7 @@
 /**
  * The object with which the function of a workflow names its steps.
  */
-import type { Backoff, RetryDelay } from '../contract/handler.js'
+import type { AfterAbortOption, Backoff, RetryDelay } from '../contract/handler.js'
 import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
 import type { End } from '../engine/claims/report.js'
 
@@ -21,6 +21,11 @@ export interface WaitOptions {
   readonly timeoutMs?: number
 }
 
+export interface NamedValue<V = unknown, Name extends string = string> {
+  readonly name: Name
+  readonly value: V
+}
+
 /** The argument of a closure. */
 export interface DoContext {
   /** The same in each attempt, also after `workflow.retry`, and in no other step. Make effects idempotent by it. */
@@ -33,11 +38,11 @@ export interface DoContext {
   readonly emit: (value: unknown) => void
 }
 
-/** The work of `run.do`. It may do any I/O, but must not call `run`. */
+/** The work of `run.do`. It runs in the async context of that call. It may do any I/O, but must not call `run`. */
 export type Closure<O = unknown> = (context: DoContext) => O | PromiseLike<O>
 
-export interface DoOptions {
-  /** The most attempts. Default 5. */
+export interface DoOptions extends AfterAbortOption {
+  /** The most attempts, with those that lose their worker. Default: five failed attempts, and any number of lost ones. */
   readonly maxDeliveries?: number
   /** When a failed closure runs again, as for `consume`. Default: after 1 s, 2 s, … up to 5 min. */
   readonly retry?: Backoff | RetryDelay
@@ -82,13 +87,26 @@ export interface Run {
   ): Promise<End<O>[]>
   /** Fulfils after so many milliseconds. No process needs to live meanwhile. */
   sleep(name: string, ms: number): Promise<void>
-  /** Fulfils at a date, or at an instant in epoch milliseconds. */
+  /** Fulfils at a date, or at an instant in epoch milliseconds. Refuses an instant in seconds. */
   sleepUntil(name: string, date: Date | number): Promise<void>
   /**
    * Fulfils with the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError`
    * of the state `'failed'` when no value has come within `timeoutMs`.
    */
   waitFor<V = unknown>(name: string, options?: WaitOptions): Promise<V>
+  /**
+   * Fulfils with the next posted value that has any of these names.
+   *
+   * @example
+   * ```ts
+   * const { name, value } = await run.receive<Item>(['add', 'remove'])
+   * ```
+   */
+  receive<V = unknown, Name extends string = string>(names: readonly Name[]): Promise<NamedValue<V, Name>>
+  receive<V = unknown, Name extends string = string>(
+    names: readonly Name[],
+    options: WaitOptions | undefined,
+  ): Promise<NamedValue<V, Name> | undefined>
   /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
   receive<V = unknown>(name: string): Promise<V>
   receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
@@ -99,8 +117,13 @@ export interface Run {
   now(): number
   /** A new UUID at each call. Each replay gets the same ones. */
   uuid(): string
-  /** False in a run that has passed this point with code that lacked the call. Otherwise true. */
+  /**
+   * False in a run that has passed this point with code that lacked the call. Otherwise true. The first answer for a name holds
+   * until the run ends or restarts. After a true answer, code that lacks the call leaves the run to other workers.
+   */
   changed(name: string): boolean
+  /** Takes the place of the first `changed(name)` when you delete the old branch. Delete this call when the runs from before have ended. */
+  retire(name: string): void
   /** Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history. */
   restart(input?: unknown): Promise<never>
 }

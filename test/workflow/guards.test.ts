@@ -1,8 +1,8 @@
 import { type Backend, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { type Run, Workflow } from 'millrace/workflow'
+import { type Run, Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { inVirtualTime, range, viewOf, type World } from './world.js'
+import { inVirtualTime, on, range, viewOf, type World } from './world.js'
 
 const invalid = (field: string) => ({ name: 'InvalidOptionError', field })
 const bad = <T>(value: unknown) => value as T
@@ -63,6 +63,9 @@ describe('a run refuses', () => {
       'step(a).maxDeliveries must be',
     ],
     ['an invalid date', (run) => run.sleepUntil('a', new Date('soon')), 'step(a).date must be'],
+    ['a receive without names', (run) => run.receive([]), 'step(receive).names must be a list of 1 to 100'],
+    ['a receive with a bad name', (run) => run.receive(['a', bad(1)]), '.names[1] must be'],
+    ['an unknown afterAbort', (run) => run.do('a', () => 1, bad({ afterAbort: 'drop' })), 'step(a).afterAbort must be'],
     ['a restart whose input is no JSON', (run) => run.restart(1n), 'PayloadError'],
     ['a long name', (run, to) => run.step('x'.repeat(151), to, 1), 'step name must be a string of at most 150 bytes'],
     ['an id for a step', (run, to) => run.step('a', to, 1, bad({ id: 'x' })), 'there is no option step(a).id'],
@@ -120,3 +123,13 @@ describe('a run refuses', () => {
       expect((await play((run) => run.step('a', tiny, 'x'.repeat(100)))).reason).toContain('maxBytes is 100')
     }))
 })
+
+it('refuses an instant in seconds for a sleep and for a schedule', () =>
+  on(memoryBackend(), async ({ backend, play, task }) => {
+    const { reason } = await play((run) => run.sleepUntil('trial', 4_102_444_800))
+    expect(reason).toContain('step(trial).date must be in epoch milliseconds')
+    for (const field of ['startAt', 'endAt']) {
+      const setting = new Schedules('app', { backend }).set('a', task(), 1, { everyMs: 1_000, [field]: 4_102_444_800 })
+      await expect(setting).rejects.toMatchObject(invalid(`set.${field}`))
+    }
+  }))

@@ -65,7 +65,6 @@ it.each(['sqlite', 'postgres', 'redis'] as const)(
 
     let [lives, isOver] = [0, false]
     const faults = { SIGKILL: 0, SIGSTOP: 0 }
-    const blocked = new Set<string>()
     const ends = Promise.all(range(RUNS).map((number) => parent.outcome(`run-${number}`))).finally(
       () => (isOver = true),
     )
@@ -88,16 +87,7 @@ it.each(['sqlite', 'postgres', 'redis'] as const)(
         await worker.kill()
       }
     }
-    // Two faults in a row can make a sound function look as if it killed its worker.
-    const retryBlocked = async (flow: typeof parent) => {
-      for (; !isOver; await sleep(500))
-        for (const { id, blocked: why } of await all(flow.list({ blocked: true }))) {
-          expect(why?.error).toContain('lost its worker twice')
-          blocked.add(id)
-          await flow.retry(id)
-        }
-    }
-    await Promise.all([...range(2).map(strikeAgainAndAgain), ...[parent, child].map(retryBlocked)])
+    await Promise.all(range(2).map(strikeAgainAndAgain))
 
     expect(await ends).toEqual(range(RUNS).map(endOf))
     const messages = RUNS * MESSAGES_OF_RUN
@@ -124,7 +114,7 @@ it.each(['sqlite', 'postgres', 'redis'] as const)(
     expect(slots.toSorted()).toEqual(slots.map((_, index) => first + index * EVERY_MS))
     expect(faults.SIGKILL).toBeGreaterThan(1)
     expect(faults.SIGSTOP).toBeGreaterThan(0)
-    console.log(kind, { runs: RUNS, steps, attempts: begun.length, ...faults, blocked: blocked.size })
+    console.log(kind, { runs: RUNS, steps, attempts: begun.length, ...faults })
   },
   scaled(200_000),
 )

@@ -23,7 +23,7 @@ async function supervise(kind: string, id: string) {
   const halted = until(() => flow.status(id).then((status) => status?.end ?? status?.blocked))
   for (let deaths = 0; ; deaths += 1) {
     const end = await Promise.race([halted, new Child(program, [url, log]).end().catch(() => {})])
-    if (end) return { flow, end, deaths, log }
+    if (end) return { end, deaths, log }
   }
 }
 
@@ -41,10 +41,8 @@ describe.each(['sqlite', 'redis'])('on %s', (kind) => {
     expect(readFileSync(log, 'utf8')).toBe('before kill kill kill ')
   })
 
-  it.each(['exit', 'rejection'])('a function that kills twice by %s is blocked, and can be cancelled', async (id) => {
-    const { flow, ...rest } = await supervise(kind, id)
-    expect(rest).toMatchObject({ deaths: 2, end: { error: expect.stringContaining('lost its worker twice') } })
-    await flow.cancel(id)
-    expect((await flow.outcome(id)).state).toBe('cancelled')
+  it('a function that keeps killing its process is blocked', async () => {
+    const error = expect.stringContaining('keeps losing its worker in its function')
+    expect(await supervise(kind, 'exit')).toMatchObject({ deaths: 4, end: { error } })
   })
 })

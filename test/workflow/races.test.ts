@@ -114,23 +114,6 @@ describe('the end of keepMs', () => {
 })
 
 describe('a worker', () => {
-  it('that stops while it tries a suspect run does not block that run', () =>
-    inVirtualTime(async ({ backend, flow, deploy }) => {
-      const work = async () => 'well'
-      const order = flow<null, unknown>()
-      await order.start(null, { id: 'r' })
-      const crashing = stalling(backend, order, (verb) => verb === 'claim')
-      deploy(crashing.flow, work)
-      await crashing.stalled
-      const stopping = stalling(backend, order, (verb) => verb === 'enqueue')
-      const stop = deploy(stopping.flow, work, { graceMs: 0 })
-      await stopping.stalled
-      await Promise.all([stop(), wait(10).then(stopping.resume)])
-      deploy(order, work)
-
-      expect(await order.outcome('r', { timeoutMs: LEASE_MS })).toEqual({ state: 'done', result: 'well' })
-    }))
-
   it('that stops while its checkpoint is on its way costs the closure no attempt', () =>
     inVirtualTime(async ({ backend, flow, deploy, forgetRuns }) => {
       const work = (run: Run) => run.do('once', ({ attempt }) => attempt, { maxDeliveries: 1 })

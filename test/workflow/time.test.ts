@@ -133,3 +133,20 @@ describe('the calls to the store', () => {
     expect((await chain(300)) - (await chain(100))).toBe(200)
   })
 })
+
+it.each([
+  [undefined, 3],
+  [250_000, 4],
+  [0, 6],
+])(
+  'with a maxCachedBytes of %s, three waiting runs of 100 kB cost %i calls of their function',
+  (maxCachedBytes, expected) =>
+    inVirtualTime(async ({ flow, deploy }) => {
+      const order = flow()
+      let calls = 0
+      deploy(order, (run) => run.waitFor('go', { timeoutMs: DAY + calls++ }), { maxCachedBytes })
+      for (const id of 'abc') await order.start('x'.repeat(100_000), { id }).then(() => wait(10))
+      for (const id of 'cba') await order.send(id, 'go').then(() => order.outcome(id))
+      expect(calls).toBe(expected)
+    }),
+)

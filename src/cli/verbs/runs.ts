@@ -156,10 +156,11 @@ async function giveValue(
 /** A misspelt name or the wrong verb would otherwise look like a success. */
 function noteIfEarly(steps: readonly StepStatus[], how: ValueAction['verb'], name: string): string {
   const waits = steps.filter(({ isOver, valueName }) => !isOver && valueName !== undefined)
-  const named = waits.filter((step) => step.valueName === name || (step.kind === 'wait' && step.name === name))
+  const namesOf = ({ valueName = '', valueNames = [valueName] }: StepStatus): readonly string[] => valueNames
+  const named = waits.filter((step) => namesOf(step).includes(name) || (step.kind === 'wait' && step.name === name))
   if (named.some(({ kind }) => kind === (how === 'send' ? 'wait' : 'receive'))) return ''
   if (named.length > 0) return ` But its open step needs the verb ${how === 'send' ? 'post' : 'send'}.`
-  const others = waits.length > 0 ? ` It waits for: ${cut(wordsOf(waits.flatMap((step) => step.valueName ?? [])))}` : ''
+  const others = waits.length > 0 ? ` It waits for: ${cut(wordsOf(waits.flatMap(namesOf)))}` : ''
   return ` It does not wait for ${shellWord(name)} yet, and keeps the value until it does.${others}`
 }
 

@@ -16,6 +16,7 @@ import {
 } from '../../contract/options.js'
 import type { EnqueueOptions } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
+import { refuseSeconds } from '../instants.js'
 import { FOR_EVER_MS } from '../records.js'
 import { endlessSlotsOf, NEVER, type Timing } from './timing.js'
 
@@ -123,6 +124,8 @@ function checkTiming(given: Timing, now: number, refuse: (option: string, expect
   if (given.everyMs !== undefined) for (const option of ['cron', 'timeZone']) refuse(option, 'left out beside everyMs')
   else if (given.cron === undefined) throw new InvalidOptionError('set.cron', undefined, 'given, or else everyMs')
   const { startAt, endAt = NEVER } = given
+  refuseSeconds(startAt ?? now, 'set.startAt', now)
+  refuseSeconds(endAt, 'set.endAt', now)
   if (startAt !== undefined && startAt >= MAX_START_AT) refuse('startAt', 'epoch milliseconds before the year 2900')
   const firstAt = endlessSlotsOf(given)((startAt ?? now) - 1)
   if (firstAt === NEVER) refuse('cron', 'a pattern that matches a day of the calendar')

@@ -150,7 +150,10 @@ export class RecordEditor {
 
   // --- the end
 
-  cancel(): void {
+  cancel(by: 'run' | 'person'): void {
+    const record = this.#record
+    if (by === 'person') record.cancelledBy = record.error === undefined ? by : 'person-while-blocked'
+    else if (record.cancelReason === undefined) record.cancelledBy = by
     this.#clear('timesOutAt')
   }
 
@@ -193,11 +196,14 @@ export class RecordEditor {
   retrySteps(at: number): void {
     this.#enter('running')
     this.#startTimeout(at)
+    this.#clear('cancelReason', 'cancelledBy', 'failedStep')
   }
 
   retryUndos(ending: Report): void {
     this.#enter('undoing')
     this.#record.ending = ending
+    // Now the undos must wait for code of the right version.
+    if (this.#record.cancelledBy === 'person-while-blocked') this.#record.cancelledBy = 'person'
   }
 
   /** Begins an empty history behind the stored parts. */
@@ -206,7 +212,7 @@ export class RecordEditor {
     this.#enter('running')
     // An activation of its own begins the function. So the function finds the ids of the old values free.
     this.#set({ firstPart, bytes: 0, emittedBytes: 0, restartedAt: at, timers: { replay: { at, pauseMs: 0 } } })
-    this.#clear('ending', 'cancelReason', 'hasUndone', 'undoFailed', 'undoReasons', 'isLethal')
+    this.#clear('ending', 'cancelReason', 'cancelledBy', 'hasUndone', 'undoFailed', 'undoReasons', 'isLethal')
   }
 
   #enter(next: RunState): void {

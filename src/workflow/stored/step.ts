@@ -6,9 +6,11 @@ import type { End, Report } from '../../engine/claims/report.js'
 export interface Step {
   /** Unique in its run. A name that repeats gets a number: `model`, `model#2`. */
   readonly name: string
+  /** Its name before a retry gave it another number. Its ids keep that name. */
+  readonly firstName?: string | undefined
   /** Counts the steps that have begun before it. The `index` of a report or a message counts the inputs of one step instead. */
   readonly index: number
-  /** How often the run had been retried when the step first began. It keeps the ids apart from those of a dropped step. */
+  /** How often the run had been retried when the step first began. It keeps the ids apart from those of an earlier pass. */
   readonly retries?: number | undefined
   readonly kind: 'queue' | 'workflow' | 'do' | 'sleep' | 'wait' | 'receive'
   /** Empty for a step without messages. */
@@ -44,6 +46,8 @@ export interface Step {
   /** The name under which a wait gets its value, and the message of the value that the wait has taken. */
   readonly valueName?: string | undefined
   valueId?: string
+  /** All names of a `receive` that was given a list. */
+  readonly valueNames?: readonly string[] | undefined
   /** How many attempts of its closure count so far, and how many of them have lost their worker. */
   attempt?: number
   lost?: number
@@ -70,6 +74,14 @@ export function hasMessages({ kind }: Step): boolean {
   return kind === 'queue' || kind === 'workflow'
 }
 
+export function hasEffects(step: Step): boolean {
+  return step.kind === 'do' || hasMessages(step)
+}
+
+export function valueNamesOf({ valueName, valueNames }: Pick<Step, 'valueName' | 'valueNames'>): readonly string[] {
+  return valueNames ?? (valueName === undefined ? [] : [valueName])
+}
+
 export function mustCancel({ stopped, sent }: Step): boolean {
   return stopped !== undefined && stopped < sent
 }
@@ -83,4 +95,9 @@ export function stateOf({ end, failedAt, stopped, failures, sent, total }: Step)
   if (end) return end.state
   if (failedAt !== undefined) return 'failed'
   return stopped !== undefined && (failures || sent < total) ? 'cancelled' : 'done'
+}
+
+/** Whether each input of an ended step is done. */
+export function isSuccess(step: Step): boolean {
+  return stateOf(step) === 'done' && !step.failures
 }

@@ -84,7 +84,7 @@ describe.each(['sqlite', 'redis'] as const)('on %s, in a store of 3bc13bf', (kin
     expect((await all(orders.list())).map(({ id }) => id)).toEqual(expect.arrayContaining(IDS))
     for (const id of ['pending-value', 'taken-value', 'early-value'])
       expect(await orders.send(id, 'go')).toBe('duplicate')
-    expect(await orders.send('timed-out', 'first')).toBe('finished')
+    expect(await orders.send('timed-out', 'first')).toBe('sent')
   })
 
   it('each open run ends right, and no step runs twice', async () => {

@@ -36,7 +36,7 @@ export const values: Record<string, Case> = {
     }
     const { result } = await play(work, async (flow) => {
       await until(async () => (await flow.status('r'))?.steps.length === 2)
-      expect([await flow.send('r', 'a'), await flow.send('r', 'b')]).toEqual(['finished', 'sent'])
+      expect([await flow.send('r', 'a'), await flow.send('r', 'b')]).toEqual(['sent', 'sent'])
     })
     expect(result).toEqual(['failed', 'no value was sent before its timeout'])
   },

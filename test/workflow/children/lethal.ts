@@ -22,11 +22,6 @@ const FUNCTIONS: Record<string, (run: Run) => Promise<unknown>> = {
   async exit() {
     die()
   },
-  async rejection(run) {
-    await bookCar(run).catch(() => {})
-    void Promise.reject(new Error('of the application'))
-    await run.waitFor('never')
-  },
 }
 
 const backend = url.startsWith('sqlite:') ? sqliteBackend(url, { durability: 'normal' }) : redisBackend(url)

@@ -1,0 +1,58 @@
+/**
+ * The answers of `run.changed`. The history records the first answer for each name, and that answer holds for the whole run.
+ */
+import { describeValue } from '../../contract/errors.js'
+import { type Changed, NEVER } from '../stored/events.js'
+import type { History } from '../stored/history.js'
+
+export class Changes {
+  readonly #answers = new Map<string, boolean>()
+  readonly #retired = new Set<string>()
+  #newEvents: Changed[] = []
+
+  /** `earlier` has the answers that the same code gets before each retry of the run. */
+  constructor(
+    readonly history: History,
+    readonly earlier: readonly Changes[],
+  ) {}
+
+  /** `position` is that of the last event which the function has got. Code that has gone on from there has left a later trace. */
+  answer(name: string, position: number): boolean {
+    const recorded = this.history.changes.get(name)
+    const isNew = recorded ? recorded.position <= position : (this.#known(name) ?? this.history.lastTrace <= position)
+    this.#note(name, isNew, isNew ? { position: 0, isBinding: true } : { position: NEVER })
+    return isNew
+  }
+
+  /** The event binds no worker. It is for the workers that still ask for the change. */
+  retire(name: string): void {
+    this.#retired.add(name)
+    this.#note(name, true, { position: 0 })
+  }
+
+  /** Why this code is the wrong version for the run, if it is. Ask when the function has got all events. */
+  get mismatch(): string | undefined {
+    for (const { name, position, isBinding } of this.history.changes.values()) {
+      if (position === NEVER && this.#retired.has(name))
+        return `is on the old branch of the change ${describeValue(name)}, which this code has retired`
+      if (isBinding && this.#known(name) === undefined)
+        return `has taken a change that this code lacks: it calls neither run.changed(${describeValue(name)}) nor run.retire(${describeValue(name)})`
+    }
+    return undefined
+  }
+
+  takeEvents(): Changed[] {
+    return this.#newEvents.splice(0)
+  }
+
+  #known(name: string): boolean | undefined {
+    for (const changes of [this, ...this.earlier]) if (changes.#answers.has(name)) return changes.#answers.get(name)
+    return undefined
+  }
+
+  #note(name: string, answer: boolean, event: Pick<Changed, 'position' | 'isBinding'>): void {
+    if (!this.#answers.has(name) && !this.history.changes.has(name))
+      this.#newEvents.push({ type: 'changed', name, ...event })
+    this.#answers.set(name, answer)
+  }
+}

@@ -1,0 +1,36 @@
+/**
+ * Reads the call stack, whichever limit and format the application has chosen for its errors.
+ */
+
+const MAX_PLACE_FRAMES = 50
+
+/** Where in the code a call stands: its frames, the innermost first. Places compare only within one process. */
+export type Place = readonly { readonly at: string; readonly isAsync: boolean }[]
+
+export function readStack(maxFrames: number): NodeJS.CallSite[] {
+  const { stackTraceLimit, prepareStackTrace } = Error
+  Reflect.set(Error, 'stackTraceLimit', maxFrames)
+  Reflect.set(Error, 'prepareStackTrace', (_: Error, frames: NodeJS.CallSite[]) => frames)
+  const { stack } = new Error()
+  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
+  Reflect.set(Error, 'prepareStackTrace', prepareStackTrace)
+  return Array.isArray(stack) ? stack : []
+}
+
+export function placeOfCall(): Place {
+  return readStack(MAX_PLACE_FRAMES)
+    .filter((frame) => frame.getLineNumber() && !frame.getFileName()?.startsWith('node:'))
+    .map((frame) => ({
+      at: `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
+      isAsync: frame.isAsync(),
+    }))
+}
+
+/** An earlier `await` cuts a stack short, or turns its outer frames into async ones. So only the frames before that count. */
+export function isSamePlace(one: Place, other: Place): boolean {
+  for (const [depth, { at, isAsync }] of one.entries()) {
+    if (other[depth]?.isAsync !== isAsync) return true
+    if (other[depth].at !== at) return false
+  }
+  return true
+}

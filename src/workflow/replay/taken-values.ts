@@ -1,0 +1,54 @@
+/**
+ * Finds the values that a wait has taken, and that the function never sees: the wait has lost a race, or no code awaits it.
+ */
+import { valueNamesOf } from '../stored/step.js'
+import type { Call } from './calls.js'
+import { type FunctionPromises, isValueUsed, type Link } from './promises.js'
+
+interface Wait {
+  readonly call: Call
+  readonly link: Link
+  valueId?: string
+}
+
+export class TakenValues {
+  /** The waits that are open, or whose value the function has not used yet. */
+  readonly #waits = new Map<string, Wait>()
+  readonly #latestByValueName = new Map<string, string>()
+
+  constructor(readonly promises: FunctionPromises) {}
+
+  onWait(call: Call, promise: Promise<unknown>): void {
+    const link = this.promises.follow(promise)
+    if (!link) return
+    this.#waits.set(call.name, { call, link })
+    this.promises.followsValues = true
+    for (const name of valueNamesOf(call)) this.#latestByValueName.set(name, call.name)
+  }
+
+  /** Call it when the function has got the end of a step. */
+  onEnd(step: string, valueId: string | undefined): void {
+    const wait = this.#waits.get(step)
+    if (!wait) return
+    if (valueId === undefined || isValueUsed(wait.link)) this.#forget(step)
+    else wait.valueId = valueId
+  }
+
+  /** Returns the id of each such value once. While the function goes on, it may come back to a wait that it has not replaced. */
+  takeIgnored(hasFunctionEnded: boolean): string[] {
+    const ids: string[] = []
+    for (const [step, { call, link, valueId }] of this.#waits) {
+      if (valueId === undefined) continue
+      const isReplaced = link.next && valueNamesOf(call).some((name) => this.#latestByValueName.get(name) !== step)
+      if (!isReplaced && !hasFunctionEnded) continue
+      if (!isValueUsed(link)) ids.push(valueId)
+      this.#forget(step)
+    }
+    return ids
+  }
+
+  #forget(step: string): void {
+    this.#waits.delete(step)
+    this.promises.followsValues = this.#waits.size > 0
+  }
+}

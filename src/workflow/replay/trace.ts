@@ -1,0 +1,43 @@
+/**
+ * The calls of one replay, with their places in the code. Only a retried run has a trace: see `runs/set-aside.ts`.
+ */
+import { isSamePlace, type Place } from './stack.js'
+
+export interface TracedCall {
+  /** The name of its step, and that name without its number. */
+  readonly name: string
+  readonly givenName: string
+  readonly place: Place
+  /** The step whose end has led to the call. */
+  readonly cause?: string | undefined
+  /** The inputs of a map. */
+  readonly payloads?: readonly unknown[] | undefined
+}
+
+export class Trace {
+  readonly #byName = new Map<string, TracedCall>()
+  readonly #byGivenName = new Map<string, TracedCall[]>()
+
+  add(call: TracedCall): void {
+    const namesakes = this.#byGivenName.get(call.givenName) ?? []
+    namesakes.push(call)
+    this.#byGivenName.set(call.givenName, namesakes)
+    this.#byName.set(call.name, call)
+  }
+
+  get(name: string | undefined): TracedCall | undefined {
+    return this.#byName.get(name ?? '')
+  }
+
+  /** The calls that give the same name at the same place. */
+  twinsOf({ givenName, place }: TracedCall): TracedCall[] {
+    return this.#byGivenName.get(givenName)?.filter((call) => isSamePlace(call.place, place)) ?? []
+  }
+
+  /** Whether a call at the same place gives another name, as in a loop over customers. */
+  hasOtherNameAt({ givenName, place }: TracedCall): boolean {
+    for (const call of this.#byName.values())
+      if (call.givenName !== givenName && isSamePlace(call.place, place)) return true
+    return false
+  }
+}

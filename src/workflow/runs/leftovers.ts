@@ -1,0 +1,57 @@
+/**
+ * Reports the work that a function has left behind: steps that never began, values that it has not used, and errors that it has
+ * not caught.
+ */
+import { describeValue } from '../../contract/errors.js'
+import type { Activation } from '../activation/activation.js'
+import { StepError } from '../errors.js'
+import type { Replay } from '../replay/replay.js'
+
+const MAX_NAMES_IN_WARNING = 5
+
+/** Call it when the run ends or restarts. */
+export function reportLeftovers(activation: Activation, replay: Replay): void {
+  reportSkippedSteps(activation, replay)
+  reportIgnoredValues(activation, replay, true)
+  // The worker of a step has reported its failure already.
+  for (const error of replay.promises.unhandledErrors)
+    if (!(error instanceof StepError)) activation.reportFailure(error)
+}
+
+export function reportIgnoredValues(
+  activation: Activation,
+  { history, takenValues }: Replay,
+  hasFunctionEnded: boolean,
+): void {
+  const ids = takenValues.takeIgnored(hasFunctionEnded).filter((id) => !history.ignored.has(id))
+  if (ids.length === 0) return
+  for (const id of ids) activation.append({ type: 'ignored', id })
+  const names = namesOf(history.values.filter(({ id }) => ids.includes(id)))
+  activation.warn(
+    'MILLRACE_VALUE_UNUSED',
+    `has lost these values to waits that have lost a race, or that no code awaits: ${names}. ` +
+      'Instead of a race, give run.receive several names or a timeoutMs',
+  )
+}
+
+export function reportUnreadValues(activation: Activation, values: readonly { readonly name: string }[]): void {
+  if (values.length > 0)
+    activation.warn('MILLRACE_VALUE_UNUSED', `has ended without waiting for these values: ${namesOf(values)}`)
+}
+
+function reportSkippedSteps(activation: Activation, replay: Replay): void {
+  const skipped = [...replay.unbegun(), ...replay.refused]
+  if (skipped.length === 0) return
+  for (const { name, kind, total } of skipped) activation.append({ type: 'skipped', name, kind, total })
+  activation.warn(
+    'MILLRACE_STEP_SKIPPED',
+    `has ended before these steps could begin: ${namesOf(skipped)}. Await each step, and clean up with run.undo`,
+  )
+}
+
+function namesOf(all: readonly { readonly name: string }[]): string {
+  return all
+    .slice(0, MAX_NAMES_IN_WARNING)
+    .map(({ name }) => describeValue(name))
+    .join(', ')
+}

@@ -1,0 +1,89 @@
+/**
+ * Keeps a retry from repeating the steps that began after the failure, and from giving their results to other calls.
+ *
+ *     first pass    charge Ada ✓   charge Bob ✗   alarm ✓   charge Eve ✓   throw
+ *     second pass   charge Ada ✓   charge Bob …             charge Eve
+ *
+ * Without the failure, the function takes another way. So the retry *sets aside* `alarm` and `charge Eve`. A later call gets such
+ * a step back if it gives the same name at the same place in the code. If several calls do so, the run fails instead of guessing.
+ *
+ * The store has no places, because each deploy moves them. A worker learns them by replaying the earlier passes.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import type { Activation } from '../activation/activation.js'
+import { RunError } from '../errors.js'
+import { type Call, isSameWork } from '../replay/calls.js'
+import type { Replay } from '../replay/replay.js'
+import { isSamePlace } from '../replay/stack.js'
+import type { Trace, TracedCall } from '../replay/trace.js'
+import { hasEffects, isSuccess, type Step } from '../stored/step.js'
+import { resume } from './resume.js'
+
+const REPEATED =
+  'its name repeats in a loop, so the run cannot tell which of these calls have run already. Give each call its own name'
+const DIFFERENT = 'the step has run already, with other inputs or another target'
+
+/** Begins the first replay after a retry. Fulfils with a replay that makes each remaining call just as the last pass did. */
+export async function setAsideSteps(activation: Activation, first: Replay): Promise<Replay> {
+  let replay = first
+  let names = movedSteps(replay)
+  do {
+    activation.append({ type: 'dropped', names })
+    activation.replay = undefined
+    replay = await resume(activation)
+    names = movedSteps(replay)
+  } while (names.length > 0)
+  return replay
+}
+
+function movedSteps({ history, trace, earlier }: Replay): string[] {
+  const last = earlier.at(-1)
+  if (!last) return []
+  return last.pass.laterSteps.filter((name) => {
+    if (!history.ended.has(name) && !history.retried.has(name)) return false
+    const [then, now] = [last.trace.get(name), trace.get(name)]
+    return !then || !now || then.cause !== now.cause || !isSamePlace(then.place, now.place)
+  })
+}
+
+/** The step that a call had before a retry, if it had one. Returns an error if the run must not go on. */
+export function earlierStepOf(replay: Replay, call: Call): Step | RunError | undefined {
+  const step = replay.history.retried.get(call.name) ?? findSetAside(replay, call)
+  if (typeof step === 'string') return refusal(replay, call, step)
+  if (!step || isSameWork(step, call)) return step
+  const hasResults = isSuccess(step) || (!step.end && step.ended > (step.failures ?? 0))
+  return hasEffects(step) && hasResults ? refusal(replay, call, DIFFERENT) : undefined
+}
+
+function findSetAside({ trace, earlier }: Replay, { name }: Call): Step | string | undefined {
+  const call = trace.get(name)
+  if (!call) return undefined
+  for (const { pass, trace: then } of earlier.toReversed()) {
+    const twins = then.twinsOf(call)
+    const twin = twins.find((each) => pass.setAside.has(each.name))
+    if (!twin) continue
+    const step = pass.setAside.get(twin.name) as Step
+    if (twins.length > 1 || trace.twinsOf(call).length > 1 || isOfLaterRound(twin, then, trace))
+      return hasEffects(step) ? REPEATED : undefined
+    return !twin.payloads || isDeepStrictEqual(twin.payloads, call.payloads) ? step : DIFFERENT
+  }
+  return undefined
+}
+
+/**
+ * A name may repeat although the earlier pass used it once: the failure of `charge Ada` has skipped a `mail`, and the only `mail`
+ * followed `charge Bob`. That shows in a call on the way to `mail` which the function has so far made only under another name.
+ */
+function isOfLaterRound(twin: TracedCall, then: Trace, now: Trace): boolean {
+  for (
+    let cause = then.get(twin.cause);
+    cause && now.twinsOf(cause).length < then.twinsOf(cause).indexOf(cause) + 1;
+    cause = then.get(cause.cause)
+  )
+    if (now.hasOtherNameAt(cause) || now.twinsOf(cause).length > 0) return !then.hasOtherNameAt(twin)
+  return false
+}
+
+function refusal({ id }: Replay, { name }: Call, why: string): RunError {
+  return new RunError(id, name, `cannot go on after its retry: ${why}`)
+}

@@ -1,0 +1,58 @@
+/** The async context of a closure, and its return after an abort. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import type { DoContext, Run } from 'millrace/workflow'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { aborted, inVirtualTime, untilStep, wait } from '../world.js'
+
+it('a closure runs in the context of its call, in each attempt and after a replay, and passes none on', () =>
+  inVirtualTime(async ({ flow, deploy, log }) => {
+    const [order, tenant] = [flow(), new AsyncLocalStorage<string>()]
+    onTestFinished(() => tenant.disable())
+    const query = ({ attempt }: DoContext) => {
+      log.push(tenant.getStore() ?? 'none')
+      tenant.enterWith('leaked')
+      if (attempt < 3) throw new Error('again')
+    }
+    const work = async (run: Run) => {
+      tenant.run('undo', () => run.undo('undo', query))
+      await Promise.all([tenant.run('Ada', () => run.do('query', query)), run.do('beside', query)])
+      throw new Error('undo it')
+    }
+    const stop = deploy(order, work)
+    await order.start(null, { id: 'r' })
+    await untilStep(order, 'beside', ({ errors }) => errors.length === 2).then(stop)
+    deploy(order, work)
+    await order.outcome('r')
+    expect(log.join(' ')).toBe('Ada none Ada none Ada none undo undo undo')
+  }))
+
+describe('a closure that returns after its abort', () => {
+  const answer = ({ signal }: DoContext) =>
+    Promise.race([aborted(signal).catch(() => 'half'), wait(1_000).then(() => 'whole')])
+  const deaf = () => wait(1_000).then(() => 'whole')
+  const [discard, keep] = [{ afterAbort: 'discard' }, { afterAbort: 'keep' }] as const
+
+  it.each([
+    [discard, {}, 'whole', [], answer],
+    [{}, discard, 'whole', [], answer],
+    [keep, discard, 'half', [], answer],
+    [{}, {}, 'half', ['MILLRACE_AFTER_ABORT'], answer],
+    [{}, {}, 'whole', [], deaf],
+  ])('with %j, in a worker with %j, stores the %s answer and warns of %j', (ofStep, ofWorker, result, codes, closure) =>
+    inVirtualTime(async ({ flow, deploy, log }) => {
+      const order = flow(undefined, { onWarning: ({ code }) => log.push(code) })
+      const work = (run: Run) => run.do('model', closure, { ...ofStep, maxDeliveries: 1 })
+      const stop = deploy(order, work, ofWorker)
+      await order.start(null, { id: 'r' })
+      await wait(500).then(stop)
+      deploy(order, work, ofWorker)
+      expect([await order.outcome('r'), log]).toEqual([{ state: 'done', result }, codes])
+    }),
+  )
+
+  it('fails its attempt at timeoutMs if its return is discarded', () =>
+    inVirtualTime(async ({ play }) => {
+      const { reason } = await play((run) => run.do('model', answer, { ...discard, timeoutMs: 10, maxDeliveries: 1 }))
+      expect(reason).toContain('HandlerTimeoutError')
+    }))
+})

@@ -1,0 +1,168 @@
+/** A retry repeats no step that has succeeded, and gives no result to another call. */
+import { type DoContext, NonRetryableError, type Run } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { inVirtualTime, type World, wait } from '../world.js'
+
+type Effect = (name: string, ms?: number) => (context: Pick<DoContext, 'id'>) => Promise<string>
+
+const REFUSED = { state: 'failed', reason: expect.stringContaining('cannot go on after its retry') }
+
+/** Each entry of `outages` names the effects that fail until the next retry. A new worker takes each retry. */
+async function retried(outages: string[][], make: (effect: Effect, world: World) => (run: Run) => Promise<unknown>) {
+  const [done, ids] = [[] as string[], new Map<string, string>()]
+  let end: unknown
+  const effect: Effect =
+    (name, ms = 0) =>
+    async ({ id }) => {
+      if ((ids.get(name) ?? id) !== id) done.push(`${name} under a new id`)
+      ids.set(name, id)
+      if (ms > 0) await wait(ms)
+      if (outages[0]?.includes(name)) throw new NonRetryableError(`${name} is down`)
+      done.push(name)
+      return name
+    }
+  await inVirtualTime(async (world) => {
+    const [order, work] = [world.flow(), make(effect, world)]
+    await order.start(null, { id: 'r' })
+    while (outages.length > 0) {
+      const stop = world.deploy(order, work)
+      expect((await order.outcome('r')).state).toBe('failed')
+      await stop()
+      outages.shift()
+      expect(await order.retry('r')).toBe('retrying')
+    }
+    world.deploy(order, work)
+    end = await order.outcome('r', { timeoutMs: 600_000 })
+    await world.forgetRuns(order)
+  })
+  expect(new Set(ids.values()).size).toBe(ids.size)
+  return { end, done }
+}
+
+async function collecting(customers: string, serve: (customer: string) => Promise<unknown>) {
+  const [results, errors] = [[] as unknown[], [] as unknown[]]
+  for (const customer of customers) results.push(await serve(customer).catch((error) => errors.push(error)))
+  if (errors.length > 0) throw errors[0]
+  return results
+}
+
+describe('a retry', () => {
+  it.each([
+    [[['b']], 'acdb'],
+    [[['a', 'c']], 'bdac'],
+    [[['a', 'c'], ['a', 'c'], ['c']], 'bdac'],
+  ])('after the collected errors %j charges each customer once', async (outages, order) => {
+    const played = await retried(
+      outages,
+      (effect) => (run) => collecting('abcd', (c) => run.do(`charge ${c}`, effect(c))),
+    )
+    expect(played).toEqual({ end: { state: 'done', result: [...'abcd'] }, done: [...order] })
+  })
+
+  it('keeps the results of later messages, maps and child runs', async () => {
+    const played = await retried([['a', 'y']], (effect, { task, flow }) => {
+      const send = task<string, string>((delivery) => effect(delivery.payload)(delivery))
+      const child = flow((run) => run.do('c', effect('c')))
+      return (run) =>
+        collecting('abcde', (name) => {
+          if (name === 'c') return run.step(name, child, null)
+          if (name === 'd') return run.map(name, send, [...'vw'])
+          return name === 'e' ? run.map(name, send, [...'xy']) : run.step(name, send, name)
+        })
+    })
+    expect(played).toEqual({ end: { state: 'done', result: [...'abc', [...'vw'], [...'xy']] }, done: [...'bcvwxay'] })
+  })
+
+  it('gives two branches that share a name their own results', async () => {
+    const played = await retried([['a']], (effect) => async (run) => {
+      const errors: unknown[] = []
+      const results = await Promise.all([
+        run
+          .do('a', effect('a'))
+          .catch((error) => errors.push(error))
+          .then(() => run.do('record', effect('record a'))),
+        run.do('b', effect('b', 100)).then(() => run.do('record', effect('record b'))),
+      ])
+      if (errors.length > 0) throw errors[0]
+      return results
+    })
+    expect(played).toEqual({
+      end: { state: 'done', result: ['record a', 'record b'] },
+      done: ['record a', 'b', 'record b', 'a'],
+    })
+  })
+
+  it('tells the step of a catch from a step of the same name, and runs a finally once', async () => {
+    const played = await retried([['ship']], (effect) => async (run) => {
+      const mark = (status: string) => run.do('mark', effect(status))
+      try {
+        await run.do('ship', effect('ship'))
+        return await mark('shipped')
+      } catch (error) {
+        await mark('failed')
+        throw error
+      } finally {
+        await run.do('unlock', effect('unlock'))
+      }
+    })
+    expect(played).toEqual({ end: { state: 'done', result: 'shipped' }, done: ['failed', 'unlock', 'ship', 'shipped'] })
+  })
+
+  it('leaves repeated names alone in branches that the failure has not touched', async () => {
+    const { end, done } = await retried([['a']], (effect) => async (run) => {
+      const branches = [...'abc'].map((c, n) =>
+        run.do('get', effect(c, 100 * n)).then(() => run.do('put', effect(c + c))),
+      )
+      await Promise.allSettled(branches)
+      return Promise.all(branches)
+    })
+    expect([end, done.length]).toEqual([{ state: 'done', result: ['aa', 'bb', 'cc'] }, 6])
+  })
+
+  it('does not sleep a second time', async () => {
+    const { end } = await retried(
+      [['a']],
+      (effect) => (run) =>
+        collecting('ab', (c) => (c === 'a' ? run.do(c, effect(c)) : run.sleep(c, 3_600_000).then(() => c))),
+    )
+    expect(end).toEqual({ state: 'done', result: ['a', 'b'] })
+  })
+
+  it('is refused where a loop repeats a name behind the failure', async () => {
+    const played = await retried([['b']], (effect) => (run) => collecting('abcd', (c) => run.do('charge', effect(c))))
+    expect(played).toEqual({ end: REFUSED, done: [...'acdb'] })
+  })
+
+  it('is refused where only a later round of a loop has used the name', async () => {
+    const seen = new Set<string>()
+    const played = await retried(
+      [['a']],
+      (effect) => (run) =>
+        collecting('ab', async (c) => {
+          await run.do(`charge ${c}`, effect(c))
+          seen.add(`${c} got ${await run.do('mail', effect(`mail ${c}`))}`)
+        }),
+    )
+    expect([played, ...seen]).toEqual([{ end: REFUSED, done: ['b', 'mail b', 'a'] }, 'b got mail b'])
+  })
+
+  it('lets a child run go on that the failure of its parent has stopped', async () => {
+    const played = await retried([['beside']], (effect, { flow }) => {
+      const child = flow((run) => run.do('charge', effect('charge')).finally(() => run.sleep('pause', 5_000)))
+      return (run) => Promise.all([run.step('child', child, null), run.do('beside', effect('beside', 100))])
+    })
+    expect(played).toEqual({ end: { state: 'done', result: ['charge', 'beside'] }, done: ['charge', 'beside'] })
+  })
+
+  it('does not start a child run over while its undo has failed', async () => {
+    const { done } = await retried([['ship', 'refund']], (effect, { flow }) => {
+      const child = flow(async (run) => {
+        await run.do('charge', effect('charge'))
+        run.undo('refund', effect('refund'))
+        await run.do('ship', effect('ship'))
+      })
+      return (run) => run.step('child', child, null)
+    })
+    expect(done).toEqual(['charge', 'refund'])
+  })
+})

@@ -5,7 +5,7 @@ import { bullmq } from './redis/bullmq.js'
 import { millraceWith } from './redis/millrace.js'
 import { Server } from './redis/server.js'
 import { consumeFilled, scenario } from './redis/throughput.js'
-import { besideCommit, enqueueing } from './release/beside.js'
+import { besideCommit } from './release/beside.js'
 import { runBench } from './runner.js'
 import type { Scenario } from './scenario.js'
 import { chosen, scaled } from './trial.js'
@@ -32,7 +32,7 @@ function turnedOff(): Scenario[] {
     beside('sqlite', 10, 8_000),
     beside('redis', 10, 8_000),
     beside('redis', 1, 1_500),
-    beside('redis', 100, 10_000, enqueueing),
+    beside('redis', 100, 10_000, 'enqueueing'),
   ]
   return scenarios.map((each) => ({ ...each, rounds: 7 }))
 }

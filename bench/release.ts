@@ -1,57 +1,83 @@
-// The processor time of a message beside that of an earlier release, with 5,000 lanes beside 500, and the heap.
+/**
+ * Workers and workflows beside those of the last release, 5,000 lanes beside 500, and the heap.
+ *
+ * Words choose the rows: `release beside`, `release worker redis`, `release workflow`, or `release memory closures --rounds 41`.
+ */
+import { parseArgs } from 'node:util'
 import { ROOT } from '../test/releases/live/build-release.js'
 import { MESSAGES_THROUGH_ONE_SOURCE } from './heap-growth.js'
 import { Server } from './redis/server.js'
-import { besideCommit, contender, draining, enqueueing, type Store } from './release/beside.js'
+import { besideCommit, contender, type Store } from './release/beside.js'
 import { runBench } from './runner.js'
 import type { Scenario } from './scenario.js'
-import { chosen, ROUNDS, scaled } from './trial.js'
+import { chosen, scaled } from './trial.js'
 
-const RELEASE = '57a0385'
+const { values, positionals } = parseArgs({
+  options: { commit: { type: 'string', default: '55cebfad' }, rounds: { type: 'string', default: '11' } },
+  allowPositionals: true,
+})
+const rounds = Number(values.rounds)
+if (!Number.isInteger(rounds) || rounds < 1)
+  throw new Error(`--rounds must be a positive integer, not ${values.rounds}`)
+
+/** The operations of a round. Short rounds keep the two builds close in time, so a busy host slows down both. */
+const COUNTS = {
+  memory: { oneLane: 30_000, manyLanes: 40_000, closures: 2_500, messageSteps: 1_200 },
+  sqlite: { oneLane: 1_500, manyLanes: 5_000, closures: 800, messageSteps: 500 },
+  redis: { oneLane: 1_000, manyLanes: 8_000, closures: 800, messageSteps: 500 },
+  postgres: { oneLane: 150, manyLanes: 2_000, closures: 320, messageSteps: 160 },
+}
 
 const server = await Server.start()
-const besideRelease = besideCommit(RELEASE, server)
+const beside = besideCommit(values.commit, server)
+
+function row(subject: string, ...args: Parameters<typeof beside>): Scenario {
+  const scenario = beside(...args)
+  return { ...scenario, title: `${subject} ${scenario.title}`, rounds, goal: { contender: 'today', ratio: 0.95 } }
+}
 
 function withManyLanes(store: Store): Scenario {
-  const count = scaled(50_000)
+  const job = { root: ROOT, store, load: 'draining', count: scaled(50_000) } as const
   return {
-    title: `many lanes: ${store}, ${count} messages`,
+    title: `many lanes: ${store}, ${job.count} messages`,
     baseline: '500 lanes',
     rounds: 3,
-    contenders: [5_000, 500].map((lanes) => contender(server, `${lanes} lanes`, ROOT, store, draining(lanes), count)),
+    contenders: [5_000, 500].map((lanes) => contender(server, `${lanes} lanes`, { ...job, lanes })),
   }
 }
 
-await runBench({
-  title: `today beside ${RELEASE}: a full queue, a no-op async handler`,
-  payload: '200 bytes of JSON; a number for the heap',
-  durability: "none; SQLite with 'normal'; etcd on disk",
-  packages: ['millrace', 'better-sqlite3', 'ioredis', 'rxjs'],
-  notes: [
-    'Goals for the CPU per operation: at most 0.6 of the release in memory, and 1 on SQLite and Redis',
-    'With 5000 lanes at most 1 of that with 500. The CPU is that of this process; the Redis server has a column of its own',
-  ],
-  rounds: ROUNDS,
-  scenarios: chosen([
-    ...[1, 10, 100].map((lanes) => besideRelease('memory', lanes, 60_000)),
-    ...(['sqlite', 'redis'] as const).flatMap((store) => [
-      besideRelease(store, 1, 3_000),
-      besideRelease(store, 10, 10_000),
-      besideRelease(store, 100, 15_000),
-    ]),
-    { ...besideRelease('etcd', 100, 3_000), rounds: 11 },
-    besideRelease('redis', 1, 5_000, enqueueing),
-    besideRelease('redis', 100, 20_000, enqueueing),
-    ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),
-    {
-      title: `heap: ${MESSAGES_THROUGH_ONE_SOURCE.name}`,
-      baseline: MESSAGES_THROUGH_ONE_SOURCE.name,
-      contenders: [MESSAGES_THROUGH_ONE_SOURCE],
-      rounds: 1,
-      isCold: true,
-    },
+const scenarios: Scenario[] = [
+  ...(['memory', 'sqlite', 'redis', 'postgres'] as const).flatMap((store) => [
+    row('worker', store, 1, COUNTS[store].oneLane, 'working'),
+    row('worker', store, 100, COUNTS[store].manyLanes, 'working'),
+    row('workflow', store, 16, COUNTS[store].closures, 'closures'),
+    row('workflow', store, 16, COUNTS[store].messageSteps, 'message steps'),
   ]),
+  row('worker', 'memory', 10, 40_000, 'draining'),
+  row('worker', 'etcd', 100, 1_000, 'working'),
+  row('producer', 'redis', 1, 1_500, 'enqueueing'),
+  row('producer', 'redis', 100, 10_000, 'enqueueing'),
+  ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),
+  {
+    title: `heap: ${MESSAGES_THROUGH_ONE_SOURCE.name}`,
+    baseline: MESSAGES_THROUGH_ONE_SOURCE.name,
+    contenders: [MESSAGES_THROUGH_ONE_SOURCE],
+    rounds: 1,
+    isCold: true,
+  },
+]
+
+await runBench({
+  title: `today beside ${values.commit}: a full queue with a no-op async handler, and runs of ten steps`,
+  payload: '200 bytes of JSON; a number for a step and for the heap',
+  durability: "none; SQLite with 'normal'; etcd on disk",
+  packages: ['millrace', 'better-sqlite3', 'ioredis', 'pg', 'rxjs'],
+  notes: [
+    'Goal for the CPU per operation with 5000 lanes: at most that with 500',
+    "The CPU is that of the contender's process; the Redis server has a column of its own",
+  ],
+  scenarios: chosen(scenarios, positionals),
 })
 await server.stop()
-// This also ends the etcd server.
+// This also ends the servers of etcd and PostgreSQL.
 process.exit()

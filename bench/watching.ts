@@ -7,7 +7,7 @@ import { bullmq } from './redis/bullmq.js'
 import { millraceWith } from './redis/millrace.js'
 import { Server } from './redis/server.js'
 import { consumeFilled, scenario } from './redis/throughput.js'
-import { besideCommit, enqueueing } from './release/beside.js'
+import { besideCommit } from './release/beside.js'
 import { runBench } from './runner.js'
 import type { Contender, Scenario } from './scenario.js'
 import { chosen, ROUNDS } from './trial.js'
@@ -57,7 +57,7 @@ await runBench({
   scenarios: chosen([
     ...[
       besideBefore('memory', 10, 40_000),
-      besideBefore('memory', 100, 30_000, enqueueing),
+      besideBefore('memory', 100, 30_000, 'enqueueing'),
       besideBefore('redis', 10, 10_000),
     ].map((each) => ({ ...each, rounds: 2 * ROUNDS - 1 })),
     traced('claim and ack, n = 10', consumeFilled(10)),

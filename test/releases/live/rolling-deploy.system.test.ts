@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { scaled } from '../../support/scale.js'
 import { KINDS, startStores } from '../stores/stores.js'
 import { Process } from './process.js'
-import { SAME_FORMAT, TODAY } from './releases.js'
+import { SAME_FORMAT, TODAY, WITH_CLOSURES } from './releases.js'
 
-const { empty } = await startStores()
+const { empty } = await startStores({ withPostgres: true })
 
 /** The ids count from 0, and a message dies if its id ends in 00. */
 const COUNT = scaled(200)
@@ -19,8 +19,11 @@ const FARTHEST = DIRECTIONS.slice(0, 2)
 /** The releases without follow-ups, retries and stacks. */
 const UNAWARE = ['57a0385']
 
-describe.each(KINDS)('on %s', (kind) => {
-  const handOvers = kind === 'etcd' ? FARTHEST : DIRECTIONS
+describe.each([...KINDS, 'postgres'] as const)('on %s', (kind) => {
+  const directions = DIRECTIONS.filter(
+    (pair) => kind !== 'postgres' || pair.some((each) => WITH_CLOSURES.includes(each)),
+  )
+  const handOvers = kind === 'etcd' ? FARTHEST : directions
   it.each(handOvers)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
     const store = empty(kind)
     const [leaving, coming] = [new Process(from, store), new Process(to, store)]
@@ -45,7 +48,7 @@ describe.each(KINDS)('on %s', (kind) => {
     expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
   })
 
-  it.each(DIRECTIONS)('the tokens of an HTTP server of %s are good at one of %s', async (from, to) => {
+  it.each(directions)('the tokens of an HTTP server of %s are good at one of %s', async (from, to) => {
     const store = empty(kind)
     const [first, second] = await Promise.all(
       [from, to].map((release) => new Process(release, store).ask('serve', 'q')),
@@ -59,7 +62,9 @@ describe.each(KINDS)('on %s', (kind) => {
       expect(await post(second, action, { token })).toEqual({ state })
     }
   })
+})
 
+describe.each(KINDS)('on %s', (kind) => {
   it.each(UNAWARE)('a follow-up waits for a claim of %s, and comes after its ack', async (release) => {
     const store = empty(kind)
     const [old, today] = [new Process(release, store), new Process(TODAY, store)]

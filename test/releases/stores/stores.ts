@@ -65,7 +65,7 @@ export async function startStores({ withPostgres = false } = {}) {
     await store.load(readFileSync(fileOf(name, kind), 'utf8'))
     return store
   }
-  return { empty, written }
+  return { empty, written, postgres }
 }
 
 function closedAfterTest(backend: Backend): Backend {

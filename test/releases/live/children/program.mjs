@@ -5,6 +5,7 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { openBank } from './bank.js'
 import { fillBank } from './fill-bank.js'
 import { fillShop } from './fill-shop.js'
 import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
@@ -158,6 +159,13 @@ const tasks = {
     orders = shop.orders
     stopping = shop.work(names, orders, ({ id }) => refused.add(id))
   },
+
+  /** Works on the runs of `bank.js`, until `stop`. */
+  async workInBank() {
+    stopping = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 }).work()
+  },
+
+  postgresSchema: async (schema) => (await load('sources/postgres/index.js')).postgresSchema(schema),
 
   callOrders: (method, ...args) => orders[method](...args),
 

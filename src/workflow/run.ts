@@ -21,8 +21,8 @@ export interface WaitOptions {
   readonly timeoutMs?: number
 }
 
-export interface NamedValue<V = unknown, Name extends string = string> {
-  readonly name: Name
+export interface NamedValue<V = unknown> {
+  readonly name: string
   readonly value: V
 }
 
@@ -94,6 +94,9 @@ export interface Run {
    * of the state `'failed'` when no value has come within `timeoutMs`.
    */
   waitFor<V = unknown>(name: string, options?: WaitOptions): Promise<V>
+  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
+  receive<V = unknown>(name: string): Promise<V>
+  receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
   /**
    * Fulfils with the next posted value that has any of these names.
    *
@@ -102,14 +105,8 @@ export interface Run {
    * const { name, value } = await run.receive<Item>(['add', 'remove'])
    * ```
    */
-  receive<V = unknown, Name extends string = string>(names: readonly Name[]): Promise<NamedValue<V, Name>>
-  receive<V = unknown, Name extends string = string>(
-    names: readonly Name[],
-    options: WaitOptions | undefined,
-  ): Promise<NamedValue<V, Name> | undefined>
-  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
-  receive<V = unknown>(name: string): Promise<V>
-  receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
+  receive<V = unknown>(names: readonly string[]): Promise<NamedValue<V>>
+  receive<V = unknown>(names: readonly string[], options: WaitOptions | undefined): Promise<NamedValue<V> | undefined>
   /** Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first. */
   undo(name: string, closure: Closure, options?: DoOptions): void
   undo<I>(name: string, to: StepTarget<I, unknown>, input: NoInfer<I>, options?: StepOptions): void

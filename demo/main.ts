@@ -41,6 +41,7 @@ source.events.subscribe((event) => {
   if (event.type === 'settled' && (event.as === 'acked' || event.as === 'dead-lettered')) progress.step()
 })
 const { settledDuringGrace, released } = await consume(source, compress, {
+  afterAbort: 'keep',
   concurrency: 8,
   signal: stop.signal,
   graceMs: 1_000,

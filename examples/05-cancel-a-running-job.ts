@@ -17,7 +17,9 @@ async function convert(name: string, signal: AbortSignal): Promise<void> {
   await setTimeout(60_000, undefined, { signal })
 }
 
-await consume(videos.source({ until: 'idle' }), ({ payload, signal }) => convert(payload, signal))
+await consume(videos.source({ until: 'idle' }), ({ payload, signal }) => convert(payload, signal), {
+  afterAbort: 'discard',
+})
 console.log(await videos.outcome('video-1'), await videos.outcome('video-2'))
 
 // Prints:

@@ -176,7 +176,7 @@ export class Shop {
       await handler(delivery)
       this.ledger.handled(queue, delivery.id)
     }
-    this.#running.push(consume(queue.source(), work, { concurrency, signal: this.#stop.signal }))
+    this.#running.push(consume(queue.source(), work, { concurrency, afterAbort: 'keep', signal: this.#stop.signal }))
   }
 
   /** Calls `send` with rising numbers from 1,001, until the shop closes. */

@@ -38,7 +38,10 @@ async function sendMessages(tab: string, isBack: boolean, send: Send, signal: Ab
   source.events.subscribe((event) => {
     if (event.type === 'gap') send('gap', event, signal).catch(() => {})
   })
-  await consume(source, ({ id, payload, signal }) => send('message', { id, ...payload }, signal), { signal })
+  await consume(source, ({ id, payload, signal }) => send('message', { id, ...payload }, signal), {
+    signal,
+    afterAbort: 'keep',
+  })
 }
 
 async function sendPresence(tab: string, name: string, send: Send, signal: AbortSignal): Promise<void> {

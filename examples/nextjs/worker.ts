@@ -11,5 +11,5 @@ const stop = new AbortController()
 for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
 
 const { mails } = queues()
-await mails.work(send, { concurrency: 8, signal: stop.signal, drainMs: 10_000 })
+await mails.work(send, { concurrency: 8, signal: stop.signal, drainMs: 10_000, afterAbort: 'keep' })
 await mails.close()

@@ -19,7 +19,7 @@ export type TaskOutcome<O> =
  * @example
  * ```ts
  * const charge = new Task<Order, string>('charge', { backend })
- * await charge.work(({ payload, signal }) => pay(payload, signal), { concurrency: 8 })
+ * await charge.work(({ payload, signal }) => pay(payload, signal), { concurrency: 8, afterAbort: 'keep' })
  * ```
  */
 export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {

@@ -17,7 +17,7 @@ export class MailsService {
   }
 
   onApplicationBootstrap(): void {
-    const options = { concurrency: 8, signal: this.stop.signal, drainMs: 10_000 }
+    const options = { concurrency: 8, signal: this.stop.signal, drainMs: 10_000, afterAbort: 'keep' } as const
     this.worker = this.queue.work(({ payload, signal }) => this.mailer.send(payload, signal), options)
   }
 

@@ -2,6 +2,11 @@
 import { memoryBackend } from 'millrace/memory'
 import { Task, Workflow } from 'millrace/workflow'
 
+interface Payment {
+  readonly key: string
+  readonly cents: number
+}
+
 interface Order {
   readonly cents: number
   readonly parcels: readonly string[]
@@ -9,13 +14,19 @@ interface Order {
 
 // With SQLite or Redis, each worker below may be a process of its own, and may be killed at any instant.
 const backend = memoryBackend()
-const charge = new Task<number, string>('charge', { backend })
+const charge = new Task<Payment, void>('charge', { backend })
 const ship = new Task<string, string>('ship', { backend, maxDeliveries: 2 })
-const refund = new Task<string, void>('refund', { backend })
+const refund = new Task<Payment, void>('refund', { backend })
 const orders = new Workflow<Order, string[]>('order', { backend })
 
 const shutdown = new AbortController()
 const { signal } = shutdown
+
+const paid = new Set<string>()
+
+function payBack({ key, cents }: Payment): void {
+  if (paid.delete(key)) console.log(`refunded the payment of ${cents}`)
+}
 
 function sendParcel(city: string): string {
   if (city === 'Atlantis') throw new Error('no such address')
@@ -23,13 +34,14 @@ function sendParcel(city: string): string {
 }
 
 const workers = [
-  charge.work(({ payload }) => `payment of ${payload}`, { signal }),
+  charge.work(({ payload }) => void paid.add(payload.key), { signal }),
   ship.work(({ payload }) => sendParcel(payload), { concurrency: 8, retry: { baseMs: 10 }, onFailure() {}, signal }),
-  refund.work(({ payload }) => console.log(`refunded the ${payload}`), { signal }),
+  refund.work(({ payload }) => payBack(payload), { signal }),
   orders.work(
     async (run, { cents, parcels }) => {
-      const payment = await run.step('charge', charge, cents)
+      const payment = { key: run.uuid(), cents }
       run.undo('refund', refund, payment)
+      await run.step('charge', charge, payment)
       return run.map('ship', ship, parcels)
     },
     { signal, blockWhen: (error) => error instanceof TypeError },

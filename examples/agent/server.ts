@@ -21,4 +21,4 @@ const app = new Hono()
 
 const address = { hostname: '127.0.0.1', port: Number(process.env['PORT'] ?? 3000) }
 serve({ fetch: app.fetch, ...address }, ({ port }) => console.log(`http://127.0.0.1:${port}`))
-await trips.work(agent, { blockWhen: (error) => error instanceof TypeError })
+await trips.work(agent, { afterAbort: 'discard', blockWhen: (error) => error instanceof TypeError })

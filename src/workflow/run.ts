@@ -65,7 +65,7 @@ export interface Run {
    *
    * @example
    * ```ts
-   * const user = await run.do('load', ({ signal }) => api.user(name, { signal }), { maxDeliveries: 3 })
+   * const user = await run.do('load', ({ signal }) => api.user(name, { signal }), { afterAbort: 'discard' })
    * ```
    */
   do<O>(name: string, closure: Closure<O>, options?: DoOptions): Promise<O>

@@ -124,7 +124,7 @@ function startHooks(): (() => void) | undefined {
   try {
     return v8.promiseHooks.createHook(HOOKS) as () => void
   } catch {
-    // Bun and Deno have no such hooks.
+    // Bun has no such hooks.
     return undefined
   }
 }

@@ -26,6 +26,7 @@ const UNATTENDED: Runs = {
   checkpoints: [done(around(['old:quick', 'new:kill'])), 'kill', 'b'],
   sleep: [done(around(null)), 'b'],
   'pending-value': [done(around('old value')), 'b'],
+  'between-waits': [done(around(['failed', 'new:hang', 'early value'])), 'hang', 'b'],
   'pending-cancel': [cancelled('was cancelled'), 'undo-a'],
   'pending-retry': [done(around('new:flaky')), 'flaky', 'b'],
   'timed-out': [cancelled('timed out'), 'undo-a'],
@@ -36,7 +37,9 @@ const UNATTENDED: Runs = {
   undoing: [failed('broken'), 'hang', 'undo-a'],
   'retried-in-flight': [done(['old:receipt', 'old value', 'new:hang']), 'hang'],
   bystander: [done(around('new:hang')), 'hang', 'b'],
+  suspect: [done(around('old value')), 'b'],
   lethal: [done(around('old value')), 'b'],
+  'lethal-timed-out': [cancelled('timed out'), 'undo-a'],
 }
 
 const WAITING: Runs = {
@@ -48,6 +51,7 @@ const WAITING: Runs = {
   branches: [done(['new:left', 'old:middle', 'new:hang']), 'hang', 'left'],
   'same-values': [done(true)],
   'changed-true': [done([true, around('new value'), true]), 'b'],
+  'changed-false': [done([false, around('new value'), false]), 'b'],
   'changed-in-loop': [done(['old:free0', 'old:free1', 'old:fee2', 'new:fee3']), 'fee3'],
   retried: [afterWait(['old:a', 'old:flaky', 'old:b']), 'last'],
   'retried-collecting': [afterWait(['old:a', 'old:flaky', 'old:b', 'old:c']), 'last'],
@@ -58,6 +62,8 @@ const FAILED: Runs = {
   failed: [done(around('new:flaky')), 'flaky', 'b'],
   'failed-parent': [done(around('new:flaky')), 'child/flaky', 'child/b'],
   'failed-undo': [failed('broken'), 'flaky'],
+  'failed-collecting': [done(['old:a', 'new:flaky', 'old:b', 'old:c']), 'flaky'],
+  'failed-branches': [done(['new:flaky', 'old:right']), 'flaky'],
   'failed-catching': [done('new:receipt'), 'flaky', 'receipt'],
   'failed-again': [done(['old:receipt', 'old value', 'new:flaky-too']), 'flaky-too'],
 }
@@ -114,6 +120,7 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
   it('each run ends right, by itself, after a value or after a retry, and each step keeps its id', async () => {
     const bank = await open(kind)
     const { accounts, attempted } = bank
+    expect(await accounts.send('between-waits', 'go', 'early value')).toBe('sent')
     const stop = bank.work()
     await expectEnds(bank, UNATTENDED)
 

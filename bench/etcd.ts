@@ -1,7 +1,6 @@
 /** Calls of the etcd backend, beside one transaction per message and beside what the server can do at most. */
 import { contentionScenarios } from './etcd/contention.js'
 import { depthScenario } from './etcd/depth.js'
-import { latencyScenarios } from './etcd/latency.js'
 import { millrace } from './etcd/millrace.js'
 import { recipe } from './etcd/recipe.js'
 import { Server } from './etcd/server.js'
@@ -19,7 +18,6 @@ const server = await Server.start()
 const scenarios = [
   ...enqueueScenarios(server, products),
   ...claimScenarios(server, products),
-  ...latencyScenarios(server, products),
   ...contentionScenarios(server, products),
   depthScenario(),
 ]

@@ -4,7 +4,7 @@ import type { Answer, Request } from './redis/child.js'
 import { productNamed } from './redis/products.js'
 import { type Connection, now, type Store } from './redis/store.js'
 
-/** The interval of progress reports, unless the parent wants one for each message. */
+/** The interval of progress reports. */
 const TELL_MS = 10
 
 const [name = '', host = '', port] = process.argv.slice(2)
@@ -27,16 +27,14 @@ async function open(queue: string): Promise<void> {
   tell({ kind: 'opened' })
 }
 
-function consume(size: number, each: boolean): void {
+function consume(size: number): void {
   stop = new AbortController()
   const progress = () => tell({ kind: 'progress', handled, at: lastAt })
   const handler = async () => {
     handled += 1
     lastAt = now()
-    if (each) progress()
   }
   const telling = setInterval(progress, TELL_MS)
-  if (each) clearInterval(telling)
   consuming = (store?.consume(size, handler, stop.signal) ?? Promise.resolve()).finally(() => clearInterval(telling))
   tell({ kind: 'progress', handled, at: now() })
 }
@@ -56,7 +54,7 @@ function memory(): void {
 
 async function answer(request: Request): Promise<void> {
   if (request.kind === 'open') await open(request.queue)
-  else if (request.kind === 'consume') consume(request.size, request.each)
+  else if (request.kind === 'consume') consume(request.size)
   else if (request.kind === 'stop') await end()
   else memory()
 }

@@ -1,10 +1,10 @@
 /** Calls of the Redis backend, beside other queues on Redis and a script by hand. */
 import { installPeers, installServers } from './peers.js'
+import { abortScenarios } from './redis/aborts.js'
 import { blmove } from './redis/blmove.js'
 import { byHandFused } from './redis/by-hand.js'
 import { depthScenarios } from './redis/depth.js'
 import { idleScenarios } from './redis/idle.js'
-import { abortScenarios, latencyScenarios } from './redis/latency.js'
 import { memoryScenarios } from './redis/memory.js'
 import { processScenarios } from './redis/processes.js'
 import { products } from './redis/products.js'
@@ -29,7 +29,6 @@ const scenarios = [
   ...claimScenarios(server, all),
   ...bareScenarios(server, all),
   ...processScenarios(server, all),
-  ...latencyScenarios(server, waiting),
   ...abortScenarios(server, waiting),
   ...idleScenarios(server, waiting),
   ...memoryScenarios(server, all),

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { installPeers } from './peers.js'
 import { runBench } from './runner.js'
 import { depthScenarios } from './sqlite/depth.js'
-import { latencyScenarios } from './sqlite/latency.js'
 import { products } from './sqlite/products.js'
 import { POLL_MS } from './sqlite/store.js'
 import { claimScenarios, enqueueScenarios } from './sqlite/throughput.js'
@@ -16,7 +15,6 @@ const all = await products()
 const scenarios = (['full', 'normal'] as const).flatMap((durability) => [
   ...enqueueScenarios(all, durability),
   ...claimScenarios(all, durability),
-  ...latencyScenarios(all, durability),
 ])
 // Only without syncs, because waiting for the disk would hide the cost of a claim.
 scenarios.push(...depthScenarios(all, 'normal'))

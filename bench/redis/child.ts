@@ -6,8 +6,7 @@ import type { Address, Product } from './store.js'
 
 export type Request =
   | { readonly kind: 'open'; readonly queue: string }
-  /** With `each`, the process reports every message as soon as it is handled. */
-  | { readonly kind: 'consume'; readonly size: number; readonly each: boolean }
+  | { readonly kind: 'consume'; readonly size: number }
   | { readonly kind: 'stop' }
   | { readonly kind: 'memory' }
 
@@ -49,8 +48,8 @@ export class ChildConsumer {
     await this.#answer('opened')
   }
 
-  consume(size: number, each = false): void {
-    this.#ask({ kind: 'consume', size, each })
+  consume(size: number): void {
+    this.#ask({ kind: 'consume', size })
   }
 
   /** Fulfils with the time at which the last message was handled. */

@@ -1,27 +1,15 @@
-/** The time from a call of `enqueue` to an idle handler, and from an abort to the end of the consumer. */
+/** The time from an abort to the end of the consumer. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { PAYLOAD } from '../messages.js'
 import type { Sample, Scenario } from '../scenario.js'
 import { scaled, withConnection } from '../trial.js'
-import { ChildConsumer } from './child.js'
 import type { Server } from './server.js'
 import { now, type Product, type Store } from './store.js'
 
-const MESSAGES = 300
-/** The pause between two messages, so that the consumer waits again. */
-const PAUSE_MS = 5
 const ABORTS = 50
 /** The time for the consumer to start waiting. */
 const SETTLE_MS = 20
-
-export function latencyScenarios(server: Server, products: readonly Product[]): Scenario[] {
-  return [
-    scenario(server, 'latency: from the call to the handler, idle consumer in another process', products, (product) =>
-      there(server, product),
-    ),
-  ]
-}
 
 export function abortScenarios(server: Server, products: readonly Product[]): Scenario[] {
   const obeying = products.filter(({ signals }) => signals)
@@ -47,30 +35,6 @@ function scenario(
     },
   }))
   return { title, baseline: 'millrace', rounds: 3, contenders }
-}
-
-async function there(server: Server, product: Product): Promise<Sample> {
-  const child = await ChildConsumer.start(product, server.address)
-  try {
-    return await withConnection(product, server.address, async (connection) => {
-      const { enqueue } = await connection.open('bench')
-      await child.open('bench')
-      child.consume(1, true)
-      await sleep(10 * SETTLE_MS)
-      const latenciesMs: number[] = []
-      for (let index = 0; index < scaled(MESSAGES); index += 1) {
-        await sleep(PAUSE_MS)
-        const arrived = new Promise<number>((resolve) => (child.onProgress = resolve))
-        const began = now()
-        await enqueue(PAYLOAD)
-        latenciesMs.push((await arrived) - began)
-      }
-      await child.stop()
-      return { latenciesMs }
-    })
-  } finally {
-    await child.end()
-  }
 }
 
 function stopIdle(server: Server, product: Product): Promise<Sample> {

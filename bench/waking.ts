@@ -1,0 +1,27 @@
+// How soon a message wakes an idle worker, and what the message costs when thirty workers are idle.
+// Words choose scenarios: `latency` or `fleet`, and `redis`, `postgres`, `sqlite` or `etcd`.
+import { installPeers, installServers } from './peers.js'
+import { runBench } from './runner.js'
+import { POLL_MS } from './sqlite/store.js'
+import { chosen } from './trial.js'
+import { fleetScenario, latencyScenario } from './waking/scenarios.js'
+import { etcd, postgres, redis, sqlite } from './waking/stores.js'
+
+installPeers()
+installServers()
+
+await runBench({
+  title: 'Waking idle workers',
+  payload: '200 bytes of JSON',
+  durability: 'no commit waits for a disk',
+  packages: ['millrace', 'bullmq', 'bee-queue', 'graphile-worker', 'plainjob'],
+  notes: [
+    'Each contender has its own server. Its workers share a second process, and each has one lane and its own connections.',
+    `plainjob polls every ${POLL_MS} ms; its default is 1 000. pg-boss is left out, because it polls too.`,
+    'A proxy counts the calls of a fleet, with those of the producer. The processor time of a server comes from /proc of Linux.',
+  ],
+  rounds: 3,
+  scenarios: chosen([...[redis, postgres, sqlite, etcd].map(latencyScenario), ...[redis, postgres].map(fleetScenario)]),
+})
+// A peer may leave timers behind that would keep the process alive.
+process.exit()

@@ -119,6 +119,21 @@ describe('a retry', () => {
     expect([end, done.length]).toEqual([{ state: 'done', result: ['aa', 'bb', 'cc'] }, 6])
   })
 
+  it('keeps a step from before the first await, which an earlier retry has begun again', async () => {
+    const played = await retried([['a', 'b'], ['a']], (effect) => async (run) => {
+      const first = run.do('first', (step) =>
+        step.attempt === 1 ? Promise.reject(new Error('once')) : effect('first')(step),
+      )
+      const error = await run.do('a', effect('a')).then(
+        () => {},
+        (thrown) => thrown,
+      )
+      await Promise.all([first, run.do('b', effect('b'))])
+      if (error) throw error
+    })
+    expect(played).toEqual({ end: { state: 'done' }, done: ['b', 'first', 'a'] })
+  })
+
   it('does not sleep a second time', async () => {
     const { end } = await retried(
       [['a']],

@@ -4,16 +4,22 @@ import { marbles } from 'millrace/testing'
 import { type Run, Workflow } from 'millrace/workflow'
 
 const DAY = 86_400_000
-const sendMail = async (user: string, text: string): Promise<void> => console.log(`to ${user}: ${text}`)
 
-async function onboard(run: Run, user: string): Promise<void> {
-  await run.do('welcome', () => sendMail(user, 'Welcome!'))
-  const project = await run.receive<string>('first project', { timeoutMs: 3 * DAY })
-  await run.do('follow up', () => sendMail(user, project ? `Tips for ${project}` : 'Need a hand?'))
+/** The service sends one mail for each key. So a step that runs again after a crash sends no second mail. */
+type SendMail = (user: string, text: string, idempotencyKey: string) => Promise<void>
+
+/** The service is an argument, so that `crashSweep` can test the function with a fake. */
+export function onboardWith(sendMail: SendMail): (run: Run, user: string) => Promise<void> {
+  return async (run, user) => {
+    await run.do('welcome', ({ id }) => sendMail(user, 'Welcome!', id))
+    const project = await run.receive<string>('first project', { timeoutMs: 3 * DAY })
+    await run.do('follow up', ({ id }) => sendMail(user, project ? `Tips for ${project}` : 'Need a hand?', id))
+  }
 }
 
 // With SQLite or Redis as the backend, the process may end during the three days.
 async function main(): Promise<void> {
+  const onboard = onboardWith(async (user, text) => console.log(`to ${user}: ${text}`))
   const onboarding = new Workflow<string, void>('onboarding', { backend: memoryBackend() })
   const shutdown = new AbortController()
   void onboarding.work(onboard, { signal: shutdown.signal, blockWhen: (error) => error instanceof TypeError })

@@ -6,6 +6,7 @@
  */
 import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
+import { defaultScheduler } from './default-scheduler.js'
 import type { Claim } from './driver.js'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
@@ -51,6 +52,8 @@ export function claimedAtOf({ leaseExpiresAt, leaseMs }: Claim): number {
 
 /** Without this, a process that waits only for an `AbortSignal.timeout()` would exit before the signal aborts. */
 export function keepProcessAlive(): Timer {
+  // Virtual time keeps the process alive by itself. A worker that the test leaves behind must not do so afterwards.
+  if (defaultScheduler()) return { stop: () => {} }
   const interval = setInterval(() => {}, MAX_TIMER_MS)
   return { stop: () => clearInterval(interval) }
 }

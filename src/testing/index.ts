@@ -8,6 +8,9 @@ export type { Inspection } from '../sources/memory/backend.js'
 export { type CancelSweep, cancelSweep, type SweepReport } from './cancel-sweep.js'
 export { conformance } from './conformance/index.js'
 export type { ConformanceOptions, ScenarioInfo, TestRunner } from './conformance/kit.js'
+export { type CrashSweepReport, crashSweep } from './crash-sweep/crash-sweep.js'
+export type { CrashFinding } from './crash-sweep/findings.js'
+export type { CaseResult, CrashSweep, FakeHelpers, OutsideHelpers, WorkerHelpers } from './crash-sweep/options.js'
 export * from './deprecated.js'
 export {
   type Fault,

@@ -31,7 +31,7 @@ const yieldToEventLoop = globalThis.setImmediate
 let previous: Promise<unknown> = Promise.resolve()
 
 export class VirtualTime extends TestScheduler {
-  readonly #lastFrame: number
+  #lastFrame: number
   readonly #startAt: number
   readonly #expectations = new Expectations()
   #waiting: { readonly frame: number; readonly resolve: () => void }[] = []
@@ -65,6 +65,11 @@ export class VirtualTime extends TestScheduler {
   /** Fulfils when everything that is scheduled up to a frame has happened. Default: the last frame. */
   until(frame = this.#lastFrame): Promise<void> {
     return new Promise((resolve) => this.#waiting.push({ frame, resolve }))
+  }
+
+  /** Makes this frame the last one. */
+  end(): void {
+    this.#lastFrame = this.frame
   }
 
   /** Runs a test after the ones before it. Rejects with its error, or with that of the first expectation that fails. */

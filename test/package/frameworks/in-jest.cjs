@@ -9,7 +9,7 @@ const { memoryBackend } = require('millrace/memory')
 const { postgresBackend } = require('millrace/postgres')
 const { redisBackend } = require('millrace/redis')
 const { sqliteBackend } = require('millrace/sqlite')
-const { marbles } = require('millrace/testing')
+const { crashSweep, marbles } = require('millrace/testing')
 const { Task, Workflow } = require('millrace/workflow')
 const { delay, of } = require('rxjs')
 
@@ -56,6 +56,14 @@ it('plays marbles', () =>
     const slowly = mergeMap(({ payload }) => of(payload).pipe(delay(2)), 1)
     expectObservable(pipe(testQueue('ab').source(), slowly), '^-----!').toBe('--a-b')
   }))
+
+it('finds a doubled effect and a random result in a crash sweep', async () => {
+  const sweeping = crashSweep({
+    fakes: ({ effect }) => effect,
+    workflow: (effect) => (run) => run.do('mail', () => effect('mail')).then(Math.random),
+  })
+  await expect(sweeping).rejects.toMatchObject({ findings: [{ kind: 'twice', step: 'mail' }, { kind: 'replay' }] })
+})
 
 it('runs a workflow', async () => {
   const [backend, stop] = [memoryBackend(), new AbortController()]

@@ -1,0 +1,135 @@
+/**
+ * Plays one case: starts a run, disturbs it as the plan says, waits until no timer is left, and judges the result.
+ */
+import { isPromise } from 'node:util/types'
+import { InvalidOptionError } from '../../contract/errors.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import type { RunStatus } from '../../workflow/index.js'
+import { Workflow } from '../../workflow/workflow.js'
+import { WORKFLOW_NAME } from './attempt.js'
+import type { Mistake } from './findings.js'
+import type { AnySweep, OutsideHelpers } from './options.js'
+import { nameOf, type Plan, unknownCase, type Way, WORKER_ENDS } from './plan.js'
+import { enableScopes, scopes } from './scope.js'
+import { SweptWorker } from './worker.js'
+import { World } from './world.js'
+
+const RUN_ID = 'run-1'
+const START_AT = Date.UTC(2030, 0, 1)
+
+export class Case {
+  readonly world: World
+  /** The workflow as a process sees it that never crashes. */
+  readonly #client: Workflow
+  #worker!: SweptWorker
+  #fakes: unknown
+
+  constructor(
+    readonly sweep: AnySweep,
+    readonly plan: Plan,
+  ) {
+    this.world = new World(plan, sweep.startAt ?? START_AT, (way) => this.#disturb(way))
+    this.#client = new Workflow(WORKFLOW_NAME, { ...sweep.options, backend: this.world.store })
+  }
+
+  /** Fulfils with the first mistake, if there is one. */
+  async play(): Promise<Mistake | undefined> {
+    const { world } = this
+    let result!: RunStatus | Mistake
+    await world.time.play(async () => {
+      const disableScopes = enableScopes()
+      try {
+        result = await Promise.race([world.mistake, this.#runToEnd()])
+      } finally {
+        world.end()
+        disableScopes()
+      }
+    })
+    if ('kind' in result) return result
+    if (world.pending.length > 0) return this.#onUnreached()
+    if (!result.end) return endlessWaitOf(result)
+    return world.effects.findMistake(result, world.attempts) ?? this.#check(result)
+  }
+
+  async #runToEnd(): Promise<RunStatus> {
+    const { effect, sleep, scope, time } = this.world
+    this.#fakes = scopes.run(scope, () => this.sweep.fakes?.({ effect, sleep }))
+    if (isPromise(this.#fakes))
+      throw new InvalidOptionError('crashSweep.fakes', this.sweep.fakes, 'a function that returns no promise')
+    await this.#client.start(this.sweep.input, { id: RUN_ID })
+    this.#startWorker(false)
+    void scopes.run(scope, () => this.#playOutside())
+    await time.until()
+    // The function may have caught the failure, and wait for a value that `outside` does not know of.
+    if (this.plan[0]?.way === 'fail' && (await this.#client.cancel(RUN_ID)) === 'cancelling') await time.until()
+    return (await this.#client.status(RUN_ID)) as RunStatus
+  }
+
+  #startWorker(isSuccessor: boolean): void {
+    this.#worker = new SweptWorker(this.world, isSuccessor)
+    this.#worker.start(this.sweep, this.#fakes)
+  }
+
+  #disturb(way: Way): void {
+    const refuse = (error: unknown): void => this.world.refuse(error)
+    if (way === 'cancel') this.#client.cancel(RUN_ID).catch(refuse)
+    if (WORKER_ENDS.includes(way)) this.#replaceWorker(way).catch(refuse)
+  }
+
+  async #replaceWorker(way: Way): Promise<void> {
+    if (way === 'stop') await this.#worker.stop()
+    else this.#worker.kill()
+    await this.world.sleep(0)
+    this.#startWorker(true)
+  }
+
+  async #playOutside(): Promise<void> {
+    const helpers: OutsideHelpers = {
+      send: (name, value) => this.#client.send(RUN_ID, name, value),
+      post: (name, value) => this.#client.post(RUN_ID, name, value),
+      cancel: () => this.#client.cancel(RUN_ID),
+      sleep: this.world.sleep,
+    }
+    try {
+      await this.sweep.outside?.(helpers, this.#fakes)
+    } catch (error) {
+      this.world.report(this.#thrownBy('outside', error))
+    }
+  }
+
+  async #check(status: RunStatus): Promise<Mistake | undefined> {
+    const { sweep, plan, world } = this
+    // Otherwise a typo in a fake would fail the first step, and the sweep would pass without seeing the others.
+    if (!sweep.check && plan.length === 0 && status.end?.state === 'failed') {
+      const message = `The undisturbed run failed: ${status.end.reason}. If the run should fail, pass a check.`
+      return { kind: 'check', step: status.steps.findLast(({ isUndo }) => !isUndo)?.name, message }
+    }
+    try {
+      await sweep.check?.({ name: nameOf(plan), fakes: this.#fakes, status, effects: world.effects.names })
+      return undefined
+    } catch (error) {
+      return this.#thrownBy('check', error)
+    }
+  }
+
+  /** A case that misses its point has tested nothing, so it must not pass. */
+  #onUnreached(): Mistake {
+    if (this.sweep.only !== undefined) throw unknownCase(this.sweep.only)
+    const message =
+      'The run has not reached a point that it passed in an earlier case. Make all state inside fakes() or workflow(), and let ' +
+      'no UUID or random bytes choose or name the steps.'
+    return { kind: 'stuck', step: this.world.step, message }
+  }
+
+  #thrownBy(callback: string, cause: unknown): Mistake {
+    const step = this.plan.length > 0 ? this.world.step : undefined
+    const place = step === undefined ? '' : ` after a disturbance at step "${step}"`
+    return { kind: 'check', step, message: `Your ${callback}() threw${place}: ${describeReason(cause)}`, cause }
+  }
+}
+
+function endlessWaitOf({ steps }: RunStatus): Mistake {
+  const step = steps.find(({ isOver }) => !isOver)?.name
+  const message = `The run waits for ever at step "${step}". Send its value, or cancel the run, in outside().`
+  return { kind: 'stuck', step, message }
+}

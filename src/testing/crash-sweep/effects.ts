@@ -1,0 +1,119 @@
+/**
+ * The effects of one case, and the rules for them.
+ *
+ * A step runs at least once, so a second attempt is no mistake. The mistake is a second attempt that changes the world again.
+ */
+import { InvalidOptionError } from '../../contract/errors.js'
+import { callable, checkOptions, type Rule, type Rules } from '../../contract/options.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import type { RunStatus } from '../../workflow/index.js'
+import type { Attempt } from './attempt.js'
+import type { Mistake } from './findings.js'
+import type { EffectOptions } from './options.js'
+
+interface Effect extends EffectOptions {
+  readonly name: string
+  readonly attempt: Attempt | undefined
+  readonly result: Promise<unknown>
+  /** The later attempts that have come with its key. */
+  readonly repeats: Set<Attempt | undefined>
+}
+
+const text: Rule = (value, field) => {
+  if (typeof value !== 'string') throw new InvalidOptionError(field, value, 'a string')
+}
+const RULES = { key: text, undoneBy: text } satisfies Rules<EffectOptions>
+
+export function checkEffect(name: unknown, options: unknown, apply: unknown): void {
+  text(name, 'effect.name')
+  checkOptions(options, 'effect', RULES)
+  if (apply !== undefined) callable(apply, 'effect.apply')
+}
+
+export class Effects {
+  #effects: Effect[] = []
+
+  get names(): string[] {
+    return this.#effects.map(({ name }) => name)
+  }
+
+  add(name: string, options: EffectOptions, attempt: Attempt | undefined, apply?: () => unknown): Promise<unknown> {
+    const { key, undoneBy } = options
+    const first = this.#effects.find((effect) => key !== undefined && effect.key === key && effect.name === name)
+    first?.repeats.add(attempt)
+    if (first) return first.result
+    const result: Promise<unknown> = new Promise((resolve) => resolve(apply?.())).catch((error) => {
+      this.#effects = this.#effects.filter((effect) => effect.result !== result)
+      throw error
+    })
+    this.#effects.push({ name, key, undoneBy, attempt, result, repeats: new Set() })
+    return result
+  }
+
+  /** Returns the first mistake only. A doubled charge also lacks a refund, but that finding would mislead. */
+  findMistake(status: RunStatus, attempts: readonly Attempt[]): Mistake | undefined {
+    if (status.state === 'done') return this.#findDoubled()
+    return this.#findDoubled() ?? findFailedRepeat(attempts) ?? findFailedUndo(status) ?? this.#findNotUndone(status)
+  }
+
+  /** An attempt may finish the work of an earlier one. But after an attempt that has done all its work, each effect is too much. */
+  #findDoubled(): Mistake | undefined {
+    for (const [index, { name, attempt }] of this.#effects.entries()) {
+      if (!attempt) continue
+      const earlier = withoutUndone(this.#effects.slice(0, index)).filter(
+        (effect) => effect.attempt !== attempt && effect.attempt?.id === attempt.id,
+      )
+      const first =
+        earlier.find((effect) => effect.name === name && !effect.repeats.has(attempt)) ??
+        earlier.findLast((effect) => isComplete(effect.attempt))
+      if (!first) continue
+      const problem =
+        first.name === name
+          ? `its effect "${name}" happened twice. Give the service the id of the step as an idempotency key`
+          : `had the effect "${name}" after "${first.name}". Each attempt must make the same calls, so take their arguments from the results of steps`
+      return { kind: 'twice', step: attempt.step, message: `Step "${attempt.step}" ran again, and ${problem}.` }
+    }
+    return undefined
+  }
+
+  #findNotUndone({ state }: RunStatus): Mistake | undefined {
+    const missed = withoutUndone(this.#effects).find(({ undoneBy, attempt }) => undoneBy !== undefined && attempt)
+    if (!missed) return undefined
+    const { name, undoneBy, attempt } = missed
+    const message =
+      `The run ended as ${state}, but no "${undoneBy}" followed the effect "${name}" of step "${attempt?.step}". ` +
+      `The effects were: ${this.names.join(', ')}. ${UNDO_REMEDY}`
+    return { kind: 'undo', step: attempt?.step, message }
+  }
+}
+
+const UNDO_REMEDY = 'Call run.undo before the step, because a step can take effect and then fail or lose its result.'
+
+/** A service may refuse a repeat, as a table with a unique index does. */
+function findFailedRepeat(attempts: readonly Attempt[]): Mistake | undefined {
+  for (const { id, step } of attempts.filter(isComplete)) {
+    const { end, isInterrupted } = attempts.findLast((attempt) => attempt.id === id) as Attempt
+    if (typeof end !== 'object' || isInterrupted) continue
+    const message = `Step "${step}" succeeded, ran again, and then failed: ${describeReason(end.error)}`
+    return { kind: 'twice', step, message, cause: end.error }
+  }
+  return undefined
+}
+
+function findFailedUndo({ undoFailed: [step], undoReasons }: RunStatus): Mistake | undefined {
+  return step === undefined ? undefined : { kind: 'undo', step, message: `Undo "${step}" failed: ${undoReasons[step]}` }
+}
+
+function withoutUndone(effects: readonly Effect[]): Effect[] {
+  const standing: Effect[] = []
+  for (const effect of effects) {
+    const undone = standing.findLastIndex(({ undoneBy }) => undoneBy === effect.name)
+    if (undone >= 0) standing.splice(undone, 1)
+    standing.push(effect)
+  }
+  return standing
+}
+
+function isComplete(attempt: Attempt | undefined): boolean {
+  return attempt?.end === 'returned' && !attempt.isInterrupted
+}

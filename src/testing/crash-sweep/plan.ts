@@ -1,0 +1,57 @@
+/**
+ * The cases of a sweep, and their names.
+ *
+ * A case is deterministic. So each point that one case has passed is a place at which a further case can differ from it.
+ */
+import { InvalidOptionError } from '../../contract/errors.js'
+
+/** `'stop'` and `'crash'` end the worker. `'fail'` fails a step and `'cancel'` cancels the run, so that its undos are due. */
+export type Way = 'stop' | 'crash' | 'fail' | 'cancel'
+
+export interface Point {
+  /** Such as `before store call 4` or `after effect 1 of step "charge"`. */
+  readonly name: string
+  readonly ways: readonly Way[]
+}
+
+interface Disturbance {
+  readonly way: Way
+  readonly point: string
+}
+
+/** The disturbances of one case, in their order. */
+export type Plan = readonly Disturbance[]
+
+export const WORKER_ENDS: readonly Way[] = ['stop', 'crash']
+
+const UNDISTURBED = 'undisturbed'
+const SEPARATOR = /, then (?=(?:stop|crash) (?:before|after|during) )/
+
+/** The plans that add one disturbance to `plan`. `points` are the points that its case has passed after its last disturbance. */
+export function plansAfter(plan: Plan, points: readonly Point[]): Plan[] {
+  const adding = (ways: readonly Way[], point: string): Plan[] => ways.map((way) => [...plan, { way, point }])
+  const last = plan.at(-1)
+  if (!last) return points.flatMap(({ name, ways }) => adding(ways, name))
+  if (last.way === 'fail') return points.flatMap(({ name }) => adding(WORKER_ENDS, name))
+  // The failures have swept the undos already. A cancel adds only the step that it interrupts.
+  return last.way === 'cancel' ? adding(WORKER_ENDS, last.point) : []
+}
+
+export function nameOf(plan: Plan): string {
+  return plan.map(({ way, point }) => `${way} ${point}`).join(', then ') || UNDISTURBED
+}
+
+export function parsePlan(name: unknown): Plan {
+  if (name === UNDISTURBED) return []
+  return String(name)
+    .split(SEPARATOR)
+    .map((part) => {
+      const [, way, point] = /^(stop|crash|fail|cancel) (.+)$/s.exec(part) ?? []
+      if (point === undefined) throw unknownCase(name)
+      return { way: way as Way, point }
+    })
+}
+
+export function unknownCase(name: unknown): InvalidOptionError {
+  return new InvalidOptionError('crashSweep.only', name, 'the name of a case that this workflow reaches')
+}

@@ -1,0 +1,135 @@
+/**
+ * One process of a case. It works on the workflow, on its child workflows and on its tasks, until the sweep ends it.
+ */
+import { type Clock, clockOf, sleep } from '../../contract/clock.js'
+import type { Backend } from '../../contract/driver.js'
+import { InvalidOptionError } from '../../contract/errors.js'
+import type { Failure } from '../../contract/events.js'
+import { callable, checkOptions } from '../../contract/options.js'
+import { describeReason } from '../../engine/reporting/describe.js'
+import { NonRetryableError } from '../../workflow/errors.js'
+import type { Closure, Run } from '../../workflow/index.js'
+import { Task } from '../../workflow/task.js'
+import { Workflow } from '../../workflow/workflow.js'
+import { Attempt, type AttemptHost, stepOf, WORKFLOW_NAME } from './attempt.js'
+import type { Mistake } from './findings.js'
+import { mortalBackend, never } from './mortal-backend.js'
+import { type AnySweep, SWEPT_RULES, type SweptFunction, type SweptOptions, type WorkerHelpers } from './options.js'
+import type { Way } from './plan.js'
+import { functionScope, scopes } from './scope.js'
+import { Trace, type TraceHost } from './trace.js'
+import { DAY_MS, HORIZON_MS, type World } from './world.js'
+
+/** With the defaults, the hourly checks of a step and the deletion of the run would add points that teach nothing. */
+const QUIET = { keepMs: 2 * HORIZON_MS, checkMs: 30 * DAY_MS, onWarning: (): void => {} }
+/** An attempt stands still for so long after a cancel, so that the cancel reaches the attempt at its point. */
+const CANCEL_PAUSE_MS = 100
+const WAITS: readonly string[] = ['sleep', 'sleepUntil', 'waitFor', 'receive'] satisfies (keyof Run)[]
+
+export class SweptWorker implements AttemptHost, TraceHost {
+  readonly clock: Clock
+  readonly #backend: Backend
+  readonly #shutdown = new AbortController()
+  readonly #working: Promise<unknown>[] = []
+  #isKilled = false
+
+  constructor(
+    readonly world: World,
+    readonly isSuccessor: boolean,
+  ) {
+    this.#backend = mortalBackend(world.store, this.#isAlive, () => world.onStoreCall())
+    this.clock = clockOf(this.#backend.scheduler)
+  }
+
+  start({ workflow, options = {}, work = {} }: AnySweep, fakes: unknown): void {
+    const swept: unknown = workflow(fakes, { task: this.#task, child: this.#child })
+    if (typeof swept !== 'function') {
+      // The function of the workflow itself was passed, and fails for lack of a run.
+      Promise.resolve(swept).catch(() => {})
+      throw new InvalidOptionError('crashSweep.workflow', workflow, 'of the form (fakes) => (run, input) => …')
+    }
+    this.#child(WORKFLOW_NAME, swept as SweptFunction<unknown, unknown>, { options, work })
+  }
+
+  /** The process exits after its stop, and takes along the closures that have outlasted the grace. */
+  async stop(): Promise<void> {
+    this.#shutdown.abort()
+    await Promise.all(this.#working)
+    this.kill()
+  }
+
+  kill(): void {
+    this.#isKilled = true
+  }
+
+  async pass(point: string, ways: readonly Way[], attempt: Attempt): Promise<void> {
+    if (!this.#isAlive()) return never()
+    const way = this.world.onStepPoint(point, ways, attempt)
+    if (way === 'fail') throw new NonRetryableError(`crashSweep has failed step "${attempt.step}" on purpose`)
+    if (way === 'cancel') await sleep(this.clock, CANCEL_PAUSE_MS)
+    if (!this.#isAlive()) return never()
+  }
+
+  wrapClosure(closure: Closure, isUndo: boolean): Closure {
+    return (context) => this.#attempt(context.id, isUndo, () => closure(context))
+  }
+
+  onCall(method: string, step: string): void {
+    if (method === 'undo') this.world.undos.add(step)
+    if (WAITS.includes(method) && this.#isAlive()) this.world.onStepPoint(`during step "${step}"`, ['cancel'], { step })
+  }
+
+  report(mistake: Mistake): void {
+    if (this.#isAlive()) this.world.report(mistake)
+  }
+
+  readonly #isAlive = (): boolean => !this.#isKilled && !this.world.isOver
+
+  readonly #task: WorkerHelpers['task'] = (name, handler, given = {}) => {
+    callable(handler, 'task.handler')
+    const { options, work } = checkOptions(given, 'task', SWEPT_RULES)
+    const task = new Task(name, { onWarning: QUIET.onWarning, ...options, backend: this.#backend })
+    const attempting: typeof handler = (delivery) => {
+      const isUndo = this.world.undos.has(stepOf(delivery.id).replace(/#\d+$/, ''))
+      return this.#attempt(delivery.id, isUndo, () => handler(delivery))
+    }
+    this.#keep(task.work(attempting, { onFailure: () => {}, ...work, signal: this.#shutdown.signal }))
+    return task as never
+  }
+
+  readonly #child = <I, O>(name: string, swept: SweptFunction<I, O>, given: SweptOptions = {}): Workflow<I, O> => {
+    callable(swept, 'child.work')
+    const { options, work } = checkOptions(given, 'child', SWEPT_RULES)
+    const workflow = new Workflow<I, O>(name, { ...QUIET, ...options, backend: this.#backend })
+    const onFailure = (failure: Failure): void => {
+      if (failure.step === undefined && failure.next === 'retry') this.#onBlocked(failure.error)
+      work?.onFailure?.(failure)
+    }
+    const tracing: SweptFunction<I, O> = (run, input) => this.#trace(name, swept, run, input)
+    this.#keep(workflow.work(tracing, { ...work, onFailure, signal: this.#shutdown.signal }))
+    return workflow
+  }
+
+  #keep(working: Promise<unknown>): void {
+    this.#working.push(working.catch((error) => this.world.refuse(error)))
+  }
+
+  #trace<I, O>(workflow: string, swept: SweptFunction<I, O>, run: Run, input: I): Promise<O> {
+    if (!this.#isAlive()) return never()
+    const { traces, time } = this.world
+    const trace = new Trace(this, workflow, traces.get(run.id))
+    traces.set(run.id, trace)
+    return scopes.run(functionScope(time.now, this.isSuccessor), () => trace.record(swept, run, input))
+  }
+
+  #attempt<R>(id: string, isUndo: boolean, work: () => R | PromiseLike<R>): Promise<R> {
+    const attempt = new Attempt(this, id, isUndo)
+    this.world.attempts.push(attempt)
+    return scopes.run({ ...this.world.scope, attempt }, () => attempt.run(work))
+  }
+
+  #onBlocked(cause: unknown): void {
+    const message = `The run is blocked: ${describeReason(cause)}`
+    this.report({ kind: 'stuck', step: this.world.step, message, cause })
+  }
+}

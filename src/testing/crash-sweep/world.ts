@@ -1,0 +1,167 @@
+/**
+ * The parts of a case that outlive its workers: the time, the store, the effects, and the points that the run has passed.
+ */
+import type { SchedulerAction, Subscription } from 'rxjs'
+import { inBackground } from '../../contract/background.js'
+import { clockOf, sleep } from '../../contract/clock.js'
+import { duration } from '../../contract/options.js'
+import { deferred } from '../../engine/async/deferred.js'
+import { MemoryBackend } from '../../sources/memory/backend.js'
+import { VirtualTime } from '../virtual-time.js'
+import type { Attempt } from './attempt.js'
+import { checkEffect, Effects } from './effects.js'
+import type { Mistake } from './findings.js'
+import type { FakeHelpers } from './options.js'
+import { type Plan, type Point, type Way, WORKER_ENDS } from './plan.js'
+import { type Scope, scopes, seededRandom } from './scope.js'
+import type { Trace } from './trace.js'
+
+export const DAY_MS = 86_400_000
+/** A later timer counts as never. */
+export const HORIZON_MS = 20 * 365 * DAY_MS
+/** A case with more timers and store calls counts as endless. */
+const MAX_EVENTS = 30_000
+/** A long step renews its lease again and again. Only the store calls of so many instants after a step's point are points. */
+const MAX_QUIET_INSTANTS = 4
+
+/** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
+class ScopedTime extends VirtualTime {
+  constructor(
+    startAt: number,
+    readonly onTimer: () => void,
+  ) {
+    super(HORIZON_MS, startAt)
+  }
+
+  override schedule<T>(work: (this: SchedulerAction<T>, state?: T) => void, delayMs = 0, state?: T): Subscription {
+    this.onTimer()
+    const scope = scopes.getStore()
+    if (!scope?.attempt) return super.schedule(work, delayMs, state)
+    scope.attempt.onVirtualTimer(delayMs)
+    function workInScope(this: SchedulerAction<T>, present?: T): void {
+      scopes.run(scope as Scope, () => work.call(this, present))
+    }
+    return super.schedule(workInScope, delayMs, state)
+  }
+}
+
+export class World {
+  readonly time: VirtualTime
+  readonly store: MemoryBackend
+  readonly scope: Scope
+  readonly effects = new Effects()
+  readonly attempts: Attempt[] = []
+  /** The latest call of the function for each run. */
+  readonly traces = new Map<string, Trace>()
+  readonly undos = new Set<string>()
+  /** The points since the last disturbance. */
+  points: Point[] = []
+  /** The disturbances that are still to come. */
+  pending: Plan
+  /** The step of the last disturbance. In the undisturbed case, the latest step. */
+  step: string | undefined
+  isOver = false
+  readonly #mistake = deferred<Mistake>()
+  readonly #visits = new Map<string, number>()
+  readonly #quietInstants = new Set<number>()
+  #failing: string | undefined
+  #storeCalls = 0
+  #events = 0
+
+  constructor(
+    readonly plan: Plan,
+    startAt: number,
+    readonly disturb: (way: Way) => void,
+  ) {
+    this.pending = plan
+    this.time = new ScopedTime(startAt, () => this.#countEvent())
+    this.store = new MemoryBackend(this.time)
+    this.scope = { now: this.time.now, random: seededRandom('world') }
+  }
+
+  /** Fulfils with the first mistake that ends the case early. Rejects if the sweep itself was called wrongly. */
+  get mistake(): Promise<Mistake> {
+    return this.#mistake.promise
+  }
+
+  report(mistake: Mistake): void {
+    this.#mistake.resolve(mistake)
+  }
+
+  refuse(error: unknown): void {
+    this.#mistake.reject(error)
+  }
+
+  end(): void {
+    this.isOver = true
+    this.time.end()
+  }
+
+  readonly effect: FakeHelpers['effect'] = async (name, options = {}, apply = undefined) => {
+    this.#checkArguments(() => checkEffect(name, options, apply))
+    const { attempt, isFunction } = scopes.getStore() ?? {}
+    if (isFunction) {
+      const message = `The function has the effect "${name}" outside a step, so each replay repeats it. Put the call into run.do.`
+      this.report({ kind: 'twice', step: this.step, message })
+    }
+    const add = (): Promise<never> => this.effects.add(name, options, attempt, apply) as Promise<never>
+    return attempt ? attempt.aroundEffect(add) : add()
+  }
+
+  readonly sleep: FakeHelpers['sleep'] = async (ms) => {
+    this.#checkArguments(() => duration(0)(ms, 'sleep.ms'))
+    return sleep(scopes.getStore()?.attempt?.host.clock ?? clockOf(this.time), ms)
+  }
+
+  /** Passes the point before a store call. The returned function passes the point after it. */
+  onStoreCall(): () => void {
+    this.#countEvent()
+    const call = `store call ${++this.#storeCalls}`
+    if (this.#quietInstants.add(this.time.frame).size > MAX_QUIET_INSTANTS) return () => {}
+    this.#pass(`before ${call}`, [])
+    return () => this.#pass(`after ${call}`, [])
+  }
+
+  /** Returns how the run is disturbed at this point. A step that the sweep has failed fails here in each further attempt. */
+  onStepPoint(place: string, ways: readonly Way[], { step, id }: { step: string; id?: string }): Way | undefined {
+    this.#quietInstants.clear()
+    if (this.plan.length === 0 || this.pending.length > 0) this.step = step
+    if (this.#failing === `${id} ${place}`) return 'fail'
+    const visit = (this.#visits.get(place) ?? 0) + 1
+    this.#visits.set(place, visit)
+    const way = this.#pass(visit > 1 ? `${place} (${visit})` : place, ways)
+    if (way === 'fail') this.#failing = `${id} ${place}`
+    return way
+  }
+
+  #pass(name: string, ways: readonly Way[]): Way | undefined {
+    this.points.push({ name, ways: [...WORKER_ENDS, ...ways] })
+    const due = this.pending.filter(({ point }) => point === name)
+    for (const { way } of due) {
+      this.pending = this.pending.slice(1)
+      this.points = []
+      for (const attempt of this.attempts) attempt.interrupt()
+      inBackground(() => this.disturb(way))
+    }
+    return due[0]?.way
+  }
+
+  /** Otherwise the error would pass for the failure of a step. */
+  #checkArguments(check: () => void): void {
+    try {
+      check()
+    } catch (error) {
+      this.refuse(error)
+      throw error
+    }
+  }
+
+  #countEvent(): void {
+    if (++this.#events !== MAX_EVENTS) return
+    const step = this.attempts.findLast(({ end }) => !end)?.step ?? this.step
+    const message =
+      `The run is still busy at step "${step}" after ${MAX_EVENTS} timers and store calls. ` +
+      'Cancel an endless run in outside(), and let each fake answer.'
+    this.report({ kind: 'stuck', step, message })
+  }
+}

@@ -7,7 +7,7 @@
  * at work, it skips that state.
  */
 
-import { inBackground } from '../../contract/background.js'
+import { inDriverContext } from '../../contract/background.js'
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { AsyncCodec } from '../../contract/codec.js'
@@ -153,13 +153,13 @@ export class OpenQueue<T> implements Closable {
   /** Starts a store call outside the order of the program's calls, and outside their async context. Its time can still be limited. */
   send<R>(verb: Verb<R>, boundMs?: number): StoreCall<R> {
     const call = new StoreCall(this.#context, verb, boundMs)
-    inBackground(() => call.send())
+    inDriverContext(() => call.send())
     return call
   }
 
   /** As `send`, and fulfils with the answer. Rejects with `BackendUnavailableError` when none comes in time. */
   request<R>(verb: Verb<R>, options?: CallOptions): Promise<R> {
-    return inBackground(() => this.#request(verb, options))
+    return inDriverContext(() => this.#request(verb, options))
   }
 
   #request<R>(verb: Verb<R>, { boundMs = CALL_BOUND_MS, signal }: CallOptions = {}): Promise<R> {

@@ -16,6 +16,7 @@ import { type Call, isSameWork } from '../replay/calls.js'
 import type { Replay } from '../replay/replay.js'
 import { isSamePlace } from '../replay/stack.js'
 import type { Trace, TracedCall } from '../replay/trace.js'
+import type { History, Pass } from '../stored/history.js'
 import { hasEffects, isSuccess, type Step } from '../stored/step.js'
 import { resume } from './resume.js'
 
@@ -55,19 +56,25 @@ export function earlierStepOf(replay: Replay, call: Call): Step | RunError | und
   return hasEffects(step) && hasResults ? refusal(replay, call, DIFFERENT) : undefined
 }
 
-function findSetAside({ trace, earlier }: Replay, { name }: Call): Step | string | undefined {
+function findSetAside({ history, trace, earlier }: Replay, { name }: Call): Step | string | undefined {
   const call = trace.get(name)
   if (!call) return undefined
   for (const { pass, trace: then } of earlier.toReversed()) {
     const twins = then.twinsOf(call)
     const twin = twins.find((each) => pass.setAside.has(each.name))
-    if (!twin) continue
+    if (!twin || wasRepeated(history, pass, trace.twinsOf(call)[twins.length - 1])) continue
     const step = pass.setAside.get(twin.name) as Step
     if (twins.length > 1 || trace.twinsOf(call).length > 1 || isOfLaterRound(twin, then, trace))
       return hasEffects(step) ? REPEATED : undefined
     return !twin.payloads || isDeepStrictEqual(twin.payloads, call.payloads) ? step : DIFFERENT
   }
   return undefined
+}
+
+/** Version 0.4.0 has repeated such steps under new ids. Once it has repeated the last twin, a further call is new work. */
+function wasRepeated(history: History, pass: Pass, lastTwin: TracedCall | undefined): boolean {
+  const step = lastTwin && history.ended.get(lastTwin.name)
+  return step !== undefined && step.index >= pass.history.nextIndex
 }
 
 /**

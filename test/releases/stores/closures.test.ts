@@ -117,6 +117,15 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
     expect(await accounts.post('posts', 'vote', 'again', { id: 'taken' })).toBe('duplicate')
   })
 
+  it('a run goes on although the code has dropped its change, as that release allowed', async () => {
+    const { accounts, world, work } = await open(kind)
+    world.hasFees = false
+    const stop = work([accounts])
+    await accounts.send('changed-true', 'go', 'new value')
+    expect(await accounts.outcome('changed-true')).toEqual(done([false, around('new value'), false]))
+    await stop()
+  })
+
   it('each run ends right, by itself, after a value or after a retry, and each step keeps its id', async () => {
     const bank = await open(kind)
     const { accounts, attempted } = bank

@@ -161,8 +161,10 @@ const tasks = {
   },
 
   /** Works on the runs of `bank.js`, until `stop`. */
-  async workInBank() {
-    stopping = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 }).work()
+  async workInBank(world) {
+    const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 })
+    Object.assign(bank.world, world)
+    stopping = bank.work()
   },
 
   postgresSchema: async (schema) => (await load('sources/postgres/index.js')).postgresSchema(schema),

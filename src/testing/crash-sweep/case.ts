@@ -130,6 +130,6 @@ export class Case {
 
 function endlessWaitOf({ steps }: RunStatus): Mistake {
   const step = steps.find(({ isOver }) => !isOver)?.name
-  const message = `The run waits for ever at step "${step}". Send its value, or cancel the run, in outside().`
+  const message = `The run never ends: it waits at step "${step}". Send its value, or cancel the run, in outside().`
   return { kind: 'stuck', step, message }
 }

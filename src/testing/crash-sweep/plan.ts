@@ -32,9 +32,15 @@ export function plansAfter(plan: Plan, points: readonly Point[]): Plan[] {
   const adding = (ways: readonly Way[], point: string): Plan[] => ways.map((way) => [...plan, { way, point }])
   const last = plan.at(-1)
   if (!last) return points.flatMap(({ name, ways }) => adding(ways, name))
-  if (last.way === 'fail') return points.flatMap(({ name }) => adding(WORKER_ENDS, name))
+  if (last.way === 'fail') return points.flatMap(({ name }) => adding(waysAfterFailure(name), name))
   // The failures have swept the undos already. A cancel adds only the step that it interrupts.
   return last.way === 'cancel' ? adding(WORKER_ENDS, last.point) : []
+}
+
+/** These cases grow with the square of the steps. One crash before each store call still gives the successor each stored state. */
+function waysAfterFailure(point: string): readonly Way[] {
+  if (point.startsWith('after store call')) return []
+  return point.startsWith('before store call') ? ['crash'] : WORKER_ENDS
 }
 
 export function nameOf(plan: Plan): string {

@@ -165,7 +165,7 @@ describe('crashSweep reports', () => {
     }))
 
   it('a wait for a value that never comes', () =>
-    expectFinding('stuck', 'approval', 'waits for ever', { workflow: () => (run) => run.waitFor('approval') }))
+    expectFinding('stuck', 'approval', 'never ends', { workflow: () => (run) => run.waitFor('approval') }))
 
   it('a function that awaits a promise that is no step', () =>
     expectFinding('stuck', 'first', 'The run is blocked', {

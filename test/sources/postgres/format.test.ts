@@ -1,9 +1,11 @@
 import { Queue, StoreVersionError } from 'millrace'
 import { postgresBackend, postgresSchema } from 'millrace/postgres'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { withOldSchema } from './operating/old-schema.js'
+import { expectToWork, Rig } from './operating/rig.js'
 
 const server = await startPostgres()
 afterAll(() => server.stop())
@@ -17,7 +19,7 @@ it('a later revision runs once beside a worker, which goes on and keeps the new 
   const tables = ['queue_states', 'messages', 'key_queues']
   const addColumn = (table) =>
     `ALTER TABLE ${table} ADD later int DEFAULT 7; ALTER TABLE ${table} ALTER later DROP DEFAULT;`
-  const migration = schemaSql('grown', [...REVISIONS, () => tables.map(addColumn).join('')])
+  const migration = schemaSql('grown', [...REVISIONS, tables.map(addColumn).join('')])
   const [handled, stop] = [[] as unknown[], new AbortController()]
   const handle = async ({ payload }) => {
     if (payload === 9) for (const _ of range(2)) await server.query(migration)
@@ -30,6 +32,32 @@ it('a later revision runs once beside a worker, which goes on and keeps the new 
   await using rolledBack = open('grown')
   await rolledBack.enqueue('from an earlier release')
   expect(await server.query('TABLE grown.format')).toEqual([{ number: 1, revision: REVISIONS.length + 1 }])
+})
+
+const revisionIn = async ({ schema }) => (await server.query(`TABLE ${schema}.format`))[0].revision
+
+it('a role that cannot migrate works with the schema of 0.4.0, and goes on after its owner has migrated', async () => {
+  const rig = new Rig(onTestFinished)
+  const url = await withOldSchema(rig, server)
+  const [queue, session] = [rig.client(url), await rig.session(url)]
+  await expectToWork(queue, rig.client(url))
+  await session.query('BEGIN')
+  await rig.client(url).enqueueWithin(session, 'a')
+  await session.query('COMMIT')
+  expect(await revisionIn(rig)).toBe(1)
+
+  await rig.client(server.url).stats()
+  expect(await revisionIn(rig)).toBe(REVISIONS.length)
+  expect(await queue.receive()).toMatchObject({ payload: 'a' })
+})
+
+it('works with the schema of 0.4.0 while a dump holds the tables', async () => {
+  const rig = new Rig(onTestFinished)
+  await withOldSchema(rig, server)
+  const dump = await rig.session(server.url)
+  await dump.query(`BEGIN; LOCK ${rig.schema}.queue_states IN ACCESS SHARE MODE`)
+  await expectToWork(rig.client(server.url))
+  expect(await revisionIn(rig)).toBe(1)
 })
 
 it('refuses a later format, and changes nothing', async () => {

@@ -11,7 +11,7 @@
  *   errors.ts        decides which errors pass
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
-import { checkSameDatabase, inspect, isUpToDate, prepare, textFrom } from './format.js'
+import { checkSameDatabase, inspect, prepare, revisionOf, textFrom } from './format.js'
 import { LONG_STATEMENT_MS, Session, silenceLimitOf } from './session.js'
 import { SessionPool } from './session-pool.js'
 import type { Target } from './target.js'
@@ -24,9 +24,11 @@ const MAX_FROZEN_MS = 32_000
 export class Database {
   /** The quoted name. */
   readonly schema: string
+  /** The revision of the schema, from the first call on. With 1, the schema has only the functions of 0.4.0. */
+  revision = 0
   readonly #sessions: SessionPool
   readonly #frozen: TimeLimit
-  #prepared: Promise<void> | undefined
+  #prepared: Promise<number> | undefined
 
   constructor(
     readonly target: Target,
@@ -78,18 +80,19 @@ export class Database {
         this.#prepared = undefined
         throw error
       })
-      await this.#prepared
+      this.revision = await this.#prepared
       return work(session)
     })
   }
 
   /** Makes the schema without the pool, because the caller's transaction may hold the last connection. */
   async prepareWithin(transaction: SqlTransaction): Promise<void> {
-    if (await isUpToDate((query, values) => textFrom(transaction, query, values), this.schemaName)) return
+    this.revision = await revisionOf((query, values) => textFrom(transaction, query, values), this.schemaName)
+    if (this.revision > 0) return
     const session = new Session(this.target.newClient(), this.#sessions.context)
     try {
       await session.connect()
-      await prepare(session, this.schemaName)
+      this.revision = await prepare(session, this.schemaName)
     } finally {
       session.end()
     }

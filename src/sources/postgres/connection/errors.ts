@@ -47,6 +47,11 @@ export function isPermissionDenied(error: unknown): error is Error {
   return codeOf(error) === '42501'
 }
 
+/** Whether the server has failed a statement, and keeps the session. */
+export function isStatementError(error: unknown): boolean {
+  return (error as { readonly cause?: Failure }).cause?.severity === 'ERROR' || isPermissionDenied(error)
+}
+
 /** Pools and clients also emit their errors. Without a listener, Node would end the process. */
 export function ignore(): void {}
 

@@ -5,13 +5,15 @@ import type { SqlTransaction } from '../../../contract/driver.js'
 import { BackendError, StoreVersionError } from '../../../contract/errors.js'
 import { badTarget } from '../../backend/store-url.js'
 import { FORMAT, REVISIONS, schemaSql } from '../sql/schema.js'
-import { isPermissionDenied } from './errors.js'
+import { isPermissionDenied, isStatementError } from './errors.js'
 import type { Session } from './session.js'
 
 /** Fulfils with the one value of a query, as text. */
 type Read = (query: string, values: string[]) => Promise<string | null>
 
 const MIGRATION_MS = 15_000
+/** All workers wait behind a migration that waits for a table, for example during a dump. */
+const MIGRATION_LOCK_MS = 500
 const FLAW_OF_SERVER = `SELECT CASE
   WHEN current_setting('server_version_num')::int < 130000 THEN 'is too old. Millrace needs version 13 or later'
   WHEN pg_is_in_recovery() THEN 'is a read-only replica. Connect to the primary'
@@ -25,13 +27,8 @@ export async function textFrom(client: SqlTransaction, expression: string, value
   return typeof answer === 'string' || answer === null ? answer : JSON.stringify(answer)
 }
 
-/** Whether the schema has all that this release needs. Runs no statement that fails, which would abort a caller's transaction. */
-export async function isUpToDate(read: Read, name: string): Promise<boolean> {
-  return (await revisionOf(read, name)) >= REVISIONS.length
-}
-
-/** A missing schema has the revision 0. */
-async function revisionOf(read: Read, name: string): Promise<number> {
+/** A missing schema has the revision 0. Runs no statement that fails, which would abort a caller's transaction. */
+export async function revisionOf(read: Read, name: string): Promise<number> {
   const exists = `SELECT true FROM pg_catalog.pg_tables WHERE schemaname = $1::text AND tablename = 'format'`
   if (!(await read(exists, [name]))) return 0
   const stored = await read(`SELECT json_build_array(number, revision) FROM "${name}".format`, [])
@@ -60,13 +57,19 @@ export async function checkSameDatabase(transaction: SqlTransaction, name: strin
     throw badTarget(`must be a connection to the database of the backend, but sees no schema ${name}`, 'transaction')
 }
 
-/** Checks the server, and brings the schema up to date. Needs no right to create anything if the schema is up to date already. */
-export async function prepare(session: Session, name: string): Promise<void> {
-  if ((await inspect(session, name)) >= REVISIONS.length) return
-  const settings = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 0;'
-  await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS).catch((error: unknown) => {
+/** Checks the server, and makes or migrates the schema. Fulfils with its revision, which stays old if the server refuses to migrate. */
+export async function prepare(session: Session, name: string): Promise<number> {
+  const revision = await inspect(session, name)
+  if (revision >= REVISIONS.length) return revision
+  const settings = `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 0;
+    SET LOCAL lock_timeout = ${revision > 0 ? MIGRATION_LOCK_MS : 0};`
+  try {
+    await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS)
+    return REVISIONS.length
+  } catch (error) {
+    if (revision > 0 && isStatementError(error)) return revision
     if (!isPermissionDenied(error)) throw error
-    const advice = `The schema ${name} is missing or out of date. Run the SQL of postgresSchema() in your migrations`
+    const advice = `The schema ${name} is missing. Run the SQL of postgresSchema() in your migrations`
     throw new BackendError(`${error.message}. ${advice}`, { cause: error.cause })
-  })
+  }
 }

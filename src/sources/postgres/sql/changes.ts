@@ -48,23 +48,23 @@ const KEEP_FINDABLE = `RETURNING m.state, m.due_at, ARRAY[m.rank, m.place, m.arr
 
 export const CHANGE_FUNCTIONS = `
 -- Says why a change cannot be stored, or returns null. A row that is due at "due_by" counts as changed.
-CREATE FUNCTION conflict_of(s queue_states, c jsonb, due_by bigint) RETURNS jsonb LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION conflict_of(s queue_states, c jsonb, due_by bigint) RETURNS jsonb LANGUAGE plpgsql AS $$
 DECLARE missed text[]; pinned text[];
 BEGIN
-  IF s.terms <> (c->>'terms')::bigint OR c ? 'groups' AND c->'groups' <> groups_of(s.queue) THEN RETURN '{"conflict":"stale"}'; END IF;
+  IF s.terms <> (c->>'terms')::bigint OR jsonb_exists(c, 'groups') AND c->'groups' <> groups_of(s.queue) THEN RETURN '{"conflict":"stale"}'; END IF;
   IF s.version <> (c->>'version')::bigint
     OR s.ready + s.delayed + s.claimed + (c->>'adds_length')::bigint > s.max_length
     OR s.bytes + (c->>'adds_bytes')::bigint > s.max_bytes
   THEN RETURN '{"conflict":"state"}'; END IF;
 
-  IF c ? 'reads' THEN
+  IF jsonb_exists(c, 'reads') THEN
     PERFORM FROM jsonb_to_recordset(c->'reads') r(id text, version bigint) WHERE r.version IS DISTINCT FROM
       (SELECT CASE WHEN due_at <= due_by THEN 0 ELSE version END FROM messages WHERE (queue, id) = (s.queue, r.id)) LIMIT 1;
     IF FOUND THEN RETURN '{"conflict":"stale"}'; END IF;
   END IF;
 
   -- A claim must not end while a caller's open transaction has acked it. That transaction has pinned the row with a lock.
-  IF NOT c ? 'ending_claims' THEN RETURN NULL; END IF;
+  IF NOT jsonb_exists(c, 'ending_claims') THEN RETURN NULL; END IF;
   missed := ARRAY(SELECT r.id FROM jsonb_to_recordset(c->'ending_claims') r(id text, version bigint) WHERE r.version IS DISTINCT FROM
     (SELECT version FROM messages WHERE (queue, id) = (s.queue, r.id) FOR UPDATE SKIP LOCKED));
   IF missed = '{}' THEN RETURN NULL; END IF;
@@ -77,33 +77,33 @@ BEGIN
 END $$;
 
 -- "before" has the counters from which new rows get their numbers. Delays count from "called_at".
-CREATE FUNCTION write_rows(s queue_states, before queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION write_rows(s queue_states, before queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE written record; lowered bigint[];
 BEGIN
-  IF c ? 'deletes' THEN
+  IF jsonb_exists(c, 'deletes') THEN
     DELETE FROM messages m USING jsonb_array_elements_text(c->'deletes') r(id) WHERE ${hasId('r.id')};
   END IF;
   -- The usual ack. It would fit into "updates", but that statement takes much longer to start.
-  IF c ? 'acks' THEN
+  IF jsonb_exists(c, 'acks') THEN
     UPDATE messages m SET state = 'done', version = s.version, ended = before.ends + r.nth_end, ended_at = s.written_at,
       key = NULL, due_at = NULL, token = NULL, fence = NULL, consumer = NULL, claimed_at = NULL,
       details = NULL, payload = NULL, result = decode(r.result, 'base64')
     FROM jsonb_to_recordset(c->'acks') r(id text, nth_end int, result text) WHERE ${hasId('r.id')};
   END IF;
-  IF c ? 'updates' THEN
+  IF jsonb_exists(c, 'updates') THEN
     FOR written IN
       UPDATE messages m SET (${COLUMNS}) = (${VALUES}),
         payload = CASE WHEN r.nth_end IS NULL OR r.state = 'dead' THEN m.payload END
       FROM ${rowsOf('updates')}
       WHERE ${hasId('r.id')} ${KEEP_FINDABLE}
   END IF;
-  IF c ? 'inserts' THEN
+  IF jsonb_exists(c, 'inserts') THEN
     FOR written IN
       INSERT INTO messages AS m (queue, id, enqueued_at, payload, ${COLUMNS})
       SELECT s.queue, r.id, called_at, decode(r.payload, 'base64'), ${VALUES}
       FROM ${rowsOf('inserts')} ${KEEP_FINDABLE}
   END IF;
-  IF c ? 'finished' THEN
+  IF jsonb_exists(c, 'finished') THEN
     INSERT INTO history (queue, number, id, key, state, ended_at, details, payload, result)
     SELECT s.queue, s.finished + nth, id, key, state, s.written_at, details, decode(payload, 'base64'), decode(result, 'base64')
     FROM jsonb_to_recordset(c->'finished') r(nth int, id text, key text, state text, details text, payload text, result text);
@@ -113,7 +113,7 @@ BEGIN
   RETURN s;
 END $$;
 
-CREATE FUNCTION apply_quick(s queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION apply_quick(s queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE name text; added bigint; moves jsonb := c->'key_moves'; moved jsonb; k key_queues; pos bigint[];
 BEGIN
   s := write_rows(s, s, c, called_at);
@@ -138,26 +138,26 @@ BEGIN
   RETURN s;
 END $$;
 
-CREATE FUNCTION apply_exact(before queue_states, c jsonb) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION apply_exact(before queue_states, c jsonb) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE s queue_states := jsonb_populate_record(before, c->'state'); fields jsonb;
 BEGIN
-  IF c ? 'taken' THEN
+  IF jsonb_exists(c, 'taken') THEN
     DELETE FROM inbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid FROM inbox WHERE (queue, number) = (s.queue, taken::bigint))
       FROM jsonb_array_elements_text(c->'taken') taken));
     s := skip_taken_entries(s);
   END IF;
-  IF c ? 'is_removed' THEN RETURN remove_queue(s); END IF;
-  IF c ? 'settings' THEN
+  IF jsonb_exists(c, 'is_removed') THEN RETURN remove_queue(s); END IF;
+  IF jsonb_exists(c, 'settings') THEN
     INSERT INTO queues (name, settings, is_opened) VALUES (s.queue, c->>'settings', (c->>'is_opened')::boolean)
     ON CONFLICT (name) DO UPDATE SET settings = excluded.settings, is_opened = excluded.is_opened;
   END IF;
-  IF c ? 'has_new_terms' THEN s.terms := s.version; END IF;
+  IF jsonb_exists(c, 'has_new_terms') THEN s.terms := s.version; END IF;
   s := write_rows(s, before, c, s.written_at);
-  IF c ? 'finished_deleted' THEN s := delete_finished(s, (c->>'finished_deleted')::bigint); END IF;
+  IF jsonb_exists(c, 'finished_deleted') THEN s := delete_finished(s, (c->>'finished_deleted')::bigint); END IF;
   FOR fields IN SELECT jsonb_array_elements(c->'key_queues') LOOP
     s := save_key_queue(s, jsonb_populate_record(key_queue_of(s, fields->>'key'), fields));
   END LOOP;
-  IF c ? 'has_new_order' THEN s := reorder(s, before); END IF;
+  IF jsonb_exists(c, 'has_new_order') THEN s := reorder(s, before); END IF;
   s.fronts := advance_fronts(s);
   RETURN advance_due(s);
 END $$;`

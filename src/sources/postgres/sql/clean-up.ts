@@ -14,7 +14,7 @@ export function isCleanUpDue(afterMs: string): string {
 }
 
 export const CLEAN_UP_FUNCTIONS = `
-CREATE FUNCTION delete_finished(s queue_states, up_to bigint) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION delete_finished(s queue_states, up_to bigint) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
   IF up_to <= s.finished_deleted THEN RETURN s; END IF;
   DELETE FROM history WHERE ctid = ANY (ARRAY(
     SELECT ctid FROM history WHERE queue = s.queue AND number > s.finished_deleted AND number <= up_to ORDER BY number));
@@ -24,7 +24,7 @@ CREATE FUNCTION delete_finished(s queue_states, up_to bigint) RETURNS queue_stat
   RETURN s;
 END $$;
 
-CREATE FUNCTION clean_up(s queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION clean_up(s queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE now_ms bigint := s.written_at; up_to bigint; reply_state text;
 BEGIN
   up_to := least(s.ends, s.outcomes_deleted + ${MAX_DELETED});
@@ -54,7 +54,7 @@ BEGIN
 END $$;
 
 -- The receipts of a removed queue stay, until a later removal finds them old enough.
-CREATE FUNCTION remove_queue(before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION remove_queue(before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE s queue_states := new_state(before.queue);
 BEGIN
   -- No index has all messages of a queue.

@@ -11,14 +11,14 @@ export const MAX_QUICK_ENTRIES = 100
 const WRITER = '(written_by::text::bigint + ((xmin::text::bigint - written_by::text::bigint) & 4294967295))::text'
 
 export const INBOX_FUNCTIONS = `
-CREATE FUNCTION enqueue_within(name text, sent text, planned jsonb, hint text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
+CREATE OR REPLACE FUNCTION enqueue_within(name text, sent text, planned jsonb, hint text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
   INSERT INTO inbox (queue, written_by, written_at, entry, change) VALUES (name, pg_current_xact_id(), ${NOW}, sent, planned);
   IF hint <> '' THEN PERFORM pg_notify(current_schema(), hint); END IF;
   RETURN pg_current_xact_id();
 END $$;
 
 -- Returns null if the claim is not live, or has been acked before. The lock lets renewals pass, but no end of the claim.
-CREATE FUNCTION ack_within(name text, sent text, planned jsonb, claim_id text, claim_token text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION ack_within(name text, sent text, planned jsonb, claim_id text, claim_token text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE writer text;
 BEGIN
   PERFORM FROM messages WHERE (queue, id) = (name, claim_id) AND token = claim_token AND coalesce(due_at, 0) > ${NOW} FOR KEY SHARE;
@@ -33,18 +33,18 @@ EXCEPTION WHEN no_data_found THEN
 END $$;
 
 -- After a crash or a failover the server may never have heard of a transaction.
-CREATE FUNCTION status_of(writer xid8) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION status_of(writer xid8) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
   RETURN CASE pg_xact_status(writer) WHEN 'in progress' THEN 'open' WHEN 'committed' THEN 'committed' ELSE 'rolled-back' END;
 EXCEPTION WHEN invalid_parameter_value THEN
   RETURN 'rolled-back';
 END $$;
 
-CREATE FUNCTION ended_among(writers xid8[]) RETURNS SETOF text LANGUAGE sql SET search_path FROM CURRENT AS
+CREATE OR REPLACE FUNCTION ended_among(writers xid8[]) RETURNS SETOF text LANGUAGE sql SET search_path FROM CURRENT AS
   $$ SELECT writer::text FROM unnest(writers) writer WHERE status_of(writer) <> 'open' $$;
 
 -- The numbers of the first entries. The inbox was empty in "inbox_snapshot", so they come from transactions that had not ended
 -- by then. A restored dump has the snapshot of another server, which says nothing.
-CREATE FUNCTION first_entries(s queue_states, max int) RETURNS bigint[] LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION first_entries(s queue_states, max int) RETURNS bigint[] LANGUAGE plpgsql STABLE AS $$
 DECLARE numbers bigint[];
 BEGIN
   IF s.inbox_server = pg_postmaster_start_time() THEN
@@ -60,7 +60,7 @@ BEGIN
 END $$;
 
 -- Lets later searches begin behind the deleted entries. It is STABLE, so that the search and the snapshot are of one instant.
-CREATE FUNCTION skip_taken_entries(s queue_states) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION skip_taken_entries(s queue_states) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
   IF first_entries(s, ${MAX_QUICK_ENTRIES}) = '{}' THEN
     s.inbox_snapshot := pg_current_snapshot();
     s.inbox_server := pg_postmaster_start_time();
@@ -69,7 +69,7 @@ CREATE FUNCTION skip_taken_entries(s queue_states) RETURNS queue_states LANGUAGE
 END $$;
 
 -- Stores the changes of entries in their order, up to the first that has none, or whose change no longer fits.
-CREATE FUNCTION take_over(INOUT s queue_states, numbers bigint[], now_ms bigint, OUT is_complete boolean, OUT acked text[])
+CREATE OR REPLACE FUNCTION take_over(INOUT s queue_states, numbers bigint[], now_ms bigint, OUT is_complete boolean, OUT acked text[])
 LANGUAGE plpgsql AS $$
 DECLARE before queue_states := s; taken int := 0; next_number bigint; r record;
 BEGIN

@@ -28,7 +28,7 @@ function firstDue(condition: string, limit: string | number): string {
 
 export const LOAD_FUNCTIONS = `
 -- The first "n" ids of a list, or keys of a list of key queues. The lists of due items also have all that one upkeep moves.
-CREATE FUNCTION read_list(s queue_states, list text, after numeric[], INOUT n int, now_ms bigint, OUT items text[]) LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION read_list(s queue_states, list text, after numeric[], INOUT n int, now_ms bigint, OUT items text[]) LANGUAGE plpgsql STABLE AS $$
 DECLARE pos bigint[] := ARRAY(SELECT least(greatest(coalesce(after[i], -2), -2), 1e18) FROM generate_series(1, 3) i);
 BEGIN
   items := '{}';
@@ -71,13 +71,13 @@ BEGIN
 END $$;
 
 -- Finished messages, newest first. They end with the first that no page has room for.
-CREATE FUNCTION read_history(s queue_states, ask jsonb, n int) RETURNS json LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION read_history(s queue_states, ask jsonb, n int) RETURNS json LANGUAGE plpgsql STABLE AS $$
 DECLARE newest bigint := coalesce((ask->>'from')::bigint, s.finished); cur refcursor; h history; items json[] := '{}'; bytes bigint := 0;
 BEGIN
-  IF ask ? 'id' THEN
+  IF jsonb_exists(ask, 'id') THEN
     OPEN cur FOR SELECT * FROM history WHERE queue = s.queue AND id >= ask->>'id' AND (id, number) <= (ask->>'id', newest)
       ORDER BY id DESC, number DESC;
-  ELSIF ask ? 'key' THEN
+  ELSIF jsonb_exists(ask, 'key') THEN
     OPEN cur FOR SELECT * FROM history WHERE queue = s.queue AND key >= ask->>'key' AND (key, number) <= (ask->>'key', newest)
       ORDER BY key DESC, number DESC;
   ELSE
@@ -93,7 +93,7 @@ BEGIN
   RETURN json_build_object('n', n, 'items', items);
 END $$;
 
-CREATE FUNCTION count_ahead(s queue_states, name text, pos bigint[], n int) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION count_ahead(s queue_states, name text, pos bigint[], n int) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
   IF s.has_keys THEN
     RETURN (SELECT count(*) FROM (SELECT FROM messages WHERE (queue, key_queue) = (s.queue, name)
       AND (rank, place, arrival) < (pos[1], pos[2], pos[3]) ORDER BY rank, place, arrival LIMIT n) ahead);
@@ -103,7 +103,7 @@ CREATE FUNCTION count_ahead(s queue_states, name text, pos bigint[], n int) RETU
 END $$;
 
 -- Returns an object for the queue, and then an array for each of its messages.
-CREATE FUNCTION read_queue(s queue_states, wants jsonb, now_ms bigint) RETURNS SETOF text LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION read_queue(s queue_states, wants jsonb, now_ms bigint) RETURNS SETOF text LANGUAGE plpgsql STABLE AS $$
 DECLARE
   ids text[] := ARRAY(SELECT jsonb_array_elements_text(wants->'ids'));
   keys text[] := ARRAY(SELECT jsonb_object_keys(wants->'keys'));
@@ -145,12 +145,12 @@ BEGIN
 
   RETURN NEXT json_build_object('now', now_ms, 'state', s, 'settings', (SELECT settings FROM queues WHERE name = s.queue),
     'lists', answers, 'keyQueues', key_rows, 'inbox', entries, 'hasLongerInbox', cardinality(entries) < cardinality(numbers));
-  RETURN QUERY SELECT ${messageRow(`${IS_SMALL} OR large ? m.id`)}
+  RETURN QUERY SELECT ${messageRow(`${IS_SMALL} OR jsonb_exists(large, m.id)`)}
     FROM (SELECT DISTINCT unnest(ids)) r(id), messages m WHERE ${hasId('r.id')};
 END $$;
 
 -- A commit can be seen before it is on the disk. So a reader flushes too, unless it has seen the same version before.
-CREATE FUNCTION load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$
 DECLARE now_ms bigint := ${NOW}; s queue_states; is_new boolean;
 BEGIN
   FOR i IN 0 .. jsonb_array_length(list) - 1 LOOP
@@ -161,13 +161,13 @@ BEGIN
   IF is_new THEN PERFORM flush(); END IF;
 END $$;
 
-CREATE FUNCTION lock_and_load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
+CREATE OR REPLACE FUNCTION lock_and_load(list jsonb) RETURNS SETOF text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
   PERFORM lock_queues(list);
   RETURN QUERY SELECT * FROM load(list);
 END $$;
 
 -- A queue may have nothing but entries in the inbox so far.
-CREATE FUNCTION queue_names() RETURNS text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$ BEGIN
+CREATE OR REPLACE FUNCTION queue_names() RETURNS text LANGUAGE plpgsql STABLE ${ENTRY_POINT} AS $$ BEGIN
   RETURN to_json(ARRAY(
     WITH RECURSIVE waiting(name) AS (
       SELECT min(queue) FROM inbox

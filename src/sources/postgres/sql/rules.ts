@@ -21,7 +21,7 @@ function granted(fence: string): string {
 
 export const RULE_FUNCTIONS = `
 -- The key queue of a key, or a new one.
-CREATE FUNCTION key_queue_of(s queue_states, name text) RETURNS key_queues LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION key_queue_of(s queue_states, name text) RETURNS key_queues LANGUAGE plpgsql AS $$
 DECLARE k key_queues;
 BEGIN
   SELECT * INTO k ${keyQueueOf('name')};
@@ -32,7 +32,7 @@ BEGIN
   RETURN k;
 END $$;
 
-CREATE FUNCTION save_key_queue(s queue_states, k key_queues) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION save_key_queue(s queue_states, k key_queues) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
   IF k.version IS NOT NULL THEN DELETE FROM key_queues WHERE (queue, key, version) = (k.queue, k.key, k.version); END IF;
   k.version := greatest(k.version + 1, s.version);
   INSERT INTO key_queues VALUES (k.*);
@@ -42,7 +42,7 @@ CREATE FUNCTION save_key_queue(s queue_states, k key_queues) RETURNS queue_state
 END $$;
 
 -- Adds to the counts of a key queue, and opens or closes it. "pos" is the first position at which a message has become ready.
-CREATE FUNCTION change_key_queue(s queue_states, k key_queues, ready_by bigint, claimed_by bigint, waiting_by bigint, pos bigint[])
+CREATE OR REPLACE FUNCTION change_key_queue(s queue_states, k key_queues, ready_by bigint, claimed_by bigint, waiting_by bigint, pos bigint[])
 RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE
   -- Only the lifecycle can judge the starts of a rate, so such a key queue is due at once.
@@ -64,7 +64,7 @@ BEGIN
 END $$;
 
 -- Makes up to "max" delayed messages ready. The caller has checked that none of them can expire.
-CREATE FUNCTION end_delays(s queue_states, max int) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION end_delays(s queue_states, max int) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE due tid; r record;
 BEGIN
   FOREACH due IN ARRAY ARRAY(SELECT ctid ${dueIn('delayed', 'due_at <= s.written_at')} LIMIT max) LOOP
@@ -79,7 +79,7 @@ BEGIN
 END $$;
 
 -- "keys" are those of the claims whose id is not their key.
-CREATE FUNCTION claim(INOUT s queue_states, request jsonb, room int, OUT claims text, OUT keys text[]) LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION claim(INOUT s queue_states, request jsonb, room int, OUT claims text, OUT keys text[]) LANGUAGE plpgsql AS $$
 DECLARE
   lease_end bigint := least(s.written_at + 1 + (request->>'lease_ms')::bigint, ${Number.MAX_SAFE_INTEGER});
   secret text := request->>'secret'; claimer text := request->>'consumer'; takes boolean := request->>'take';
@@ -119,12 +119,12 @@ BEGIN
 END $$;
 
 -- In the queue of a workflow, the id of a run's record is the key of its other messages.
-CREATE FUNCTION records_of(s queue_states, keys text[]) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION records_of(s queue_states, keys text[]) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
   RETURN (SELECT string_agg(${messageRow()}, ',') FROM unnest(keys) run, messages m WHERE ${hasId('run')} AND m.ended IS NULL);
 END $$;
 
 -- Applies a new ageing, or new limits of keys. Only this function and the removal of a queue touch all its messages.
-CREATE FUNCTION reorder(s queue_states, before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION reorder(s queue_states, before queue_states) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE k key_queues; r record;
 BEGIN
   IF s.has_keys AND before.has_keys THEN

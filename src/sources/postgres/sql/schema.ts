@@ -18,41 +18,36 @@ import { LOAD_FUNCTIONS } from './load.js'
 import { RULE_FUNCTIONS } from './rules.js'
 import { STATE_FUNCTIONS } from './states.js'
 import { storeFunctions } from './store.js'
-import { TABLES } from './tables.js'
+import { READABLE_VIEW, TABLES, WAITERS } from './tables.js'
 
 /** Changes only if the workers of an earlier release cannot use the schema any more. */
 export const FORMAT = 1
 
-/** Gets the quoted name of the schema, and returns statements. */
-type Revision = (schema: string) => string
-
 /**
- * Each revision runs once, beside running workers. So a revision only adds: a column, an index, a function, or a new body for a
- * function. Never change a revision after its release.
+ * The changes of the tables. Each revision runs once, beside running workers, so it only adds. Never change a revision after its
+ * release. A release that changes only functions appends an empty revision.
  */
-export const REVISIONS: readonly Revision[] = [
-  (schema) =>
-    [
-      TABLES,
-      STATE_FUNCTIONS,
-      RULE_FUNCTIONS,
-      CLEAN_UP_FUNCTIONS,
-      CHANGE_FUNCTIONS,
-      INBOX_FUNCTIONS,
-      storeFunctions(schema),
-      LOAD_FUNCTIONS,
-    ].join('\n'),
-]
+export const REVISIONS: readonly string[] = [TABLES, WAITERS]
+
+/** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
+function functionsOf(schema: string): string {
+  return [
+    READABLE_VIEW,
+    STATE_FUNCTIONS,
+    RULE_FUNCTIONS,
+    CLEAN_UP_FUNCTIONS,
+    CHANGE_FUNCTIONS,
+    INBOX_FUNCTIONS,
+    storeFunctions(schema),
+    LOAD_FUNCTIONS,
+  ].join('\n')
+}
 
 /** The caller has checked `name`. Many clients may run the statement at once, and any number of times. */
 export function schemaSql(name: string, revisions = REVISIONS): string {
   const schema = `"${name}"`
   const steps = revisions.map(
-    (revision, done) => `
-IF (SELECT (number, revision) = (${FORMAT}, ${done}) FROM format) THEN
-${revision(schema)}
-UPDATE format SET revision = ${done + 1};
-END IF;`,
+    (revision, done) => `IF (SELECT revision FROM format) <= ${done} THEN ${revision} END IF;`,
   )
   return `DO $millrace$
 DECLARE callers_path text := current_setting('search_path');
@@ -64,7 +59,11 @@ IF NOT EXISTS (SELECT FROM pg_tables WHERE (schemaname, tablename) = ('${name}',
   CREATE TABLE format (number int PRIMARY KEY, revision int NOT NULL);
   INSERT INTO format VALUES (${FORMAT}, 0);
 END IF;
+IF (SELECT number = ${FORMAT} AND revision < ${revisions.length} FROM format) THEN
 ${steps.join('\n')}
+${functionsOf(schema)}
+UPDATE format SET revision = ${revisions.length};
+END IF;
 PERFORM set_config('search_path', callers_path, true);
 END $millrace$;
 `

@@ -14,10 +14,10 @@ const NEW_STATE = { ...Object.fromEntries(BEGIN_AT_ZERO.map((name) => [name, 0])
 
 export const STATE_FUNCTIONS = `
 -- Queues share 1024 locks, because a topic may have more groups than the server has locks.
-CREATE FUNCTION lock_number(name text) RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT hashtext(name) & 1023';
+CREATE OR REPLACE FUNCTION lock_number(name text) RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT hashtext(name) & 1023';
 
 -- Takes a list of objects with the field "queue". All callers lock in the same order, so they cannot deadlock.
-CREATE FUNCTION lock_queues(list jsonb) RETURNS void LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION lock_queues(list jsonb) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE numbers int[] := ARRAY[lock_number(list->0->>'queue')]; number int;
 BEGIN
   IF jsonb_array_length(list) > 1 THEN
@@ -29,18 +29,18 @@ BEGIN
 END $$;
 
 -- The commit of a write waits until all earlier commits are on the disk, and on a synchronous standby.
-CREATE FUNCTION flush() RETURNS void LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION flush() RETURNS void LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE written tid;
 BEGIN
   INSERT INTO flushes VALUES (pg_backend_pid()) RETURNING ctid INTO written;
   DELETE FROM flushes WHERE ctid = written;
 END $$;
 
-CREATE FUNCTION new_state(name text) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION new_state(name text) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
   RETURN jsonb_populate_record(NULL::queue_states, '${JSON.stringify(NEW_STATE)}' || jsonb_build_object('queue', name));
 END $$;
 
-CREATE FUNCTION state_of(name text) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$
+CREATE OR REPLACE FUNCTION state_of(name text) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$
 DECLARE s queue_states;
 BEGIN
   SELECT * INTO s FROM queue_states WHERE queue = name ORDER BY version DESC LIMIT 1;
@@ -49,7 +49,7 @@ BEGIN
 END $$;
 
 -- The state that a change begins with. The rows of the change get its version.
-CREATE FUNCTION next_state(s queue_states, now_ms bigint) RETURNS queue_states LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION next_state(s queue_states, now_ms bigint) RETURNS queue_states LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN
   s.version := greatest(s.version + 1, now_ms * 1000);
   s.written_at := now_ms;
   s.latest_arrival_at := greatest(s.latest_arrival_at, now_ms);
@@ -60,24 +60,24 @@ CREATE FUNCTION next_state(s queue_states, now_ms bigint) RETURNS queue_states L
 END $$;
 
 -- "answered" is the version of the writer's last receipt, which the writer needs no longer.
-CREATE FUNCTION save_state(s queue_states, before queue_states, answered bigint) RETURNS bigint LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION save_state(s queue_states, before queue_states, answered bigint) RETURNS bigint LANGUAGE plpgsql AS $$ BEGIN
   IF before.receipt IS NULL THEN DELETE FROM queue_states WHERE (queue, version) = (s.queue, before.version); END IF;
   IF answered IS NOT NULL THEN DELETE FROM queue_states WHERE (queue, version) = (s.queue, answered); END IF;
   INSERT INTO queue_states VALUES (s.*);
   RETURN s.version;
 END $$;
 
-CREATE FUNCTION groups_of(topic text) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION groups_of(topic text) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$ BEGIN
   RETURN to_jsonb(ARRAY(SELECT name FROM queues WHERE name > topic || '/' AND name < topic || '0' AND is_opened ORDER BY name));
 END $$;
 
 -- Each rank has its own dead entries, so each needs its own front: the position at which a claim begins to search.
 -- High ranks share a front in bands, so that the state stays small.
-CREATE FUNCTION band_end(rank bigint) RETURNS bigint LANGUAGE sql IMMUTABLE AS
+CREATE OR REPLACE FUNCTION band_end(rank bigint) RETURNS bigint LANGUAGE sql IMMUTABLE AS
   'SELECT CASE WHEN rank < 100 THEN rank + 1 WHEN rank < 1000 THEN rank / 10 * 10 + 10 ELSE rank / 1000 * 1000 + 1000 END';
 
 -- Makes sure that a claim finds the ready message, or the open key queue, at a position.
-CREATE FUNCTION lower_front(fronts bigint[], pos bigint[]) RETURNS bigint[] LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN
+CREATE OR REPLACE FUNCTION lower_front(fronts bigint[], pos bigint[]) RETURNS bigint[] LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN
   FOR i IN 1 .. coalesce(array_length(fronts, 1), 0) LOOP
     IF band_end(fronts[i][1]) = band_end(pos[1]) THEN RETURN fronts[:i - 1] || least(fronts[i:i], ARRAY[pos]) || fronts[i + 1:]; END IF;
     IF fronts[i][1] > pos[1] THEN RETURN fronts[:i - 1] || ARRAY[pos] || fronts[i:]; END IF;
@@ -86,7 +86,7 @@ CREATE FUNCTION lower_front(fronts bigint[], pos bigint[]) RETURNS bigint[] LANG
 END $$;
 
 -- Moves each front forward to the first live entry of its band.
-CREATE FUNCTION advance_fronts(s queue_states) RETURNS bigint[] LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION advance_fronts(s queue_states) RETURNS bigint[] LANGUAGE plpgsql AS $$
 DECLARE fronts bigint[] := '{}';
 BEGIN
   FOR i IN 1 .. coalesce(array_length(s.fronts, 1), 0) LOOP
@@ -100,7 +100,7 @@ BEGIN
 END $$;
 
 -- Moves each "due_from" that is not later than "until" forward to the first live entry.
-CREATE FUNCTION advance_due(s queue_states, until bigint DEFAULT ${Number.MAX_SAFE_INTEGER}) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION advance_due(s queue_states, until bigint DEFAULT ${Number.MAX_SAFE_INTEGER}) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
   IF s.claimed = 0 THEN s.claimed_due_from := NULL; END IF;
   IF s.ready_due_from <= until THEN s.ready_due_from := (SELECT due_at ${dueIn('ready')} LIMIT 1); END IF;
   IF s.delayed_due_from <= until THEN s.delayed_due_from := (SELECT due_at ${dueIn('delayed')} LIMIT 1); END IF;

@@ -28,7 +28,7 @@ const FOUND_REPLY = replyWith(
 
 export function storeFunctions(schema: string): string {
   return `
-CREATE FUNCTION store_quick(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION store_quick(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE
   changes jsonb := sent->'changes'; request jsonb := sent->'claim'; max_moved int := sent->>'max_moved';
   now_ms bigint; c jsonb; s queue_states; states queue_states[]; before queue_states;
@@ -70,7 +70,7 @@ BEGIN
     IF s.delayed_due_from <= now_ms THEN s := end_delays(s, max_moved); END IF;
     moved := before.delayed - s.delayed;
     was_held := s.ready > 0 AND ${CLAIMABLE} <= 0;
-    IF c ? 'counters' THEN s := apply_quick(s, c, now_ms); END IF;
+    IF jsonb_exists(c, 'counters') THEN s := apply_quick(s, c, now_ms); END IF;
     IF i = 0 AND request IS NOT NULL THEN
       room := request->>'max';
       IF s.ready_bytes > ${MAX_CLAIM_BYTES} THEN
@@ -81,20 +81,20 @@ BEGIN
         granted := claim(s, request, room);
         s := granted.s;
         claims := granted.claims;
-        IF request ? 'with_records' AND granted.keys IS NOT NULL THEN records := records_of(s, granted.keys); END IF;
+        IF jsonb_exists(request, 'with_records') AND granted.keys IS NOT NULL THEN records := records_of(s, granted.keys); END IF;
       END IF;
       -- The consumer will wait, so it needs the exact time of the next upkeep.
       IF s.claims_granted < greatest((request->>'max')::int, 1) THEN
         s := advance_due(s);
         is_cut := room > 0 AND s.claims_granted = room;
       END IF;
-      IF request ? 'takes_losses' THEN s.missed_reported := s.missed; s.missed := 0; END IF;
+      IF jsonb_exists(request, 'takes_losses') THEN s.missed_reported := s.missed; s.missed := 0; END IF;
     END IF;
-    is_changed := c ? 'counters' OR moved + s.claims_granted + s.missed_reported > 0 OR i = 0 AND must_flush;
+    is_changed := jsonb_exists(c, 'counters') OR moved + s.claims_granted + s.missed_reported > 0 OR i = 0 AND must_flush;
     IF ${isCleanUpDue('CASE WHEN is_changed THEN 1000 ELSE 60000 END')} THEN s := clean_up(s); is_changed := true; END IF;
     IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
     IF is_changed THEN s.version := save_state(s, before, (c->>'answered')::bigint); END IF;
-    must_flush := must_flush OR is_changed OR c ? 'reads';
+    must_flush := must_flush OR is_changed OR jsonb_exists(c, 'reads');
     results[i] := json_build_object('version', CASE WHEN is_changed THEN s.version END,
       'wasHeldBack', was_held, 'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms);
   END LOOP;
@@ -102,7 +102,7 @@ BEGIN
   answer := ${QUICK_REPLY};
 END $$;
 
-CREATE FUNCTION store_exact(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION store_exact(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE
   changes jsonb := sent->'changes'; now_ms bigint := sent->>'now';
   c jsonb; s queue_states; states queue_states[]; results json[];
@@ -123,19 +123,19 @@ BEGIN
   FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
     c := changes->i;
     s := next_state(states[i], now_ms);
-    IF c ? 'state' THEN
+    IF jsonb_exists(c, 'state') THEN
       s := apply_exact(s, c);
       IF ${isCleanUpDue('1000')} THEN s := clean_up(s); END IF;
     END IF;
     IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
-    results[i] := json_build_object('version', CASE WHEN i = 0 OR c ? 'state' THEN save_state(s, states[i], (c->>'answered')::bigint) END);
+    results[i] := json_build_object('version', CASE WHEN i = 0 OR jsonb_exists(c, 'state') THEN save_state(s, states[i], (c->>'answered')::bigint) END);
   END LOOP;
   answer := json_build_object('now', now_ms, 'queues', results);
   must_flush := true;
 END $$;
 
 -- The first commit frees the locks without waiting for the disk. The second commit waits, together with those of other processes.
-CREATE PROCEDURE store(sent jsonb, INOUT answer text DEFAULT NULL) LANGUAGE plpgsql AS $$
+CREATE OR REPLACE PROCEDURE store(sent jsonb, INOUT answer text DEFAULT NULL) LANGUAGE plpgsql AS $$
 DECLARE stored record; setting text;
 BEGIN
   IF current_setting('transaction_isolation') <> 'read committed' THEN
@@ -143,14 +143,14 @@ BEGIN
     SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   END IF;
   setting := set_config('synchronous_commit', 'off', true);
-  IF sent ? 'now' THEN stored := ${schema}.store_exact(sent); ELSE stored := ${schema}.store_quick(sent); END IF;
+  IF jsonb_exists(sent, 'now') THEN stored := ${schema}.store_exact(sent); ELSE stored := ${schema}.store_quick(sent); END IF;
   answer := stored.answer;
   COMMIT;
   IF stored.must_flush THEN PERFORM ${schema}.flush(); END IF;
 END $$;
 
 -- The lock waits for the lost call if it still runs. New terms refuse the call if it arrives later.
-CREATE FUNCTION find_receipt(sent jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
+CREATE OR REPLACE FUNCTION find_receipt(sent jsonb) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE before queue_states; s queue_states; lost queue_states; claims text;
 BEGIN
   PERFORM lock_queues(jsonb_build_array(sent));

@@ -14,6 +14,7 @@ it.each([
   ['cluster', 4],
   ['etcd', 5],
   ['postgres', 9],
+  ['pooler', 6],
 ] as const)(
   'processes on %s keep every rule under faults',
   async (backend, seed) => {

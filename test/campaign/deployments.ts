@@ -16,6 +16,7 @@ import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../support/servers/redis-server.js'
 import { until } from '../support/wait.js'
 import type { Random } from '../workload/random.js'
+import { pooler } from './pooler.js'
 import { HASH_TAG, type Target } from './target.js'
 
 const HOST = '127.0.0.1'
@@ -26,6 +27,8 @@ export type ServerFault = (random: Random) => Promise<void>
 export interface Deployment {
   /** Each process reaches these ports through proxies of its own. */
   readonly ports: readonly number[]
+  /** The backend of each process borrows the pool of an application. */
+  readonly sharesPool?: boolean
   targetOf(proxyOf: (port: number) => number): Target
   /** They come one after the other, beside the faults of the processes. */
   readonly faults: Readonly<Record<string, ServerFault>>
@@ -34,7 +37,7 @@ export interface Deployment {
   stop(): Promise<unknown>
 }
 
-export const DEPLOYMENTS = { sqlite, redis, sentinel, cluster, etcd, postgres }
+export const DEPLOYMENTS = { sqlite, redis, sentinel, cluster, etcd, postgres, pooler }
 
 export type BackendName = keyof typeof DEPLOYMENTS
 

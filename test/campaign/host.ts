@@ -93,6 +93,7 @@ export class Host {
       reset: (random) => this.#reset(random),
       'black hole': (random) => this.#holdBack(undefined, 500 + random.below(4_000), random.chance(0.5)),
       'dropped reply': (random) => this.#dropReplies(random),
+      ...(this.stage.deployment.sharesPool && { 'leaked transactions': (random) => this.#leak(random) }),
     }
   }
 
@@ -109,6 +110,14 @@ export class Host {
     this.#child?.kill('SIGSTOP')
     await pause(Math.max(...this.stage.plan.leases) + 1_000 + random.below(1_000))
     this.#child?.kill('SIGCONT')
+  }
+
+  /** At each signal, the application leaves a connection of its pool inside a transaction. */
+  async #leak(random: Random): Promise<void> {
+    for (let left = 10; left > 0; left--) {
+      this.#child?.kill('SIGUSR2')
+      await pause(random.below(300))
+    }
   }
 
   /** One reset, or a burst of them that also meets the connections that replace the first. */

@@ -4,6 +4,7 @@
  *   main.ts              `npm run campaign`: plays rounds until its time is over
  *   round.ts             one round: a new store, a new plan, each fault, and the check of the history
  *   deployments.ts       the stores, and the faults of their servers
+ *   pooler.ts            one more store: PostgreSQL behind a pooler
  *   host.ts              one process with its proxies, and the faults of both
  *   children/program.ts  what such a process runs
  *

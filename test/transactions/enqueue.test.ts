@@ -1,5 +1,5 @@
 import { bytes, type Middleware, Queue } from 'millrace'
-import { fromDrizzle, fromKysely, fromPrisma, postgresBackend } from 'millrace/postgres'
+import { fromDrizzle, fromKnex, fromKysely, fromPrisma, postgresBackend } from 'millrace/postgres'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import pg from 'pg'
@@ -130,7 +130,7 @@ it('the error for a wrong kind of transaction says what to use', async () => {
   const tx = await begin()
   for (const wrong of [undefined, { query: {} }])
     await expect(open().enqueueWithin(wrong, 1)).rejects.toThrow('fromDrizzle')
-  for (const adapt of [fromDrizzle, fromKysely, fromPrisma])
+  for (const adapt of [fromDrizzle, fromKnex, fromKysely, fromPrisma])
     expect(() => adapt(tx)).toThrow(`${adapt.name}.transaction must be`)
   expect(() => open().enqueueIn(tx, 1)).toThrow('it has enqueueWithin()')
   await expect(queueOn(sqliteBackend(freshPath())).enqueueWithin(tx, 1)).rejects.toThrow('it has enqueueIn()')

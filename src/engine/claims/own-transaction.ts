@@ -77,7 +77,8 @@ export function asyncVerbsOf(
 ): AsyncTransactions {
   if (!driver.asyncTransactions) throw unsupported(driver, backend.name, 'asyncTransactions')
   if (typeof transaction?.query === 'function') return driver.asyncTransactions
-  const expected = 'a client of pg, or the result of fromDrizzle, fromKysely or fromPrisma of millrace/postgres'
+  const expected =
+    'a client of pg, or the result of fromDrizzle, fromKnex, fromKysely or fromPrisma of millrace/postgres'
   throw new InvalidOptionError('transaction', transaction, expected)
 }
 

@@ -7,7 +7,7 @@
  *   transactions/  enqueues and acks inside the transactions of callers
  *   connection/    the pool, the listener, errors, and the check of the format
  *   find-heads.ts  searches for the runs that are not in the index
- *   url.ts         checks the caller's URL
+ *   url.ts         checks the caller's URL, and url-warnings.ts its parameters
  *   hints.ts       wakes the consumers of all processes
  */
 import type { Observable } from 'rxjs'
@@ -55,6 +55,7 @@ const FEATURES: DriverFeatures = {
 
 /** How long a close waits for the last calls. */
 const CLOSE_MS = 800
+const MAX_RECEIPTS = 10_000
 
 /** Lasts from the first open queue until the last one has closed. */
 interface Connection {
@@ -92,6 +93,8 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
   readonly server: ServerAddress
   readonly #target: Target
   readonly #listenTarget: Target
+  /** Outlasts the connection. Otherwise each short-lived `Queue` would leave its last receipt for a day. */
+  readonly #receipts = new Map<string, number>()
   #connection: Connection | undefined
 
   constructor(
@@ -123,6 +126,7 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
     const open = this.#queueOf(queue)
     asyncTransactions.close()
     open.drivers -= 1
+    if (this.#receipts.size > MAX_RECEIPTS) this.#receipts.delete(queue)
     void Promise.resolve(open.runner.running).then(() => {
       if (open.drivers === 0 && queues.get(queue) === open && queues.delete(queue)) hints.forget(queue)
     })
@@ -157,7 +161,7 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
   /** Does no I/O: the pool connects at its first call. */
   #connect(): Connection {
     if (!this.#connection) {
-      const database = new Database(this.#target, this.#listenTarget, this.schema, this.warn.bind(this))
+      const database = new Database(this.#target, this.#listenTarget, this.schema, this.warn.bind(this), this.#receipts)
       this.#connection = { database, hints: new PostgresHints(database), queues: new Map() }
     }
     return this.#connection

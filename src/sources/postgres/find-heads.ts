@@ -23,10 +23,10 @@ export async function findHeads(
   state: StoredMessage['state'],
   search: HeadSearch,
 ): Promise<FoundHeads> {
-  const { schema } = database
+  const { schema, target } = database
   const { columns, condition } = LISTS[state]
   const start = startOf(state, search)
-  const values = [toText(queue), toText(search.without), String(search.limit)]
+  const values = [queue, search.without, String(search.limit)].map((text) => target.charset.escape(toText(text)))
   const bind = (value = 0): string => `$${values.push(String(Math.ceil(value)))}::bigint`
   const conditions = [
     `queue = $1 AND state = '${state}' AND ${condition}`,

@@ -6,15 +6,16 @@ import type { Backend } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
 import { checkOptions, type Rule } from '../../contract/options.js'
 import { clientPackage } from '../backend/client-package.js'
-import { badTarget } from '../backend/store-url.js'
+import { badTarget, warnOfTarget } from '../backend/store-url.js'
 import { PostgresBackend } from './backend.js'
 // biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
 import requirePg from './connection/require-pg.cjs'
 import { Target } from './connection/target.js'
 import { schemaSql } from './sql/schema.js'
 import { readUrl, SCHEMA_PARAMETER, schemaIn } from './url.js'
+import { warningsOf } from './url-warnings.js'
 
-export { fromDrizzle, fromKysely, fromPrisma } from './transactions/orms.js'
+export { fromDrizzle, fromKnex, fromKysely, fromPrisma } from './transactions/orms.js'
 
 /** Options of {@link postgresBackend}. */
 export interface PostgresBackendOptions {
@@ -52,11 +53,14 @@ const schemaName: Rule = (value, field) => {
 export function postgresBackend(target: string | URL | PostgresPool, options: PostgresBackendOptions = {}): Backend {
   const checked = checkOptions(options, 'postgresBackend', { schema: schemaName, listenUrl: readUrl })
   const given = typeof (target as PostgresPool)?.totalCount === 'number' ? (target as Pool) : readUrl(target)
-  const schema = chooseSchema(checked.schema, typeof given === 'string' ? given : given.options.connectionString)
+  const url = typeof given === 'string' ? given : given.options.connectionString
+  const listenUrl = checked.listenUrl && readUrl(checked.listenUrl)
+  const schema = chooseSchema(checked.schema, url)
   const pg = clientPackage('postgres', 'pg', requirePg)
   const main = new Target(pg, given)
-  const listener = checked.listenUrl ? new Target(pg, readUrl(checked.listenUrl), 'listenUrl') : main
-  return new PostgresBackend(main, listener, schema)
+  const listener = listenUrl ? new Target(pg, listenUrl, 'listenUrl') : main
+  const warnings = [...warningsOf(url), ...warningsOf(listenUrl, 'listenUrl')]
+  return warnOfTarget(new PostgresBackend(main, listener, schema), warnings)
 }
 
 /** The URL of a pool counts too. Otherwise the command would see other queues than the program with the same URL. */

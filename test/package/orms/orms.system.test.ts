@@ -27,6 +27,7 @@ const RECIPES = {
     '(pool)',
     '(String(process.env.DATABASE_URL))',
   ),
+  'knex.js': `${blocks['knex.js']}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
   'kysely.js': blocks['kysely.js'],
   'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(blocks['kysely.js'], 'dialect:', `${PLUGINS}, dialect:`)}`,
   // A slow machine could miss Prisma's own limits of 2 s and 5 s.

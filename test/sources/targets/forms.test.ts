@@ -38,6 +38,9 @@ describe('a PostgreSQL target', () => {
     ['postgres://%2Frun%2Fpostgresql/shop', { host: '/run/postgresql' }],
     ['postgres://h?user=a@b&options=-c%20a%3Db', { user: 'a@b', connectionParameters: { options: '-c a=b' } }],
     ['postgres://h/shop?sslrootcert=system', { ssl: expect.any(Object) }],
+    ['postgres://h/shop?ssl=require', { ssl: true }],
+    ['postgres://h/shop?ssl=false', { ssl: false }],
+    ['postgres://h/shop?dbname=other&tls=true', { database: 'shop', ssl: false }],
   ])('%s reaches pg as it was meant', (target, meant) => {
     const client = new pg.Client(readUrl(target))
     expect({ ...client, password: client.password }).toMatchObject(meant)
@@ -55,9 +58,15 @@ describe('a PostgreSQL target', () => {
   it.each<[unknown, RegExp]>([
     [undefined, /environment variable/],
     [`postgres://u:${SECRET}@undefined/shop`, /environment variable/],
-    [`host=h password=${SECRET}`, /begins with postgres:/],
+    [`host=h password=${SECRET}`, /begins with postgres:.*not a list of keywords/],
+    [`Server=h;Password=${SECRET}`, /not a list of keywords/],
+    [`DATABASE_URL=postgres://u:${SECRET}@h`, /text before/],
+    [`psql 'postgres://u:${SECRET}@h'`, /text before/],
+    [`jdbc:postgresql://h/shop?password=${SECRET}`, /JDBC/],
+    [`postgresql+asyncpg://u:${SECRET}@h`, /names a driver/],
+    [`postgres://u:${SECRET}@h?ssl=maybe`, /ssl has an unknown value/],
     [`mysql://u:${SECRET}@h`, /begins with postgres:/],
-    [{ connectionString: `postgres://u:${SECRET}@h` }, /a Pool of pg/],
+    [{ connectionString: `postgres://u:${SECRET}@h` }, /a Pool of pg.*not the options of a pool/],
     ...['/', '?', '#'].map((sign) => [`postgres://u:12${sign}${SECRET}@h/shop`, /%2F/]),
     [`postgres://u:${SECRET}%@h`, /%25/],
     [`postgres://u:${SECRET}@h/sh\nop`, /line break/],
@@ -66,6 +75,25 @@ describe('a PostgreSQL target', () => {
     ['postgres://h?millrace_schema=jobs', /Write millraceSchema/],
     ['postgres://h?millraceSchema=public', /^millraceSchema must be/],
   ])('%j is refused with its cause', (target, cause) => expectRefusal(postgresBackend, target, cause))
+
+  it.each<[string, RegExp]>([
+    ['dbname=shop', /dbname .* has no effect. Name the database in the path/],
+    ['schema=public?millraceSchema=jobs', /schema .* second \?/],
+    ['sslMode=require', /sslMode .* has no effect. Write sslmode$/],
+    ['tls=true', /tls .* has no effect.*sslmode=verify-full/],
+    ['channel_binding=require', /channel_binding .* has no effect/],
+    ['sslmode=disabled', /sslmode .* unknown value/],
+    ['ssl=true&sslmode=disable', /ssl .* has no effect beside/],
+    ['host=a&host=b', /host .* comes twice/],
+    [`password=a&${SECRET}`, /^a parameter of the PostgreSQL URL has no effect$/],
+    ['schema=public&pgbouncer=true&sslmode=verify-full&application_name=shop&millraceSchema=jobs&password=a?b=', /^$/],
+  ])('?%s has the warning %s', async (query, warning) => {
+    const warnings: string[] = []
+    const backend = postgresBackend(`postgres://h/shop?${query}`)
+    backend.warn = (_, message) => warnings.push(message)
+    await backend.close()
+    expect(warnings.join()).toMatch(warning)
+  })
 
   it('names listenUrl if that is wrong', () => {
     expectRefusal((listenUrl) => postgresBackend('postgres://h', { listenUrl }), `u:${SECRET}@h`, /listenUrl must be/)

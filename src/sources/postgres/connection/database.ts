@@ -5,12 +5,16 @@
  *   target.ts        makes pools and clients
  *   session-pool.ts  lends a connection to a call
  *   session.ts       runs statements, and notices a silent server
+ *   leftovers.ts     finds a leaked transaction, and ends stalled sessions
+ *   charset.ts       escapes the characters that the database cannot hold
  *   time-limit.ts    a limit that grows for slow work
  *   format.ts        checks the server and the schema, and makes the schema
  *   listener.ts      receives hints, on a connection of its own
  *   errors.ts        decides which errors pass
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
+import { HOLDS_ALL } from './charset.js'
+import { isBadSetUp } from './errors.js'
 import { checkSameDatabase, inspect, prepare, revisionOf, textFrom } from './format.js'
 import { LONG_STATEMENT_MS, Session, silenceLimitOf } from './session.js'
 import { SessionPool } from './session-pool.js'
@@ -35,9 +39,11 @@ export class Database {
     readonly listenTarget: Target,
     readonly schemaName: string,
     readonly warn: (code: string, message: string) => void,
+    /** For each queue, the version of the state that holds the last receipt. The next call deletes that row. */
+    readonly receipts = new Map<string, number>(),
   ) {
     this.schema = `"${schemaName}"`
-    this.#sessions = new SessionPool({ target, schema: this.schema, silence: silenceLimitOf(target) })
+    this.#sessions = new SessionPool({ target, schema: this.schema, silence: silenceLimitOf(target) }, warn)
     this.#frozen = new TimeLimit(target.clock, FROZEN_MS, MAX_FROZEN_MS)
   }
 
@@ -81,18 +87,23 @@ export class Database {
         throw error
       })
       this.revision = await this.#prepared
-      return work(session)
+      return work(session).catch((error: unknown) => {
+        // The schema may have been dropped.
+        if (isBadSetUp(error)) this.#prepared = undefined
+        throw error
+      })
     })
   }
 
   /** Makes the schema without the pool, because the caller's transaction may hold the last connection. */
   async prepareWithin(transaction: SqlTransaction): Promise<void> {
     this.revision = await revisionOf((query, values) => textFrom(transaction, query, values), this.schemaName)
-    if (this.revision > 0) return
+    const knowsCharset = this.target.hasWorked || (await textFrom(transaction, HOLDS_ALL, [])) === 'true'
+    if (this.revision > 0 && knowsCharset) return
     const session = new Session(this.target.newClient(), this.#sessions.context)
     try {
       await session.connect()
-      this.revision = await prepare(session, this.schemaName)
+      this.revision = await (this.revision > 0 ? inspect : prepare)(session, this.schemaName)
     } finally {
       session.end()
     }

@@ -1,5 +1,7 @@
 /**
  * Turns the errors of PostgreSQL, of a pooler and of `pg` into those of this library.
+ *
+ * Only the errors that this file lists are refusals. Each other error counts as an outage, because a pooler may send any code.
  */
 import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors.js'
 
@@ -10,19 +12,32 @@ interface Failure extends Error {
   readonly errors?: readonly Error[]
 }
 
-/** The classes and codes of SQLSTATE after which another try may succeed. A server is read-only (25006) during a failover. */
-const PASSING = /^(?:08|25P0[34]|25006|40|53|55P03|57|58)/
-/** PgBouncer gives all its errors one code, and `pg` gives its own errors none. So only the text shows a wrong target. */
-const WRONG_TARGET =
-  /authentication failed|no such (?:database|user)|unsupported startup|SSL required|not support SSL|^SASL|certificate/
+/** The classes of SQLSTATE that end a worker: a right, a table or a feature is missing. */
+const BAD_SET_UP = /^(?:0A|3F|42)/
+/** The classes that fail only the call with the row: a bad value, a constraint, a limit, a trigger. */
+const BAD_ROW = /^(?:22|23|54|P0)/
+/** The classes of a login with a wrong setting, user, password or database. */
+const BAD_LOGIN = /^(?:0A|22|28|3D|42|55P02)/
+/** A pooler gives all its errors one code, and `pg` gives its own errors none. So only the text shows a wrong target. */
+const WRONG_TARGET = [
+  /authentication failed|wrong password|^SASL/i,
+  /no such (?:database|user)|tenant.*not found|endpoint.*not (?:specified|be found)|unsupported startup/i,
+  /SSL.* required|connection is insecure|not support SSL|certificate/,
+]
 const UNKNOWN_AUTHORITY = /self.signed|unable to (?:verify|get)/
+
+/** The code alone does not tell, because a login with a bad setting has such a code too. */
+const badRows = new WeakSet<Error>()
 
 /** For a failed statement. Returns `BackendUnavailableError` if the engine should try again, and otherwise `BackendError`. */
 export function asBackendError(error: unknown, server: string): MillraceError {
   if (error instanceof MillraceError) return error
   const cause = error as Failure
-  const lasts = isRefusal(cause) || /statement pooling/.test(cause.message)
-  return lasts ? new BackendError(`${server} refused: ${cause.message}`, { cause }) : unavailable(cause, server)
+  const lasts = isOf(BAD_SET_UP, cause) || isOf(BAD_ROW, cause) || /statement pooling/.test(cause.message)
+  if (!lasts) return unavailable(cause, server)
+  const refusal = new BackendError(`${server} refused: ${cause.message}`, { cause })
+  if (isOf(BAD_ROW, cause)) badRows.add(refusal)
+  return refusal
 }
 
 /**
@@ -32,11 +47,20 @@ export function asBackendError(error: unknown, server: string): MillraceError {
 export function asConnectError(error: unknown, server: string, hasWorked: boolean): MillraceError {
   if (error instanceof MillraceError) return error
   const cause = error as Failure
-  if (hasWorked || !(isRefusal(cause) || WRONG_TARGET.test(cause.message))) return unavailable(cause, server)
+  const isWrong = isOf(BAD_LOGIN, cause) || WRONG_TARGET.some((text) => text.test(cause.message))
+  if (hasWorked || !isWrong) return unavailable(cause, server)
   const advice = UNKNOWN_AUTHORITY.test(cause.message)
     ? '. Name the file of its authority with sslrootcert in the URL'
     : ''
   return new BackendError(`${server} cannot be used: ${cause.message}${advice}`, { cause })
+}
+
+export function isBadSetUp(error: unknown): boolean {
+  return error instanceof BackendError && BAD_SET_UP.test(codeOf(error) ?? '')
+}
+
+export function isBadRow(error: unknown): error is BackendError {
+  return badRows.has(error as Error)
 }
 
 export function isStatementTimeout(error: unknown): boolean {
@@ -59,8 +83,8 @@ function codeOf(error: unknown): string | undefined {
   return (error as { readonly cause?: Failure }).cause?.code
 }
 
-function isRefusal({ severity, code = '' }: Failure): boolean {
-  return severity !== undefined && !PASSING.test(code)
+function isOf(classes: RegExp, { code = '' }: Failure): boolean {
+  return classes.test(code)
 }
 
 function unavailable(cause: Failure, server: string): BackendUnavailableError {

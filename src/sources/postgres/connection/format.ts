@@ -5,16 +5,18 @@ import type { SqlTransaction } from '../../../contract/driver.js'
 import { BackendError, StoreVersionError } from '../../../contract/errors.js'
 import { badTarget } from '../../backend/store-url.js'
 import { FORMAT, REVISIONS, schemaSql } from '../sql/schema.js'
+import { HOLDS_ALL, LIST_CHARACTERS } from './charset.js'
 import { isPermissionDenied, isStatementError } from './errors.js'
 import type { Session } from './session.js'
 
 /** Fulfils with the one value of a query, as text. */
 type Read = (query: string, values: string[]) => Promise<string | null>
+type Stored = readonly [number: number | null, revision: number, isHidden: boolean]
 
 const MIGRATION_MS = 15_000
 /** All workers wait behind a migration that waits for a table, for example during a dump. */
 const MIGRATION_LOCK_MS = 500
-const FLAW_OF_SERVER = `SELECT CASE
+const FLAW_OF_SERVER = `CASE
   WHEN current_setting('server_version_num')::int < 130000 THEN 'is too old. Millrace needs version 13 or later'
   WHEN pg_is_in_recovery() THEN 'is a read-only replica. Connect to the primary'
   WHEN current_setting('transaction_read_only')::boolean THEN 'is read-only, because default_transaction_read_only is on' END`
@@ -31,8 +33,16 @@ export async function textFrom(client: SqlTransaction, expression: string, value
 export async function revisionOf(read: Read, name: string): Promise<number> {
   const exists = `SELECT true FROM pg_catalog.pg_tables WHERE schemaname = $1::text AND tablename = 'format'`
   if (!(await read(exists, [name]))) return 0
-  const stored = await read(`SELECT json_build_array(number, revision) FROM "${name}".format`, [])
-  const [number, revision] = JSON.parse(stored ?? `[${FORMAT}, 0]`) as [number, number]
+  const queues = `to_regclass('"${name}".queues')`
+  const stored = `SELECT json_build_array(max(number), max(revision), row_security_active(${queues})
+    AND (count(*) = 0 OR NOT EXISTS (SELECT FROM pg_catalog.pg_policy WHERE polrelid = ${queues}))) FROM "${name}".format`
+  const [number, revision, isHidden]: Stored = JSON.parse((await read(stored, [])) as string)
+  if (isHidden) {
+    const advice = 'Turn it off for these tables, or give the role a policy for all their rows'
+    throw new BackendError(`row-level security hides the rows of the PostgreSQL schema ${name}. ${advice}`)
+  }
+  // A dump of the schema alone has no rows.
+  if (number === null) return 1
   if (number !== FORMAT) throw new StoreVersionError(`the PostgreSQL schema ${name}`, number, FORMAT)
   return revision
 }
@@ -42,8 +52,9 @@ export async function inspect(session: Session, name: string): Promise<number> {
   const { target } = session.context
   const read: Read = async (query, values) => (await session.query(`SELECT (${query})::text`, values))[0] ?? null
   if (!target.hasWorked) {
-    const flaw = await read(FLAW_OF_SERVER, [])
+    const [flaw, holdsAll] = JSON.parse((await read(`json_build_array(${FLAW_OF_SERVER}, ${HOLDS_ALL})`, [])) as string)
     if (flaw) throw new BackendError(`${target.name} ${flaw}`)
+    if (!holdsAll) target.charset.held = new Set((await session.query(LIST_CHARACTERS, [], MIGRATION_MS))[0])
     target.hasWorked = true
   }
   return revisionOf(read, name)

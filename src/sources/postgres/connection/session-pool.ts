@@ -5,11 +5,16 @@
  * tries, in which a program whose callers have given up can end.
  */
 import type { Client, Pool, PoolClient } from 'pg'
+import { ClosedError } from '../../../contract/errors.js'
 import { asConnectError, ignore } from './errors.js'
+import { endStalledSessions, isInTransaction } from './leftovers.js'
 import { Session, type SessionContext } from './session.js'
 import { CONNECT_MS, type OpenPool } from './target.js'
 
 const CLOSED = 'the backend has closed its connections'
+const LEAKED =
+  'a connection came back to the pool inside a transaction. Millrace has closed the connection, which rolls the transaction back. ' +
+  'Run COMMIT or ROLLBACK before each release().'
 
 type PooledSession = Session<PoolClient & Client>
 
@@ -22,10 +27,15 @@ export class SessionPool {
   /** Rises when a connection goes silent. The idle connections of earlier generations are probably dead too. */
   #generation = 0
   readonly #generations = new WeakMap<PoolClient, number>()
+  /** The sessions that were given up in earlier generations have been ended on the server too. */
+  #clearedGeneration = 0
   /** Each function ends a session, or the wait for one. */
   readonly #onClose = new Set<() => void>()
 
-  constructor(readonly context: SessionContext) {}
+  constructor(
+    readonly context: SessionContext,
+    readonly warn: (code: string, message: string) => void,
+  ) {}
 
   /** Ends the connection after an error. After a failover, the next connection then finds the new primary. */
   async use<T>(work: (session: Session) => Promise<T>): Promise<T> {
@@ -33,6 +43,13 @@ export class SessionPool {
     const end = (): void => session.end()
     this.#onClose.add(end)
     try {
+      if (this.context.target.isCallersPool && (await isInTransaction(session))) {
+        this.warn('MILLRACE_POSTGRES_LEAKED_TRANSACTION', LEAKED)
+        discard(session)
+        // Not awaited, because an error of the next session is none of this one.
+        return this.use(work)
+      }
+      if (this.#clearedGeneration < this.#generation) await this.#clearServer(session)
       const result = await work(session)
       this.#generations.set(session.client, this.#generation)
       giveBack(session)
@@ -50,6 +67,12 @@ export class SessionPool {
     this.isClosed = true
     for (const end of this.#onClose) end()
     this.#open?.close()
+  }
+
+  async #clearServer(session: Session): Promise<void> {
+    this.#clearedGeneration = this.#generation
+    // The limit has doubled since, and the server's clock for a statement starts later than that of the session.
+    await endStalledSessions(session, 0.4 * this.context.silence.ms)
   }
 
   async #take(): Promise<PooledSession> {
@@ -82,6 +105,7 @@ export class SessionPool {
     const { target } = this.context
     this.#open ??= target.openPool()
     const { pool } = this.#open
+    if (pool.ending) throw new ClosedError('the pool of the postgres backend', 'close the queues before pool.end()')
     const connecting = borrow(pool, this.context)
     let giveUp: (why?: string) => void = ignore
     const givenUp = new Promise<never>((_, reject) => {

@@ -5,7 +5,7 @@
  * and does not measure the time. So the time in which this process was busy does not count as silence.
  */
 import type { Socket } from 'node:net'
-import type { Client } from 'pg'
+import type { Client, QueryResult } from 'pg'
 import { every, type Timer, type TimerOptions } from '../../../contract/clock.js'
 import { asBackendError, asConnectError, ignore } from './errors.js'
 import { CONNECT_MS, type Target } from './target.js'
@@ -65,16 +65,21 @@ export class Session<C extends Client = Client> {
     return (await this.query(`CALL ${this.context.schema}.store($1)`, [call]))[0] as string
   }
 
-  /** Fulfils with the first column of each row. `extraMs` is for a statement that is known to be slow. */
+  /**
+   * Fulfils with the first column of each row of the last statement. A value is JSON, or has passed `charset.escape`. `extraMs` is for a
+   * statement that is known to be slow.
+   */
   async query(text: string, values: readonly string[] = [], extraMs = 0): Promise<string[]> {
     const { target, silence } = this.context
     const silenceMs = silence.ms
     const sendingMs = Math.floor(values.reduce((sum, { length }) => sum + length, 0) / BYTES_PER_MS)
     const limitMs = silenceMs + sendingMs + extraMs
+    const escaped = values.map((value) => target.charset.escapeJson(value))
     // A slow statement also replaces the `query_timeout` of the caller's pool.
-    const query = { text, values: [...values], rowMode: 'array', types: AS_TEXT, query_timeout: extraMs && 2 * limitMs }
+    const query = { text, values: escaped, rowMode: 'array', types: AS_TEXT, query_timeout: extraMs && 2 * limitMs }
     try {
-      const { rows = [] } = await this.#watch(this.client.query(query), limitMs)
+      const result = await this.#watch(this.client.query(query), limitMs)
+      const { rows = [] }: QueryResult = Array.isArray(result) ? result.at(-1) : result
       return rows.map(([first]) => first)
     } catch (error) {
       if (this.hasTimedOut) silence.raiseAbove(silenceMs)

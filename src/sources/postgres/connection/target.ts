@@ -7,6 +7,7 @@ import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
 import type { ServerAddress } from '../../../contract/driver.js'
 import { withCommonJsGlobals } from '../../backend/client-package.js'
 import { badTarget } from '../../backend/store-url.js'
+import { Charset } from './charset.js'
 import { ignore } from './errors.js'
 
 /** Shorter than the 10 s of a call, so that the call's error can name the cause. */
@@ -27,6 +28,7 @@ export class Target {
   /** Names the server in errors. */
   readonly name: string
   readonly address: ServerAddress
+  readonly charset = new Charset()
   readonly #pg: Pg
   readonly #clientClass: typeof Client
   readonly #callersPool: Pool | undefined
@@ -45,12 +47,20 @@ export class Target {
     // A copy of a pool's options would lack the password, which is not enumerable.
     this.#config = typeof given === 'string' ? configOf(given) : given.options
     try {
-      const { host, port } = this.newClient()
+      // The caller's `stream` may connect at once, as the connector of Cloud SQL does.
+      const { host, port, ssl } = new this.#clientClass({ ...this.#config, stream: () => new Socket() })
+      // `pg` would throw later, in an event of its socket, and end the process.
+      if (ssl && typeof ssl === 'string')
+        throw new Error('ssl has an unknown value. Write sslmode=verify-full or sslmode=disable')
       this.address = { address: host, port }
       this.name = `the PostgreSQL server at ${host.includes(':') ? `[${host}]` : host}:${port}`
     } catch (error) {
       throw badTarget(`is refused by the package pg: ${(error as Error).message}`, field)
     }
+  }
+
+  get isCallersPool(): boolean {
+    return this.#callersPool !== undefined
   }
 
   /** A client outside the pool. It has not connected yet. */

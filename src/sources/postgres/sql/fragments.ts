@@ -13,9 +13,12 @@ export const NOW = 'floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
  * A connection keeps its plans, also those that it has made for an empty table. So the planner may choose nothing but to walk an
  * index in its order.
  */
-export const ENTRY_POINT = `SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
+export const IN_CALLERS_TRANSACTION = `SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
   SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
-  SET enable_hashjoin = off SET enable_mergejoin = off SET lock_timeout = '5s'`
+  SET enable_hashjoin = off SET enable_mergejoin = off`
+
+/** A caller's transaction keeps its own `lock_timeout`, because the error would abort the transaction. */
+export const ENTRY_POINT = `${IN_CALLERS_TRANSACTION} SET lock_timeout = '5s'`
 
 /** Finds the message `m` by its id. With a plain join, the planner could walk the whole queue. */
 export function hasId(id: string): string {

@@ -2,7 +2,7 @@
  * The inbox takes enqueues and acks from the transactions of callers. They take no lock of the queue, so an open transaction holds
  * no other process up. Each call on the queue first takes the committed entries over.
  */
-import { ENTRY_POINT, NOW } from './fragments.js'
+import { IN_CALLERS_TRANSACTION, NOW } from './fragments.js'
 
 /** A longer inbox is left to an exact call, which stores all its entries together. */
 export const MAX_QUICK_ENTRIES = 100
@@ -11,17 +11,23 @@ export const MAX_QUICK_ENTRIES = 100
 const WRITER = '(written_by::text::bigint + ((xmin::text::bigint - written_by::text::bigint) & 4294967295))::text'
 
 export const INBOX_FUNCTIONS = `
-CREATE OR REPLACE FUNCTION enqueue_within(name text, sent text, planned jsonb, hint text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$ BEGIN
+CREATE OR REPLACE FUNCTION enqueue_within(name text, sent text, planned jsonb, hint text) RETURNS text LANGUAGE plpgsql ${IN_CALLERS_TRANSACTION} AS $$ BEGIN
   INSERT INTO inbox (queue, written_by, written_at, entry, change) VALUES (name, pg_current_xact_id(), ${NOW}, sent, planned);
   IF hint <> '' THEN PERFORM pg_notify(current_schema(), hint); END IF;
   RETURN pg_current_xact_id();
 END $$;
 
 -- Returns null if the claim is not live, or has been acked before. The lock lets renewals pass, but no end of the claim.
-CREATE OR REPLACE FUNCTION ack_within(name text, sent text, planned jsonb, claim_id text, claim_token text) RETURNS text LANGUAGE plpgsql ${ENTRY_POINT} AS $$
-DECLARE writer text;
+CREATE OR REPLACE FUNCTION ack_within(name text, sent text, planned jsonb, claim_id text, claim_token text) RETURNS text LANGUAGE plpgsql ${IN_CALLERS_TRANSACTION} AS $$
+DECLARE writer text; has_old_snapshot boolean := current_setting('transaction_isolation') IN ('repeatable read', 'serializable');
 BEGIN
-  PERFORM FROM messages WHERE (queue, id) = (name, claim_id) AND token = claim_token AND coalesce(due_at, 0) > ${NOW} FOR KEY SHARE;
+  -- An old snapshot shows no renewals. There the lock itself fails if the claim has ended since.
+  PERFORM FROM messages WHERE (queue, id) = (name, claim_id) AND token = claim_token
+    AND (has_old_snapshot OR coalesce(due_at, 0) > ${NOW}) FOR KEY SHARE;
+  -- A token ends with the fence of its claim.
+  IF NOT FOUND AND has_old_snapshot AND (state_of(name)).fence < substring(claim_token FROM '[0-9]+$')::bigint THEN
+    RAISE serialization_failure USING MESSAGE = 'the transaction is older than the claim of its ackWithin(). Repeat the transaction';
+  END IF;
   IF NOT FOUND THEN RAISE no_data_found; END IF;
   INSERT INTO inbox (queue, written_by, written_at, id, token, entry, change)
   VALUES (name, pg_current_xact_id(), ${NOW}, claim_id, claim_token, sent, planned)

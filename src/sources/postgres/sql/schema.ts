@@ -2,6 +2,7 @@
  * The schema, as one statement that makes it or brings it up to date:
  *
  *   tables.ts     the tables and their indexes
+ *   readable.ts   the view for people
  *   fragments.ts  shared pieces of SQL
  *   states.ts     the lock and the state of a queue
  *   store.ts      the calls that change queues
@@ -15,10 +16,11 @@ import { CHANGE_FUNCTIONS } from './changes.js'
 import { CLEAN_UP_FUNCTIONS } from './clean-up.js'
 import { INBOX_FUNCTIONS } from './inbox.js'
 import { LOAD_FUNCTIONS } from './load.js'
+import { READABLE_VIEW } from './readable.js'
 import { RULE_FUNCTIONS } from './rules.js'
 import { STATE_FUNCTIONS } from './states.js'
 import { storeFunctions } from './store.js'
-import { READABLE_VIEW, TABLES, WAITERS } from './tables.js'
+import { TABLES, WAITERS } from './tables.js'
 
 /** Changes only if the workers of an earlier release cannot use the schema any more. */
 export const FORMAT = 1
@@ -58,6 +60,9 @@ PERFORM set_config('search_path', '${schema}, pg_temp', true);
 IF NOT EXISTS (SELECT FROM pg_tables WHERE (schemaname, tablename) = ('${name}', 'format')) THEN
   CREATE TABLE format (number int PRIMARY KEY, revision int NOT NULL);
   INSERT INTO format VALUES (${FORMAT}, 0);
+ELSIF NOT EXISTS (SELECT FROM format) THEN
+  -- A dump of the schema alone has no rows. Each revision but the first can run again.
+  INSERT INTO format VALUES (${FORMAT}, 1);
 END IF;
 IF (SELECT number = ${FORMAT} AND revision < ${revisions.length} FROM format) THEN
 ${steps.join('\n')}

@@ -109,15 +109,3 @@ ALTER TABLE flushes REPLICA IDENTITY FULL;`
 
 /** The processes that wait for a message, the longest waiting first. */
 export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[];'
-
-export const READABLE_VIEW = `
-CREATE OR REPLACE FUNCTION as_text(bytes bytea) RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN
-  RETURN convert_from(bytes, 'UTF8');
-EXCEPTION WHEN data_exception THEN
-  RETURN encode(bytes, 'escape');
-END $$;
-
-CREATE OR REPLACE VIEW readable AS SELECT queue, id, state, key, priority, attempt, consumer,
-  to_timestamp(enqueued_at / 1e3) AS enqueued_at, to_timestamp(claimed_at / 1e3) AS claimed_at,
-  to_timestamp(due_at / 1e3) AS due_at, to_timestamp(ended_at / 1e3) AS ended_at,
-  as_text(payload) AS payload, as_text(result) AS result, details::json AS details FROM messages;`

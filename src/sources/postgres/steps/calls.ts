@@ -2,7 +2,7 @@
  * The calls of one process on one queue, one at a time. Finds out what became of a call whose answer got lost.
  */
 import { REAL_CLOCK, sleep } from '../../../contract/clock.js'
-import { BackendUnavailableError, TokenExpiredError } from '../../../contract/errors.js'
+import { BackendError, BackendUnavailableError, TokenExpiredError } from '../../../contract/errors.js'
 import { newSecret } from '../../../contract/secret.js'
 import type { Database } from '../connection/database.js'
 import type { Session } from '../connection/session.js'
@@ -51,8 +51,6 @@ const RETRY_MS = 200
 export class Calls {
   readonly #writer = newSecret()
   #count = 0
-  /** The version of the state that holds the receipt of the last stored call. */
-  #answered: number | undefined
   /** A version of the queue that is on the server's disk. */
   #flushed = 0
 
@@ -60,7 +58,7 @@ export class Calls {
   constructor(
     readonly queue: string,
     readonly database: Database,
-    readonly onOutage: (error: BackendUnavailableError) => void,
+    readonly onOutage: (error: Error) => void,
   ) {}
 
   async load(wanted: ReadonlyMap<string, Wants>): Promise<Snapshots> {
@@ -101,22 +99,23 @@ export class Calls {
     let receipt: string | undefined
     const sign = ({ changes: [own, ...others], ...call }: Call): string => {
       receipt = `${this.#writer}.${++this.#count}`
-      return JSON.stringify({ ...call, receipt, changes: [{ ...own, answered: this.#answered }, ...others] })
+      const answered = this.database.receipts.get(this.queue)
+      return JSON.stringify({ ...call, receipt, changes: [{ ...own, answered }, ...others] })
     }
     const reply = await send(sign).catch(async (error: unknown) => {
-      const found = receipt && error instanceof BackendUnavailableError && (await this.#find(receipt))
+      const found = receipt && (await this.#find(receipt, error))
       if (found) return found
       throw error
     })
     const version = reply && 'queues' in reply && reply.queues[0]?.version
     if (version) {
-      this.#answered = version
+      this.database.receipts.set(this.queue, version)
       this.#flushed = version
     }
     return reply
   }
 
-  async #find(receipt: string): Promise<Stored | null> {
+  async #find(receipt: string, failure: unknown): Promise<Stored | null> {
     const sent = JSON.stringify({ queue: toText(this.queue), receipt })
     const forgottenAt = Date.now() + RECEIPT_MS / 2
     while (Date.now() < forgottenAt) {
@@ -124,7 +123,9 @@ export class Calls {
         const [answer] = await this.database.transaction((session) => session.select('find_receipt($1)', [sent]))
         return JSON.parse(answer as string)
       } catch (error) {
-        if (!(error instanceof BackendUnavailableError) || this.database.isClosed) throw error
+        // If the call's answer got lost, a refused search must not pass for a refusal of the call.
+        const isInDoubt = error instanceof BackendError && failure instanceof BackendUnavailableError
+        if (!(isInDoubt || error instanceof BackendUnavailableError) || this.database.isClosed) throw error
         this.onOutage(error)
         await sleep(REAL_CLOCK, RETRY_MS, { unref: true })
       }

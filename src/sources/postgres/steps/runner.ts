@@ -14,11 +14,11 @@
  */
 import { inBackground } from '../../../contract/background.js'
 import { REAL_CLOCK } from '../../../contract/clock.js'
-import { LimitError } from '../../../contract/errors.js'
+import { BackendUnavailableError, LimitError } from '../../../contract/errors.js'
 import type { Step, StepKind } from '../../backend/store-driver.js'
 import { noChanges } from '../../lifecycle/changes.js'
 import type { Database } from '../connection/database.js'
-import { isStatementTimeout } from '../connection/errors.js'
+import { isBadRow, isBadSetUp, isStatementTimeout } from '../connection/errors.js'
 import { fromText, parseRow } from '../copy/rows.js'
 import type { Snapshots } from '../copy/snapshot.js'
 import type { PostgresHints } from '../hints.js'
@@ -85,12 +85,18 @@ export class Runner {
     return steps.filter(({ signal }) => !signal?.aborted)
   }
 
-  /** Answers the first steps. A call that is too large is halved, so that only the step at fault is refused. */
-  async #answer(steps: readonly Pending[]): Promise<readonly Answer[]> {
+  /** Answers the first steps. A call that is too large or has a bad row is halved, so that only the step at fault is refused. */
+  async #answer(steps: readonly Pending[], isRepeat = false): Promise<readonly Answer[]> {
     try {
       return await this.#carryOut(steps)
     } catch (error) {
-      if (error instanceof LimitError && steps.length > 1) return this.#answer(steps.slice(0, steps.length >> 1))
+      // The repeat has another connection, and makes a dropped schema again.
+      if (isBadSetUp(error) && !isRepeat) return this.#answer(steps, true)
+      const isOfOneStep = error instanceof LimitError || isBadRow(error)
+      if (isOfOneStep && steps.length > 1) return this.#answer(steps.slice(0, steps.length >> 1))
+      // A refused claim would end its worker.
+      if (isBadRow(error) && steps[0]?.kind?.verb === 'claim')
+        return [{ error: new BackendUnavailableError(error.message, { cause: error.cause }) }]
       return steps.map(() => ({ error }))
     }
   }

@@ -21,11 +21,26 @@ export function fromDrizzle<Query>(
   return {
     async query(text, values) {
       const strings = text.split(/\$\d+/)
-      const inOrder = [...text.matchAll(/\$(\d+)/g)].map(([, number]) => values[Number(number) - 1])
-      const result = await transaction.execute(sql(Object.assign(strings, { raw: strings }), ...inOrder))
+      const result = await transaction.execute(sql(Object.assign(strings, { raw: strings }), ...inOrder(text, values)))
       // With the client Postgres.js, Drizzle answers the rows themselves.
       return Array.isArray(result) ? { rows: result } : (result as { rows: unknown[] })
     },
+  }
+}
+
+/**
+ * Adapts a transaction of Knex.
+ *
+ * @example
+ * ```ts
+ * await db.transaction((trx) => orders.enqueueWithin(fromKnex(trx), order))
+ * ```
+ */
+export function fromKnex(transaction: { raw(text: string, values: string[]): PromiseLike<unknown> }): SqlTransaction {
+  has('a transaction of Knex', 'raw')(transaction, 'fromKnex.transaction')
+  return {
+    query: async (text, values) =>
+      (await transaction.raw(text.replace(/\$\d+/g, '?'), inOrder(text, values))) as { rows: unknown[] },
   }
 }
 
@@ -65,4 +80,9 @@ export function fromPrisma(transaction: {
   return {
     query: async (text, values) => ({ rows: (await transaction.$queryRawUnsafe(text, ...values)) as unknown[] }),
   }
+}
+
+/** One value for each place of a parameter in the text. */
+function inOrder(text: string, values: readonly string[]): string[] {
+  return [...text.matchAll(/\$(\d+)/g)].map(([, number]) => values[Number(number) - 1] as string)
 }

@@ -1,5 +1,5 @@
 /**
- * Enqueues and acks inside a caller's transaction. Each call is one statement, which adds an entry to the inbox.
+ * Enqueues and acks inside a caller's transaction. Each call adds an entry to the inbox.
  *
  * The statements take only strings and answer one text, so that any ORM can carry them.
  */
@@ -23,6 +23,7 @@ import { QuickAttempt } from '../steps/quick-attempt.js'
 import type { Runner } from '../steps/runner.js'
 import { CommitWatch } from './commit-watch.js'
 import { formatEntry, type InboxEntry, runEntry } from './entries.js'
+import { ackStateIn, isStillOpen, type Written, write } from './writer.js'
 
 type State = Awaited<ReturnType<PendingAck['state']>>
 
@@ -30,10 +31,15 @@ type State = Awaited<ReturnType<PendingAck['state']>>
 const NOTIFY_EVERY_MS = 100
 /** A larger entry has no change worked out in advance, which would double its size. */
 const MAX_PLANNED_BYTES = 64 * 1024
+const NO_TRANSACTION =
+  'ran outside a transaction, so it has committed at once, and no rollback can undo it. ' +
+  'Pass the client that has run BEGIN, or the transaction of your ORM, and not the pool.'
 
 export class Within implements AsyncTransactions {
   readonly #commits: CommitWatch
   #notifiedAt = 0
+  /** The last statement has failed, perhaps because the schema was dropped. */
+  #hasFailed = false
 
   /** `check` throws if the driver is closed, or does not take a batch. */
   constructor(
@@ -48,7 +54,7 @@ export class Within implements AsyncTransactions {
     this.check([])
     await this.database.prepareWithin(transaction)
     const query = `(SELECT settings FROM ${this.database.schema}.queues WHERE name = $1::text)`
-    const stored = await textFrom(transaction, query, [toText(this.runner.queue)])
+    const stored = await textFrom(transaction, query, this.#asTexts(this.runner.queue))
     const settings = { ...DEFAULT_SETTINGS, ...proposed, ...JSON.parse(stored ?? '{}') }
     checkSettings(settings)
     return settings
@@ -62,9 +68,13 @@ export class Within implements AsyncTransactions {
     this.check(messages)
     const notifies = REAL_CLOCK.now() >= this.#notifiedAt + NOTIFY_EVERY_MS
     if (notifies) this.#notifiedAt = REAL_CLOCK.now()
-    const values = [...this.#valuesOf({ messages, proposed }), notifies ? readyNotice(this.runner.queue) : '']
+    const values = [
+      ...this.#valuesOf({ messages, proposed }),
+      notifies ? this.database.target.charset.escape(readyNotice(this.runner.queue)) : '',
+    ]
     const call = `${this.database.schema}.enqueue_within($1::text, $2::text, $3::text::jsonb, $4::text)`
-    this.#commits.add((await textFrom(transaction, call, values)) as string)
+    const [, writer] = await this.#write('enqueueWithin() or startWithin()', transaction, call, values)
+    this.#commits.add(writer as string)
   }
 
   async ack(
@@ -73,8 +83,9 @@ export class Within implements AsyncTransactions {
   ): Promise<PendingAck | undefined> {
     this.check([])
     const call = `${this.database.schema}.ack_within($1::text, $2::text, $3::text::jsonb, $4::text, $5::text)`
-    const writer = await textFrom(transaction, call, [...this.#valuesOf({ ack }), toText(ack.id), ack.token])
-    return writer === null ? undefined : { state: (via) => this.#stateOf(writer, ack.id, via) }
+    const values = [...this.#valuesOf({ ack }), ...this.#asTexts(ack.id, ack.token)]
+    const [, writer, ...more] = await this.#write('ackWithin()', transaction, call, values)
+    return writer === null ? undefined : { state: (via) => this.#stateOf([writer, ...more], ack, via) }
   }
 
   /** A transaction may have committed since the last look. */
@@ -83,11 +94,28 @@ export class Within implements AsyncTransactions {
     this.#commits.stop()
   }
 
-  async #stateOf(writer: string, id: string, via: SqlTransaction | undefined): Promise<State> {
-    const call = 'status_of($1::text::xid8)'
+  async #write(method: string, transaction: SqlTransaction, call: string, values: string[]): Promise<Written> {
+    if (this.#hasFailed) await this.database.prepareWithin(transaction)
+    this.#hasFailed = false
+    const written = await write(transaction, call, values).catch((error: unknown) => {
+      this.#hasFailed = true
+      throw error
+    })
+    if (!(await isStillOpen(transaction, written)))
+      this.database.warn('MILLRACE_NO_TRANSACTION', `${method} ${NO_TRANSACTION}`)
+    return written
+  }
+
+  async #stateOf(
+    written: readonly string[],
+    { id, token }: SettleCommand,
+    via: SqlTransaction | undefined,
+  ): Promise<State> {
+    const expression = ackStateIn(this.database.schema)
+    const values = [...written, ...this.#asTexts(this.runner.queue, id, token)]
     const state = via
-      ? await textFrom(via, `${this.database.schema}.${call}`, [writer])
-      : (await this.database.select(call, [writer]))[0]
+      ? await textFrom(via, expression, values)
+      : (await this.database.use((session) => session.query(`SELECT ${expression}`, values)))[0]
     if (state === 'committed') {
       this.runner.cache.forget(id)
       void this.#takeOver()
@@ -101,7 +129,13 @@ export class Within implements AsyncTransactions {
   }
 
   #valuesOf(entry: InboxEntry): string[] {
-    return [toText(this.runner.queue), formatEntry(entry), JSON.stringify(this.#plan(entry))]
+    const { charset } = this.database.target
+    const planned = charset.escapeJson(JSON.stringify(this.#plan(entry)))
+    return [...this.#asTexts(this.runner.queue), charset.escape(formatEntry(entry)), planned]
+  }
+
+  #asTexts(...names: string[]): string[] {
+    return names.map((name) => this.database.target.charset.escape(toText(name)))
   }
 
   /** With its change worked out, the entry is stored by the next quick call of any process. Otherwise it takes an exact call. */

@@ -1,0 +1,68 @@
+/** What tools and operators do to the schema. */
+import { postgresSchema } from 'millrace/postgres'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { REVISIONS, schemaSql } from '../../../../src/sources/postgres/sql/schema.js'
+import { expectStats } from '../../../support/queues.js'
+import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { idsOf } from '../../../support/traffic.js'
+import { expectRefusal, expectToWork, Rig } from '../operating/rig.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+it('the SQL has no question mark, which Knex would take for a parameter', () => {
+  expect(postgresSchema().match(/.*\?.*/)?.[0]).toBeUndefined()
+})
+
+it.each([1, REVISIONS.length])('revision %d without its rows, as from a dump, is brought up to date', async (count) => {
+  const rig = new Rig(onTestFinished)
+  await server.query(`${schemaSql(rig.schema, REVISIONS.slice(0, count))} TRUNCATE ${rig.schema}.format`)
+  await rig.client(server.url).enqueue('a')
+  expect(await server.query(`TABLE ${rig.schema}.format`)).toEqual([{ number: 1, revision: REVISIONS.length }])
+})
+
+it('a living backend makes a dropped schema again', async () => {
+  const rig = new Rig(onTestFinished)
+  const [queue, tx] = [rig.client(server.url), await rig.session(server.url)]
+  await queue.enqueue('a')
+  await server.query(`DROP SCHEMA ${rig.schema} CASCADE`)
+  await expectToWork(queue)
+  await server.query(`DROP SCHEMA ${rig.schema} CASCADE`)
+  // A statement in the caller's transaction cannot be repeated.
+  await queue.enqueueWithin(tx, 'b', { id: 'b' }).catch(String)
+  await queue.enqueueWithin(tx, 'b', { id: 'b' })
+  await expectStats(queue, { ready: 1 })
+})
+
+it('a Queue for each request leaves no rows behind', async () => {
+  const rig = new Rig(onTestFinished)
+  const backend = rig.backend(server.url)
+  for (const id of idsOf(4)) {
+    await using queue = rig.queue(backend, {}, 'jobs')
+    await queue.enqueue(id)
+  }
+  expect(await server.query(`SELECT FROM ${rig.schema}.queue_states`)).toHaveLength(1)
+})
+
+it('row-level security that hides the queues is named, and a policy cures it', async () => {
+  const rig = new Rig(onTestFinished)
+  const [{ schema }, url] = [rig, await rig.role(server)]
+  await rig.client(server.url).enqueue('a')
+  await server.query(`GRANT USAGE ON SCHEMA ${schema} TO PUBLIC; GRANT ALL ON ALL TABLES IN SCHEMA ${schema} TO PUBLIC`)
+  const tables = [`${schema}.format`, `${schema}.queues`]
+  for (const table of tables) await server.query(`ALTER TABLE ${table} ENABLE ROW LEVEL SECURITY`)
+  await expect(rig.backend(url).queues()).rejects.toThrow(/row-level security/)
+  await expectRefusal(rig.client(url), /row-level security/)
+  for (const table of tables) await server.query(`CREATE POLICY open ON ${table} USING (true)`)
+  expect(await rig.backend(url).queues()).toEqual(['jobs'])
+})
+
+it('the view shows a backslash once, and a character that no text can hold as its escape', async () => {
+  const rig = new Rig(onTestFinished)
+  const queue = rig.queue(rig.backend(server.url), {}, 'a\\b')
+  await queue.enqueue('a', { id: 'C:\\in', key: '\\\\host' })
+  await (await queue.receive()).deadLetter('\0 \\\0 \\u0000 é')
+  expect(await server.query(`SELECT queue, id, key, details->>'reason' AS reason FROM ${rig.schema}.readable`)).toEqual(
+    [{ queue: 'a\\b', id: 'C:\\in', key: '\\\\host', reason: '\\u0000 \\\\u0000 \\u0000 é' }],
+  )
+})

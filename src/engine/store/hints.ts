@@ -177,11 +177,21 @@ export class HintDispatcher {
 
   #onHint(hint: Hint): void {
     if (hint.kind === 'due') this.expectDue(hint.inMs)
+    else if (hint.kind === 'ready') this.#onReady()
     // While calls fail, only an answer ends an outage. If an answer has ended it already, no other `up` follows, and the members
     // need this one to look for the cancels that they have missed.
-    else if (hint.kind === 'ready' || (hint.kind === 'up' && this.outage && this.#failing > 0)) this.wake()
+    else if (hint.kind === 'up' && this.outage && this.#failing > 0) this.wake()
     else if (hint.kind === 'up') this.#onUp()
     else this.#notify(hint)
+  }
+
+  /** The claim of a woken consumer does the work of the next poll, and its reply says anew what is due. */
+  #onReady(): void {
+    if (this.waiting.size > 0 && !this.backend.features.exactHints) {
+      this.#due.stop()
+      this.expectDue()
+    }
+    this.wake()
   }
 
   /** Messages may have arrived without a hint, so a consumer must claim. */

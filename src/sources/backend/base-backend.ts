@@ -31,7 +31,7 @@ export abstract class BaseBackend implements Backend {
 
   protected abstract createDriver(queue: string): QueueDriver
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
-  abstract hintsOf(queue: string): Observable<Hint>
+  abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
   protected abstract queueNames(): Promise<Iterable<string>>
   /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */
   protected abstract disconnect(): Promise<void>
@@ -109,7 +109,7 @@ export abstract class BaseDriver {
 
   arrivals(): Observable<Hint> {
     const error = this.closedError()
-    return error ? throwError(() => error) : this.backend.hintsOf(this.queue).pipe(takeUntil(this.#closed))
+    return error ? throwError(() => error) : this.backend.hintsOf(this.queue, this).pipe(takeUntil(this.#closed))
   }
 
   /** Closes the driver. Its claims stay until their leases end. */

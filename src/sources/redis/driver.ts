@@ -40,15 +40,19 @@ import { arrayIn, type Fields, fieldIn, numberIn, type Reply, textIn } from './c
 import { NO_HINTS } from './errors.js'
 import { KEYS_OF_QUEUE, unescaped } from './keys.js'
 import type { QueueNames } from './queue-names.js'
+import { Waiter } from './waiter.js'
 
 /** How long a closing queue waits for the replies to its requests. */
 const CLOSE_MS = 500
 
 export interface RedisHost extends BaseBackend {
   readonly call: Call
+  /** For a call whose reply does not matter. */
+  readonly callIfConnected: Call
   readonly clock: Clock
   readonly names: QueueNames
   readonly isConnected: boolean
+  readonly isCluster: boolean
   prefixOf(queue: string): string
   /** Whether one call of the script can change both queues. */
   canReach(from: string, to: string): boolean
@@ -56,6 +60,7 @@ export interface RedisHost extends BaseBackend {
 
 /** The driver of one open queue. Each verb of the contract is a function of the script: see `lua/store/verbs.lua`. */
 export class RedisDriver extends BaseDriver implements QueueDriver {
+  readonly waiter: Waiter
   readonly #host: RedisHost
   readonly #batcher: Batcher
   /** The last settings from the server, without the defaults. */
@@ -66,6 +71,7 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   constructor(queue: string, host: RedisHost) {
     super(queue, host)
     this.#host = host
+    this.waiter = new Waiter(host.isCluster, (name) => this.#leaveWaiters(name))
     const topic = topicOf(queue)
     const prefixes = { prefix: host.prefixOf(queue), topic: topic && host.prefixOf(topic) }
     this.#batcher = new Batcher(
@@ -92,8 +98,18 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   claim(request: ClaimRequest) {
     const { token, max, signal: consumer, leavesProcess = false } = request
     const grant = { leaseMs: whole(request.leaseMs), label: labelOf(request, token.session), leavesProcess }
-    const { verb, args } = requests.claim(request, grant.leaseMs, grant.label, this.queue)
-    const decode = (reply: Reply) => replies.claimReply(reply, grant)
+    const { verb, args } = requests.claim(
+      request,
+      grant.leaseMs,
+      grant.label,
+      this.queue,
+      this.waiter.beginClaim(consumer),
+    )
+    const decode = (reply: Reply) => {
+      const decoded = replies.claimReply(reply, grant)
+      this.waiter.endClaim(consumer, decoded.claims.length >= max)
+      return decoded
+    }
     return this.#request({ verb, args, decode, token, consumer, messages: max })
   }
 
@@ -234,6 +250,12 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     await this.#batcher.sent()
     if (this.#host.isConnected) await waitAtMost(this.#host.clock, CLOSE_MS, this.#batcher.answered())
     await super.close()
+  }
+
+  /** A stop does not wait for this call. If the call is lost, the next waiter takes over as from a dead one. */
+  #leaveWaiters(name: string): void {
+    const step = { ...generalStep('leave', { name }), decode: () => {} }
+    new Batcher(this.#batcher.queue, this.#host.callIfConnected).run(step).catch(() => {})
   }
 
   #settleAny(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {

@@ -25,6 +25,20 @@ function listening({ scheduler }: MarbleHelpers, features?: { readonly exactHint
   return { hints, queue, seen }
 }
 
+it('the claim of a woken consumer replaces the next poll and the claim for an earlier hint, and misses no delay', () =>
+  marbles(async (helpers) => {
+    const { hints, queue, seen } = listening(helpers, { exactHints: false })
+    await queue.enqueue('delayed', { delayMs: 2_500 })
+    await frames(1_000)
+    hints.tell({ kind: 'due', inMs: 100 })
+    hints.tell({ kind: 'ready' })
+    await frames(1)
+    hints.mute(true)
+    await queue.enqueue('found by the next claim')
+    await frames(5_000)
+    expect(seen.map(({ frame }) => frame)).toEqual([2_500, 2_500])
+  }))
+
 describe('hints that do not come', () => {
   it('a handler learns of a missed cancel when hints come again, although another call still fails', () =>
     marbles(async ({ scheduler }) => {

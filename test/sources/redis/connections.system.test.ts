@@ -23,7 +23,7 @@ describe.concurrent('waiting', () => {
       for (let count = 0; count < 10; count += 1)
         queue.source().subscribe({ next: (delivery) => void seen.push(delivery), error: () => {} })
     }
-    const channels = async () => (await server.command('PUBSUB', 'CHANNELS', 'millrace:{idle-*')) as string[]
+    const channels = async () => (await server.command('PUBSUB', 'CHANNELS', 'millrace:{idle-*:hints')) as string[]
     await until('all listen', async () => (await channels()).length === 20)
     const claims = () => proxy.count(isScript)
     await until('all wait', async () => {

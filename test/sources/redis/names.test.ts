@@ -106,6 +106,7 @@ describe('queues of any name', () => {
 
 describe('a key prefix', () => {
   const ours = 'app{1}:'
+  const channels = [`${ours}millrace:{q}:hints`, expect.stringContaining(`${ours}millrace:{q}:hints:`)]
 
   it.each<[string, (url: string) => string | object]>([
     ['options', (url) => ({ host: '127.0.0.1', port: Number(new URL(url).port), keyPrefix: ours })],
@@ -117,7 +118,7 @@ describe('a key prefix', () => {
     const target = targetOf(server.url) as string
     const queue = queueOn(backendOn(target), {}, 'q')
     await new Client(backendOn(target), 'q').expectHintAfter(() => queue.enqueue('x'))
-    expect(await redis.pubsub('CHANNELS', '*')).toEqual([`${ours}millrace:{q}:hints`])
+    expect((await redis.pubsub('CHANNELS', '*')).sort()).toEqual(channels)
     const delivery = await queue.tryReceive()
     expect(await allKeys(redis)).toSatisfy((keys: string[]) => {
       return keys.length === 3 && keys.every((key) => key.startsWith(`${ours}millrace:{q}:`))
@@ -132,9 +133,7 @@ describe('a key prefix', () => {
     const client = inspect(server, { keyPrefix: ours })
     const queue = queueOn(backendOn(client), {}, 'q')
     const waiting = queue.receive()
-    await expect
-      .poll(async () => (await redis.pubsub('CHANNELS', '*')) as string[])
-      .toEqual([`${ours}millrace:{q}:hints`])
+    await expect.poll(async () => (await redis.pubsub('CHANNELS', '*')).sort()).toEqual(channels)
     await queue.enqueue('x')
     expect((await waiting)?.payload).toBe('x')
     expect(await allKeys(redis)).toSatisfy((keys: string[]) => {

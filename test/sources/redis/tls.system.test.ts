@@ -27,7 +27,7 @@ describe('a server with TLS', () => {
     const target = { host: 'localhost', family: 4, port, tls: { ca } }
     const queue = queueOn(backendOn(target), {}, 'by-options')
     const waiting = queue.receive()
-    await expect.poll(() => server.command('PUBSUB', 'CHANNELS')).toEqual(['millrace:{by-options}:hints'])
+    await expect.poll(() => server.command('PUBSUB', 'CHANNELS', '*:hints')).toEqual(['millrace:{by-options}:hints'])
     await queue.enqueue('x')
     expect((await waiting)?.payload).toBe('x')
   })

@@ -10,3 +10,10 @@ export const AS_USUAL = 1
 
 /** The name of a claim begins with its fence, in so many hexadecimal digits. */
 export const FENCE_DIGITS = 14
+
+/** The name of a waiter is a number with so many digits: see `lua/store/waiters.lua`. */
+export const WAITER_NAME_SIZE = 15
+/** The first digit of a waiter's name in a cluster. */
+export const IN_CLUSTER = '2'
+/** Stands for the name in the claim of a driver that receives no hints. */
+export const NOT_LISTENING = ''

@@ -123,12 +123,21 @@ function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object 
 }
 
 /** `label` is that of the claims, if they stay in this process. */
-export function claim(request: ClaimRequest, leaseMs: number, label: string, queue: string): Encoded {
+export function claim(
+  request: ClaimRequest,
+  leaseMs: number,
+  label: string,
+  queue: string,
+  waiter: WaiterArgs,
+): Encoded {
   const max = whole(request.max)
-  if (request.leavesProcess) return generalStep('claim', { max, leaseMs, labels: randomLabelsOf(request) })
-  if (queue.startsWith(WORKFLOW)) return generalStep('claim', { max, leaseMs, label, wantsHeads: true })
-  return { verb: 'fast_claim', args: [max, leaseMs, label] }
+  if (request.leavesProcess) return generalStep('claim', { max, leaseMs, waiter, labels: randomLabelsOf(request) })
+  if (queue.startsWith(WORKFLOW)) return generalStep('claim', { max, leaseMs, waiter, label, wantsHeads: true })
+  return { verb: 'fast_claim', args: [max, leaseMs, label, ...waiter] }
 }
+
+/** The waiter that sends a claim. Without a name, the next hint goes to all waiters. */
+export type WaiterArgs = readonly [] | readonly [name: string] | readonly [name: string, isNew: 'new']
 
 const PLAIN_ACK = new Set<keyof SettleCommand>(['kind', 'id', 'token'])
 

@@ -80,6 +80,11 @@ export class Connection {
     }
   }
 
+  /** Calls `send` only if the client is connected. Sets no timer, so the reply does not keep the process alive. */
+  async useIfOpen<T>(send: (client: RedisClient) => Promise<T>): Promise<T | undefined> {
+    return this.isOpen ? send(this.#client as RedisClient) : undefined
+  }
+
   /** The client of each master. A cluster reads its list again, because it forgets a node whose connection has ended. */
   masters(): Promise<RedisClient[]> {
     return this.use(async (client) => {

@@ -37,7 +37,7 @@ export function assemble({ heads, modules, main, constants, commands }: Parts): 
   const linker = new Linker(names, { ...constants, COMMANDS: commands }, Object.keys(commands))
   const before = heads.map((file) => linker.link(file, 'head'))
   const definitions = modules.map(
-    (file, index) => `${names[index]} = setmetatable({ function()\n${linker.link(file, 'module')}\nend }, lazy)`,
+    (file, index) => `if name == '${names[index]}' then\n${linker.link(file, 'module')}\nreturn end`,
   )
   const after = linker.link(main, 'main')
   linker.checkFunctions()
@@ -45,10 +45,11 @@ export function assemble({ heads, modules, main, constants, commands }: Parts): 
 ${before.join('\n')}
 function load_modules()
 if modules then return modules end
-local lazy = { __index = function(module, name) setmetatable(module, nil)[1]() return module[name] end }
-local ${names.join(', ')}
+local function define(name)
 ${definitions.join('\n')}
-modules = { ${names.join(', ')} }
+end
+local lazy = { __index = function(module, key) define(setmetatable(module, nil)[1]) return module[key] end }
+modules = setmetatable({}, { __index = function(all, name) all[name] = setmetatable({ name }, lazy) return all[name] end })
 return modules
 end
 ${after}`
@@ -87,16 +88,17 @@ class Linker {
   link(file: LuaFile, role: 'head' | 'module' | 'main'): string {
     const { nodes, locals } = parse(file)
     const edits: Edit[] = []
+    const modules = role === 'module' ? 'modules' : 'load_modules()'
     const where: Where = ({ range }) => `${file.name}:${file.text.slice(0, range[0]).split('\n').length}`
     for (const node of nodes) {
       this.#checkUse(node, where)
       if (node.type === 'Comment') edits.push({ node, text: '' })
       // The parser decides on `isLocal` for variables, and not for the names of fields.
       if (node.type !== 'Identifier' || node.isLocal !== false || this.#known.has(node.name)) continue
-      const index = this.modules.indexOf(node.name)
       if (Object.hasOwn(this.constants, node.name)) edits.push({ node, text: literalOf(this.constants[node.name]) })
-      else if (index === -1) throw new Error(`${where(node)}: ${node.name} is no constant, variable or module`)
-      else if (role !== 'module') edits.push({ node, text: `load_modules()[${index + 1}]` })
+      else if (!this.modules.includes(node.name))
+        throw new Error(`${where(node)}: ${node.name} is no constant, variable or module`)
+      else edits.push({ node, text: `${modules}.${node.name}` })
     }
     if (role === 'head') for (const name of locals) this.#known.add(name)
     return edited(file.text, edits)

@@ -9,7 +9,7 @@ import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
 import { FOLLOW_UP_DUE_AT, PAGE_BYTES } from '../../lifecycle/message.js'
-import { AS_USUAL, FENCE_DIGITS, MAX_PER_STEP } from '../calls/protocol.js'
+import { AS_USUAL, FENCE_DIGITS, IN_CLUSTER, MAX_PER_STEP, NOT_LISTENING, WAITER_NAME_SIZE } from '../calls/protocol.js'
 import { SUFFIXES, VERSION } from '../keys.js'
 
 const NEVER = Number.MAX_SAFE_INTEGER
@@ -31,8 +31,8 @@ const COUNTERS = {
   MAX_PAYLOAD_BYTES: DEFAULT_SETTINGS.limits.maxPayloadBytes,
   /** The longest lease that a consumer has requested. */
   MAX_LEASE_MS: 0,
-  /** 1 when a consumer has seen the queue empty since the last hint. */
-  WAS_SEEN_EMPTY: 0,
+  /** Which consumers wait for a hint: `NOBODY`, `UNLISTED`, `LISTED`, or the name of the only waiter. */
+  WAITING: 0,
   FLAGS: 0,
   TIDY_AT: 0,
 }
@@ -99,6 +99,21 @@ const LAYOUTS = {
   FENCE_DIGITS,
 }
 
+/** For `store/waiters.lua`. */
+const WAITERS = {
+  NOBODY: 0,
+  /** A consumer waits that is on no list, so hints go to all. Releases before 0.5.0 store this value, and take any higher one for it. */
+  UNLISTED: 1,
+  LISTED: 2,
+  /** The time that a waiter has before the next one claims in its place. */
+  TAKEOVER_MS: 100,
+  /** The first waiter has missed work that is due for so long. Less than `TAKEOVER_MS`, because a timer may fire early. */
+  LATE_MS: 90,
+  WAITER_NAME_SIZE,
+  IN_CLUSTER,
+  NOT_LISTENING,
+}
+
 /** The kinds of records. From `DONE` on they are outcomes. From `CANCELLED` on their ids are free. */
 const KINDS = { LIVE: 0, DEAD: 1, DONE: 2, DEAD_ELSEWHERE: 3, CANCELLED: 4, EXPIRED: 5 }
 
@@ -119,6 +134,7 @@ export const CONSTANTS = {
   ...FLAGS,
   ...LAYOUTS,
   ...KINDS,
+  ...WAITERS,
   TRANSIENT: FLAGS.IS_EPHEMERAL + FLAGS.IS_GROUP,
   CLAIM_LIMITS: FLAGS.HAS_GATE + FLAGS.HAS_KEY_QUEUES,
   FORMAT: VERSION,

@@ -49,10 +49,10 @@ local function fast_enqueue(queue, at, argumentCount)
   return AS_USUAL
 end
 
--- Arguments: the most messages, the lease, and the label of `store/claim-name.lua`.
+-- Arguments: the most messages, the lease, the label of `store/claim-name.lua`, and the `WaiterArgs`.
 -- Reply: the first fence, the end of the leases, the time until the next message is due (or false), the ids, the records.
 -- A transient queue adds its losses. The second result is the answer to store.
-local function fast_claim(queue, at)
+local function fast_claim(queue, at, argumentCount)
   local flags, max, leaseMs, label = queue[FLAGS], tonumber(ARGV[at]), tonumber(ARGV[at + 1]), ARGV[at + 2]
   if flags ~= 0 and bit.band(flags, bit.bnot(HAS_NOTES + IS_BOUNDED + IS_IDLE + TRANSIENT)) ~= 0 then return end
   if max < 1 or max > MAX_PER_STEP then return end
@@ -73,8 +73,8 @@ local function fast_claim(queue, at)
     if leaseMs > queue[MAX_LEASE_MS] then queue[MAX_LEASE_MS] = leaseMs end
     if leaseEnd < queue[NEXT_DUE_AT] then queue[NEXT_DUE_AT], queue[EARLIER_DUE_AT] = leaseEnd, leaseEnd end
   end
-  if count < max then queue[WAS_SEEN_EMPTY] = 1 end
-  local nextDueMs = queue[NEXT_DUE_AT] ~= NEVER and math.max(0, queue[NEXT_DUE_AT] - now)
+  local lagMs = note_claim(queue, argumentCount > 3 and ARGV[at + 3], argumentCount > 4, count, max)
+  local nextDueMs = queue[NEXT_DUE_AT] ~= NEVER and (queue[NEXT_DUE_AT] > now and queue[NEXT_DUE_AT] - now + lagMs or 0)
   local answer = pack_struct(CLAIM_ANSWER_LAYOUT, fence, count, leaseEnd, nextDueMs or NEVER)
   if flags == 0 or bit.band(flags, TRANSIENT) == 0 then return { fence, leaseEnd, nextDueMs, ids, records }, answer end
   local losses = Claiming.take_losses(queue)

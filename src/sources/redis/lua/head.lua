@@ -36,17 +36,31 @@ local function send_hint(queueKey, hint)
   if type(reply) ~= 'number' then Wire.remark('isHintRefused') end
 end
 
--- Stores the counters of a queue, and the answers of a session. If consumers have found the queue empty, sends one hint
+-- A claim has got `count` of `max` messages. If those are too few, its driver waits for a hint. Returns the driver's lag: see
+-- `store/waiters.lua`. A single waiter needs no list, which would slow down each of its messages.
+local function note_claim(queue, name, isNew, count, max)
+  local waiting = queue[WAITING]
+  if name == NOT_LISTENING or waiting == UNLISTED or count >= max and not (name and waiting == LISTED) then return 0 end
+  if name and waiting ~= NOBODY and waiting ~= tonumber(name) then return Waiters.move(queue, name, isNew, count, max) end
+  queue[WAITING] = name and tonumber(name) or UNLISTED
+  return 0
+end
+
+-- Stores the counters of a queue, and the answers of a session. If consumers have found the queue empty, sends hints
 -- when a message is ready, or is due earlier than they know.
 local function save_queue(queue, session, answers)
   local flags = queue[FLAGS]
   if flags ~= 0 and bit.band(flags, CLAIM_LIMITS) ~= 0 then Gate.save(queue) end
   if queue[HISTORY] and queue.history then History.save(queue) end
-  local areWaiting = queue[WAS_SEEN_EMPTY] ~= 0
-  if queue[WAKES_ALL] or areWaiting and queue[MADE_READY] then
-    queue[WAS_SEEN_EMPTY] = 0
+  local waiting, wakesAll = queue[WAITING], queue[WAKES_ALL]
+  local needsBroadcast = waiting ~= NOBODY and waiting ~= LISTED
+  if waiting == LISTED and not wakesAll and (queue[MADE_READY] or queue[EARLIER_DUE_AT] or queue.waiters) then
+    wakesAll = not Waiters.save(queue)
+  end
+  if wakesAll or needsBroadcast and queue[MADE_READY] then
+    queue[WAITING] = NOBODY
     send_hint(queue[QUEUE_KEY], 'ready')
-  elseif areWaiting and queue[EARLIER_DUE_AT] then
+  elseif needsBroadcast and queue[EARLIER_DUE_AT] then
     send_hint(queue[QUEUE_KEY], 'due:' .. math.max(0, queue[EARLIER_DUE_AT] - now))
   end
   local state, stored = pack_struct(STATE_LAYOUT, unpack(queue, VERSION, TIDY_AT)), queue[STORED_STATE]

@@ -73,7 +73,7 @@ function Claiming.claim(queue, request)
   -- The fence rises with the time. So it is new even if the server has lost its last claims.
   local fence, leaseEnd = math.max(queue[FENCE] + 1, nowMicros), QueueStore.instant_in(request.leaseMs)
   local claims, records = grant_claims(queue, take_ready(queue, max, fence), request, fence, leaseEnd)
-  if #claims < max then queue[WAS_SEEN_EMPTY] = 1 end
+  local lagMs = note_claim(queue, request.waiter[1], request.waiter[2], #claims, max)
   local isLimited = QueueStore.has(queue, CLAIM_LIMITS) and Gate.is_held_back(queue)
   return {
     claims = claims,
@@ -84,7 +84,7 @@ function Claiming.claim(queue, request)
     paused = QueueStore.has(queue, IS_PAUSED),
     limited = isLimited,
     -- If `MAX_PER_STEP` has cut the claim short, the client must claim again at once.
-    nextDueMs = #claims == max and max < request.max and 0 or Upkeep.next_due_of(queue),
+    nextDueMs = #claims == max and max < request.max and 0 or Upkeep.next_due_of(queue, lagMs),
     losses = QueueStore.has(queue, TRANSIENT) and Claiming.take_losses(queue),
   }
 end

@@ -91,6 +91,8 @@ end
 
 -- Ends up to `limit` leases, delays and times to live whose time has come, and opens key queues. Returns how many.
 function Upkeep.do_what_is_due(queue, limit)
+  -- The first waiter should have come by now: see `store/waiters.lua`.
+  if queue[WAITING] == LISTED and now >= queue[NEXT_DUE_AT] + LATE_MS then queue[WAKES_ALL] = true end
   local moved, nextDueAt = move_due(queue, CLAIMED_KEY, limit, end_lease), NEVER
   moved = moved + move_due(queue, DELAYED_KEY, limit - moved, end_delay)
   moved = moved + move_due(queue, EXPIRING_KEY, limit - moved, end_time_to_live)
@@ -117,12 +119,14 @@ function Upkeep.catch_up(queue, isNewEnqueue)
   Upkeep.do_what_is_due(queue, MAX_PER_STEP)
 end
 
--- The time until the next message or key queue is due, or false.
-function Upkeep.next_due_of(queue) return queue[NEXT_DUE_AT] ~= NEVER and math.max(0, queue[NEXT_DUE_AT] - now) end
+-- The time until the next message or key queue is due, or false. Work that is due already gets no lag.
+function Upkeep.next_due_of(queue, lagMs)
+  return queue[NEXT_DUE_AT] ~= NEVER and (queue[NEXT_DUE_AT] > now and queue[NEXT_DUE_AT] - now + lagMs or 0)
+end
 
 function Upkeep.sweep(queue, args)
   local moved = Upkeep.do_what_is_due(queue, math.min(args.limit, MAX_PER_STEP))
-  return { moved = moved, nextDueMs = Upkeep.next_due_of(queue) }
+  return { moved = moved, nextDueMs = Upkeep.next_due_of(queue, 0) }
 end
 
 -- Deletes old answers, outcomes and finished messages, once a second at most.

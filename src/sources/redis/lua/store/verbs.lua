@@ -7,6 +7,7 @@ local function module_of(verb)
   if verb == 'settle' then return Settling end
   if verb == 'retry' then return Retrying end
   if verb == 'sweep' then return Upkeep end
+  if verb == 'leave' then return Waiters end
   if verb == 'groups' or verb == 'remove_group' or verb == 'remove' or verb == 'begin_idle' then return Transient end
   if verb == 'read_settings' or verb == 'propose_settings' or verb == 'configure' then return Settings end
   if verb == 'explain' or verb == 'inspect' or verb == 'find_heads' then return Listings end
@@ -18,7 +19,8 @@ end
 -- The general verb and the named arguments of a step. The fast steps have theirs by position: see `fast-path.lua`.
 local function read_step(verb, at, count)
   if verb == 'fast_claim' then
-    return 'claim', { max = tonumber(ARGV[at]), leaseMs = tonumber(ARGV[at + 1]), label = ARGV[at + 2] }
+    local waiter = { unpack(ARGV, at + 3, at + count - 1) }
+    return 'claim', { max = tonumber(ARGV[at]), leaseMs = tonumber(ARGV[at + 1]), label = ARGV[at + 2], waiter = waiter }
   end
   if verb == 'fast_ack' then
     local commands = {}
@@ -58,7 +60,8 @@ end
 function Verbs.only_show()
   for _, verb in ipairs((Verbs.of_call())) do
     local shows = module_of(verb) == Listings or verb == 'stats_of' or verb == 'read_payloads' or verb == 'groups' or
-      verb == 'read_settings' or verb == 'used_bytes' or verb == 'list_finished' or verb == 'begin_idle' or verb == 'remove'
+      verb == 'read_settings' or verb == 'used_bytes' or verb == 'list_finished' or verb == 'begin_idle' or verb == 'remove' or
+      verb == 'leave'
     if not shows then return false end
   end
   return true

@@ -256,7 +256,7 @@ export class Store {
 
   #updateWaitList({ found, succeeded }: TxnReply): void {
     this.waitList.update(found.at(-1) ?? [], succeeded)
-    if (this.waitList.hasRivals && !this.#isClosed) this.watchBriefly()
+    if ((this.waitList.hasRivals || this.waitList.conflictsOften) && !this.#isClosed) this.watchBriefly()
   }
 
   /** Repeats a transaction until etcd answers. etcd stores it only once, because that changes the compared heads. */

@@ -9,7 +9,7 @@
  *   after a commit    it goes to the end of the wait list, or leaves if it is the only one there
  *
  * Only a watch shows when the others have written. A process without consumers has none, so it tries again at
- * once. If that does not help, it starts a watch.
+ * once. If that does not help, or if it needs a second try again and again, it starts a watch.
  *
  * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
  * head decides. A process far from etcd needs longer than the others, so each place says how long to wait for it.
@@ -24,6 +24,8 @@ const MIN_WAIT_MS = 20
 const MIN_TURN_MS = 3
 /** A slower transaction was held up by an outage. It must not make the processes wait longer for each other. */
 const MAX_TXN_MS = 50
+/** After so many conflicts, each soon after the one before, a watch costs less than the second tries. */
+const FREQUENT = { conflicts: 3, apartMs: 250 }
 
 export class WaitList {
   /** Whether a watch shows when other processes write. Without it a process cannot wait for the one ahead. */
@@ -45,6 +47,8 @@ export class WaitList {
   #txnMs = 1
   /** How many transactions in a row had a conflict. */
   #conflicts = 0
+  /** The conflicts that came soon after each other, with or without commits between them. */
+  #streak = { conflicts: 0, endsAt: 0 }
   /** The running wait for our turn. */
   #wait: { readonly end: () => void; readonly ms: number; timer: Timer } | undefined
 
@@ -64,6 +68,11 @@ export class WaitList {
   /** Whether others stand in the wait list, or our last two transactions had conflicts. The process then needs a watch. */
   get hasRivals(): boolean {
     return this.others > 0 || this.#conflicts > 1
+  }
+
+  /** Whether the head is mostly out of date, as for a steady producer whose messages a worker takes at once. */
+  get conflictsOften(): boolean {
+    return this.#streak.conflicts >= FREQUENT.conflicts && this.clock.now() < this.#streak.endsAt
   }
 
   /** Reads the wait list. Must be the last operation of a transaction, because the store passes the last result to `update`. */
@@ -108,6 +117,7 @@ export class WaitList {
   /** Takes over the places that a transaction has read. */
   update(places: readonly KeyValue[], hasCommitted: boolean): void {
     this.#conflicts = hasCommitted ? 0 : this.#conflicts + 1
+    if (!hasCommitted) this.#extendStreak()
     this.#overdue = undefined
     this.#place = places.find(({ key }) => key === this.#own)
     const others = places.filter(({ key }) => key !== this.#own)
@@ -147,6 +157,11 @@ export class WaitList {
     this.#wait = undefined
     this.#overdue = this.#ahead[0]?.key
     this.#ahead = []
+  }
+
+  #extendStreak(): void {
+    const [now, { conflicts, endsAt }] = [this.clock.now(), this.#streak]
+    this.#streak = { conflicts: now < endsAt ? conflicts + 1 : 1, endsAt: now + FREQUENT.apartMs }
   }
 
   #hasChanged({ key, revision }: KeyValue): boolean {

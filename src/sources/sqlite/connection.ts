@@ -61,6 +61,11 @@ export class Connection {
     readonly warn: (code: string, message: string) => void,
   ) {}
 
+  /** `undefined` while the database is closed, or is in memory. */
+  get logPath(): string | undefined {
+    return this.#files?.logPath
+  }
+
   /** Opens the database if need be. If that fails, throws the error of SQLite and leaves nothing open. */
   open(): Statements {
     this.#statements ??= new Statements(this.#open())

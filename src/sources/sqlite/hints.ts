@@ -1,6 +1,6 @@
 /**
  * Sends hints to waiting consumers: at once after a commit of this process, and within {@link POLL_MS} after a commit
- * of another one.
+ * of another one. `file/log-watch.ts` mostly cuts that wait short.
  *
  * SQLite sends no notifications, but `data_version` changes with every commit of another connection
  * (https://sqlite.org/pragma.html#pragma_data_version). To read it takes about a microsecond and no lock. When it has
@@ -18,13 +18,16 @@ import { NEVER } from '../lifecycle/message.js'
 import type { Connection } from './connection.js'
 import type { Statements } from './database.js'
 import { asBackendError, asClaimError } from './errors.js'
-import { type QueueRow, SELECT_QUEUE } from './statements/sqlite-queue.js'
+import { LogWatch } from './file/log-watch.js'
+import { type QueueRow, SELECT_QUEUE } from './statements/queue-row.js'
 import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.js'
 
 const POLL_MS = 20
 
 /** How many watched messages one poll reads. The next poll reads the others. */
 const MAX_CHECKED = 500
+/** So many watched messages are cheap enough to read after each commit. */
+const FEW_WATCHED = 10
 
 /** The claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
@@ -41,6 +44,7 @@ interface Board extends HintBoard {
 
 export class SqliteHints {
   readonly #boards = new Map<string, Board>()
+  readonly #logWatch = new LogWatch(() => this.#lookEarly())
   #timer: NodeJS.Timeout | undefined
   /** The last `data_version`, and its connection: versions of two connections cannot be compared. */
   #last: { readonly statements: Statements; readonly version: unknown } | undefined
@@ -83,6 +87,7 @@ export class SqliteHints {
   #removeUnused(): void {
     for (const [queue, { hints }] of this.#boards) if (!hints.observed) this.#boards.delete(queue)
     if (this.#boards.size > 0) return
+    this.#logWatch.stop()
     clearInterval(this.#timer)
     this.#timer = undefined
   }
@@ -91,11 +96,9 @@ export class SqliteHints {
     try {
       this.connection.checkFiles()
       const statements = this.connection.open()
-      const version = dataVersionOf(statements)
-      // The owner of a shared database writes on this connection, which does not change the version.
-      const isSame = this.#last?.statements === statements && this.#last.version === version
-      if (!isSame || this.connection.target.shared) this.#readRows(statements)
-      this.#last = { statements, version }
+      if (this.#last?.statements !== statements) this.#logWatch.stop()
+      this.#logWatch.onPoll(this.connection.logPath)
+      this.#readChanges(statements)
       for (const board of this.#boards.values()) checkWatched(board, statements)
       this.#followClock(statements.row(SELECT_NOW)?.[0] as number)
       if (this.#isDown) this.#publishToAll({ kind: 'up' })
@@ -107,6 +110,26 @@ export class SqliteHints {
       if (!this.#isDown) this.#publishToAll({ kind: 'down', error: hasWorked ? asClaimError(reason) : reason })
       this.#isDown = true
     }
+  }
+
+  /** Returns whether another connection has committed. Leaves errors to the next poll. */
+  #lookEarly(): boolean {
+    try {
+      const statements = this.#last?.statements
+      if (!statements || !this.#readChanges(statements)) return false
+      for (const board of this.#boards.values()) if (board.watched.size <= FEW_WATCHED) checkWatched(board, statements)
+    } catch {}
+    return true
+  }
+
+  /** Returns whether the file has changed. */
+  #readChanges(statements: Statements): boolean {
+    const version = dataVersionOf(statements)
+    // The owner of a shared database writes on this connection, which does not change the version.
+    const isSame = this.#last?.statements === statements && this.#last.version === version
+    if (!isSame || this.connection.target.shared) this.#readRows(statements)
+    this.#last = { statements, version }
+    return !isSame
   }
 
   #followClock(now: number): void {

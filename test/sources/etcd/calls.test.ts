@@ -85,6 +85,17 @@ describe('the number of calls to etcd', () => {
     expect(calls).toBeLessThanOrEqual(2 * 10 + TO_BEGIN)
   })
 
+  it('is one for an enqueue of a steady producer, although another client changes the queue each time', async () => {
+    const { counted, other } = await both()
+    const calls: number[] = []
+    while (calls.length < 30) {
+      await rig.finish(other.enqueue(0))
+      await rig.finish(other.size())
+      calls.push(await callsOf(() => rig.finish(counted.enqueue(1))))
+    }
+    expect(calls).toContain(1)
+  })
+
   it('is one for an enqueue, and two when another client has changed the queue', async () => {
     const { counted, other } = await both()
     expect(await callsOf(() => counted.enqueue(0))).toBe(1)

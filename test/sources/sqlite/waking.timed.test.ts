@@ -12,13 +12,13 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] as number
 }
 
-it('a waiting process gets a message from another one within 50 ms, in the median', async () => {
+it('a waiting process gets a message from another one before its next poll', async () => {
   const path = freshPath()
   const queue = queueOn(backendOn(path), {}, 'idle')
   const child = new Child<Idle>(idle, [path])
   await child.hear()
   const delays: number[] = []
-  for (let round = 0; round < 40; round += 1) {
+  for (let round = 0; round < 60; round += 1) {
     const sentAt = Date.now()
     await queue.enqueue(`${round}`)
     const came = await child.hear((said) => said.kind === 'came' && said.payload === `${round}`)
@@ -26,5 +26,6 @@ it('a waiting process gets a message from another one within 50 ms, in the media
     // A pause that varies, so that messages do not come in step with the polls of the file.
     await pause((round * 7) % 20)
   }
-  expect(median(delays)).toBeLessThan(50)
+  // The poll alone has a median above 10 ms. Only Linux is known to report each write at once.
+  expect(median(delays)).toBeLessThan(process.platform === 'linux' ? 8 : 50)
 })

@@ -5,10 +5,13 @@
  * The log can vanish without any `rm`. A process that closes any descriptor of a file, as a copy with `fs` does, loses all its
  * POSIX locks on it. The next process that closes the database then takes itself for the last one, and deletes the log.
  */
-import { fstatSync, readdirSync, rmSync, type Stats, statSync } from 'node:fs'
+
+import { fstatSync, lstatSync, readdirSync, rmSync, type Stats, statSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { BackendError } from '../../../contract/errors.js'
 import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.js'
 import { passing } from '../errors.js'
+import { FolderStamp } from './folder-stamp.js'
 
 const BACKUP_ADVICE = 'A copy of the open files with fs leads to that: make backups with VACUUM INTO'
 
@@ -16,13 +19,15 @@ const BACKUP_ADVICE = 'A copy of the open files with fs leads to that: make back
 const deletedIndexes = new Map<string, string>()
 
 export class OpenFiles {
-  /** The size of the log at the last `findLoss`. */
+  /** The size of the log at the last check of the files. */
   logBytes = 0
-  readonly #logPath: string
+  readonly logPath: string
   readonly #indexPath: string
   readonly #file: string | undefined
   readonly #log: string | undefined
   readonly #index: string | undefined
+  /** Only while all three files are in one folder. */
+  #folder: FolderStamp | undefined
 
   /** Throws if the connection has lost its log already. */
   constructor(
@@ -33,14 +38,15 @@ export class OpenFiles {
     database.exec('SELECT count(*) FROM sqlite_schema')
     // The log lies beside the target of a symbolic link.
     const realPath = pathOf(database)
-    this.#logPath = `${realPath}-wal`
+    this.logPath = `${realPath}-wal`
     this.#indexPath = `${realPath}-shm`
     this.#file = fileAt(path)
     if (pragma(database, 'journal_mode') !== 'wal') return
-    this.#log = fileAt(this.#logPath)
+    this.#log = fileAt(this.logPath)
     this.#index = fileAt(this.#indexPath)
     const needsIndex = pragma(database, 'locking_mode') === 'normal'
     if (!this.#log || (needsIndex && !this.#index)) throw staleConnection(path)
+    if (lstatSync(path, MAY_MISS)?.isFile()) this.#folder = new FolderStamp(dirname(path))
   }
 
   get hasLog(): boolean {
@@ -49,11 +55,17 @@ export class OpenFiles {
 
   /** The error for a file that was deleted, replaced or renamed. `undefined` while all are in place. */
   findLoss(): BackendError | undefined {
+    const loss = this.#folder?.isUnchanged() ? undefined : this.#checkEachFile()
+    if (loss) this.#folder = undefined
+    return loss
+  }
+
+  #checkEachFile(): BackendError | undefined {
     const { path } = this
     if (fileAt(path) !== this.#file)
       return passing(new BackendError(`${path} was deleted or replaced while it was open`))
     if (!this.hasLog) return undefined
-    const log = statSync(this.#logPath, MAY_MISS)
+    const log = statSync(this.logPath, MAY_MISS)
     this.logBytes = log?.size ?? 0
     const index = fileAt(this.#indexPath)
     if (identityOf(log) === this.#log && index === this.#index) return undefined
@@ -63,7 +75,7 @@ export class OpenFiles {
 
   /** Closes the connection after a loss. Saves its commits, and harms no file that has taken the place of a lost one. */
   abandon(openReader: () => SqliteDatabase): void {
-    const log = fileAt(this.#logPath)
+    const log = fileAt(this.logPath)
     const isSameFile = fileAt(this.path) === this.#file
     if (isSameFile && log && log !== this.#log) return this.#closeBehindReader(openReader)
     try {
@@ -91,7 +103,7 @@ export class OpenFiles {
   }
 
   #removeLog(): void {
-    if (this.#log && fileAt(this.#logPath) === this.#log) rmSync(this.#logPath, { force: true })
+    if (this.#log && fileAt(this.logPath) === this.#log) rmSync(this.logPath, { force: true })
     if (this.#index && fileAt(this.#indexPath) === this.#index) rmSync(this.#indexPath, { force: true })
   }
 }

@@ -2,13 +2,14 @@ import { hasKeyQueues } from '../../../contract/checks.js'
 import type { SettleCommand } from '../../../contract/driver.js'
 import { isGroup, isRequest, REQUEST } from '../../../contract/names.js'
 import type { SharedSettings } from '../../../contract/settings.js'
-import { COUNTERS, type Counters, newCounters } from '../../lifecycle/counters.js'
+import { newCounters } from '../../lifecycle/counters.js'
 import { isNewGate, newGate } from '../../lifecycle/gate.js'
 import type { Role } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, type Message, NEVER, NO_BYTES } from '../../lifecycle/message.js'
 import { AGEING_RANK, byArrival, type Listed, stepOf } from '../../lifecycle/order.js'
 import { QueueStore } from '../../lifecycle/queue-store.js'
 import type { Statements } from '../database.js'
+import { type QueueRow, SELECT_QUEUE, updateQueueRow } from './queue-row.js'
 import {
   END_LIVE_CLAIM,
   INSERT,
@@ -25,27 +26,8 @@ import { ackRun, ClaimRun } from './runs.js'
 import { SqliteHistory } from './sqlite-history.js'
 import { SqliteKeyQueues } from './sqlite-key-queues.js'
 
-/** The row of a queue. */
-export interface QueueRow extends Counters {
-  readonly id: number
-  settings: string
-  isPaused: number
-  /** Grows when a message becomes ready, or is due earlier than before. Other processes poll this number. */
-  wakes: number
-  /** Grows with each request to cancel a claimed message, and with each retry of one. */
-  cancels: number
-  /** The earliest `dueAt` of the messages, or an earlier instant. */
-  nextDueAt: number
-  /** The gate of the queue as JSON. Null if it is a new one. */
-  gate: string | null
-}
-
-const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', ...COUNTERS] as const
-export const SELECT_QUEUE = `SELECT ${STORED}, id FROM millrace_queues WHERE name = ?`
 /** The generation tells other processes a new row from that of a removed queue, whose counters may be the same. */
 const INSERT_QUEUE = 'INSERT INTO millrace_queues (name, generation) VALUES (?, abs(random() >> 17))'
-/** Takes the values in the order of `SELECT_QUEUE`. */
-const UPDATE_QUEUE = `UPDATE millrace_queues SET ${STORED.map((name) => `${name} = ?`)} WHERE id = ?`
 const DELETE_QUEUE = 'DELETE FROM millrace_queues WHERE id = ?'
 const DELETE_CONTENT = ['messages', 'lines', 'places', 'reclaims', 'history'].map(
   (table) => `DELETE FROM millrace_${table} WHERE queue = ?`,
@@ -95,6 +77,8 @@ const RECLAIMS_KEPT = 1_000
 /** Outcomes may pass `maxOutcomes` by this share before a `DELETE` removes them. To delete each alone would write three more pages. */
 const FORGET_SLACK = 1 / 100
 
+type OldestOutcome = readonly [id: string, endNumber: number, endedAt: number]
+
 interface Listing {
   readonly first: string
   readonly behind: string
@@ -127,6 +111,8 @@ export class SqliteQueue extends QueueStore {
   /** The row at the start of the transaction. */
   readonly loaded: Readonly<QueueRow>
   #hasForgotten = false
+  /** The oldest outcome, if it was within the retention in this millisecond. */
+  #oldest: OldestOutcome | undefined
   #keyQueues: SqliteKeyQueues | undefined
   #history: SqliteHistory | undefined
   readonly #statements: Statements
@@ -156,6 +142,8 @@ export class SqliteQueue extends QueueStore {
     if (saved) {
       this.explicitSettings = saved.explicitSettings
       this.settings = saved.settings
+      // Time alone can make a reply the oldest outcome.
+      if (saved.now === now) this.#oldest = saved.#oldest
     } else this.useSettings(JSON.parse(this.loaded.settings))
     if (this.loaded.gate !== null) Object.assign(this.gate, JSON.parse(this.loaded.gate))
   }
@@ -306,16 +294,18 @@ export class SqliteQueue extends QueueStore {
     if (this.#hasForgotten) return
     this.#hasForgotten = true
     const { id, ends } = this.counters
-    const oldest = this.statements.row(OLDEST_OUTCOME, id, this.now)
+    const oldest = this.#oldest ?? (this.statements.row(OLDEST_OUTCOME, id, this.now) as OldestOutcome | undefined)
     if (!oldest) return
-    const [oldestId, endNumber, endedAt] = oldest as [string, number, number]
+    const [oldestId, endNumber, endedAt] = oldest
     const { maxOutcomes, outcomesMs } = this.settings.retention
     const last = endNumber + limit
-    if (isRequest(oldestId)) this.statements.of(FORGET_REPLIES).run(id, last, this.now, this.now)
-    const forget = this.statements.of(FORGET)
-    if (endNumber <= ends - Math.floor(maxOutcomes * (1 + FORGET_SLACK)))
-      forget.run(id, Math.min(ends - maxOutcomes, last), this.now, this.now)
-    if (endedAt <= this.now - outcomesMs) forget.run(id, last, this.now - outcomesMs, this.now)
+    const isReply = isRequest(oldestId)
+    const isOverCount = endNumber <= ends - Math.floor(maxOutcomes * (1 + FORGET_SLACK))
+    const isOverAge = endedAt <= this.now - outcomesMs
+    this.#oldest = isReply || isOverCount || isOverAge ? undefined : oldest
+    if (isReply) this.statements.of(FORGET_REPLIES).run(id, last, this.now, this.now)
+    if (isOverCount) this.statements.of(FORGET).run(id, Math.min(ends - maxOutcomes, last), this.now, this.now)
+    if (isOverAge) this.statements.of(FORGET).run(id, last, this.now - outcomesMs, this.now)
   }
 
   /** Writes the row of the queue if it has changed. */
@@ -325,14 +315,12 @@ export class SqliteQueue extends QueueStore {
     counters.gate = isNewGate(gate) ? null : JSON.stringify(gate)
     if (changes.isReady || changes.dueAt !== NEVER) counters.wakes = loaded.wakes + 1
     if (changes.cancelled.length > 0) this.#saveCancels()
-    const values = Object.values(counters)
-    const isChanged = Object.values(loaded).some((value, index) => value !== values[index])
+    const isChanged = updateQueueRow(statements, loaded, counters)
     // A read makes no queue, and a removal leaves none.
     this.#isBlank =
       (this.#isNew && !isChanged) ||
       (!this.exists && counters.enqueued === 0 && (this.#isRemoved || isGroup(this.name)))
     if (this.#isBlank) statements.of(DELETE_QUEUE).run(counters.id)
-    else if (isChanged) statements.of(UPDATE_QUEUE).run(...values)
   }
 
   protected insert(message: Message): void {

@@ -59,7 +59,7 @@ const RELEASES = {
         const additions = letters.map(
           (letter) => `\nADDITIONS[#ADDITIONS + 1] = function() call('APPEND', 'log', '${letter}') end`,
         )
-        const script = new Script(SOURCE.replace(/(?=\nfunction Format\.apply_additions)/, additions.join('')))
+        const script = new Script(SOURCE.replace(/(?=\nfunction \S*Format\.apply_additions)/, additions.join('')))
         const backend = store.backend()
         return Object.assign(backend, { call: (keys, args) => backend.run(script, keys, args) })
       },

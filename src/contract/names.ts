@@ -11,7 +11,7 @@
  *   @run/…               in the queue of a workflow, the ids of all other messages that are no runs
  */
 
-const TOPIC = '@topic/'
+export const TOPIC = '@topic/'
 export const REQUEST = '@request/'
 export const FOLLOW_UP = '@again/'
 export const SCHEDULES = '@schedules/'

@@ -102,10 +102,12 @@ export const boolean: Rule = (value, field) => {
   if (typeof value !== 'boolean') throw new InvalidOptionError(field, value, 'true or false')
 }
 
+export const MAX_NAME_BYTES = 512
+
 /** The name of a queue, a message or a consumer. */
 export const name: Rule = (value, field) => {
-  if (typeof value !== 'string' || value === '' || Buffer.byteLength(value) > 512 || !wellFormed(value)) {
-    throw new InvalidOptionError(field, value, 'a non-empty well-formed string of at most 512 bytes')
+  if (typeof value !== 'string' || value === '' || Buffer.byteLength(value) > MAX_NAME_BYTES || !wellFormed(value)) {
+    throw new InvalidOptionError(field, value, `a non-empty well-formed string of at most ${MAX_NAME_BYTES} bytes`)
   }
 }
 

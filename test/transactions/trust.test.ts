@@ -34,9 +34,13 @@ describe.each(['REPEATABLE READ', 'SERIALIZABLE'])('in %s', (level) => {
     const delivery = await queue.receive()
     const moveLease = (ms: number) =>
       server.query('UPDATE millrace.messages SET due_at = due_at + $1 WHERE queue = $2', [ms, queue.name])
+    // The consumer renews when its listener has connected. That renewal must not see the moved lease.
+    const holder = await begin()
+    await holder.query(`SELECT pg_advisory_xact_lock(hashtext('millrace'), millrace.lock_number($1))`, [queue.name])
     await moveLease(-700_000)
     await tx.query('SELECT')
     await moveLease(700_000)
+    await holder.query('COMMIT')
     return { queue, tx, delivery }
   }
 

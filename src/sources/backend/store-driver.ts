@@ -42,11 +42,12 @@ export type Step<T> = (queue: QueueStore) => T
 /** The verb of a step, for a store that has a quicker way for the steps of producers and workers. */
 export type StepKind =
   /** These steps use only messages whose ids they have. */
-  | { readonly verb: 'change' | 'renew' | 'read' }
+  | { readonly verb: 'change' | 'settle' | 'renew' | 'read' }
   | { readonly verb: 'claim'; readonly request: ClaimRequest }
   | { readonly verb: 'sweep'; readonly limit: number }
 
 const CHANGE: StepKind = { verb: 'change' }
+const SETTLE: StepKind = { verb: 'settle' }
 const READ: StepKind = { verb: 'read' }
 
 export interface StepRunner extends BaseBackend {
@@ -112,9 +113,9 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
   /** Settles in one step. If the store refuses that, each command gets a step of its own, so that only the faulty one fails. */
   settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {
     const settleOne = (command: SettleCommand, index: number) =>
-      this.#once(token, (queue) => settle(queue, command), CHANGE, 1 + index).catch(asRefusal)
+      this.#once(token, (queue) => settle(queue, command), SETTLE, 1 + index).catch(asRefusal)
     if (this.runner.hasSmallSteps) return Promise.all(commands.map(settleOne))
-    return this.#once(token, (queue) => settleAll(queue, commands), CHANGE).catch((error) => {
+    return this.#once(token, (queue) => settleAll(queue, commands), SETTLE).catch((error) => {
       if (commands.length === 1 || !isRefusal(error)) throw error
       return Promise.all(commands.map(settleOne))
     })

@@ -1,43 +1,48 @@
 /**
  * Sends the changes of this process to its own consumers, and by `NOTIFY` to those of other processes.
  *
- * Notices go after the commit and together, because a commit that notifies takes a lock of the whole server. The slow poll of the
- * consumers covers a lost notice.
+ * A quick call itself notifies of new messages: see `sql/waking.ts`. All other notices go after the commit and together, because a
+ * commit that notifies takes a lock of the whole server. The slow poll of the consumers covers a lost notice.
  */
+import { randomInt } from 'node:crypto'
 import { defer, finalize, type Observable } from 'rxjs'
 import { inBackground } from '../../contract/background.js'
 import { REAL_CLOCK, type Timer } from '../../contract/clock.js'
 import type { Hint } from '../../contract/driver.js'
 import { isRequest } from '../../contract/names.js'
-import { newSecret } from '../../contract/secret.js'
 import { HintBoard } from '../backend/hint-board.js'
 import { type Changes, hasChanges, noChanges } from '../lifecycle/changes.js'
 import { NEVER } from '../lifecycle/message.js'
+import type { Charset } from './connection/charset.js'
 import type { Database } from './connection/database.js'
 import { ignore } from './connection/errors.js'
 import { Listener } from './connection/listener.js'
+import { DEPUTY_MS, OTHERS_MS } from './sql/waking.js'
 
 interface Notice extends Partial<Omit<Changes, 'dueAt'>> {
   readonly queue: string
-  readonly writer?: string
+  readonly writer?: number
   readonly dueMs?: number | undefined
+  /** The processes that must act at once. Default: all. */
+  readonly chosen?: readonly number[]
+  readonly deputy?: number
+  /** The writer has an open transaction with messages. If no further notice follows within `dueMs`, the writer may have exited. */
+  readonly awaitsCommit?: boolean
 }
 
 const NOTICES_APART_MS = 20
 /** The slow poll of each consumer comes before a longer delay ends, so that delay needs no notice. */
-const FAR_MS = 6 * 3_600_000
+export const FAR_MS = 6 * 3_600_000
 /** The listener outlasts its last subscriber for so long. Otherwise each `receive()` of a loop would cost the server a new process. */
 const LINGER_MS = 10_000
 const MAX_NOTICE_BYTES = 7_999
 const NOTIFY = `SELECT count(pg_notify($1, notice)), set_config('synchronous_commit', 'off', true)
   FROM json_array_elements_text($2) notice`
 
-export function readyNotice(queue: string): string {
-  return JSON.stringify({ queue, isReady: true } satisfies Notice)
-}
-
 export class PostgresHints {
-  readonly #writer = newSecret()
+  /** Names this process in notices, and in the line of a queue. */
+  readonly writer = randomInt(2 ** 31)
+  readonly #awaitedCommits = new Map<string, Timer>()
   readonly #boards = new Map<string, HintBoard>()
   /** `dueAt` is an instant of this process's clock here. */
   readonly #unsent = new Map<string, Changes>()
@@ -48,6 +53,16 @@ export class PostgresHints {
   #subscribers = 0
 
   constructor(readonly database: Database) {}
+
+  /** A process that gets no notices must stay out of the line. */
+  get waiter(): number | undefined {
+    return this.#listener?.isListening ? this.writer : undefined
+  }
+
+  /** Fulfils when the notices that are on their way have arrived. */
+  get sent(): Promise<void> | undefined {
+    return this.#sending
+  }
 
   boardOf(queue: string): HintBoard {
     if (!this.#boards.has(queue)) this.#boards.set(queue, new HintBoard())
@@ -80,8 +95,19 @@ export class PostgresHints {
     })
   }
 
-  publish(queue: string, changes: Changes, now: number, isWatched: boolean): void {
+  /** `unsent` are the changes of which the server has not notified. */
+  publish(queue: string, changes: Changes, now: number, isWatched: boolean, unsent = changes): void {
     this.#boards.get(queue)?.publish(changes, now)
+    this.#tellOthers(queue, unsent, now, isWatched)
+  }
+
+  async announceCommit(queue: string, dueMs: number): Promise<void> {
+    await this.#notify(() => [
+      JSON.stringify({ queue, writer: this.writer, dueMs, awaitsCommit: true } satisfies Notice),
+    ]).catch(ignore)
+  }
+
+  #tellOthers(queue: string, changes: Changes, now: number, isWatched: boolean): void {
     const ended = isWatched ? changes.ended : changes.ended.filter(isRequest)
     const dueAt = changes.dueAt - now > FAR_MS ? NEVER : changes.dueAt - now + REAL_CLOCK.now()
     if (!hasChanges({ ...changes, dueAt, ended })) return
@@ -103,6 +129,7 @@ export class PostgresHints {
   }
 
   stopListening(): void {
+    for (const queue of this.#awaitedCommits.keys()) this.#forgetCommit(queue)
     this.#linger?.stop()
     this.#listener?.stop()
     this.#listener = undefined
@@ -117,18 +144,19 @@ export class PostgresHints {
     })
   }
 
-  async #send(): Promise<void> {
+  #send(): Promise<void> {
+    return this.#notify(() => this.#takeUnsent()).catch(() => this.#unsent.clear())
+  }
+
+  async #notify(texts: () => string[]): Promise<void> {
     const { database } = this
-    const sent = database.use((session) =>
-      session.query(NOTIFY, [database.schemaName, JSON.stringify(this.#takeUnsent())]),
-    )
-    await sent.then(ignore, () => this.#unsent.clear())
+    await database.use((session) => session.query(NOTIFY, [database.schemaName, JSON.stringify(texts())]))
   }
 
   #takeUnsent(): string[] {
     const texts = [...this.#unsent].flatMap(([queue, { dueAt, ...changes }]) => {
       const dueMs = dueAt === NEVER ? undefined : Math.ceil(dueAt - REAL_CLOCK.now())
-      return textsOf({ queue, writer: this.#writer, dueMs, ...changes })
+      return textsOf({ queue, writer: this.writer, dueMs, ...changes }, this.database.target.charset)
     })
     this.#unsent.clear()
     return texts
@@ -136,11 +164,35 @@ export class PostgresHints {
 
   #onNotice(text: string): void {
     try {
-      const { queue, writer, isReady = false, dueMs = NEVER, cancelled = [], ended = [] }: Notice = JSON.parse(text)
-      if (writer !== this.#writer) this.#boards.get(queue)?.publish({ isReady, dueAt: dueMs, cancelled, ended }, 0)
+      const notice: Notice = JSON.parse(text)
+      const board = this.#boards.get(notice.queue)
+      if (!board || notice.writer === this.writer) return
+      if (notice.awaitsCommit) this.#awaitCommit(notice, board)
+      else this.#deliver(notice, board)
     } catch {
       // Any client of the database can send any text to the channel.
     }
+  }
+
+  #deliver(notice: Notice, board: HintBoard): void {
+    const { queue, chosen, deputy, isReady = false, dueMs = NEVER, cancelled = [], ended = [] } = notice
+    if (!chosen || chosen.includes(this.writer)) return board.publish({ isReady, dueAt: dueMs, cancelled, ended }, 0)
+    this.#forgetCommit(queue)
+    board.hints.next({ kind: 'due', inMs: (isReady ? 0 : dueMs) + (deputy === this.writer ? DEPUTY_MS : OTHERS_MS) })
+  }
+
+  #awaitCommit({ queue, dueMs = 0 }: Notice, board: HintBoard): void {
+    const wake = (): void => {
+      this.#forgetCommit(queue)
+      board.hints.next({ kind: 'ready' })
+    }
+    this.#forgetCommit(queue)
+    this.#awaitedCommits.set(queue, REAL_CLOCK.after(dueMs, wake, { unref: true }))
+  }
+
+  #forgetCommit(queue: string): void {
+    this.#awaitedCommits.get(queue)?.stop()
+    this.#awaitedCommits.delete(queue)
   }
 
   #tellAll(hint: Hint): void {
@@ -155,14 +207,14 @@ export class PostgresHints {
 }
 
 /** Halves a notice until each part fits. The longest name of a queue fits together with the longest id. */
-function textsOf(notice: Notice): string[] {
-  const text = JSON.stringify(notice)
+function textsOf(notice: Notice, charset: Charset): string[] {
+  const text = charset.escape(JSON.stringify(notice))
   const { cancelled = [], ended = [] } = notice
   if (Buffer.byteLength(text) <= MAX_NOTICE_BYTES) return [text]
   if (cancelled.length + ended.length <= 1) return []
   const [someCancelled, someEnded] = [Math.ceil(cancelled.length / 2), Math.floor(ended.length / 2)]
   return [
-    ...textsOf({ ...notice, cancelled: cancelled.slice(0, someCancelled), ended: ended.slice(0, someEnded) }),
-    ...textsOf({ ...notice, cancelled: cancelled.slice(someCancelled), ended: ended.slice(someEnded) }),
+    ...textsOf({ ...notice, cancelled: cancelled.slice(0, someCancelled), ended: ended.slice(0, someEnded) }, charset),
+    ...textsOf({ ...notice, cancelled: cancelled.slice(someCancelled), ended: ended.slice(someEnded) }, charset),
   ]
 }

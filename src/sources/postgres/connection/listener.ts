@@ -21,6 +21,7 @@ const MAX_PAUSE_MS = 2_000
 const PROBE_CHANNEL = 'millrace probe'
 
 export class Listener {
+  isListening = false
   readonly #context: SessionContext
   readonly #stopped = new AbortController()
   #session: Session | undefined
@@ -47,6 +48,7 @@ export class Listener {
     const { signal } = this.#stopped
     for (;;) {
       const error = asBackendError(await this.#listen().catch((cause: unknown) => cause), target.name)
+      this.isListening = false
       this.#session?.end()
       signal.throwIfAborted()
       this.#failures += 1
@@ -67,6 +69,7 @@ export class Listener {
     session.client.on('notification', ({ payload = '' }) => this.onNotice(payload))
     await session.query(`LISTEN ${schema}`)
     this.#failures = 0
+    this.isListening = true
     this.onState({ kind: 'up' })
     for (;;) {
       await session.idle(PING_MS)

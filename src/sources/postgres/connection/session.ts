@@ -55,9 +55,23 @@ export class Session<C extends Client = Client> {
     })
   }
 
-  /** Calls a function of the schema. `isLong` allows it minutes instead of seconds. */
-  select(call: string, values: readonly string[], isLong = false): Promise<string[]> {
-    return this.query(`SELECT * FROM ${this.context.schema}.${call}`, values, isLong ? LONG_STATEMENT_MS : 0)
+  /** Calls a function of the schema. */
+  select(call: string, values: readonly string[]): Promise<string[]> {
+    return this.query(`SELECT * FROM ${this.context.schema}.${call}`, values)
+  }
+
+  /**
+   * Calls a function in a transaction that takes locks. The statement travels as one message, so the server counts a client that
+   * stalls in its middle as idle, and ends the session. A parameter would be a second message, for which the server waits for ever.
+   *
+   * `isLong` allows the function minutes instead of seconds.
+   */
+  selectLocked(name: string, json: string, isLong = false): Promise<string[]> {
+    const { schema, target } = this.context
+    // JSON has a dollar sign only inside a string, where an escape can replace it. So the value cannot end its quotes.
+    const literal = `$$${target.charset.escapeJson(json).replaceAll('$', '\\u0024')}$$`
+    const extraMs = isLong ? LONG_STATEMENT_MS : Math.floor(json.length / BYTES_PER_MS)
+    return this.query(`SELECT * FROM ${schema}.${name}(${literal})`, [], extraMs)
   }
 
   /** The procedure commits half-way. So after any error, the call may be stored. */

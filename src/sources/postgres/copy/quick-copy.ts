@@ -8,6 +8,7 @@ import { hasKeyQueues } from '../../../contract/checks.js'
 import type { HistoryStore } from '../../lifecycle/history.js'
 import { NO_KEY, type Role, roleOf } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
+import { FAR_MS } from '../hints.js'
 import { append, type CopyHost, endsClaim, QueueCopy } from './queue-copy.js'
 import { type Fields, type Row, toText } from './rows.js'
 import type { Snapshot } from './snapshot.js'
@@ -51,6 +52,13 @@ export class QuickCopy extends QueueCopy {
     const { explicitSettings, counters } = this.snapshot.state
     const hasNewTerms = this.gate.restsUntil > 0 || this.counters.followUpsDueAt !== counters.followUpsDueAt
     return this.#hasLookedFurther || hasNewTerms || !explicitSettings || Boolean(this.settings.rate?.perKey)
+  }
+
+  /** Whether the steps have delayed a message, and have set no earlier time. The server then sends the notice. */
+  get hasDelay(): boolean {
+    const { dueAt } = this.changes
+    if (dueAt - this.now > FAR_MS) return false
+    return [...this.entries.values()].some(({ message }) => message?.state === 'delayed' && message.dueAt === dueAt)
   }
 
   /** The server deletes what is past the limits of the history. */
@@ -98,7 +106,11 @@ export class QuickCopy extends QueueCopy {
   }
 
   toChange(): Fields {
-    const change = Object.assign(this.changeOfRows(), { terms: this.snapshot.state.terms })
+    const change = Object.assign(
+      this.changeOfRows(),
+      { terms: this.snapshot.state.terms },
+      this.hasDelay && { has_delay: true },
+    )
     let isChanged = false
     for (const [id, entry] of this.entries) {
       if (!endsClaim(entry)) append(change, 'reads', this.conditionOf(id, entry.before))

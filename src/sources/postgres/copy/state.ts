@@ -17,6 +17,7 @@ export interface QueueState {
   readonly counters: Readonly<Counters>
   readonly gate: Readonly<QueueGate>
   readonly isPaused: boolean
+  readonly hasWaiters: boolean
   readonly watchedUntil: number
   /** The numbers of the newest message in the history, and of the last one that was deleted there. */
   readonly finished: number
@@ -27,6 +28,7 @@ type NumberColumn = 'version' | 'terms' | 'cooldown_until' | 'turn' | 'held_back
 
 export interface StateRow extends Fields, Record<NumberColumn | 'finished' | 'finished_deleted', number> {
   readonly is_paused: boolean
+  readonly waiters?: number[] | null
   readonly starts: number[] | null
 }
 
@@ -41,6 +43,7 @@ export const NO_STATE: QueueState = {
   counters: newCounters(),
   gate: newGate(),
   isPaused: false,
+  hasWaiters: false,
   watchedUntil: 0,
   finished: 0,
   finishedDeleted: 0,
@@ -56,6 +59,7 @@ export function parseState(row: StateRow, settings: string | null): QueueState {
     counters,
     gate: { restsUntil: row.cooldown_until, starts: row.starts ?? [], turn: row.turn, heldBack: row.held_back },
     isPaused: row.is_paused,
+    hasWaiters: Boolean(row.waiters),
     watchedUntil: row.watched_until,
     finished: row.finished,
     finishedDeleted: row.finished_deleted,

@@ -1,7 +1,7 @@
 /**
  * Checks and writes a `Change`: the rows that the lifecycle has worked out in a process.
  */
-import { hasId, NOW, rankAndPlace } from './fragments.js'
+import { hasId, inboxEntry, NOW, rankAndPlace } from './fragments.js'
 import { ADDED_COUNTERS } from './tables.js'
 
 const LAST_INSTANT = Number.MAX_SAFE_INTEGER
@@ -142,7 +142,7 @@ CREATE OR REPLACE FUNCTION apply_exact(before queue_states, c jsonb) RETURNS que
 DECLARE s queue_states := jsonb_populate_record(before, c->'state'); fields jsonb;
 BEGIN
   IF jsonb_exists(c, 'taken') THEN
-    DELETE FROM inbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid FROM inbox WHERE (queue, number) = (s.queue, taken::bigint))
+    DELETE FROM inbox WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid ${inboxEntry('taken::bigint')})
       FROM jsonb_array_elements_text(c->'taken') taken));
     s := skip_taken_entries(s);
   END IF;

@@ -20,6 +20,15 @@ export const IN_CALLERS_TRANSACTION = `SET search_path FROM CURRENT SET plan_cac
 /** A caller's transaction keeps its own `lock_timeout`, because the error would abort the transaction. */
 export const ENTRY_POINT = `${IN_CALLERS_TRANSACTION} SET lock_timeout = '5s'`
 
+/** The next instant at which the lifecycle has work to do. SQL itself can end a delay. */
+export const UPKEEP_AT = 'least(s.ready_due_from, s.claimed_due_from, s.keys_due_from, nullif(s.follow_ups_due_at, 0))'
+export const NEXT_DUE_AT = `least(${UPKEEP_AT}, s.delayed_due_from)`
+
+/** An entry of the inbox. With `=`, a plan for an empty inbox could walk all entries of the queue in the other index. */
+export function inboxEntry(number: string): string {
+  return `FROM inbox WHERE queue = s.queue AND number BETWEEN ${number} AND ${number} ORDER BY number`
+}
+
 /** Finds the message `m` by its id. With a plain join, the planner could walk the whole queue. */
 export function hasId(id: string): string {
   return `m.ctid = (SELECT ctid FROM messages x WHERE (x.queue, x.id) = (s.queue, ${id}))`

@@ -2,10 +2,12 @@
  * The inbox takes enqueues and acks from the transactions of callers. They take no lock of the queue, so an open transaction holds
  * no other process up. Each call on the queue first takes the committed entries over.
  */
-import { IN_CALLERS_TRANSACTION, NOW } from './fragments.js'
+import { IN_CALLERS_TRANSACTION, inboxEntry, NOW } from './fragments.js'
 
 /** A longer inbox is left to an exact call, which stores all its entries together. */
 export const MAX_QUICK_ENTRIES = 100
+/** After so many messages a call takes no further entry over, so that renewals get their turn. */
+export const MAX_TAKEN_MESSAGES = 1_000
 
 /** The id of the transaction, or of its savepoint, that has written a row. `xmin` has only the lower 32 bits. */
 const WRITER = '(written_by::text::bigint + ((xmin::text::bigint - written_by::text::bigint) & 4294967295))::text'
@@ -82,8 +84,8 @@ BEGIN
   s := next_state(s, now_ms);
   acked := '{}';
   FOREACH next_number IN ARRAY numbers LOOP
-    SELECT ctid, id, change, written_at INTO r FROM inbox WHERE (queue, number) = (s.queue, next_number);
-    EXIT WHEN r.change = 'null' OR conflict_of(s, r.change, now_ms) IS NOT NULL;
+    SELECT ctid, id, change, written_at INTO r ${inboxEntry('next_number')};
+    EXIT WHEN s.arrivals - before.arrivals >= ${MAX_TAKEN_MESSAGES} OR r.change = 'null' OR conflict_of(s, r.change, now_ms) IS NOT NULL;
     s := apply_quick(s, r.change, r.written_at);
     DELETE FROM inbox WHERE ctid = r.ctid;
     IF r.id IS NOT NULL THEN acked := acked || r.id; END IF;

@@ -8,6 +8,7 @@ import {
   ENTRY_POINT,
   hasId,
   IS_SMALL,
+  inboxEntry,
   keyQueueOf,
   messageRow,
   NOW,
@@ -137,7 +138,7 @@ BEGIN
   END IF;
 
   FOREACH next_number IN ARRAY numbers[:${MAX_ENTRIES}] LOOP
-    SELECT number, written_at, entry INTO entry_row FROM inbox WHERE (queue, number) = (s.queue, next_number);
+    SELECT number, written_at, entry INTO entry_row ${inboxEntry('next_number')};
     entries := entries || to_json(entry_row);
     bytes := bytes + octet_length(entry_row.entry);
     EXIT WHEN bytes > ${MAX_INBOX_BYTES};

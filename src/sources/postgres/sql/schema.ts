@@ -9,11 +9,14 @@
  *   changes.ts    checks and writes the rows of one change
  *   rules.ts      key queues, plain delays and claims
  *   inbox.ts      enqueues and acks from the transactions of callers
+ *   enqueue.ts    the enqueue that users call from SQL
+ *   waking.ts     chooses the processes that a call wakes
  *   clean-up.ts   deletes old outcomes, replies and receipts
  *   load.ts       reads a snapshot
  */
 import { CHANGE_FUNCTIONS } from './changes.js'
 import { CLEAN_UP_FUNCTIONS } from './clean-up.js'
+import { ENQUEUE_FUNCTIONS } from './enqueue.js'
 import { INBOX_FUNCTIONS } from './inbox.js'
 import { LOAD_FUNCTIONS } from './load.js'
 import { READABLE_VIEW } from './readable.js'
@@ -21,6 +24,7 @@ import { RULE_FUNCTIONS } from './rules.js'
 import { STATE_FUNCTIONS } from './states.js'
 import { storeFunctions } from './store.js'
 import { TABLES, WAITERS } from './tables.js'
+import { WAKING_FUNCTIONS } from './waking.js'
 
 /** Changes only if the workers of an earlier release cannot use the schema any more. */
 export const FORMAT = 1
@@ -32,7 +36,7 @@ export const FORMAT = 1
 export const REVISIONS: readonly string[] = [TABLES, WAITERS]
 
 /** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
-function functionsOf(schema: string): string {
+function functionsOf(name: string): string {
   return [
     READABLE_VIEW,
     STATE_FUNCTIONS,
@@ -40,7 +44,9 @@ function functionsOf(schema: string): string {
     CLEAN_UP_FUNCTIONS,
     CHANGE_FUNCTIONS,
     INBOX_FUNCTIONS,
-    storeFunctions(schema),
+    ENQUEUE_FUNCTIONS,
+    WAKING_FUNCTIONS,
+    storeFunctions(name),
     LOAD_FUNCTIONS,
   ].join('\n')
 }
@@ -66,7 +72,7 @@ ELSIF NOT EXISTS (SELECT FROM format) THEN
 END IF;
 IF (SELECT number = ${FORMAT} AND revision < ${revisions.length} FROM format) THEN
 ${steps.join('\n')}
-${functionsOf(schema)}
+${functionsOf(name)}
 UPDATE format SET revision = ${revisions.length};
 END IF;
 PERFORM set_config('search_path', callers_path, true);

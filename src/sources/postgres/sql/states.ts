@@ -100,7 +100,7 @@ BEGIN
 END $$;
 
 -- Moves each "due_from" that is not later than "until" forward to the first live entry.
-CREATE OR REPLACE FUNCTION advance_due(s queue_states, until bigint DEFAULT ${Number.MAX_SAFE_INTEGER}) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
+CREATE OR REPLACE FUNCTION advance_due(s queue_states, until bigint DEFAULT ${Number.MAX_SAFE_INTEGER}) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
   IF s.claimed = 0 THEN s.claimed_due_from := NULL; END IF;
   IF s.ready_due_from <= until THEN s.ready_due_from := (SELECT due_at ${dueIn('ready')} LIMIT 1); END IF;
   IF s.delayed_due_from <= until THEN s.delayed_due_from := (SELECT due_at ${dueIn('delayed')} LIMIT 1); END IF;

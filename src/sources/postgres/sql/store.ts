@@ -5,20 +5,19 @@
  * or answers with a `Conflict`. The first change is of the caller's own queue, whose state gets the receipt.
  */
 import { isCleanUpDue } from './clean-up.js'
-import { dueIn, ENTRY_POINT, messageRow, NOW, replyWith } from './fragments.js'
+import { dueIn, ENTRY_POINT, hasId, messageRow, NEXT_DUE_AT, NOW, replyWith, UPKEEP_AT } from './fragments.js'
 import { MAX_QUICK_ENTRIES } from './inbox.js'
 import { CLAIMABLE } from './rules.js'
+import { DUE_AT_OF_WAITER } from './waking.js'
 
 /** A claim takes about so many bytes at most, because its answer is one string. */
 const MAX_CLAIM_BYTES = 64 * 1024 * 1024
-/** The next instant at which the lifecycle has work to do. */
-const UPKEEP_AT = 'least(s.ready_due_from, s.claimed_due_from, s.keys_due_from, nullif(s.follow_ups_due_at, 0))'
 
 const QUICK_REPLY = replyWith(
   { claims: 'claims', records: 'records' },
-  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'missed', s.missed_reported,
+  `'now', now_ms, 'queues', results, 'taken', taken, 'moved', moved, 'hasNotified', writer IS NOT NULL, 'missed', s.missed_reported,
     'isHeldBack', s.ready > 0 AND ${CLAIMABLE} <= 0,
-    'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE least(${UPKEEP_AT}, s.delayed_due_from) END`,
+    'nextDueAt', CASE WHEN is_cut THEN now_ms ELSE ${DUE_AT_OF_WAITER} END`,
 )
 const FOUND_REPLY = replyWith(
   { claims: 'claims' },
@@ -26,31 +25,61 @@ const FOUND_REPLY = replyWith(
     'queues', ARRAY[json_build_object('version', lost.version)]`,
 )
 
-export function storeFunctions(schema: string): string {
+export function storeFunctions(name: string): string {
+  const schema = `"${name}"`
   return `
+-- Answers a claim that finds no work, without the lock. "has_chores" if the claim could join the line or clean up.
+CREATE OR REPLACE FUNCTION claim_nothing(c jsonb, waiter int, OUT answer text, OUT has_chores boolean) LANGUAGE plpgsql STABLE AS $$
+DECLARE s queue_states := state_of(c->>'queue');
+BEGIN
+  IF ${CLAIMABLE} > 0 OR s.terms <> (c->>'terms')::bigint OR s.missed > 0 OR first_entries(s, 1) <> '{}' THEN RETURN; END IF;
+  s := advance_due(s);
+  s.written_at := ${NOW};
+  IF ${NEXT_DUE_AT} <= s.written_at THEN RETURN; END IF;
+  has_chores := waiter IS NOT NULL AND array_position(s.waiters, waiter) IS NULL OR ${isCleanUpDue('60000')};
+  answer := json_build_object('now', s.written_at, 'queues', '[{"isClaimable":false}]'::json, 'isHeldBack', s.ready > 0,
+    'nextDueAt', ${DUE_AT_OF_WAITER});
+END $$;
+
+-- Earlier releases name no "writer", and send their notices themselves.
 CREATE OR REPLACE FUNCTION store_quick(sent jsonb, OUT answer text, OUT must_flush boolean) LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE
   changes jsonb := sent->'changes'; request jsonb := sent->'claim'; max_moved int := sent->>'max_moved';
   now_ms bigint; c jsonb; s queue_states; states queue_states[]; before queue_states;
   refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims text; records text; room int; is_cut boolean;
   moved int; was_held boolean; is_changed boolean; results json[];
+  writer int := sent->>'writer'; waiter int := sent->>'waiter'; is_urgent boolean := jsonb_exists(sent, 'is_urgent');
+  at_start queue_states[]; idle record; woken record; has_woken boolean; notices text[];
 BEGIN
+  IF request IS NOT NULL AND changes->1 IS NULL AND NOT jsonb_exists_any(changes->0, '{counters,reads}') THEN
+    idle := claim_nothing(changes->0, waiter);
+    answer := idle.answer;
+    IF answer IS NOT NULL AND NOT (idle.has_chores AND pg_try_advisory_xact_lock(hashtext(current_schema()), lock_number(changes->0->>'queue')))
+    THEN RETURN; END IF;
+  END IF;
+
   PERFORM lock_queues(changes);
   now_ms := ${NOW};
   FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
     c := changes->i;
     s := state_of(c->>'queue');
+    at_start[i] := s;
     -- The check locks the claims that end. Only then can no ack of theirs enter the inbox any more.
     refusal := conflict_of(s, c, now_ms);
     entries := first_entries(s, ${MAX_QUICK_ENTRIES + 1});
-    IF cardinality(entries) > ${MAX_QUICK_ENTRIES} THEN refusal := '{"conflict":"state"}';
+    -- An urgent call passes the inbox and the upkeep, unless the inbox has the ack of a claim that the call ends.
+    IF is_urgent THEN
+      PERFORM FROM jsonb_to_recordset(c->'ending_claims') r(id text), messages m
+      WHERE ${hasId('r.id')} AND (SELECT bool_or(queue = s.queue) FROM inbox WHERE token = m.token);
+      IF FOUND THEN refusal := '{"conflict":"state"}'; END IF;
+    ELSIF cardinality(entries) > ${MAX_QUICK_ENTRIES} THEN refusal := '{"conflict":"state"}';
     ELSIF entries <> '{}' THEN
       takeover := take_over(s, entries, now_ms);
       s := takeover.s;
-      taken := taken || jsonb_build_object(s.queue, takeover.acked);
+      IF s.version <> at_start[i].version THEN taken := taken || jsonb_build_object(s.queue, takeover.acked); END IF;
       refusal := CASE WHEN takeover.is_complete THEN coalesce(refusal, conflict_of(s, c, now_ms)) ELSE '{"conflict":"state"}' END;
     END IF;
-    IF ${UPKEEP_AT} <= now_ms THEN
+    IF ${UPKEEP_AT} <= now_ms AND NOT is_urgent THEN
       s := advance_due(s, now_ms);
       IF ${UPKEEP_AT} <= now_ms THEN refusal := '{"conflict":"state"}'; END IF;
     END IF;
@@ -91,14 +120,28 @@ BEGIN
       IF jsonb_exists(request, 'takes_losses') THEN s.missed_reported := s.missed; s.missed := 0; END IF;
     END IF;
     is_changed := jsonb_exists(c, 'counters') OR moved + s.claims_granted + s.missed_reported > 0 OR i = 0 AND must_flush;
+    has_woken := false;
+    IF writer IS NOT NULL THEN
+      woken := move_line(s, at_start[i], writer, waiter, i = 0 AND ${CLAIMABLE} <= 0 AND s.claims_granted < room);
+      is_changed := is_changed OR woken.line IS DISTINCT FROM s.waiters;
+      s.waiters := woken.line;
+      has_woken := woken.notice IS NOT NULL;
+      IF has_woken THEN notices := notices || woken.notice; END IF;
+      IF jsonb_exists(c, 'has_delay') OR s.delayed > 0 AND jsonb_exists(taken, s.queue) THEN
+        s := advance_due(s);
+        notices := array_remove(notices || delay_notice(s, at_start[i], writer), NULL);
+      END IF;
+    END IF;
     IF ${isCleanUpDue('CASE WHEN is_changed THEN 1000 ELSE 60000 END')} THEN s := clean_up(s); is_changed := true; END IF;
     IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
     IF is_changed THEN s.version := save_state(s, before, (c->>'answered')::bigint); END IF;
     must_flush := must_flush OR is_changed OR jsonb_exists(c, 'reads');
     results[i] := json_build_object('version', CASE WHEN is_changed THEN s.version END,
-      'wasHeldBack', was_held, 'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms);
+      'wasHeldBack', was_held, 'hasWoken', has_woken, 'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms);
   END LOOP;
 
+  -- A migration cannot add a result to this function, so a setting carries the notices to the procedure.
+  IF notices <> '{}' THEN PERFORM set_config('millrace.notices', notices::text, true); END IF;
   answer := ${QUICK_REPLY};
 END $$;
 
@@ -127,16 +170,17 @@ BEGIN
       s := apply_exact(s, c);
       IF ${isCleanUpDue('1000')} THEN s := clean_up(s); END IF;
     END IF;
-    IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;
+    IF i = 0 THEN s.receipt := sent->>'receipt'; s.waiters := nullif(array_remove(s.waiters, (sent->>'waiter')::int), '{}'); END IF;
     results[i] := json_build_object('version', CASE WHEN i = 0 OR jsonb_exists(c, 'state') THEN save_state(s, states[i], (c->>'answered')::bigint) END);
   END LOOP;
   answer := json_build_object('now', now_ms, 'queues', results);
   must_flush := true;
 END $$;
 
--- The first commit frees the locks without waiting for the disk. The second commit waits, together with those of other processes.
+-- The first commit frees the locks without waiting for the disk. The last commit waits, together with those of other processes.
+-- Notices have a commit in between, because that commit takes a lock of the whole server.
 CREATE OR REPLACE PROCEDURE store(sent jsonb, INOUT answer text DEFAULT NULL) LANGUAGE plpgsql AS $$
-DECLARE stored record; setting text;
+DECLARE stored record; setting text; notices text[];
 BEGIN
   IF current_setting('transaction_isolation') <> 'read committed' THEN
     COMMIT;
@@ -145,7 +189,12 @@ BEGIN
   setting := set_config('synchronous_commit', 'off', true);
   IF jsonb_exists(sent, 'now') THEN stored := ${schema}.store_exact(sent); ELSE stored := ${schema}.store_quick(sent); END IF;
   answer := stored.answer;
+  notices := nullif(current_setting('millrace.notices', true), '');
   COMMIT;
+  IF notices IS NOT NULL THEN
+    PERFORM pg_notify('${name}', unnest(notices)), set_config('synchronous_commit', 'off', true);
+    COMMIT;
+  END IF;
   IF stored.must_flush THEN PERFORM ${schema}.flush(); END IF;
 END $$;
 

@@ -30,6 +30,7 @@ export interface StoredQueue {
   /** `null` if the call has not changed the queue. */
   readonly version?: number | null
   readonly wasHeldBack?: boolean
+  readonly hasWoken?: boolean
   readonly isClaimable?: boolean
   readonly isWatched?: boolean
 }
@@ -40,6 +41,8 @@ export interface Stored extends Reply {
   readonly queues: readonly StoredQueue[]
   readonly claims?: readonly MessageRow[] | null
   readonly records?: readonly MessageRow[] | null
+  /** The server has sent all notices that new messages and delays need. The schema of 0.4.0 sends none. */
+  readonly hasNotified?: boolean
   readonly moved?: number
   readonly missed?: number | null
   readonly isHeldBack?: boolean
@@ -83,10 +86,10 @@ export class Calls {
     return this.#once((sign) =>
       this.database.transaction(async (session: Session) => {
         const planned = await plan(async (wanted) =>
-          parseSnapshots(await session.select('lock_and_load($1)', [listOf(wanted)]), wanted),
+          parseSnapshots(await session.selectLocked('lock_and_load', listOf(wanted)), wanted),
         )
         if (!planned) return undefined
-        const [answer] = await session.select('store_exact($1)', [sign(planned.call)], planned.isLong)
+        const [answer] = await session.selectLocked('store_exact', sign(planned.call), planned.isLong)
         return JSON.parse(answer as string)
       }),
     )
@@ -120,7 +123,7 @@ export class Calls {
     const forgottenAt = Date.now() + RECEIPT_MS / 2
     while (Date.now() < forgottenAt) {
       try {
-        const [answer] = await this.database.transaction((session) => session.select('find_receipt($1)', [sent]))
+        const [answer] = await this.database.transaction((session) => session.selectLocked('find_receipt', sent))
         return JSON.parse(answer as string)
       } catch (error) {
         // If the call's answer got lost, a refused search must not pass for a refusal of the call.

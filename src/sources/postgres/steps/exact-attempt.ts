@@ -13,6 +13,10 @@ export interface Batch {
   readonly steps: readonly Pending[]
   readonly wanted: Map<string, Wants>
   readonly pinned: Set<string>
+  readonly writer: number
+  readonly waiter: number | undefined
+  /** The steps pass the inbox. */
+  readonly isUrgent?: true
   /** Whether a caller in this process waits for the outcome of a message that is no request. */
   isWatching(): boolean
 }
@@ -27,7 +31,7 @@ export class ExactAttempt extends Attempt<ExactCopy> implements ExactHost {
   isTakingOver = true
   readonly call: Call
 
-  constructor({ queue, steps, wanted, pinned, isWatching }: Batch, snapshots: Snapshots) {
+  constructor({ queue, steps, wanted, pinned, waiter, isWatching }: Batch, snapshots: Snapshots) {
     super(queue, snapshots, wanted)
     this.claims = steps.reduce((sum, { kind }) => sum + (kind?.verb === 'claim' ? kind.request.max : 0), 0)
     this.pinned = pinned
@@ -38,7 +42,8 @@ export class ExactAttempt extends Attempt<ExactCopy> implements ExactHost {
     this.runSteps(steps)
     if (own.exists && own.watchedUntil < this.now + WATCHED_MS / 2 && isWatching())
       own.watchedUntil = this.now + WATCHED_MS
-    this.call = { now: this.now, changes: [...this.copies.values()].map((copy) => copy.toChange()) }
+    const changes = [...this.copies.values()].map((copy) => copy.toChange())
+    this.call = { now: this.now, changes, ...(this.claims > 0 && { waiter }) }
   }
 
   /** No step runs before the whole inbox is taken over, because the step might miss a committed message or ack. */

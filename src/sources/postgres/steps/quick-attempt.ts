@@ -12,6 +12,7 @@ import { type Fields, type Row, toText } from '../copy/rows.js'
 import type { Snapshot, Snapshots, Wants } from '../copy/snapshot.js'
 import { type Answer, Attempt, type Pending } from './attempt.js'
 import type { Call, Stored } from './calls.js'
+import type { Batch } from './exact-attempt.js'
 
 const LEFT_TO_SERVER = { step(): void {} }
 
@@ -45,13 +46,15 @@ export class QuickAttempt extends Attempt<QuickCopy> {
     )
   }
 
-  toCall(): Call {
+  toCall({ writer, waiter, isUrgent }: Batch): Call {
     return {
+      writer,
+      is_urgent: isUrgent,
       changes: [...this.copies.values()].map((copy) => copy.toChange()),
       max_moved: this.#sweepLimit ?? UPKEEP_LIMIT,
       // A claim of no message makes the server find the exact time of the next upkeep.
       ...(this.#sweepLimit !== undefined && { claim: { max: 0 } }),
-      ...(this.#claim && { claim: this.#claimFields(this.#claim) }),
+      ...(this.#claim && { waiter, claim: this.#claimFields(this.#claim) }),
     }
   }
 

@@ -10,22 +10,23 @@
  *   quick-attempt.ts  plans a quick call
  *   exact-attempt.ts  plans an exact call
  *   calls.ts          sends a call, and finds a lost answer again
+ *   publishing.ts     turns a reply into hints
  *   cache.ts          the rows that the process remembers
  */
 import { inBackground } from '../../../contract/background.js'
 import { REAL_CLOCK } from '../../../contract/clock.js'
 import { BackendUnavailableError, LimitError } from '../../../contract/errors.js'
 import type { Step, StepKind } from '../../backend/store-driver.js'
-import { noChanges } from '../../lifecycle/changes.js'
 import type { Database } from '../connection/database.js'
 import { isBadRow, isBadSetUp, isStatementTimeout } from '../connection/errors.js'
-import { fromText, parseRow } from '../copy/rows.js'
+import { parseRow } from '../copy/rows.js'
 import type { Snapshots } from '../copy/snapshot.js'
 import type { PostgresHints } from '../hints.js'
 import type { Answer, Pending } from './attempt.js'
 import { Cache } from './cache.js'
 import { Calls, type Conflict, type Stored } from './calls.js'
 import { type Batch, ExactAttempt } from './exact-attempt.js'
+import { publishExact, publishQuick } from './publishing.js'
 import { QuickAttempt } from './quick-attempt.js'
 
 const MAX_STEPS = 1_000
@@ -39,7 +40,9 @@ export class Runner {
   running: Promise<void> | undefined
   readonly cache: Cache
   readonly #calls: Calls
-  readonly #waiting: Pending[] = []
+  #waiting: Pending[] = []
+  /** The first entry of a long inbox, at the last conflict over it. */
+  #contestedEntry: number | undefined
 
   constructor(
     readonly queue: string,
@@ -64,12 +67,30 @@ export class Runner {
       if (steps.length === 0) continue
       const answers = await this.#answer(steps)
       this.#waiting.unshift(...steps.slice(answers.length))
-      for (const [index, answer] of answers.entries()) {
-        if ('value' in answer) steps[index]?.resolve(answer.value)
-        else steps[index]?.reject(answer.error)
-      }
+      // A producer may exit as soon as it has its answer.
+      if (steps.every(({ kind }) => !kind || kind.verb === 'change')) await this.hints.sent
+      deliver(steps, answers)
+      if (answers.length === 0) await this.#runUrgent()
     }
     this.running = undefined
+  }
+
+  /** A long inbox takes many calls. Renewals and settlements go in between, or their leases would end. After a conflict they wait. */
+  async #runUrgent(): Promise<void> {
+    let followsChange = false
+    const steps = this.#waiting.filter(({ kind }) => {
+      followsChange ||= kind?.verb === 'change'
+      return kind?.verb === 'renew' || (kind?.verb === 'settle' && !followsChange)
+    })
+    if (steps.length === 0) return
+    const before = this.#waiting.splice(0)
+    const result = await this.#tryQuick({ ...this.#batchOf(steps), isUrgent: true }, this.cache).catch(
+      (error: unknown) => (error instanceof LimitError || isBadRow(error) ? [] : steps.map(() => ({ error }))),
+    )
+    const answers = typeof result === 'object' ? result : []
+    const answered = new Set(steps.slice(0, answers.length))
+    this.#waiting = before.filter((step) => !answered.has(step)).concat(this.#waiting)
+    deliver(steps, answers)
   }
 
   /** The steps of a call are all quick, or none is. The server claims last, so only a sweep may follow a claim. */
@@ -101,15 +122,22 @@ export class Runner {
     }
   }
 
-  async #carryOut(steps: readonly Pending[]): Promise<readonly Answer[]> {
+  #batchOf(steps: readonly Pending[]): Batch {
     const { queue, hints } = this
-    const batch: Batch = {
+    const { writer, waiter } = hints
+    return {
       queue,
       steps,
+      writer,
+      waiter,
       wanted: new Map(),
       pinned: new Set(),
       isWatching: () => hints.isWatching(queue),
     }
+  }
+
+  async #carryOut(steps: readonly Pending[]): Promise<readonly Answer[]> {
+    const batch = this.#batchOf(steps)
     let answers = await this.#tryWithoutTransaction(batch).catch((error: unknown) => {
       // Only a transaction can have a time limit of its own.
       if (!isStatementTimeout(error)) throw error
@@ -134,16 +162,23 @@ export class Runner {
     }
     if (attempt.isLong) return undefined
     checkSize(attempt)
-    return this.#onExactReply(batch, attempt, attempt.hasChanges ? await this.#calls.store(attempt.call) : undefined)
+    const reply = attempt.hasChanges ? await this.#calls.store(attempt.call) : undefined
+    return this.#onExactReply(batch, attempt, reply) ?? (this.#isInboxMoving(attempt) ? [] : undefined)
+  }
+
+  /** Whether another process is taking a long inbox over. If all took the lock for that, a renewal would wait behind each of them. */
+  #isInboxMoving(attempt: ExactAttempt): boolean {
+    const before = this.#contestedEntry
+    this.#contestedEntry = attempt.enter(this.queue).snapshot.inbox[0]?.number
+    return attempt.answers.length === 0 && this.#contestedEntry !== before
   }
 
   async #tryQuick(batch: Batch, snapshots: Snapshots): Promise<readonly Answer[] | Conflict['conflict']> {
     const attempt = new QuickAttempt(this.queue, snapshots, batch.wanted, batch.steps)
     checkSize(attempt)
     let reply: Stored | Conflict = { conflict: attempt.hasMissed ? 'stale' : 'state' }
-    if (!attempt.hasMissed && !attempt.needsExactCall) reply = await this.#calls.store(attempt.toCall())
-    for (const [queue, acked] of Object.entries(reply.taken ?? {}))
-      this.hints.publish(fromText(queue), { ...noChanges(), isReady: true, ended: acked.map(fromText) }, 0, true)
+    if (!attempt.hasMissed && !attempt.needsExactCall) reply = await this.#calls.store(attempt.toCall(batch))
+    publishQuick(this.hints, attempt, reply)
     if (!('conflict' in reply)) return this.#onQuickReply(attempt, reply)
     attempt.wantAll()
     return reply.conflict
@@ -152,13 +187,8 @@ export class Runner {
   #onQuickReply(attempt: QuickAttempt, reply: Stored): readonly Answer[] {
     this.cache.setTime(reply.now)
     attempt.correctLeases(reply.now)
-    for (const [index, copy] of [...attempt.copies.values()].entries()) {
-      const { version, wasHeldBack = true, isClaimable = true, isWatched = true } = reply.queues[index] ?? {}
-      this.cache.keep(copy, copy.snapshot.state, version)
-      // If this call has claimed the message that it made ready, no other consumer need wake.
-      copy.changes.isReady = (copy.changes.isReady || wasHeldBack) && isClaimable
-      this.hints.publish(copy.name, copy.changes, copy.now, isWatched)
-    }
+    for (const [index, copy] of [...attempt.copies.values()].entries())
+      this.cache.keep(copy, copy.snapshot.state, reply.queues[index]?.version)
     const claimed = reply.claims?.map(parseRow) ?? []
     const records = reply.records?.map(parseRow) ?? []
     this.cache.addAll([...records, ...claimed])
@@ -195,11 +225,18 @@ export class Runner {
     for (const [index, copy] of [...attempt.copies.values()].entries()) {
       const version = 'state' in (attempt.call.changes[index] ?? {}) ? reply?.queues[index]?.version : undefined
       this.cache.keep(copy, version ? copy.stateAt(version) : copy.snapshot.state, version)
-      this.hints.publish(copy.name, copy.changes, copy.now, copy.watchedUntil > copy.now)
     }
+    publishExact(this.hints, attempt)
     // A workflow reads a record, and replaces it with its next ack.
     if (attempt.skipsUpkeep) this.cache.addAll(attempt.enter(this.queue).snapshot.rows.values())
     return attempt.answers
+  }
+}
+
+function deliver(steps: readonly Pending[], answers: readonly Answer[]): void {
+  for (const [index, answer] of answers.entries()) {
+    if ('value' in answer) steps[index]?.resolve(answer.value)
+    else steps[index]?.reject(answer.error)
   }
 }
 

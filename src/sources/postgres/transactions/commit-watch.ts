@@ -2,22 +2,31 @@
  * Waits for the transactions in which this process has enqueued, and has their entries taken over after the commit.
  *
  * A `NOTIFY` in each transaction would do the same. But such a commit holds a lock of the whole server while it waits for the disk.
+ * This process may exit right after the commit, so it announces its open transactions. When it falls silent, the consumers claim.
  */
 import { inBackground } from '../../../contract/background.js'
 import { REAL_CLOCK, sleep } from '../../../contract/clock.js'
-import type { Database } from '../connection/database.js'
+import type { PostgresHints } from '../hints.js'
 
 const MIN_WAIT_MS = 10
 const MAX_WAIT_MS = 250
+const ANNOUNCE_EVERY_MS = 100
+const SILENCE_MS = 400
+/** After so long the pool may have to connect. The caller waits for that only briefly, because it may hold the last connection. */
+const COLD_AFTER_MS = 5_000
+const CONNECT_WAIT_MS = 100
 
 export class CommitWatch {
   /** The ids of the transactions that may still be open. */
   readonly #open = new Set<string>()
   #waitMs = MIN_WAIT_MS
   #isWatching = false
+  #announcedAt = Number.NEGATIVE_INFINITY
+  #announcing: Promise<void> | undefined
 
   constructor(
-    readonly database: Database,
+    readonly queue: string,
+    readonly hints: PostgresHints,
     readonly onEnd: () => void,
   ) {}
 
@@ -25,14 +34,25 @@ export class CommitWatch {
     return this.#open.size > 0
   }
 
-  add(transaction: string): void {
+  async add(transaction: string): Promise<void> {
     this.#open.add(transaction)
     this.#waitMs = MIN_WAIT_MS
     if (!this.#isWatching) void inBackground(() => this.#watch())
+    const isCold = REAL_CLOCK.now() > this.#announcedAt + COLD_AFTER_MS
+    this.#announce()
+    if (isCold) await Promise.race([this.#announcing, sleep(REAL_CLOCK, CONNECT_WAIT_MS, { unref: true })])
   }
 
   stop(): void {
     this.#open.clear()
+  }
+
+  #announce(): void {
+    if (REAL_CLOCK.now() < this.#announcedAt + ANNOUNCE_EVERY_MS) return
+    this.#announcedAt = REAL_CLOCK.now()
+    this.#announcing ??= inBackground(() => this.hints.announceCommit(this.queue, SILENCE_MS)).then(() => {
+      this.#announcing = undefined
+    })
   }
 
   async #watch(): Promise<void> {
@@ -47,7 +67,8 @@ export class CommitWatch {
   }
 
   async #check(): Promise<void> {
-    const ended = await this.database.select('ended_among($1)', [`{${[...this.#open]}}`])
+    const ended = await this.hints.database.select('ended_among($1)', [`{${[...this.#open]}}`])
     if (ended.filter((transaction) => this.#open.delete(transaction)).length > 0) this.onEnd()
+    if (this.hasOpenTransactions) this.#announce()
   }
 }

@@ -13,14 +13,17 @@ import { settle } from '../../lifecycle/settling.js'
 import { runStep } from '../../lifecycle/upkeep.js'
 import type { ExactCopy } from '../copy/exact-copy.js'
 import { fromBase64, toBase64 } from '../copy/rows.js'
+import { MAX_TAKEN_MESSAGES } from '../sql/inbox.js'
 
 export type InboxEntry =
   | { readonly messages: readonly NewMessage[]; readonly proposed: Partial<SharedSettings> }
   | { readonly ack: SettleCommand & { readonly kind: 'ack' } }
 
-/** Bytes become `{ base64: [text] }`. No header looks like that, because its value is a string. */
+/** A line of JSON, or several lines for a large batch. Bytes become `{ base64: [text] }`: no header looks like that. */
 export function formatEntry(entry: InboxEntry): string {
-  return JSON.stringify(withBase64(entry))
+  if ('ack' in entry || entry.messages.length <= MAX_TAKEN_MESSAGES) return JSON.stringify(withBase64(entry))
+  const parts = [entry.messages.slice(0, MAX_TAKEN_MESSAGES), entry.messages.slice(MAX_TAKEN_MESSAGES)]
+  return parts.map((messages) => formatEntry({ ...entry, messages })).join('\n')
 }
 
 function withBase64(value: unknown): unknown {
@@ -39,8 +42,9 @@ export function takeOver(queue: ExactCopy): void {
   const { inbox } = queue.snapshot
   if (inbox.length === 0) return
   runStep(queue, () => {
+    const maxRows = queue.entries.size + MAX_TAKEN_MESSAGES
     for (const { number, entry, written_at } of inbox) {
-      if (queue.isFull) return
+      if (queue.isFull || queue.entries.size >= maxRows) return
       runEntry(queue, parseEntry(entry), Math.max(0, queue.now - written_at))
       queue.taken.push(number)
     }

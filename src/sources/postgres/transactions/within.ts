@@ -5,7 +5,6 @@
  */
 
 import { checkSettings } from '../../../contract/checks.js'
-import { REAL_CLOCK } from '../../../contract/clock.js'
 import type {
   AsyncTransactions,
   NewMessage,
@@ -15,10 +14,11 @@ import type {
   SqlTransaction,
 } from '../../../contract/driver.js'
 import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import { UPKEEP_LIMIT } from '../../lifecycle/upkeep.js'
 import type { Database } from '../connection/database.js'
 import { textFrom } from '../connection/format.js'
 import { toText } from '../copy/rows.js'
-import { readyNotice } from '../hints.js'
+import { MAX_TAKEN_MESSAGES } from '../sql/inbox.js'
 import { QuickAttempt } from '../steps/quick-attempt.js'
 import type { Runner } from '../steps/runner.js'
 import { CommitWatch } from './commit-watch.js'
@@ -27,8 +27,6 @@ import { ackStateIn, isStillOpen, type Written, write } from './writer.js'
 
 type State = Awaited<ReturnType<PendingAck['state']>>
 
-/** A process may end or freeze right after its commit. So a transaction itself wakes the consumers, but only so often. */
-const NOTIFY_EVERY_MS = 100
 /** A larger entry has no change worked out in advance, which would double its size. */
 const MAX_PLANNED_BYTES = 64 * 1024
 const NO_TRANSACTION =
@@ -37,7 +35,6 @@ const NO_TRANSACTION =
 
 export class Within implements AsyncTransactions {
   readonly #commits: CommitWatch
-  #notifiedAt = 0
   /** The last statement has failed, perhaps because the schema was dropped. */
   #hasFailed = false
 
@@ -47,7 +44,7 @@ export class Within implements AsyncTransactions {
     readonly database: Database,
     readonly check: (batch: readonly NewMessage[]) => void,
   ) {
-    this.#commits = new CommitWatch(database, () => void this.#takeOver())
+    this.#commits = new CommitWatch(runner.queue, runner.hints, () => void this.#takeOver())
   }
 
   async settings(transaction: SqlTransaction, proposed: Partial<SharedSettings>): Promise<SharedSettings> {
@@ -66,15 +63,11 @@ export class Within implements AsyncTransactions {
     proposed: Partial<SharedSettings>,
   ): Promise<void> {
     this.check(messages)
-    const notifies = REAL_CLOCK.now() >= this.#notifiedAt + NOTIFY_EVERY_MS
-    if (notifies) this.#notifiedAt = REAL_CLOCK.now()
-    const values = [
-      ...this.#valuesOf({ messages, proposed }),
-      notifies ? this.database.target.charset.escape(readyNotice(this.runner.queue)) : '',
-    ]
-    const call = `${this.database.schema}.enqueue_within($1::text, $2::text, $3::text::jsonb, $4::text)`
+    const values = this.#valuesOf({ messages, proposed })
+    const call = `(SELECT max(${this.database.schema}.enqueue_within($1::text, line, $3::text::jsonb, ''))
+      FROM unnest(string_to_array($2::text, chr(10))) line)`
     const [, writer] = await this.#write('enqueueWithin() or startWithin()', transaction, call, values)
-    this.#commits.add(writer as string)
+    await this.#commits.add(writer as string)
   }
 
   async ack(
@@ -125,7 +118,7 @@ export class Within implements AsyncTransactions {
 
   /** Any call takes the inbox over. If this one fails, the next does. */
   async #takeOver(): Promise<void> {
-    await this.runner.run(() => {}, undefined, { verb: 'change' }).catch(() => {})
+    await this.runner.run(() => {}, undefined, { verb: 'sweep', limit: UPKEEP_LIMIT }).catch(() => {})
   }
 
   #valuesOf(entry: InboxEntry): string[] {
@@ -140,6 +133,7 @@ export class Within implements AsyncTransactions {
 
   /** With its change worked out, the entry is stored by the next quick call of any process. Otherwise it takes an exact call. */
   #plan(entry: InboxEntry): unknown {
+    if ('messages' in entry && entry.messages.length > MAX_TAKEN_MESSAGES) return null
     // A time to live begins at the takeover, but all durations of a change count from now.
     if ('messages' in entry && entry.messages.some(({ ttlMs }) => ttlMs !== undefined)) return null
     const { queue, cache } = this.runner

@@ -1,0 +1,49 @@
+/**
+ * The function `enqueue`, for triggers and for programs in other languages. Like `enqueueWithin`, it adds an entry to the inbox.
+ */
+import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, TOPIC, WORKFLOW } from '../../../contract/names.js'
+import { MAX_NAME_BYTES } from '../../../contract/options.js'
+import { DEFAULT_SETTINGS, MAX_PRIORITY } from '../../../contract/settings.js'
+import { IN_CALLERS_TRANSACTION } from './fragments.js'
+import { LAST_WAITER } from './waking.js'
+
+export const ENQUEUE_FUNCTIONS = `
+CREATE OR REPLACE FUNCTION check_argument(is_valid boolean, field text, expected text, given text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN
+  IF is_valid THEN RETURN; END IF;
+  RAISE invalid_parameter_value USING MESSAGE = format('enqueue: %s must be %s, but is %L', field, expected, left(given, 60));
+END $$;
+
+CREATE OR REPLACE FUNCTION check_name(field text, given text, reserved text[]) RETURNS void LANGUAGE plpgsql AS $$ BEGIN
+  PERFORM check_argument(length(convert_to(given, 'UTF8')) BETWEEN 1 AND ${MAX_NAME_BYTES}, field, 'a text of 1 to ${MAX_NAME_BYTES} bytes', given);
+  PERFORM check_argument(NOT starts_with(given, prefix), field, 'a text that does not begin with ' || prefix, given) FROM unnest(reserved) prefix;
+END $$;
+
+CREATE OR REPLACE FUNCTION enqueue(queue text, payload jsonb, id text DEFAULT NULL, delay_ms float8 DEFAULT NULL,
+  priority int DEFAULT NULL, key text DEFAULT NULL, notify boolean DEFAULT NULL) RETURNS text LANGUAGE plpgsql ${IN_CALLERS_TRANSACTION} AS $$
+DECLARE
+  stored_name text := replace(queue, chr(92), repeat(chr(92), 2));
+  stored json := (SELECT settings FROM queues WHERE name = stored_name);
+  max_bytes numeric := coalesce(stored->'limits'->>'maxPayloadBytes', '${DEFAULT_SETTINGS.limits.maxPayloadBytes}');
+  bytes bytea := convert_to(payload::text, 'UTF8'); s queue_states; notice text; message json;
+BEGIN
+  id := coalesce(id, gen_random_uuid()::text); delay_ms := coalesce(delay_ms, 0); priority := coalesce(priority, 0);
+  PERFORM check_name('queue', queue, '{${SCHEDULES},${WORKFLOW},${TOPIC}}'), check_name('id', id, '{${REQUEST},${FOLLOW_UP},${STEP}}');
+  IF key IS NOT NULL THEN PERFORM check_name('key', key, '{}'); END IF;
+  PERFORM check_argument(payload IS NOT NULL, 'payload', 'a JSON value', NULL),
+    check_argument(abs(delay_ms) < 'Infinity', 'delay_ms', 'a finite number', delay_ms::text),
+    check_argument(priority BETWEEN 0 AND ${MAX_PRIORITY}, 'priority', 'from 0 to ${MAX_PRIORITY}', priority::text),
+    check_argument(coalesce(stored->>'codec', 'json') = 'json', 'the codec of the queue', 'json', stored->>'codec'),
+    check_argument(length(bytes) <= max_bytes, 'the size of the payload', format('within maxPayloadBytes (%s)', max_bytes), length(bytes)::text);
+
+  -- A transaction that has notified cannot be prepared. The lock lets one transaction notify at a time, so their commits form no queue.
+  IF coalesce(notify, current_setting('max_prepared_transactions') = '0')
+    AND pg_try_advisory_xact_lock(hashtext(current_schema()), -2 - lock_number(stored_name))
+  THEN
+    s := state_of(stored_name);
+    notice := notice_of(stored_name, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]));
+  END IF;
+  message := json_strip_nulls(json_build_object('id', id, 'priority', priority, 'delayMs', delay_ms, 'key', key,
+    'bytes', json_build_object('base64', ARRAY[encode(bytes, 'base64')])));
+  PERFORM enqueue_within(stored_name, format('{"messages":[%s],"proposed":{"codec":"json"}}', message), 'null', notice);
+  RETURN id;
+END $$;`

@@ -1,0 +1,81 @@
+import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { withoutPoll } from '../../../support/rig.js'
+import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { idsOf } from '../../../support/traffic.js'
+import { until } from '../../../support/wait.js'
+import { withOldSchema } from '../operating/old-schema.js'
+import { Rig } from '../operating/rig.js'
+import { idleMember, type Member, nextWaits } from './member.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+async function fleetOf(size: number) {
+  const rig = new Rig(onTestFinished)
+  const members: Member[] = []
+  while (members.length < size) members.push(await idleMember(rig.backend(server.url)))
+  return { rig, members, producer: rig.client(server.url) }
+}
+
+it('each message wakes the process that has waited longest, and a burst wakes all that it needs', async () => {
+  const { members, producer } = await fleetOf(5)
+  const enqueue = (count) => producer.enqueueAll(idsOf(count).map((payload) => ({ payload })))
+  await enqueue(1)
+  expect(await nextWaits(members)).toEqual([0, 2_000, 2_000, 2_000, 100])
+  await enqueue(2)
+  expect(await nextWaits(members)).toEqual([2_000, 0, 0, 2_000, 100])
+  await enqueue(9)
+  expect(await nextWaits(members)).toEqual([0, 0, 0, 0, 0])
+})
+
+it('only one process has the exact time of a delay, by its hint and by its next claim', async () => {
+  const { members, producer } = await fleetOf(3)
+  await producer.enqueue('a', { delayMs: 600_000 })
+  const waits = await nextWaits(members)
+  expect(waits.map((ms) => ms - waits[2])).toEqual([100, 2_000, 0])
+  const dueMsOf = async (member) =>
+    (await member.driver.claim({ token: member.token(), max: 1, leaseMs: 50, take: false, consumer: 'c' })).nextDueMs
+  expect((await dueMsOf(members[1])) - (await dueMsOf(members[2]))).toBeGreaterThanOrEqual(2_000)
+})
+
+it('an enqueue from SQL wakes one process, and the next one while that is busy', async () => {
+  const { rig, members } = await fleetOf(3)
+  await server.query(`SELECT ${rig.schema}.enqueue('jobs', '1')`)
+  expect(await nextWaits(members)).toEqual([0, 2_000, 100])
+  await members[0].one()
+  await server.query(`SELECT ${rig.schema}.enqueue('jobs', '2')`)
+  expect(await nextWaits(members)).toEqual([2_000, 0, 100])
+})
+
+it('a worker takes the message of a frozen process without its poll, and the frozen ones leave the line', async () => {
+  const { rig, producer } = await fleetOf(2)
+  const line = async () =>
+    (await server.query(`SELECT waiters FROM ${rig.schema}.queue_states ORDER BY version DESC`))[0].waiters ?? []
+  const received = rig.queue(withoutPoll(rig.backend(server.url)), {}, 'jobs').receive()
+  await until('the worker waits', async () => (await line()).length === 3)
+  await producer.enqueue('a')
+  await (await received).ack()
+  expect(await line()).toEqual([])
+})
+
+it('an empty claim does not wait for the lock of its queue', async () => {
+  const { rig, members } = await fleetOf(1)
+  const holder = await rig.session(server.url)
+  await holder.query(`BEGIN; SET search_path = ${rig.schema}; SELECT lock_queues('[{"queue":"jobs"}]')`)
+  const newcomer = await idleMember(rig.backend(server.url))
+  expect([await members[0].claim(), await newcomer.claim()]).toEqual([[], []])
+})
+
+it.each([
+  ['a message', false, {}, { isReady: true }],
+  ['a delayed message', false, { delayMs: 60_000 }, { dueMs: expect.any(Number) }],
+  ['a message in the schema of 0.4.0', true, {}, { isReady: true }],
+])('the notice of %s is out when enqueue answers, in a form that 0.4.0 reads', async (_, isOld, options, fields) => {
+  const rig = new Rig(onTestFinished)
+  const pool = rig.pool({ connectionString: isOld ? await withOldSchema(rig, server) : server.url })
+  const [listener, notices, queue] = [await rig.session(server.url), [], 'a "b" \\ \0']
+  await listener.on('notification', ({ payload }) => notices.push(JSON.parse(payload))).query(`LISTEN ${rig.schema}`)
+  await rig.queue(rig.backend(pool), {}, queue).enqueue('a', options)
+  expect([pool.waitingCount, pool.totalCount - pool.idleCount]).toEqual([0, 0])
+  await expect.poll(() => notices).toMatchObject([{ queue, ...fields }])
+})

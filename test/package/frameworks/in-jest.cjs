@@ -79,6 +79,19 @@ it('runs a workflow', async () => {
   await backend.close()
 })
 
+it('outlives a branch of a workflow that fails before it is awaited', async () => {
+  const [trip, stop] = [new Workflow('trip', { backend: memoryBackend() }), new AbortController()]
+  const book = async (run) => {
+    const car = run.sleep('car', 1).then(() => JSON.parse('{'))
+    await run.sleep('hotel', 50)
+    return car.catch(({ name }) => name)
+  }
+  const worker = trip.work(book, { signal: stop.signal })
+  expect(await trip.outcome((await trip.start(null)).id)).toEqual({ state: 'done', result: 'SyntaxError' })
+  stop.abort()
+  await worker
+})
+
 it.each([
   ['/page.js', 'uPlot'],
   ['/metrics', 'millrace_store_up'],

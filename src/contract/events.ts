@@ -79,6 +79,8 @@ export type SourceEvent =
    * more. `'no-handle'`: a handler in an operator of RxJS acks by hand. `'switched'`: `switchMap` has cancelled a handler.
    */
   | { readonly type: 'held-back'; readonly why: 'unsettled' | 'no-handle' | 'switched'; readonly limit: number }
+  /** A setting has turned the `prefetch` of this worker off. */
+  | { readonly type: 'prefetch-off'; readonly why: PrefetchObstacle }
   /** A message was delivered, and for a whole lease nobody has settled anything. */
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
   /** The handler has kept its message for `maxLeaseMs`. The lease is not renewed any more. */
@@ -109,3 +111,6 @@ export interface MillraceWarning extends Error {
 }
 
 export const NOTHING_RELEASED: Released = { released: 0, settledDuringGrace: 0, abandoned: 0 }
+
+/** A setting under which no message may wait for a lane. */
+export type PrefetchObstacle = 'autoAck' | 'rate' | 'maxClaimed' | 'maxDeliveries' | 'reserve'

@@ -2,8 +2,8 @@ import type { Observable } from 'rxjs'
 import type { Delivery } from '../contract/delivery.js'
 import type { SettledAs } from '../contract/events.js'
 import type { Flow } from '../contract/flow.js'
-import type { HandlerResult, MergeMapOptions } from '../contract/handler.js'
-import { handlerOperator } from '../engine/flow/lanes.js'
+import type { Concurrency, HandlerResult, MergeMapOptions } from '../contract/handler.js'
+import { handlerOperator } from '../engine/lanes/lanes.js'
 
 /** How one delivery ended. */
 export interface Settled<T, R> {
@@ -27,7 +27,7 @@ export interface Settled<T, R> {
  */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
-  n: number,
+  n: Concurrency,
   options?: MergeMapOptions,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>> {
   return handlerOperator<Delivery<T>, R, Settled<T, R>>('mergeMapSettled', handler, n, options, {

@@ -65,6 +65,8 @@ export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E
   const [first] = entries as [(typeof entries)[0]]
   const isHandled = entries.some(({ flow }) => flow.isHandled)
   const read = (scope: Scope) => {
+    if (entries.some(({ options }) => options?.reserve))
+      for (const throttle of scope.route.throttles) throttle.onReserve?.()
     const merged = new Merged()
     const share = new LaneShare()
     const shared = scope.behind(share)

@@ -218,6 +218,8 @@ export class HeldClaim {
   abort(reason: AbortReason): void {
     if (this.#abortReason) return
     this.#abortReason = reason
+    // A prefetched message has no handler that needs a grace.
+    if (!this.#isSeen && this.lease.isWaiting) this.release()
     if (!(reason instanceof CancelledError) && (this.isHeld || this.hasHandlers)) {
       this.#grace = this.queue.clock.after(this.options.graceMs, () => {
         this.release()
@@ -384,9 +386,11 @@ export class HeldClaim {
     const { clock, settings } = this.queue
     const key = settings && hasKeyQueues(settings) ? this.claim.key : undefined
     const until = clock.now() + ms
-    for (const other of this.#workload.claims) {
+    const coolDown = (other: HeldClaim): void => {
       if (key === undefined || other.claim.key === key) other.#coolsDownUntil = Math.max(other.#coolsDownUntil, until)
     }
+    this.#workload.claims.forEach(coolDown)
+    this.#workload.cooldowns.set(this, coolDown)
   }
 
   #onSettled(as: SettledAs, isAfterStop: boolean): void {

@@ -62,6 +62,10 @@ export class Lease {
     return this.#isCapped
   }
 
+  get isWaiting(): boolean {
+    return this.#isBehindWork !== undefined
+  }
+
   /** When to renew the lease: after a third of it, or sooner to store progress. A capped lease is due at its deadline. */
   get dueAt(): number {
     if (this.#isCapped) return this.deadline
@@ -94,7 +98,7 @@ export class Lease {
     this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
   }
 
-  /** The message waits in an operator of RxJS. `isBehindWork` says whether it waits for handlers, or may have been dropped. */
+  /** The message waits for a lane, or in RxJS. `isBehindWork` says whether it waits for handlers, or may have been dropped. */
   beginWait(isBehindWork: () => boolean): void {
     this.#isBehindWork = isBehindWork
   }

@@ -16,6 +16,8 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
 export class Workload<Claim> {
   /** Set while releasing: how long a settlement that begins now may wait for the store. */
   settleBoundMs: (() => number) | undefined
+  /** The cooldowns that the store has not confirmed, by their causes. They also hold for claims that were on their way. */
+  readonly cooldowns = new Map<Claim, (other: Claim) => void>()
   readonly #claims = new Set<Claim>()
   #phase: Phase = 'open'
   #live = 0
@@ -58,10 +60,12 @@ export class Workload<Claim> {
   add(claim: Claim): void {
     this.#claims.add(claim)
     this.#live += 1
+    if (this.cooldowns.size > 0) for (const coolDown of this.cooldowns.values()) coolDown(claim)
   }
 
   onClaimEnded(claim: Claim, isLast: boolean): void {
     this.#live -= 1
+    if (this.cooldowns.size > 0) this.cooldowns.delete(claim)
     this.#onEnd(claim, isLast)
   }
 

@@ -103,7 +103,8 @@ export class ClaimLoop {
     this.#hasSecondClaim = true
     await undefined
     try {
-      if (calls.isClaiming && calls.wanted > 0) await calls.send(calls.wanted)
+      const max = calls.isClaiming && calls.wanted > 0 ? calls.claimant.admit(calls.wanted) : 0
+      if (max > 0) await calls.send(max)
     } catch (error) {
       this.#onError(error)
     }

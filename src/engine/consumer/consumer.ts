@@ -86,8 +86,8 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
     this.#calls = new ClaimCalls(context, inbox, claimant, waiter)
     this.#until = new Until(context, this.#calls, downstream, () => void this.stop({}))
-    // Throttles count on one claim at a time.
-    this.#loop = new ClaimLoop(context, this.#calls, this.#until, throttles.length > 0 ? 1 : lanes, {
+    const freeLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
+    this.#loop = new ClaimLoop(context, this.#calls, this.#until, freeLanes, {
       onBroken: (error) => this.#onBroken(error),
       onEnded: () => this.#stopping?.onProgress(),
     })

@@ -10,7 +10,7 @@ import type { Context, HeldClaim } from '../claims/held-claim.js'
 import type { Claimant } from './throttles.js'
 
 /** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
-const LOST_LEASES = 2
+export const LOST_LEASES = 2
 
 export function isSuspect({ claim }: HeldClaim): boolean {
   return (claim.lostLeases ?? 0) >= LOST_LEASES

@@ -3,7 +3,9 @@
  *
  * A consumer belongs to the sink that its values reach. `scopeOf` in `flow/subscribers.ts` finds that sink.
  */
+
 import type { Failure, Summary } from '../../contract/events.js'
+import type { Concurrency } from '../../contract/handler.js'
 import type { SourceOptions } from '../../contract/queue.js'
 import type { StopBounds } from '../../contract/source.js'
 import { consumerOptions } from '../claims/context.js'
@@ -43,7 +45,7 @@ interface Route {
   /** How many lanes take the messages side by side, and need no order. Absent if no handler of Millrace follows. */
   readonly lanes?: number | undefined
   /** How many lanes the handler behind the consumers has, also if they keep an order. */
-  readonly concurrency?: number | undefined
+  readonly concurrency?: Concurrency | undefined
   /** The messages reach a loop, and no lanes before it. */
   readonly loop?: LoopCredit | undefined
   readonly outlet?: Outlet | undefined

@@ -12,6 +12,8 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import type { Waiter } from './waiter.js'
 
 export interface ClaimThrottle {
+  /** The throttle does not count claims, so two may be on their way. */
+  readonly allowsSecondClaim?: boolean
   /**
    * Returns how many of the `wanted` messages a consumer may claim now. If it may claim none, the throttle resumes it later,
    * and never within this call. A consumer that wants none does not wait any more.
@@ -23,6 +25,8 @@ export interface ClaimThrottle {
   onAnswer?(requested: number, granted: readonly HeldClaim[], claimant: Claimant): void
   /** `claimant.isExhausted` has become true. */
   onExhausted?(): void
+  /** A `merge` between the consumers and this throttle keeps lanes free for one of its sources. */
+  onReserve?(): void
 }
 
 /** One consumer before its throttles. */

@@ -36,7 +36,7 @@ export interface WorkObserver<R> {
    * All settlements are sent, but not yet confirmed. If the backend carries out requests in their order, the lane can request
    * its next message now: both travel together, and the lane still never holds two messages.
    */
-  onSettling(): void
+  onSettling(isOrdered: boolean): void
   /** A delivery has ended. Absent if the operator does not emit ends. */
   readonly onSettled?: ((...end: End<R>) => void) | undefined
 }
@@ -263,8 +263,9 @@ export class Work<V, R> {
   /** Settles the deliveries that the handler has not settled itself. Fulfils when all have ended. */
   #settle(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const settling = deliveries.map((delivery) => this.#settleOne(delivery, settle, value, error))
-    const isOrdered = this.deliveries[0]?.held.queue.backend.features.ordered
-    if (isOrdered && !this.#isGivenUp && this.deliveries.every(({ held }) => !held.isHeld)) this.observer.onSettling()
+    const isOrdered = this.deliveries[0]?.held.queue.backend.features.ordered ?? false
+    if (this.deliveries.length > 0 && !this.#isGivenUp && this.deliveries.every(({ held }) => !held.isHeld))
+      this.observer.onSettling(isOrdered)
     return settling.length === 1 ? (settling[0] as Promise<void>) : Promise.all(settling)
   }
 

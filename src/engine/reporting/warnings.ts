@@ -109,6 +109,16 @@ function describeEvent(event: SourceEvent): readonly [code: string, text: string
       }
       return [event.why === 'unsettled' ? 'MILLRACE_CREDIT' : 'MILLRACE_ONE_AT_A_TIME', text[event.why]]
     }
+    case 'prefetch-off': {
+      const cause = {
+        autoAck: 'with autoAck a crash would lose the waiting messages',
+        rate: 'waiting messages could begin faster than the rate allows',
+        maxClaimed: 'waiting messages would use up maxClaimed',
+        maxDeliveries: 'with maxDeliveries below 3 crashes could make dead letters of waiting messages',
+        reserve: 'waiting messages would take the lanes of a reserve',
+      }
+      return ['MILLRACE_PREFETCH_OFF', `this worker ignores prefetch, because ${cause[event.why]}.`]
+    }
     case 'gap': {
       const text =
         event.missed === undefined

@@ -7,8 +7,10 @@
  *
  * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
  */
+import { of } from 'rxjs'
 import type { Delivery } from '../../contract/delivery.js'
 import type { ServerAddress } from '../../contract/driver.js'
+import type { Concurrency } from '../../contract/handler.js'
 import type { Middleware } from '../../contract/middleware.js'
 import type { Warnings } from '../reporting/warnings.js'
 
@@ -65,10 +67,18 @@ export class Hooks {
 }
 
 /** Counts the lanes of a queue until `ended` settles. */
-export function reportLanes(queue: HookedQueue, lanes: number, ended: Promise<unknown>): void {
+export function reportLanes(queue: HookedQueue, lanes: Concurrency, ended: Promise<unknown>): void {
   for (const watcher of queue.hooks.watchers ?? []) {
-    const end = () => watcher.onLanes(queue, -lanes)
-    watcher.onLanes(queue, lanes)
+    let reported = 0
+    const report = (count: number): void => {
+      watcher.onLanes(queue, count - reported)
+      reported = count
+    }
+    const subscription = (typeof lanes === 'number' ? of(lanes) : lanes).subscribe(report)
+    const end = (): void => {
+      subscription.unsubscribe()
+      report(0)
+    }
     void ended.then(end, end)
   }
 }

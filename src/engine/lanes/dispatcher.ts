@@ -1,0 +1,191 @@
+/**
+ * Hands values to lanes, if there is a `prefetch` or the number of lanes can change.
+ *
+ *     requested ──▶ waiting ──a lane is free──▶ running ──its settlement is sent──▶ settling ──▶ over
+ *                      └──its place has gone──▶ released
+ *
+ * A waiting message is unseen. So its lease is renewed, and a stop releases the message at once and uncounted.
+ */
+import { of, type Subscription } from 'rxjs'
+import { captureContext } from '../../contract/background.js'
+import type { Clock } from '../../contract/clock.js'
+import type { Concurrency } from '../../contract/handler.js'
+import { deferred } from '../async/deferred.js'
+import type { Reader, Result } from '../async/reader.js'
+import { deliveriesOf } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import { releaseNewestFirst } from '../consumer/inbox.js'
+import { Places } from './places.js'
+import { Prefetch } from './prefetch.js'
+
+/** A row of handlers that never wait would keep acks and renewals from leaving the process. */
+const MAX_BUSY_MS = 5
+
+/** The settlements of a value are sent. `mayRequest`: the next claim can follow them at once. */
+export type OnSettling = (mayRequest: boolean) => void
+
+interface Operator<V> {
+  read(places: Places): Reader<V>
+  wantsResults(): boolean
+  work(value: V, onSettling: OnSettling): Promise<void> | undefined
+}
+
+interface Entry<V> {
+  readonly value: V
+  readonly claims: readonly HeldClaim[]
+  readonly mayWait: boolean
+}
+
+export class Dispatcher<V> {
+  readonly source: Reader<V>
+  readonly #places: Places
+  readonly #over = deferred()
+  #waiting: Entry<V>[] = []
+  #running = 0
+  /** How many values are running or settling. */
+  #unfinished = 0
+  #hasSourceEnded = false
+  #isStopped = false
+  #willUpdate = false
+  #yieldedAt: number
+  #subscription: Subscription | undefined
+
+  constructor(
+    readonly concurrency: Concurrency,
+    prefetch: number,
+    readonly clock: Clock,
+    readonly operator: Operator<V>,
+  ) {
+    this.#places = new Places(new Prefetch(prefetch), () => this.#onSuspect())
+    this.#yieldedAt = clock.now()
+    this.source = operator.read(this.#places)
+  }
+
+  /** Fulfils when the source and all work have ended. Rejects with the error of the source, the concurrency or the work. */
+  run(): Promise<void> {
+    const { concurrency } = this
+    // Otherwise handlers would inherit the async context of the code that has changed the number.
+    const inContext = captureContext()
+    this.#subscription = (typeof concurrency === 'number' ? of(concurrency) : concurrency).subscribe({
+      next: (lanes) => inContext(() => this.#setLanes(lanes)),
+      error: this.#over.reject,
+    })
+    this.#request()
+    return this.#over.promise
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#subscription?.unsubscribe()
+    releaseNewestFirst(this.#waiting.splice(0).flatMap(({ claims }) => claims))
+  }
+
+  /** Not in this tick, because the last handler's result is still to be emitted, and may end the flow. */
+  async updateSoon(): Promise<void> {
+    if (this.#willUpdate) return
+    this.#willUpdate = true
+    const mustYield = this.#waiting[0]?.mayWait && this.clock.now() - this.#yieldedAt > MAX_BUSY_MS
+    await (mustYield && this.clock.yieldToEventLoop())
+    if (mustYield) this.#yieldedAt = this.clock.now()
+    this.#willUpdate = false
+    while (this.#waiting[0] && this.#mayBegin(this.#waiting[0])) this.#endWait(this.#waiting.shift() as Entry<V>)
+    this.#request()
+    if (this.#hasSourceEnded && this.#places.isIdle && this.#unfinished === 0) this.#over.resolve()
+  }
+
+  #setLanes(lanes: number): void {
+    const places = this.#places
+    const isLower = lanes < places.lanes.value
+    places.lanes.next(lanes)
+    if (isLower) this.#releaseWaiting(({ mayWait }) => places.free < 0 || !mayWait)
+    void this.updateSoon()
+  }
+
+  /** A suspect runs when the consumer holds nothing else. Its lease might not last through all waiting messages. */
+  #onSuspect(): void {
+    this.#places.prefetch.suspend()
+    this.#releaseWaiting(() => true)
+    void this.updateSoon()
+  }
+
+  #request(): void {
+    if (this.#isStopped) return
+    while (!this.#hasSourceEnded && this.#places.needsRequest && this.operator.wantsResults()) {
+      this.#places.onRequest()
+      this.source.next().then((result) => this.#onResult(result), this.#over.reject)
+    }
+    this.#places.resumeClaims()
+  }
+
+  #onResult({ done, value }: Result<V>): void {
+    this.#places.onResult()
+    if (done) this.#hasSourceEnded = true
+    else this.#accept(value)
+    void this.updateSoon()
+  }
+
+  #accept(value: V): void {
+    const places = this.#places
+    const claims = deliveriesOf(value).map(({ held }) => held)
+    if (this.#isStopped) return releaseNewestFirst(claims)
+    const entry = { value, claims, mayWait: places.prefetch.allow(claims) }
+    const isBehindPrefetched = this.#waiting.at(-1)?.mayWait
+    const hasPlace = places.free > 0 && (entry.mayWait || !isBehindPrefetched)
+    if (!hasPlace && this.#tryRelease(entry)) return
+    places.take()
+    if (entry.mayWait) places.prefetch.grow()
+    if (this.#waiting.length === 0 && this.#mayBegin(entry)) return void this.#work(entry)
+    for (const { lease } of claims) lease.beginWait(() => true)
+    this.#waiting.push(entry)
+  }
+
+  #mayBegin({ mayWait }: Entry<V>): boolean {
+    return this.#running < this.#places.lanes.value && (!mayWait || this.operator.wantsResults())
+  }
+
+  #endWait(entry: Entry<V>): void {
+    for (const held of entry.claims) {
+      held.lease.endWait(this.clock.now())
+      if (held.abortReason) held.release()
+    }
+    void this.#work(entry)
+  }
+
+  async #work({ value, mayWait }: Entry<V>): Promise<void> {
+    const has = { lane: true, place: true }
+    const free = (lane: boolean, place: boolean): void => {
+      if (lane && has.lane) this.#running -= 1
+      if (place && has.place) this.#places.leave()
+      has.lane &&= !lane
+      has.place &&= !place
+      void this.updateSoon()
+    }
+    this.#running += 1
+    this.#unfinished += 1
+    try {
+      // A message that cannot afford a crash keeps its lane until its ack is safe from the next handler.
+      await this.operator.work(value, (mayRequest) => free(mayWait, mayRequest))
+    } catch (error) {
+      return this.#over.reject(error)
+    }
+    this.#unfinished -= 1
+    free(true, true)
+  }
+
+  #releaseWaiting(mustGo: (entry: Entry<V>) => boolean): void {
+    const kept: Entry<V>[] = []
+    for (const entry of this.#waiting.splice(0).reverse()) {
+      if (mustGo(entry) && this.#tryRelease(entry)) this.#places.leave()
+      else kept.push(entry)
+    }
+    this.#waiting = kept.reverse()
+  }
+
+  /** A plain value has no queue to go back to, and neither has a message that was settled on its way here. */
+  #tryRelease({ claims }: Entry<V>): boolean {
+    const canGoBack = (held: HeldClaim): boolean => (held.isHeld || !held.isSeen) && this.#places.throttles(held)
+    if (claims.length === 0 || !claims.every(canGoBack)) return false
+    releaseNewestFirst(claims)
+    return true
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * Bounded concurrency: each lane works on one value after the other.
+ *
+ * A lane requests a value when it is free and a reader waits for results. So there are never more claimed messages than lanes.
+ * With `prefetch`, or with a concurrency that changes, a dispatcher requests the values instead:
+ *
+ *   dispatcher.ts        lets values wait for a lane
+ *   places.ts            bounds the held values, and holds claims back
+ *   prefetch.ts          decides which messages may wait
+ *   concurrency.ts       checks the number of lanes
+ *   ordered-results.ts   emits results in the order of their values
+ */
+import type { Observable } from 'rxjs'
+import type { Concurrency, Handler, MergeMapOptions } from '../../contract/handler.js'
+import { boolean, callable, checkOptions, integer } from '../../contract/options.js'
+import { handlerOptions } from '../../contract/rules.js'
+import { Channel } from '../async/channel.js'
+import { type Deferred, deferred } from '../async/deferred.js'
+import type { Reader, Result } from '../async/reader.js'
+import { show } from '../claims/delivery.js'
+import type { Scope } from '../consumer/scope.js'
+import { type End, Work, type WorkObserver } from '../flow/handler.js'
+import { asFlow, type BaseFlow, DerivedFlow } from '../flow/rxjs.js'
+import { concurrencyRule, withCheckedValues } from './concurrency.js'
+import { Dispatcher, type OnSettling } from './dispatcher.js'
+import { OrderedResults, type ResultBuffer } from './ordered-results.js'
+
+/** What an operator emits: the values of the handler, or how each delivery ended. */
+export interface Emissions<R, O> {
+  readonly ofValue?: (value: R) => O
+  readonly ofEnd?: (...end: End<R>) => O
+}
+
+class Lanes<V, R, O> implements Reader<O> {
+  readonly #source: Reader<V>
+  readonly #dispatcher: Dispatcher<V> | undefined
+  readonly #results = new Channel<O>()
+  #observer: ((value: O) => void) | undefined
+  #isStarted = false
+  /** Resolved when a reader waits for results again. */
+  #resultWanted: Deferred<void> | undefined
+  readonly #over = deferred()
+  #index = 0
+  readonly #ending = new AbortController()
+  readonly #orderedResults: OrderedResults<O> | undefined
+
+  constructor(
+    flow: BaseFlow<V>,
+    scope: Scope,
+    readonly handler: Handler<V, R>,
+    readonly concurrency: Concurrency,
+    readonly options: MergeMapOptions,
+    readonly emissions: Emissions<R, O>,
+  ) {
+    this.#orderedResults = options.ordered ? new OrderedResults((result) => this.#emit(result)) : undefined
+    const { ordered, prefetch = 0 } = options
+    const isFixed = typeof concurrency === 'number'
+    // One lane keeps the order of the messages, and an Observable may come down to one.
+    const fed = scope.feeding(isFixed && concurrency > 1 && !ordered ? concurrency + prefetch : 1)
+    if (isFixed && prefetch === 0) this.#source = flow.read(fed.with({ concurrency }))
+    else {
+      this.#dispatcher = new Dispatcher(concurrency, prefetch, flow.clock, {
+        read: (places) => flow.read(fed.behind(places).with({ concurrency: places.lanes })),
+        wantsResults: () => !this.#mustWait,
+        work: (value, onSettling) => this.#workerFor(onSettling)(value),
+      })
+      this.#source = this.#dispatcher.source
+    }
+  }
+
+  next(): Promise<Result<O>> {
+    const result = this.#results.next()
+    this.#start()
+    return result
+  }
+
+  each(observer: (value: O) => void): Promise<void> {
+    this.#observer = observer
+    this.#start()
+    return this.#over.promise
+  }
+
+  async return(): Promise<void> {
+    this.#end()
+    await this.#source.return()
+  }
+
+  #start(): void {
+    this.#resultWanted?.resolve()
+    this.#resultWanted = undefined
+    if (this.#results.hasEnded) return
+    if (this.#isStarted) return void this.#dispatcher?.updateSoon()
+    this.#isStarted = true
+    const running: Promise<unknown> =
+      this.#dispatcher?.run() ?? Promise.all(Array.from({ length: this.concurrency as number }, () => this.#runLane()))
+    running.then(
+      () => this.#end(),
+      (error) => {
+        this.#end({ error })
+        void this.#source.return()
+      },
+    )
+  }
+
+  async #runLane(): Promise<void> {
+    let requestedEarly: Promise<Result<V>> | undefined
+    const work = this.#workerFor((mayRequest) => {
+      if (!mayRequest) return
+      // One is enough. After a failed batch this is called for each of its members.
+      requestedEarly ??= this.#source.next()
+      requestedEarly.catch(() => {})
+    })
+    while (!this.#results.hasEnded) {
+      // Awaits nothing if a reader waits. Otherwise a group of `groupBy` would lose its first value.
+      while (!requestedEarly && this.#mustWait) {
+        this.#resultWanted ??= deferred()
+        await this.#resultWanted.promise
+      }
+      const { done, value } = await (requestedEarly ?? this.#source.next())
+      requestedEarly = undefined
+      if (done) return
+      const working = work(value)
+      if (working) await working
+    }
+  }
+
+  /** Makes a function that works on one value at a time. That function returns `undefined` for a value that is over. */
+  #workerFor(onSettling: OnSettling): (value: V) => Promise<void> | undefined {
+    const { ofValue, ofEnd } = this.emissions
+    const ordered = this.#orderedResults
+    let buffer: ResultBuffer<O> | undefined
+    const emit = (result: O) => (buffer ? ordered?.add(buffer, result) : this.#emit(result))
+    const observer: WorkObserver<R> = {
+      ended: this.#ending.signal,
+      onValue: (result) => ofValue && emit(ofValue(result)),
+      onSettled: ofEnd && ((...end) => emit(ofEnd(...end))),
+      onSettling: (isOrdered) => {
+        // The lane is not free before the results of earlier messages are emitted.
+        if (this.#results.hasEnded || (buffer && !ordered?.isFirst(buffer))) return
+        // A loop may never ask for another result, so no claim goes out early for it.
+        onSettling(isOrdered && this.#observer !== undefined)
+      },
+    }
+    return (value) => {
+      const shown = show(value)
+      if (!shown) return undefined
+      buffer = ordered?.begin()
+      const working = new Work(this.handler, this.options, observer, this.#index++, shown.deliveries).run(shown.value)
+      return ordered ? working.then(() => buffer && ordered.end(buffer)) : working
+    }
+  }
+
+  /** No handler begins while the loop behind this operator is still busy with earlier results. */
+  get #mustWait(): boolean {
+    return !this.#results.hasEnded && !this.#observer && this.#results.demand === 0
+  }
+
+  #emit(value: O): void {
+    if (this.#results.hasEnded) return
+    if (this.#observer) this.#observer(value)
+    else this.#results.push(value)
+  }
+
+  #end(end: { readonly error?: unknown } = {}): void {
+    if (this.#results.hasEnded) return
+    this.#results.end(end)
+    this.#dispatcher?.stop()
+    this.#ending.abort()
+    this.#resultWanted?.resolve()
+    if ('error' in end) this.#over.reject(end.error)
+    else this.#over.resolve()
+    // Only `each` awaits this promise. Without it, the rejection must not be reported as unhandled.
+    this.#over.promise.catch(() => {})
+  }
+}
+
+const RULES = { ...handlerOptions, ordered: boolean, prefetch: integer(0) }
+
+/** Makes an operator that runs a handler in `lanes` lanes. Error messages contain `name`. */
+export function handlerOperator<V, R, O>(
+  name: string,
+  handler: Handler<V, R>,
+  lanes: Concurrency,
+  options: MergeMapOptions = {},
+  emissions: Emissions<R, O>,
+): (source: Observable<V>) => BaseFlow<O> {
+  callable(handler, `${name}.handler`)
+  concurrencyRule(lanes, `${name}.n`)
+  checkOptions(options, name, RULES)
+  return (source) => {
+    const flow = asFlow(source)
+    const checked = withCheckedValues(lanes, `${name}.n`)
+    return new DerivedFlow(flow.clock, (scope) => new Lanes(flow, scope, handler, checked, options, emissions), true)
+  }
+}

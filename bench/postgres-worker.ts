@@ -1,4 +1,6 @@
 /** A worker process of the bench of PostgreSQL. It answers each request with its counters. */
+import { randomInt } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Stop } from './postgres/product.js'
 import { PRODUCTS } from './postgres/products.js'
 import type { Counters, Request } from './postgres/workers.js'
@@ -9,9 +11,10 @@ let stop: Stop | undefined
 async function answer(request: Request): Promise<void> {
   if (request.kind === 'stop') await stop?.()
   if (request.kind === 'start') {
-    const { product, url, lanes, failsEach } = request
+    const { product, url, lanes, failsEach, handlerMs } = request
     handled = 0
     stop = await PRODUCTS[product].work(url, lanes, async () => {
+      if (handlerMs) await sleep(randomInt(...handlerMs))
       handled += 1
       if (failsEach && handled % failsEach === 0) throw new Error('a failure of the bench')
     })

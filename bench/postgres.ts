@@ -1,11 +1,12 @@
 // PostgreSQL beside pg-boss, graphile-worker and DBOS, with a million messages, and under an open transaction.
-// Words choose scenarios: `matrix`, `failing`, `durable`, `depth` or `snapshot`, and more such as `'4 processes' '10 lanes'`.
+// Words choose scenarios: `matrix`, `service`, `failing`, `durable`, `depth` or `snapshot`, and more such as `'4 processes' '10 lanes'`.
 // `--minutes 10` sets how long the transaction of `snapshot` stays open.
 import { parseArgs } from 'node:util'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
 import { installPeers, installServers } from './peers.js'
 import { depthScenarios } from './postgres/depth.js'
 import { rateScenarios, snapshotScenarios } from './postgres/rates.js'
+import { serviceScenario } from './postgres/service.js'
 import { Workers } from './postgres/workers.js'
 import { runBench } from './runner.js'
 import { chosen } from './trial.js'
@@ -19,7 +20,7 @@ if (!(minutes > 0)) throw new Error('--minutes must be a number above 0')
 
 installPeers()
 installServers()
-const server = await startPostgres({ settings: { fsync: 'on', full_page_writes: 'on' } })
+const server = await startPostgres({ settings: { fsync: 'on', full_page_writes: 'on', max_connections: 250 } })
 const workers = await Workers.start(server)
 
 await runBench({
@@ -35,7 +36,12 @@ await runBench({
   ],
   rounds: 3,
   scenarios: chosen(
-    [...rateScenarios(workers), ...depthScenarios(server), ...snapshotScenarios(workers, minutes)],
+    [
+      ...rateScenarios(workers),
+      serviceScenario(workers),
+      ...depthScenarios(server),
+      ...snapshotScenarios(workers, minutes),
+    ],
     positionals,
   ),
 })

@@ -19,6 +19,10 @@ export function millrace(schema: string, { refills = false, hasKeys = false } = 
       await queue.purge({ state: 'delayed' })
       await inBatches(depth - (await queue.size()), (batch) => queue.enqueueAll(batch.map(entryOf)))
     },
+    async produce(url) {
+      const queue = open(url)
+      return { enqueue: () => queue.enqueue(PAYLOAD), close: () => queue.close() }
+    },
     async work(url, concurrency, handle) {
       const [queue, stop] = [open(url), new AbortController()]
       const refill = ({ key }: Delivery<unknown>) => queue.enqueue(PAYLOAD, key ? { key } : {}).then(handle)

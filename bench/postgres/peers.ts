@@ -9,6 +9,7 @@ interface Boss {
   start(): Promise<Boss>
   createQueue(name: string): Promise<void>
   insert(name: string, jobs: object[]): Promise<unknown>
+  send(name: string, data: object): Promise<unknown>
   fetch(name: string, options: object): Promise<{ id: string }[]>
   complete(name: string, ids: string[]): Promise<unknown>
   fail(name: string, ids: string[]): Promise<unknown>
@@ -18,7 +19,7 @@ interface Boss {
 interface Graphile extends Record<'Logger', new (factory: () => () => void) => object> {
   makeWorkerUtils(
     options: object,
-  ): Promise<Record<'migrate' | 'addJobs' | 'release', (jobs?: object[]) => Promise<void>>>
+  ): Promise<Record<'migrate' | 'addJob' | 'addJobs' | 'release', (...values: unknown[]) => Promise<void>>>
   run(options: object): Promise<{ stop(): Promise<void> }>
 }
 
@@ -50,6 +51,10 @@ export const pgBoss: Product = {
       ),
     )
     await boss.stop()
+  },
+  async produce(url) {
+    const boss = await startBoss(url)
+    return { enqueue: () => boss.send('jobs', PAYLOAD), close: () => boss.stop() }
   },
   async work(url, batchSize, handle) {
     const boss = await startBoss(url)
@@ -84,6 +89,11 @@ export function graphileWorker({ hasBatches }: { readonly hasBatches: boolean })
       const missing = depth - (await countFresh(server, 'graphile_worker._private_jobs', 'attempts > 0'))
       await inBatches(missing, (batch) => utils.addJobs(batch.map(() => ({ identifier: 'job', payload: PAYLOAD }))))
       await utils.release()
+    },
+    async produce(connectionString) {
+      const { makeWorkerUtils, Logger } = await load<Graphile>('graphile-worker')
+      const utils = await makeWorkerUtils({ connectionString, logger: new Logger(silence) })
+      return { enqueue: () => utils.addJob('job', PAYLOAD), close: () => utils.release() }
     },
     async work(connectionString, concurrency, job) {
       const { run, Logger } = await load<Graphile>('graphile-worker')

@@ -4,6 +4,11 @@ import { numbers } from '../workflows/flows.js'
 
 export type Stop = () => Promise<unknown>
 
+export interface Producer {
+  enqueue(): Promise<unknown>
+  readonly close: Stop
+}
+
 export interface Product {
   /** The bench vacuums the tables of this schema before each run. */
   readonly schema: string
@@ -11,6 +16,7 @@ export interface Product {
   fill(server: PostgresServer, depth: number): Promise<void>
   /** Starts a worker, which calls `handle` for each job or step. */
   work(url: string, lanes: number, handle: () => Promise<void>): Promise<Stop>
+  produce?(url: string): Promise<Producer>
 }
 
 export const PAYLOAD = { text: 'x'.repeat(100) }

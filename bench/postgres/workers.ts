@@ -1,11 +1,11 @@
-/** Four processes that run `postgres-worker.ts`, and the proxy that delays their requests. */
-import { fork } from 'node:child_process'
+/** The processes that run `postgres-worker.ts`, and the proxy that delays their requests. */
+import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
 import type { Sample } from '../scenario.js'
-import { numbers, sum } from '../workflows/flows.js'
+import { sum } from '../workflows/flows.js'
 import { PRODUCTS, type ProductName } from './products.js'
 
 export interface Shape {
@@ -13,6 +13,8 @@ export interface Shape {
   readonly lanes: number
   /** With 10, each tenth call of the handler fails. */
   readonly failsEach?: number
+  /** The handler waits for a random time in this range. */
+  readonly handlerMs?: readonly [min: number, max: number]
 }
 
 export type Request =
@@ -29,9 +31,7 @@ const DELAY_MS = 1
 const POLL_MS = 50
 
 export class Workers {
-  readonly #children = numbers(4).map(() =>
-    fork(new URL('../postgres-worker.ts', import.meta.url)).on('exit', assertClean),
-  )
+  readonly #children: ChildProcess[] = []
   #working = 0
 
   static async start(server: PostgresServer): Promise<Workers> {
@@ -45,13 +45,19 @@ export class Workers {
     readonly proxy: Server,
   ) {}
 
+  /** Leads to the server through the proxy. */
+  get url(): string {
+    return Object.assign(new URL(this.server.url), { port: (this.proxy.address() as AddressInfo).port }).href
+  }
+
   /** Fills the queue, and fulfils when each process is at work. */
   async begin(product: ProductName, shape: Shape): Promise<void> {
     await PRODUCTS[product].fill(this.server, DEPTH)
     await vacuum(this.server, PRODUCTS[product].schema)
-    const url = Object.assign(new URL(this.server.url), { port: (this.proxy.address() as AddressInfo).port }).href
+    while (this.#children.length < shape.processes)
+      this.#children.push(fork(new URL('../postgres-worker.ts', import.meta.url)).on('exit', assertClean))
     this.#working = shape.processes
-    await this.#ask({ kind: 'start', product, url, ...shape })
+    await this.#ask({ kind: 'start', product, url: this.url, ...shape })
     while ((await this.#ask({ kind: 'count' })).some(({ handled }) => handled < shape.lanes)) await sleep(POLL_MS)
     await sleep(2 * POLL_MS)
   }

@@ -49,7 +49,7 @@ DECLARE
   refusal jsonb; entries bigint[]; takeover record; taken jsonb := '{}'; granted record; claims text; records text; room int; is_cut boolean;
   moved int; was_held boolean; is_changed boolean; results json[];
   writer int := sent->>'writer'; waiter int := sent->>'waiter'; is_urgent boolean := jsonb_exists(sent, 'is_urgent');
-  at_start queue_states[]; idle record; woken record; has_woken boolean; notices text[];
+  at_start queue_states[]; had_backlog boolean[]; idle record; woken record; has_woken boolean; notices text[];
 BEGIN
   IF request IS NOT NULL AND changes->1 IS NULL AND NOT jsonb_exists_any(changes->0, '{counters,reads}') THEN
     idle := claim_nothing(changes->0, waiter);
@@ -64,6 +64,7 @@ BEGIN
     c := changes->i;
     s := state_of(c->>'queue');
     at_start[i] := s;
+    had_backlog[i] := ${CLAIMABLE} > 0 AND s.waiters IS NULL;
     -- The check locks the claims that end. Only then can no ack of theirs enter the inbox any more.
     refusal := conflict_of(s, c, now_ms);
     entries := first_entries(s, ${MAX_QUICK_ENTRIES + 1});
@@ -121,16 +122,17 @@ BEGIN
     END IF;
     is_changed := jsonb_exists(c, 'counters') OR moved + s.claims_granted + s.missed_reported > 0 OR i = 0 AND must_flush;
     has_woken := false;
-    IF writer IS NOT NULL THEN
+    -- While a backlog lasts and the line is empty, an earlier notice has woken all processes.
+    IF writer IS NOT NULL AND NOT (had_backlog[i] AND ${CLAIMABLE} > 0) THEN
       woken := move_line(s, at_start[i], writer, waiter, i = 0 AND ${CLAIMABLE} <= 0 AND s.claims_granted < room);
       is_changed := is_changed OR woken.line IS DISTINCT FROM s.waiters;
       s.waiters := woken.line;
       has_woken := woken.notice IS NOT NULL;
       IF has_woken THEN notices := notices || woken.notice; END IF;
-      IF jsonb_exists(c, 'has_delay') OR s.delayed > 0 AND jsonb_exists(taken, s.queue) THEN
-        s := advance_due(s);
-        notices := array_remove(notices || delay_notice(s, at_start[i], writer), NULL);
-      END IF;
+    END IF;
+    IF jsonb_exists(c, 'has_delay') OR s.delayed > 0 AND jsonb_exists(taken, s.queue) THEN
+      s := advance_due(s);
+      notices := array_remove(notices || delay_notice(s, at_start[i], writer), NULL);
     END IF;
     IF ${isCleanUpDue('CASE WHEN is_changed THEN 1000 ELSE 60000 END')} THEN s := clean_up(s); is_changed := true; END IF;
     IF i = 0 THEN s.receipt := sent->>'receipt'; END IF;

@@ -41,8 +41,7 @@ BEGIN
   line := coalesce(s.waiters, '{}');
   IF s.claims_granted > 0 THEN line := array_remove(line, waiter); END IF;
   IF wanted >= cardinality(line) OR is_doubtful THEN
-    -- With a backlog and an empty line, an earlier notice has woken all processes.
-    IF wanted > 0 AND (had = 0 OR line <> '{}') THEN notice := notice_of(s.queue, writer, NULL, NULL, NULL); END IF;
+    IF wanted > 0 THEN notice := notice_of(s.queue, writer, NULL, NULL, NULL); END IF;
     line := '{}';
   ELSIF wanted > 0 THEN
     notice := notice_of(s.queue, writer, NULL, line[:wanted], line[cardinality(line)]);

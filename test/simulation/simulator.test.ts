@@ -9,8 +9,15 @@ it('the first 300 seeds of the simulator break no rule', async () => {
   expect(Math.min(counts.claims, counts.faults)).toBeGreaterThan(300)
 })
 
-it('a seed replays exactly', async () => {
-  const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false })))
-  expect(first?.lines.length).toBeGreaterThan(100)
+it('the first 300 generated programs break no rule', async () => {
+  const { broken, counts } = await search({ from: 1, seeds: scaled(300), family: 'programs' })
+  // `npm run simulate -- --programs --seed N` shows the program of a seed.
+  expect(broken).toEqual({})
+  expect(Math.min(counts.effects, counts.faults)).toBeGreaterThan(300)
+})
+
+it.each(['queues', 'programs'] as const)('a seed for %s replays exactly', async (family) => {
+  const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false, family })))
+  expect(first?.lines.length).toBeGreaterThan(family === 'queues' ? 100 : 10)
   expect(second).toEqual(first)
 })

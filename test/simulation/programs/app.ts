@@ -2,36 +2,64 @@
 import { type Closure, type DoOptions, NonRetryableError, type Run, type Task, type Workflow } from 'millrace/workflow'
 import type { Job, Journal } from './journal.js'
 import type { Work } from './program.js'
-import { PLANNED, type Result, type Service } from './service.js'
+import { PLANNED, placeIn, type Result, type Service } from './service.js'
+
+export const MIX_UP = 'a mix-up'
 
 export interface Input {
   readonly function: string
   readonly place: string
   readonly lives: readonly string[]
+  readonly mixUp?: string | undefined
+}
+
+/** The objects of the worker that calls the function. */
+interface Host {
+  readonly workflow: Workflow<Input, Result>
+  readonly task: Task<Job, Result>
+  readonly service: Service
+  /** The worker has `afterAbort: 'discard'`. */
+  readonly discards: boolean
 }
 
 export class App {
+  readonly workflow: Host['workflow']
+  readonly task: Host['task']
   /** The conditions of a program read this. All branches write it, so it also depends on the order of their results. */
   isLastResultOdd = false
+  /**
+   * The first result that has gone to a wrong call. A worker may try a replay and drop it, so a mix-up counts only where it leaves
+   * the function: in a job, or in the end of the run.
+   */
+  mixUp: string | undefined
   readonly #journal: Journal
   readonly #lives: readonly string[]
   readonly #sides: Record<string, boolean> = {}
+  readonly #values = new Set<string>()
 
   constructor(
-    readonly workflow: Workflow<Input, Result>,
-    readonly task: Task<Job, Result>,
-    readonly service: Service,
+    readonly host: Host,
     readonly run: Run,
     readonly input: Input,
   ) {
-    this.#journal = service.journal
+    this.workflow = host.workflow
+    this.task = host.task
+    this.#journal = host.service.journal
+    this.mixUp = input.mixUp
     this.#lives = [run.uuid(), ...input.lives]
   }
 
-  // --- the arguments of steps
+  // --- all that the function passes to its run
 
   effect(at: string, work: Job['work']): Job {
-    return { run: this.run.id, place: this.#placeOf(at), work, lives: this.#lives, sides: { ...this.#sides } }
+    return {
+      run: this.run.id,
+      place: this.#placeOf(at),
+      work,
+      lives: this.#lives,
+      sides: { ...this.#sides },
+      mixUp: this.mixUp,
+    }
   }
 
   /** The inputs of a map. Only the second one can fail. */
@@ -45,15 +73,29 @@ export class App {
 
   closure(job: Job, options: DoOptions = {}): [Closure<Result>, DoOptions] {
     const giveUp = (reason: string): Promise<never> => Promise.reject(new NonRetryableError(reason))
-    return [(context) => this.service.perform(job, context, giveUp), { retry: { baseMs: 20 }, ...options }]
+    const { service, discards } = this.host
+    const tenant = job.work.hasTenant ? job.place : undefined
+    const mustDiscard = job.work.atAbort === 'returns half' && !discards
+    return [
+      (context) => service.perform(job, context, { tenant, discards: true, giveUp }),
+      { retry: { baseMs: 20 }, ...(mustDiscard && { afterAbort: 'discard' }), ...options },
+    ]
+  }
+
+  asTenant<T>(at: string, call: () => T): T {
+    return this.host.service.tenants.run(this.#placeOf(at), call)
   }
 
   child(at: string, name: string): Input {
-    return { function: name, place: this.#placeOf(at), lives: this.#lives }
+    return { mixUp: this.mixUp, function: name, place: this.#placeOf(at), lives: this.#lives }
   }
 
   error(): Error {
     return new Error(PLANNED)
+  }
+
+  resultOfRun(): Result {
+    return { place: this.input.place, life: this.#lives[0], isOdd: this.isLastResultOdd }
   }
 
   // --- the answers of the run
@@ -68,10 +110,15 @@ export class App {
       else if (each.state === 'done') this.#take(`${at}:${index}`, each.result)
   }
 
-  async value(at: string, step: Promise<string | undefined>): Promise<void> {
-    const value = await step
-    this.isLastResultOdd = value !== undefined
-    if (value !== undefined) this.#journal.note({ type: 'used', run: this.run.id, place: this.#placeOf(at), value })
+  async value(at: string, step: Promise<string | { name: string; value: string } | undefined>): Promise<void> {
+    const got = await step
+    this.isLastResultOdd = got !== undefined
+    if (got === undefined) return
+    const { name, value } = typeof got === 'string' ? { name: '', value: got } : got
+    if (this.#values.has(value) || !value?.startsWith(name))
+      this.#journal.break('a value goes to one wait', `${this.#placeOf(at)} got ${JSON.stringify(got)}`)
+    this.#values.add(value)
+    this.#journal.note({ type: 'used', run: this.run.id, place: this.#placeOf(at), value })
   }
 
   takes(change: string, side: boolean): boolean {
@@ -82,17 +129,18 @@ export class App {
   }
 
   #take(at: string, result: Result | undefined): void {
+    this.host.service.expectTenant(`the function at ${this.#placeOf(at)}`)
     this.isLastResultOdd = result?.isOdd ?? false
-    this.#journal.note({ type: 'got', run: this.run.id, place: this.#placeOf(at), from: `${result?.place}` })
+    if (result?.place !== this.#placeOf(at)) this.mixUp ??= `${MIX_UP}: ${this.#placeOf(at)} got ${result?.place}`
   }
 
   /** A planned failure names its place, which lies inside a map or a child run if the step is one. */
   #checkFailure<T>(at: string, step: Promise<T>): Promise<T> {
     return step.catch((error: Error) => {
       const place = this.#placeOf(at)
-      const from = /<(.+?)>/.exec(error.message)?.[1] ?? place
+      const from = placeIn(error.message) ?? place
       if (from !== place && !from.startsWith(`${place}/`) && !from.startsWith(`${place}:`))
-        this.#journal.note({ type: 'got', run: this.run.id, place, from: `the failure of ${from}` })
+        this.mixUp ??= `${MIX_UP}: ${place} got the failure of ${from}`
       throw error
     })
   }

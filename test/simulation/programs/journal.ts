@@ -14,22 +14,23 @@ export interface Job {
   readonly lives: readonly string[]
   /** The side of each change that the function has taken on its way here. */
   readonly sides: Readonly<Record<string, boolean>>
+  /** A result of another call that the function has got on its way here. */
+  readonly mixUp: string | undefined
 }
 
 /** A place is the path to one call: `A/4/7.2` is statement 7, in round 2 of its loop, in the child run of statement 4 of run A. */
 export type Note =
   // The function.
-  | { type: 'called'; run: string; version: number }
-  | { type: 'got'; run: string; place: string; from: string }
+  | { type: 'called'; run: string; place: string; version: number }
   | { type: 'used'; run: string; place: string; value: string }
   // The service.
   | ({ type: 'attempted'; id: string; attempt: number } & Job)
   | ({ type: 'succeeded'; id: string } & Job)
   // The workers.
   | { type: 'warned'; code: string; message: string }
-  | { type: 'reported'; run: string; error: string }
+  | { type: 'blocked'; run: string; version: number; error: string }
   // The operator.
-  | { type: 'sent'; run: string; verb: 'send' | 'post'; name: string; value: string; answer: string; sentAt: number }
+  | { type: 'sent'; run: string; name: string; value: string; answer: string }
   | { type: 'retried'; run: string; answer: string }
   | { type: 'ended'; run: string; status: RunStatus }
   // The world.
@@ -40,6 +41,8 @@ export type Entry<Type extends Note['type'] = Note['type']> = Extract<Note, { ty
   at: number
   process: string
 }
+
+const LEFT_OUT = new Set(['work', 'lives', 'sides'])
 
 export class Journal {
   readonly entries: Entry[] = []
@@ -62,12 +65,10 @@ export class Journal {
   /** One line of JSON for each entry, without the fields that only the rules need. */
   lines(): string[] {
     return this.entries.map((entry) => {
-      if (entry.type !== 'ended') return JSON.stringify(entry, BRIEF)
+      if (entry.type !== 'ended') return JSON.stringify(entry, (key, value) => (LEFT_OUT.has(key) ? undefined : value))
       const { end, steps, undoFailed, unusedValues } = entry.status
       const states = steps.map((step) => `${step.name}: ${step.end?.state}`)
       return JSON.stringify({ ...entry, status: { end, steps: states, undoFailed, unusedValues } })
     })
   }
 }
-
-const BRIEF = (key: string, value: unknown): unknown => (['work', 'lives', 'sides'].includes(key) ? undefined : value)

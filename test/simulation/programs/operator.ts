@@ -1,8 +1,7 @@
 /** The person who starts the runs, sends them values, and retries those that have failed. An open run gets no help. */
-import { type Backend, MillraceError } from 'millrace'
+import type { Backend } from 'millrace'
 import { type RunStatus, Workflow } from 'millrace/workflow'
 import { sleep } from '../../workload/actor.js'
-import { world } from '../world.js'
 import type { Input } from './app.js'
 import type { Journal } from './journal.js'
 import type { ProgramScenario } from './scenario.js'
@@ -29,30 +28,33 @@ export class Operator {
     )
     for (let left = retries; ; left--) {
       const { state } = await this.#noteEnd(run)
+      await this.#noteEnds(this.#journal.all('called').filter(({ place }) => place.startsWith(`${run}/`)))
       if (state === 'done' || left === 0) return
       this.service.repair(run)
-      const answer = await this.#workflow.retry(run).catch(refusalOf)
+      const answer = await this.#workflow.retry(run)
       this.#journal.note({ type: 'retried', run, answer })
       if (answer !== 'retrying') return
     }
   }
 
-  /** Notes the last status of each run, and of each child run. */
-  async review(): Promise<void> {
-    const runs = new Set(this.#journal.all('called').map(({ run }) => run))
-    await Promise.all([...runs].map((run) => this.#noteEnd(run)))
+  /** A late value may change the status of a run that has ended. */
+  review(): Promise<void> {
+    return this.#noteEnds(this.#journal.all('sent'))
   }
 
   async send(verb: 'send' | 'post', run: string, name: string): Promise<void> {
     const value = `${name} ${++this.#values}`
-    const sentAt = world.now
     const answer = await this.#workflow[verb](run, name, value)
-    this.#journal.note({ type: 'sent', run, verb, name, value, answer, sentAt })
+    this.#journal.note({ type: 'sent', run, name, value, answer })
   }
 
   async cancel(run: string): Promise<void> {
     this.#journal.note({ type: 'fault', kind: 'cancel', target: run, ms: 0 })
     await this.#workflow.cancel(run)
+  }
+
+  async #noteEnds(notes: readonly { readonly run: string }[]): Promise<void> {
+    await Promise.all([...new Set(notes.map(({ run }) => run))].map((run) => this.#noteEnd(run)))
   }
 
   async #noteEnd(run: string): Promise<RunStatus> {
@@ -63,9 +65,4 @@ export class Operator {
     this.#journal.note({ type: 'ended', run, status })
     return status
   }
-}
-
-function refusalOf(error: unknown): string {
-  if (error instanceof MillraceError) return error.message
-  throw error
 }

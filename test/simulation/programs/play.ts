@@ -20,7 +20,7 @@ import { LAST_VERSION } from './program.js'
 import { check } from './rules.js'
 import type { Incident, ProgramScenario } from './scenario.js'
 import { Service } from './service.js'
-import { sourceOf } from './source.js'
+import { compile, type Functions, sourceOf } from './source.js'
 import { Worker } from './worker.js'
 
 /** By then, a rolling deploy has reached each worker. */
@@ -37,7 +37,7 @@ export class ProgramPlay {
   readonly #store = simulatedStore()
   /** The workers that are neither stopped nor dead. */
   readonly #workers = new Set<Worker>()
-  readonly #versions = new Set<number>()
+  readonly #versions = new Map<number, Functions>()
   readonly #incidents: Incident[]
   readonly #operatorsLink: Link
   readonly #operator: Operator
@@ -62,7 +62,9 @@ export class ProgramPlay {
     process.on('unhandledRejection', onRejection)
     await world.play(() => this.#isOver || world.elapsedMs > MAX_MS || world.steps > MAX_STEPS)
     process.off('unhandledRejection', onRejection)
-    if (!this.#isOver) journal.break('a run ends without a person', `${journal.all('reported').at(-1)?.error}`)
+    // While a storage is enabled, each promise of the later plays would be slower.
+    this.#service.tenants.disable()
+    if (!this.#isOver) journal.break('a run ends without a person', `${journal.all('blocked').at(-1)?.error}`)
     return {
       violations: check(journal, this.scenario),
       counts: { effects: journal.all('succeeded').length, faults: journal.all('fault').length },
@@ -72,7 +74,7 @@ export class ProgramPlay {
 
   async #operate(): Promise<void> {
     await Promise.all(this.scenario.runs.map((run, index) => this.#operator.follow('AB'.charAt(index), run)))
-    await sleep(AFTERMATH_MS)
+    if (this.#incidents.length < this.scenario.incidents.length) await sleep(AFTERMATH_MS)
     await this.#operator.review()
     this.#isOver = true
   }
@@ -102,7 +104,7 @@ export class ProgramPlay {
 
   /** An old worker could otherwise take a run of the new version at each try. */
   #finishDeploy(): void {
-    const newest = Math.max(...this.#versions)
+    const newest = Math.max(...this.#versions.keys())
     for (const worker of [...this.#workers])
       if (worker.version < newest) this.#strike({ kind: 'deploy', beats: 0 }, worker, '')
     world.after(DEPLOY_MS, world.outside, () => this.#finishDeploy())
@@ -115,20 +117,22 @@ export class ProgramPlay {
   }
 
   #startWorker(version: number, inMs: number): void {
-    const worker = new Worker(this.#newLink(`worker${this.#processes}`), version)
+    const functions = this.#versions.get(version) ?? compile(this.scenario, version)
+    const worker = new Worker(this.#newLink(`worker${this.#processes}`), version, functions)
     this.#workers.add(worker)
-    this.#versions.add(version)
+    this.#versions.set(version, functions)
     world.after(inMs, worker.link.process, () => void worker.work(this.scenario, this.#service))
   }
 
   #newLink(name: string): Link {
-    const { isOrdered, latencyMs } = this.scenario
+    const { isOrdered, latencyMs, incidents } = this.scenario
+    const hasExactHints = !incidents.some(({ kind }) => kind === 'cut')
     const seed = this.scenario.seed + 2 * this.#processes++
-    const network = { isOrdered, latencyMs, hasExactHints: false, loss: 0, lateness: 0, hintLoss: 0 }
+    const network = { isOrdered, latencyMs, hasExactHints, loss: 0, lateness: 0, hintLoss: 0 }
     return new Link(new Process(name, seed), this.#store, network, new Random(seed + 1))
   }
 
   #sources(): string[] {
-    return [...this.#versions].sort().map((each) => `// version ${each}\n${sourceOf(this.scenario.program, each)}`)
+    return [...this.#versions.keys()].sort().map((each) => `// version ${each}\n${sourceOf(this.scenario, each)}`)
   }
 }

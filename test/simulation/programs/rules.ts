@@ -1,11 +1,18 @@
 /** The promises of a workflow to its application. The rules know a call by its place in the program, and never by its step's name. */
 import type { RunStatus } from 'millrace/workflow'
 import type { Violation } from '../../workload/checker/check.js'
-import type { Entry, Journal } from './journal.js'
+import { MIX_UP } from './app.js'
+import type { Entry, Job, Journal } from './journal.js'
+import { statementsIn } from './program.js'
 import type { ProgramScenario } from './scenario.js'
-import { PLANNED, type Result } from './service.js'
+import { PLANNED, placeIn, type Result } from './service.js'
 
 type Rule = (journal: Journal, scenario: ProgramScenario) => Iterable<string>
+
+/** The faults that can cost a worker its leases. */
+const CRASHES = ['kill', 'freeze', 'cut', 'lag']
+const CRASHES_THAT_BLOCK = 4
+const OWN_FAILURES = [PLANNED, MIX_UP, 'before its timeout', 'HandlerTimeoutError', 'was cancelled', 'AggregateError']
 
 const RULES: Readonly<Record<string, Rule>> = {
   *'an effect that succeeded is never repeated under another id'(journal) {
@@ -26,39 +33,78 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
 
   *'a result goes to the call that made it'(journal) {
-    for (const { place, from } of journal.all('got')) if (from !== place) yield `${place} got ${from}`
+    for (const { mixUp } of journal.all('attempted')) if (mixUp) yield mixUp
+    for (const { status } of journal.all('ended')) if (reasonOf(status).includes(MIX_UP)) yield reasonOf(status)
+  },
+
+  *'a retry tries the failed call again'(journal) {
+    for (const [first, second] of pairs(journal.all('ended'))) {
+      const place = placeIn(reasonOf(first.status))
+      if (!place || place !== placeIn(reasonOf(second.status)) || first.run !== second.run) continue
+      const isTry = (each: Entry<'attempted'>): boolean =>
+        each.at >= first.at && (each.place === place || 'reverses' in each)
+      if (first.status.endedAt !== second.status.endedAt && !journal.all('attempted').some(isTry)) yield place
+    }
   },
 
   *'a run that ends undone has reversed each effect'(journal, scenario) {
     const effects = journal.all('succeeded')
-    for (const effect of effects) {
-      const status = lastStatusOf(journal, effect.run)
-      if (!effect.work.undo || !status || status.state === 'done') continue
-      // A function cannot register the undo for a result that a crash has taken from it.
-      if (effect.work.undo === 'late' && !isStored(journal, effect) && mayLoseResults(journal, scenario)) continue
-      const isReversal = ({ reverses, lives }: Entry<'attempted' | 'succeeded'>): boolean =>
+    for (const effect of effects.filter((each) => isUndoOwed(journal, scenario, each))) {
+      const isReversal = ({ reverses, lives }: Job): boolean =>
         reverses === effect.place && lives[0] === effect.lives[0]
-      const hasFailed = journal.all('attempted').some(isReversal) && status.undoFailed.length > 0
-      if (!effects.some(isReversal) && !hasFailed) yield effect.place
+      if (effects.some(isReversal)) continue
+      const reasons = Object.values(lastStatusOf(journal, effect.run)?.undoReasons ?? {})
+      const hasFailed = journal
+        .all('attempted')
+        .some((each) => isReversal(each) && reasons.some((reason) => placeIn(reason) === each.place))
+      if (!hasFailed && !(reasons.length > 0 && maySkipUndos(journal, effect.run))) yield effect.place
     }
+  },
+
+  *'a run that is done has reversed no effect'(journal) {
+    for (const job of journal.all('attempted')) if (job.reverses && isOfDoneRun(journal, job)) yield job.place
   },
 
   *'a value is used or reported'(journal) {
-    for (const { run, name, value, answer, at } of journal.all('sent')) {
-      const status = lastStatusOf(journal, run)
-      if (!status) continue
-      const isUsed = journal.all('used').some((each) => each.value === value)
-      if (answer !== 'sent' && isUsed) yield `${value} was used after the answer ${answer}`
-      if (answer === 'sent' && !isUsed && !status.unusedValues.some((each) => each.startsWith(name)))
-        yield `${value} has left no trace`
-      const hasEnded = journal.all('ended').some((each) => each.run === run && Number(each.status.endedAt) <= at)
-      if (answer === 'finished' && !hasEnded && !status.parent) yield `${value} was refused by an open run`
+    const unused = journal.all('sent').filter(({ answer, value }) => answer === 'sent' && !isUsed(journal, value))
+    // A worker warns once the store has its change, so a fault can come between.
+    const owesWarning = faultsOf(journal, 'stop', 'deploy', ...CRASHES).length === 0
+    const hasWarned = journal.all('warned').some(({ code }) => code === 'MILLRACE_VALUE_UNUSED')
+    for (const { run, name, value } of unused) {
+      const last = lastStatusOf(journal, run)
+      if (!last) continue
+      // A child run that starts over after its undos gets a new status.
+      const statuses = statusesOf(journal, run).filter(
+        (each) => each === last || each.steps.some(({ isUndo }) => isUndo),
+      )
+      if (!statuses.some(({ unusedValues }) => unusedValues.includes(name))) yield `the status lacks ${value}`
+      if (owesWarning && !hasWarned) yield `no worker has warned of ${value}`
     }
   },
 
-  *'a healthy run is never blocked'(journal) {
-    for (const { run, error } of journal.all('reported'))
-      if (/lost its worker/.test(error) && !error.includes(PLANNED)) yield `${run}: ${error}`
+  *'the sender of a value gets a true answer'(journal) {
+    const sent = journal.all('sent')
+    for (const { run, name, value, answer, at } of sent.filter((each) => each.answer !== 'sent')) {
+      const hasRival = sent.some((each) => each.run === run && each.name === name && each.answer === 'sent')
+      const isTrue = answer === 'duplicate' ? hasRival : answer === 'finished' && mayHaveEnded(journal, run, at)
+      if (!isTrue || isUsed(journal, value)) yield `${value} got the answer ${answer}`
+    }
+  },
+
+  *'a run is blocked only by old code or by many crashes'(journal) {
+    const newest = Math.max(...journal.all('called').map(({ version }) => version))
+    const hasManyCrashes = faultsOf(journal, ...CRASHES).length >= CRASHES_THAT_BLOCK
+    for (const { run, version, error } of journal.all('blocked'))
+      if (!(error.includes('its worker') ? hasManyCrashes : version < newest)) yield `${run}: ${error}`
+  },
+
+  *'a run and its steps fail only as the program says'(journal, { program }) {
+    const hasLoop = statementsIn(program).some(({ kind }) => ['loop', 'each', 'helper'].includes(kind))
+    for (const { run, status } of journal.all('ended'))
+      for (const { end } of [status, ...status.steps]) {
+        if (end?.state !== 'failed' || OWN_FAILURES.some((words) => end.reason.includes(words))) continue
+        if (!(hasLoop && end.reason.includes('cannot go on after its retry'))) yield `${run}: ${end.reason}`
+      }
   },
 
   *'no run mixes two versions'(journal) {
@@ -82,17 +128,51 @@ function* pairs<T>(all: readonly T[]): Generator<[earlier: T, later: T]> {
   for (const [index, later] of all.entries()) for (const earlier of all.slice(0, index)) yield [earlier, later]
 }
 
+function statusesOf(journal: Journal, run: string): RunStatus[] {
+  return journal.all('ended').flatMap((each) => (each.run === run ? each.status : []))
+}
+
 /** Absent for a run that has hung. */
 function lastStatusOf(journal: Journal, run: string): RunStatus | undefined {
   if (journal.all('broken').some(({ rule }) => rule === 'a run ends without a person')) return undefined
-  return journal.all('ended').findLast((each) => each.run === run)?.status
+  return statusesOf(journal, run).at(-1)
 }
 
-function isStored(journal: Journal, { run, place }: Entry<'succeeded'>): boolean {
-  const steps = journal.all('ended').flatMap((each) => (each.run === run ? each.status.steps : []))
-  return steps.some(({ end }) => end?.state === 'done' && (end.result as Result | undefined)?.place === place)
+function reasonOf({ end }: RunStatus): string {
+  return end?.state === 'failed' ? end.reason : ''
 }
 
-function mayLoseResults(journal: Journal, { graceMs }: ProgramScenario): boolean {
-  return graceMs === 0 || journal.all('fault').some(({ kind }) => ['kill', 'freeze', 'cut', 'lag'].includes(kind))
+function isStored(journal: Journal, { run, place, lives }: Entry<'succeeded'>): boolean {
+  const steps = statusesOf(journal, run).flatMap((status) => status.steps)
+  const results = steps.map(({ end }) => (end?.state === 'done' ? (end.result as Result | undefined) : undefined))
+  return results.some((result) => result?.place === place && result.life === lives[0])
+}
+
+function isOfDoneRun(journal: Journal, { run, lives }: Job): boolean {
+  const end = lastStatusOf(journal, run)?.end
+  return end?.state === 'done' && (end.result as Result).life === lives[0]
+}
+
+/** A function cannot register the undo for a result that a crash, a short grace or a discard has taken from it. */
+function isUndoOwed(journal: Journal, { graceMs, afterAbort }: ProgramScenario, effect: Entry<'succeeded'>): boolean {
+  if (!effect.work.undo || !lastStatusOf(journal, effect.run) || isOfDoneRun(journal, effect)) return false
+  const mayLoseResults = graceMs === 0 || afterAbort === 'discard' || faultsOf(journal, ...CRASHES).length > 0
+  return effect.work.undo === 'early' || isStored(journal, effect) || !mayLoseResults
+}
+
+/** Only a person may skip undos, by the cancel of a blocked run. */
+function maySkipUndos(journal: Journal, run: string): boolean {
+  return faultsOf(journal, 'cancel').length > 0 && journal.all('blocked').some((each) => each.run === run)
+}
+
+function isUsed(journal: Journal, value: string): boolean {
+  return journal.all('used').some((each) => each.value === value)
+}
+
+function mayHaveEnded(journal: Journal, run: string, at: number): boolean {
+  return !lastStatusOf(journal, run) || statusesOf(journal, run).some(({ endedAt }) => Number(endedAt) <= at)
+}
+
+function faultsOf(journal: Journal, ...kinds: string[]): Entry<'fault'>[] {
+  return journal.all('fault').filter(({ kind }) => kinds.includes(kind))
 }

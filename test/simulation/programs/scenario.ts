@@ -27,6 +27,8 @@ export interface ProgramScenario {
   readonly latencyMs: number
   readonly graceMs: number
   readonly concurrency: number
+  /** The option of all workers. Without it, each closure that needs the option has its own. */
+  readonly afterAbort?: 'discard' | undefined
   /** The first version of each worker. A deploy raises it. */
   readonly workers: readonly number[]
   /** The operator retries a run so often, but only after the run has ended. */
@@ -62,6 +64,7 @@ function drawScenario(random: Random): ProgramScenario {
     latencyMs,
     graceMs: random.pick([0, 2_000, 2_000]),
     concurrency: random.pick([1, 16, 16]),
+    afterAbort: random.chance(0.2) ? 'discard' : undefined,
     workers: times(random.pick([1, 2]), () => (hasChanges ? random.pick([0, 0, 1]) : 0)),
     runs: times(random.pick([1, 1, 1, 2]), () => ({
       retries: random.pick([1, 2, 3]),
@@ -83,6 +86,9 @@ const OPTIONAL = new Set([
   'isEarly',
   'isMessage',
   'isCaught',
+  'hasTenant',
+  'rounds',
+  'afterAbort',
 ])
 const COUNTS = new Set(['beats', 'calmBeats', 'retries'])
 

@@ -3,7 +3,7 @@ import type { RunEvent, RunSummary } from 'millrace/workflow'
 import { Records } from '../../../src/workflow/records.js'
 import { type Actor, type ScriptedFlow, sleep } from '../actor.js'
 
-/** Retries each run until it can get no further. Then notes its end and its stream, and at last what outlasts `keepMs`. */
+/** Retries each failed run until it can get no further. Then notes its end and its stream, and at last what outlasts `keepMs`. */
 export async function finishRuns(actor: Actor, flow: ScriptedFlow, pollMs: number): Promise<void> {
   // One listing may miss a run that changes its state meanwhile.
   while ((await retryAll(flow)) || (await retryAll(flow))) await sleep(pollMs)
@@ -18,10 +18,8 @@ export async function finishRuns(actor: Actor, flow: ScriptedFlow, pollMs: numbe
 
 /** Fulfils with whether any run goes on. */
 async function retryAll(flow: ScriptedFlow): Promise<boolean> {
-  const goesOn = async ({ id, end, parent, blocked }: RunSummary) => {
-    if (blocked) await flow.retry(id)
-    return !end || (end.state !== 'done' && !parent && (await flow.retry(id)) === 'retrying')
-  }
+  const goesOn = async ({ id, end, parent }: RunSummary) =>
+    !end || (end.state !== 'done' && !parent && (await flow.retry(id)) === 'retrying')
   const answers: boolean[] = []
   for await (const run of flow.list()) answers.push(await goesOn(run))
   return answers.includes(true)

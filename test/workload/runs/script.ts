@@ -25,7 +25,7 @@ export function workOnRuns(actor: Actor, queues: Queues, options: SinkOptions): 
   const { random } = actor
   if (!double || !flow) return []
   const onFailure = ({ error }: Failure) => {
-    if (error instanceof MillraceError || /a planned failure|lost its worker twice/.test(`${error}`)) return
+    if (error instanceof MillraceError || /a planned failure|keeps losing its worker/.test(`${error}`)) return
     actor.note({ type: 'broken', rule: 'a function always fits its history', detail: `${(error as Error).stack}` })
   }
   return [

@@ -2,8 +2,8 @@
  * Recognises the errors that a replay has thrown into the function, also inside the function's own errors.
  */
 
-/** An error may be its own cause. */
-const MAX_CAUSES = 5
+/** A getter may make a new cause at each call. */
+const MAX_ERRORS = 10_000
 
 const replayErrors = new WeakSet<object>()
 
@@ -13,14 +13,20 @@ export function asReplayError<E>(error: E): E {
   return error
 }
 
-/** Finds such an error: `error` itself, or one of its causes. */
-export function replayErrorIn(error: unknown, causes = MAX_CAUSES): unknown {
-  if (replayErrors.has(error as object)) return error
+/** Finds such errors: `error` itself, or those among its causes and its aggregated errors. */
+export function replayErrorsIn(error: unknown): unknown[] {
+  const reached = new Set([error])
+  for (const each of reached)
+    if (!replayErrors.has(each as object) && reached.size < MAX_ERRORS)
+      for (const inner of errorsInside(each)) reached.add(inner)
+  return [...reached].filter((each) => replayErrors.has(each as object))
+}
+
+function errorsInside(error: unknown): unknown[] {
   try {
-    return causes > 0
-      ? replayErrorIn((error as Error).cause ?? (error as AggregateError).errors[0], causes - 1)
-      : undefined
+    const { cause, errors } = error as AggregateError
+    return [cause, ...(Array.isArray(errors) ? errors : [])]
   } catch {
-    return undefined
+    return []
   }
 }

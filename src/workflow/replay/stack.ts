@@ -5,7 +5,14 @@
 const MAX_PLACE_FRAMES = 50
 
 /** Where in the code a call stands: its frames, the innermost first. Places compare only within one process. */
-export type Place = readonly { readonly at: string; readonly isAsync: boolean }[]
+export type Place = readonly Frame[]
+
+interface Frame {
+  readonly at: string
+  readonly isAsync: boolean
+  /** In the frame of a `Promise.all`, `allSettled` or `any`: the index of the member that makes the call. */
+  readonly branch: number | null
+}
 
 export function readStack(maxFrames: number): NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error
@@ -19,10 +26,11 @@ export function readStack(maxFrames: number): NodeJS.CallSite[] {
 
 export function placeOfCall(): Place {
   return readStack(MAX_PLACE_FRAMES)
-    .filter((frame) => frame.getLineNumber() && !frame.getFileName()?.startsWith('node:'))
+    .filter((frame) => (frame.getLineNumber() ? !frame.getFileName()?.startsWith('node:') : frame.isAsync()))
     .map((frame) => ({
       at: `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
       isAsync: frame.isAsync(),
+      branch: frame.getPromiseIndex(),
     }))
 }
 
@@ -33,4 +41,9 @@ export function isSamePlace(one: Place, other: Place): boolean {
     if (other[depth].at !== at) return false
   }
   return true
+}
+
+/** Whether two calls at the same place come from different members of a `Promise.all`. */
+export function isOtherBranch(one: Place, other: Place): boolean {
+  return one.some(({ branch }, depth) => branch !== null && (other[depth]?.branch ?? branch) !== branch)
 }

@@ -29,6 +29,13 @@ export class Trace {
     return this.#byName.get(name ?? '')
   }
 
+  /** The calls whose ends have led to a call, the latest first. */
+  wayTo(call: TracedCall): TracedCall[] {
+    const way = new Set<TracedCall>()
+    for (let cause = this.get(call.cause); cause && !way.has(cause); cause = this.get(cause.cause)) way.add(cause)
+    return [...way]
+  }
+
   /** The calls that give the same name at the same place. */
   twinsOf({ givenName, place }: TracedCall): TracedCall[] {
     return this.#byGivenName.get(givenName)?.filter((call) => isSamePlace(call.place, place)) ?? []

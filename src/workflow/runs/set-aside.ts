@@ -14,7 +14,7 @@ import type { Activation } from '../activation/activation.js'
 import { RunError } from '../errors.js'
 import { type Call, isSameWork } from '../replay/calls.js'
 import type { Replay } from '../replay/replay.js'
-import { isSamePlace } from '../replay/stack.js'
+import { isOtherBranch, isSamePlace } from '../replay/stack.js'
 import type { Trace, TracedCall } from '../replay/trace.js'
 import type { History, Pass } from '../stored/history.js'
 import { hasEffects, isSuccess, type Step } from '../stored/step.js'
@@ -56,7 +56,8 @@ export function earlierStepOf(replay: Replay, call: Call): Step | RunError | und
   return hasEffects(step) && hasResults ? refusal(replay, call, DIFFERENT) : undefined
 }
 
-function findSetAside({ history, trace, earlier }: Replay, { name }: Call): Step | string | undefined {
+function findSetAside(replay: Replay, { name }: Call): Step | string | undefined {
+  const { history, trace, earlier } = replay
   const call = trace.get(name)
   if (!call) return undefined
   for (const { pass, trace: then } of earlier.toReversed()) {
@@ -64,7 +65,7 @@ function findSetAside({ history, trace, earlier }: Replay, { name }: Call): Step
     const twin = twins.find((each) => pass.setAside.has(each.name))
     if (!twin || wasRepeated(history, pass, trace.twinsOf(call)[twins.length - 1])) continue
     const step = pass.setAside.get(twin.name) as Step
-    if (twins.length > 1 || trace.twinsOf(call).length > 1 || isOfLaterRound(twin, then, trace))
+    if (twins.length > 1 || trace.twinsOf(call).length > 1 || mayBeOtherRound(call, replay, twin, then))
       return hasEffects(step) ? REPEATED : undefined
     return !twin.payloads || isDeepStrictEqual(twin.payloads, call.payloads) ? step : DIFFERENT
   }
@@ -77,9 +78,28 @@ function wasRepeated(history: History, pass: Pass, lastTwin: TracedCall | undefi
   return step !== undefined && step.index >= pass.history.nextIndex
 }
 
+/** A name may repeat although each pass has used it only once so far. A place that gives several names is taken not to repeat one. */
+function mayBeOtherRound(call: TracedCall, replay: Replay, twin: TracedCall, then: Trace): boolean {
+  if (then.hasOtherNameAt(twin)) return false
+  if (isOfLaterRound(twin, then, replay.trace)) return true
+  if (replay.trace.hasOtherNameAt(call)) return false
+  return isOtherBranch(twin.place, call.place) || followsOtherFailure(call, replay, then.wayTo(twin))
+}
+
+/** `alarm` followed the failure of `charge Ada`, and now follows that of `charge Bob`. Its `catch` may stand inside their loop. */
+function followsOtherFailure(call: TracedCall, { trace, history }: Replay, wayThen: readonly TracedCall[]): boolean {
+  const namesThen = new Set(wayThen.map(({ name }) => name))
+  const way = trace.wayTo(call)
+  if (way.every(({ name }) => namesThen.has(name) || isSuccess(history.ended.get(name) as Step))) return false
+  return wayThen.some(({ place }) => {
+    const latest = way.find((each) => isSamePlace(each.place, place))
+    return latest !== undefined && !namesThen.has(latest.name)
+  })
+}
+
 /**
- * A name may repeat although the earlier pass used it once: the failure of `charge Ada` has skipped a `mail`, and the only `mail`
- * followed `charge Bob`. That shows in a call on the way to `mail` which the function has so far made only under another name.
+ * The failure of `charge Ada` has skipped a `mail`, and the only `mail` followed `charge Bob`. That shows in a call on the way to
+ * `mail` which the function has so far made only under another name.
  */
 function isOfLaterRound(twin: TracedCall, then: Trace, now: Trace): boolean {
   for (
@@ -87,7 +107,7 @@ function isOfLaterRound(twin: TracedCall, then: Trace, now: Trace): boolean {
     cause && now.twinsOf(cause).length < then.twinsOf(cause).indexOf(cause) + 1;
     cause = then.get(cause.cause)
   )
-    if (now.hasOtherNameAt(cause) || now.twinsOf(cause).length > 0) return !then.hasOtherNameAt(twin)
+    if (now.hasOtherNameAt(cause) || now.twinsOf(cause).length > 0) return true
   return false
 }
 

@@ -164,8 +164,9 @@ export class RecordEditor {
     if (this.#record.state === 'running') this.#enter('stopping')
   }
 
-  blameStep(name: string | undefined): void {
-    this.#record.failedStep = name
+  blameSteps([first, ...others]: readonly string[]): void {
+    this.#record.failedStep = first
+    this.#record.alsoFailed = others.length > 0 ? others : undefined
   }
 
   beginUndoing(): void {
@@ -196,7 +197,7 @@ export class RecordEditor {
   retrySteps(at: number): void {
     this.#enter('running')
     this.#startTimeout(at)
-    this.#clear('cancelReason', 'cancelledBy', 'failedStep')
+    this.#clear('cancelReason', 'cancelledBy', 'failedStep', 'alsoFailed')
   }
 
   retryUndos(ending: Report): void {

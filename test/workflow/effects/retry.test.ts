@@ -161,6 +161,54 @@ describe('a retry', () => {
     expect([played, ...seen]).toEqual([{ end: REFUSED, done: ['b', 'mail b', 'a'] }, 'b got mail b'])
   })
 
+  it('gives the step of a catch to no later round of its loop', async () => {
+    const seen = new Set<string>()
+    const { end } = await retried([['a'], ['b']], (effect) => async (run) => {
+      for (const c of 'ab')
+        await run.do(`charge ${c}`, effect(c)).catch(async (error) => {
+          seen.add(`${c} got ${await run.do('alarm', effect(`alarm ${c}`))}`)
+          throw error
+        })
+    })
+    expect([end, ...seen]).toEqual([{ state: 'done' }, 'a got alarm a'])
+  })
+
+  it('gives the step of a finally to no other branch of the same code', async () => {
+    const seen = new Set<string>()
+    const { end } = await retried([['a']], (effect) => async (run) => {
+      async function serve(c: string, n: number) {
+        try {
+          await run.do(`charge ${c}`, effect(c, 100 * n))
+        } finally {
+          seen.add(`${c} got ${await run.do('unlock', effect(`unlock ${c}`))}`)
+        }
+      }
+      await Promise.all([...'ab'].map(serve))
+    })
+    expect([end, ...seen]).toEqual([REFUSED, 'a got unlock a'])
+  })
+
+  it('runs a finally around a loop once, also if a later round fails next', async () => {
+    const played = await retried([['a'], ['b']], (effect) => async (run) => {
+      try {
+        for (const c of 'abc') await run.do(`charge ${c}`, effect(c))
+      } finally {
+        await run.do('unlock', effect('unlock'))
+      }
+    })
+    expect(played).toEqual({ end: { state: 'done' }, done: ['unlock', ...'abc'] })
+  })
+
+  it('repeats each failed step of an AggregateError', async () => {
+    const played = await retried([['a', 'b']], (effect) => async (run) => {
+      const ends = await Promise.allSettled([...'ab'].map((c) => run.do(c, effect(c))))
+      await run.do('report', effect('report'))
+      const errors = ends.flatMap((end) => (end.status === 'rejected' ? end.reason : []))
+      if (errors.length > 0) throw new AggregateError(errors)
+    })
+    expect(played).toEqual({ end: { state: 'done' }, done: ['report', 'a', 'b'] })
+  })
+
   it('lets a child run go on that the failure of its parent has stopped', async () => {
     const played = await retried([['beside']], (effect, { flow }) => {
       const child = flow((run) => run.do('charge', effect('charge')).finally(() => run.sleep('pause', 5_000)))

@@ -44,6 +44,17 @@ async function reminding(run: Run) {
 }
 
 describe('a send', () => {
+  it('right after a retry goes to the first wait of its name', async () => {
+    const seen = await played(
+      (run) => Promise.any(range(2).map((n) => run.waitFor('vote', { timeoutMs: 100 }).then((vote) => [n, vote]))),
+      async (flow, withoutWorker) => {
+        await flow.outcome('r')
+        await withoutWorker(() => flow.retry('r').then(() => flow.send('r', 'vote', 'yes')))
+      },
+    )
+    expect(seen).toEqual({ result: [0, 'yes'], unused: [] })
+  })
+
   it.each(['remind', 'remind#2'])('during the step %s goes to the next wait, and only once', async (step) => {
     const seen = await played(reminding, async (flow) => {
       await untilStep(flow, step)

@@ -159,8 +159,9 @@ export class SettingsConflictError extends MillraceError {
   ) {
     super(
       `queue ${describeName(queue)}: ${field} is ${describeValue(value)} here, but ${describeValue(stored)} in the store. ` +
-        'Leave it out to use the stored value, or ' +
-        (field === 'codec' ? 'change it for all processes with queue.configure()' : 'give the queue another name'),
+        (field === 'codec'
+          ? 'Pass the stored codec, or change it for all processes with queue.configure()'
+          : 'Leave it out to use the stored value, or give the queue another name'),
     )
   }
 }

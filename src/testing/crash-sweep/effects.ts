@@ -87,7 +87,8 @@ export class Effects {
   }
 }
 
-const UNDO_REMEDY = 'Call run.undo before the step, because a step can take effect and then fail or lose its result.'
+const UNDO_REMEDY =
+  'Call run.undo before the step, because a step can take effect and then fail or lose its result. Give both the same values in each replay.'
 
 /** A service may refuse a repeat, as a table with a unique index does. */
 function findFailedRepeat(attempts: readonly Attempt[]): Mistake | undefined {

@@ -30,7 +30,7 @@ export function reportIgnoredValues(
   activation.warn(
     'MILLRACE_VALUE_UNUSED',
     `has lost these values to waits that have lost a race, or that no code awaits: ${names}. ` +
-      'Instead of a race, give run.receive several names or a timeoutMs',
+      'Instead of a race, give the wait a timeoutMs, or give run.receive several names',
   )
 }
 
@@ -43,6 +43,8 @@ function reportSkippedSteps(activation: Activation, replay: Replay): void {
   const skipped = [...replay.unbegun(), ...replay.refused]
   if (skipped.length === 0) return
   for (const { name, kind, total } of skipped) activation.append({ type: 'skipped', name, kind, total })
+  // The function has forgotten no `await` if the worker has ended the run, as it does when it refuses a retry.
+  if (!replay.end) return
   activation.warn(
     'MILLRACE_STEP_SKIPPED',
     `has ended before these steps could begin: ${namesOf(skipped)}. Await each step, and clean up with run.undo`,

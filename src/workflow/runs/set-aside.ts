@@ -21,7 +21,8 @@ import { hasEffects, isSuccess, type Step } from '../stored/step.js'
 import { resume } from './resume.js'
 
 const REPEATED =
-  'its name repeats in a loop, so the run cannot tell which of these calls have run already. Give each call its own name'
+  'its name repeats in a loop, so the run cannot tell which of these calls have run already. ' +
+  'Do the rest in a new run, and give each call its own name'
 const DIFFERENT = 'the step has run already, with other inputs or another target'
 
 /** Begins the first replay after a retry. Fulfils with a replay that makes each remaining call just as the last pass did. */

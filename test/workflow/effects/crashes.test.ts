@@ -108,16 +108,17 @@ it('a person can cancel a run whose function keeps killing its worker, and a ret
 it('a cancel that follows a lost attempt says that the step may have taken effect', () =>
   inVirtualTime(async (world) => {
     const order = world.flow(undefined, { onWarning: ({ code }) => world.log.push(code) })
-    const work = (run: Run) => run.do('charge', () => worker.kill())
+    const work = (run: Run) => run.do('charge', () => wait(HOUR))
     const worker = mortal(world, order, work)
-    await order.start(null, { id: 'r' })
-    await until(() => worker.isOver).then(() => order.cancel('r'))
+    for (const id of 'qr') await order.start(null, { id })
+    await wait(100).then(worker.kill)
+    for (const id of 'qr') await order.cancel(id)
     world.deploy(order, work)
     await order.outcome('r')
     const { end } = await untilStep(order, 'charge')
     expect([end, world.log]).toMatchObject([
       { reason: expect.stringContaining('may have taken effect') },
-      ['MILLRACE_STEP_IN_DOUBT'],
+      Array(2).fill('MILLRACE_STEP_IN_DOUBT'),
     ])
   }))
 

@@ -26,3 +26,14 @@ export function pipelined<T>(queue: TestQueue<T>): TestQueue<T> {
   Object.assign(queue.backend, { features: { ...queue.backend.features, ordered: true, pipelined: true } })
   return queue
 }
+
+/** Claims the first messages and lets their leases end, as a process does that is killed. */
+export async function crash(queue: TestQueue<string>, max: number, times = 2): Promise<void> {
+  const driver = queue.backend.open(queue.name, { close: async () => {} })
+  for (let seq = 1; seq <= times; seq += 1) {
+    await frames(1)
+    const token = { session: 'killed', seq, floor: seq }
+    await driver.claim({ token, max, leaseMs: 10, take: false, consumer: 'killed' })
+    await frames(10)
+  }
+}

@@ -20,7 +20,7 @@ import {
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type CancelSweep, cancelSweep, type Latencies } from 'millrace/testing'
-import { map, NEVER, mergeMap as rxMergeMap } from 'rxjs'
+import { map, NEVER, mergeMap as rxMergeMap, take, timer } from 'rxjs'
 import { expect, it } from 'vitest'
 import { failsAfter, frames, takes } from './handlers.js'
 
@@ -61,6 +61,22 @@ const pipelines: Record<string, Omit<CancelSweep<string>, 'options'>> = {
         source,
         mergeMap((d) => takes(d.id < 'e' ? 1 : 2)(d), 8),
       ),
+  },
+  'mergeMap with prefetch': {
+    arrivals: '(abcd)-e',
+    frames: 14,
+    scenario: (source) => pipe(source, mergeMap(takes(2), 1, { prefetch: 2 })),
+  },
+  'mergeMap with prefetch and lanes that change': {
+    arrivals: 'ab-(cde)',
+    frames: 16,
+    scenario: (source) => {
+      const lanes = timer(1, 3).pipe(
+        take(4),
+        map((step) => [3, 1, 0][step] ?? 2),
+      )
+      return pipe(source, mergeMap(takes(2), lanes, { prefetch: 1 }))
+    },
   },
   'handlers that end at once': {
     arrivals: '(abc)-d',

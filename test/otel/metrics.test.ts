@@ -7,6 +7,7 @@ import { observeQueues, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
+import { BehaviorSubject } from 'rxjs'
 import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
@@ -80,6 +81,20 @@ describe('openTelemetry', () => {
     end.open()
     await consuming
     expect(await lanes()).toEqual([0, 0])
+  })
+
+  it('follows a concurrency that changes', async () => {
+    const { collect } = startSdk()
+    const queue = new Queue('changing', { backend: backendOfTest(), middleware: [openTelemetry()] })
+    const limit = async () =>
+      (await collect())['millrace.lanes.limit']?.find((point) => point[NAME] === 'changing')?.value
+    const [concurrency, stop] = [new BehaviorSubject(8), new AbortController()]
+    const working = queue.work(() => {}, { concurrency, signal: stop.signal })
+    concurrency.next(3)
+    expect(await limit()).toBe(3)
+    stop.abort()
+    await working
+    expect(await limit()).toBe(0)
   })
 
   it('shows the lanes of a workflow, and none after the stop', async () => {

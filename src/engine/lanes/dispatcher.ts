@@ -56,7 +56,7 @@ export class Dispatcher<V> {
     readonly clock: Clock,
     readonly operator: Operator<V>,
   ) {
-    this.#places = new Places(new Prefetch(prefetch), () => this.#onSuspect())
+    this.#places = new Places(new Prefetch(prefetch), (granted) => this.#onSuspect(granted))
     this.#yieldedAt = clock.now()
     this.source = operator.read(this.#places)
   }
@@ -101,8 +101,9 @@ export class Dispatcher<V> {
     void this.updateSoon()
   }
 
-  /** A suspect runs when the consumer holds nothing else. Its lease might not last through all waiting messages. */
-  #onSuspect(): void {
+  /** The quarantine would keep a prefetched suspect claimed until all other messages have ended. */
+  #onSuspect(granted: readonly HeldClaim[]): void {
+    if (this.#places.prefetch.size > 0) releaseNewestFirst(granted)
     this.#places.prefetch.suspend()
     this.#releaseWaiting(() => true)
     void this.updateSoon()

@@ -12,7 +12,7 @@
  */
 import type { Observable } from 'rxjs'
 import type { Concurrency, Handler, MergeMapOptions } from '../../contract/handler.js'
-import { boolean, callable, checkOptions, integer } from '../../contract/options.js'
+import { boolean, callable, checkOptions } from '../../contract/options.js'
 import { handlerOptions } from '../../contract/rules.js'
 import { Channel } from '../async/channel.js'
 import { type Deferred, deferred } from '../async/deferred.js'
@@ -24,6 +24,7 @@ import { asFlow, type BaseFlow, DerivedFlow } from '../flow/rxjs.js'
 import { concurrencyRule, withCheckedValues } from './concurrency.js'
 import { Dispatcher, type OnSettling } from './dispatcher.js'
 import { OrderedResults, type ResultBuffer } from './ordered-results.js'
+import { prefetchRule } from './prefetch.js'
 
 /** What an operator emits: the values of the handler, or how each delivery ended. */
 export interface Emissions<R, O> {
@@ -174,7 +175,7 @@ class Lanes<V, R, O> implements Reader<O> {
   }
 }
 
-const RULES = { ...handlerOptions, ordered: boolean, prefetch: integer(0) }
+const RULES = { ...handlerOptions, ordered: boolean, prefetch: prefetchRule }
 
 /** Makes an operator that runs a handler in `lanes` lanes. Error messages contain `name`. */
 export function handlerOperator<V, R, O>(

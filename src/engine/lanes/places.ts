@@ -21,7 +21,7 @@ export class Places implements ClaimThrottle {
 
   constructor(
     readonly prefetch: Prefetch,
-    readonly onSuspect: () => void,
+    readonly onSuspect: (granted: readonly HeldClaim[]) => void,
   ) {}
 
   /** Negative while more values are held than there are places. */
@@ -74,7 +74,7 @@ export class Places implements ClaimThrottle {
 
   onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
     if (granted[0]) this.#consumers.add(granted[0].reporter)
-    if (granted.some(isSuspect)) this.onSuspect()
+    if (granted.some(isSuspect)) this.onSuspect(granted)
   }
 
   onReserve(): void {

@@ -5,8 +5,11 @@
  * only if it has lost no lease yet, and has attempts to spare. Any other message is claimed for a free lane, as without `prefetch`.
  */
 import type { PrefetchObstacle } from '../../contract/events.js'
+import { integer } from '../../contract/options.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { LOST_LEASES } from '../consumer/quarantine.js'
+
+export const prefetchRule = integer(0, 10_000)
 
 export class Prefetch {
   /** A `merge` keeps lanes free, and a waiting message would take one of them. */

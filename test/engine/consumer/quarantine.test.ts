@@ -2,18 +2,7 @@
 import { batch, consume, type Delivery, drain, mergeMap, pipe, retryLater } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../marbles/handlers.js'
-
-/** Claims the first messages and lets their leases end, as a process does that is killed. */
-async function crash(queue: TestQueue<string>, max: number, times = 2): Promise<void> {
-  const driver = queue.backend.open(queue.name, { close: async () => {} })
-  for (let seq = 1; seq <= times; seq += 1) {
-    await frames(1)
-    const token = { session: 'killed', seq, floor: seq }
-    await driver.claim({ token, max, leaseMs: 10, take: false, consumer: 'killed' })
-    await frames(10)
-  }
-}
+import { crash, frames } from '../../marbles/handlers.js'
 
 /** A handler that takes 5 frames, and notes how many claims the store holds in the middle of its work. */
 function watching(queue: TestQueue<string>) {

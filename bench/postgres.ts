@@ -31,7 +31,7 @@ await runBench({
   notes: [
     `PostgreSQL ${await server.version()}. A proxy delays each request of a worker by 1 ms. Lanes count for each process.`,
     'pg-boss fetches and completes one job for each lane at once, without its polling interval.',
-    'graphile-worker with batches holds twice as many jobs as it has lanes, and one more.',
+    'Millrace with prefetch and graphile-worker with batches hold twice as many jobs as they have lanes, and one more.',
     'The caller of DBOS runs the function itself, without a queue. An operation of a durable function is a step.',
   ],
   rounds: 3,

@@ -8,7 +8,7 @@ import { inBatches, PAYLOAD, type Product, repeat, STEPS } from './product.js'
 const KEYS = 1_000
 
 /** With `refills`, each handler enqueues a new message, so the queue never runs empty. */
-export function millrace(schema: string, { refills = false, hasKeys = false } = {}): Product {
+export function millrace(schema: string, { refills = false, hasKeys = false, prefetches = false } = {}): Product {
   const options = { onWarning() {}, ...(hasKeys && { perKey: { concurrency: 1 } }) }
   const open = (url: string) => new Queue('jobs', { backend: postgresBackend(url, { schema }), ...options })
   const entryOf = (number: number) => ({ payload: PAYLOAD, ...(hasKeys && { key: `key ${number % KEYS}` }) })
@@ -26,7 +26,8 @@ export function millrace(schema: string, { refills = false, hasKeys = false } = 
     async work(url, concurrency, handle) {
       const [queue, stop] = [open(url), new AbortController()]
       const refill = ({ key }: Delivery<unknown>) => queue.enqueue(PAYLOAD, key ? { key } : {}).then(handle)
-      const working = queue.work(refills ? refill : handle, { concurrency, signal: stop.signal })
+      const prefetch = prefetches ? concurrency + 1 : 0
+      const working = queue.work(refills ? refill : handle, { concurrency, prefetch, signal: stop.signal })
       return () => {
         stop.abort()
         return working.then(() => queue.close())

@@ -3,6 +3,7 @@ import { dbos, graphileWorker, pgBoss } from './peers.js'
 
 export const PRODUCTS = {
   millrace: millrace('plain'),
+  'millrace with prefetch': millrace('plain', { prefetches: true }),
   'millrace, refilled': millrace('refilled', { refills: true }),
   'millrace, refilled with keys': millrace('refilled_keys', { refills: true, hasKeys: true }),
   'millrace run.do': durableMillrace('do'),

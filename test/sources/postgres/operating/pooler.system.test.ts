@@ -1,5 +1,6 @@
 /** PgBouncer in transaction mode, with fewer connections to the server than it has clients. */
 
+import { idleMember, nextWaits } from '../fleet/member.js'
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
@@ -34,6 +35,15 @@ it('with listenUrl, a waiting worker needs no poll for the message of a transact
   await rig.client(url).enqueueWithin(tx, 'a', { id: 'a' })
   await tx.query('COMMIT')
   await expect.poll(() => worker.seen).toEqual(['a 1'])
+})
+
+it('with listenUrl, a message wakes one of three processes', async () => {
+  const rig = new Rig(onTestFinished)
+  const pooler = await rig.use(startPgBouncer(server))
+  const join = () => idleMember(rig.backend(pooler.url, { listenUrl: server.url }))
+  const members = [await join(), await join(), await join()]
+  await rig.client(pooler.url).enqueue('a')
+  expect(await nextWaits(members)).toEqual([0, 2_000, 100])
 })
 
 it('without listenUrl, a waiting worker finds a message by its poll, and the backend warns', async () => {

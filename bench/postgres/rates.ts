@@ -8,7 +8,13 @@ import { DEPTH, type Shape, type Workers } from './workers.js'
 
 const WINDOW_MS = 1_200
 const WARM_UP_MS = scaled(5_000)
-export const QUEUES = ['millrace', 'millrace with prefetch', 'pg-boss', 'graphile-worker', 'graphile-worker with batches'] as const
+export const QUEUES = [
+  'millrace',
+  'millrace with prefetch',
+  'pg-boss',
+  'graphile-worker',
+  'graphile-worker with batches',
+] as const
 const DURABLE = ['millrace run.do', 'millrace run.step', 'DBOS'] as const
 
 export function rateScenarios(workers: Workers): Scenario[] {

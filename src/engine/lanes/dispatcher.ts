@@ -135,6 +135,8 @@ export class Dispatcher<V> {
     if (!hasPlace && this.#tryRelease(entry)) return
     places.take()
     if (entry.mayWait) places.prefetch.grow()
+    // The wait for the store was no busy time. A needless yield would split the next acks into two calls.
+    if (this.#running + this.#waiting.length === 0) this.#yieldedAt = this.clock.now()
     if (this.#waiting.length === 0 && this.#mayBegin(entry)) return void this.#work(entry)
     for (const { lease } of claims) lease.beginWait(() => true)
     this.#waiting.push(entry)

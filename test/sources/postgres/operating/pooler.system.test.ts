@@ -1,12 +1,12 @@
 /** PgBouncer in transaction mode, with fewer connections to the server than it has clients. */
 
-import { idleMember, nextWaits } from '../fleet/member.js'
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
+import { idleMember, nextWaits } from '../fleet/member.js'
 import { changed, expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
 
 const server = await startPostgres()

@@ -19,7 +19,7 @@ import { abortable } from 'abort-controller-x'
 import { inBackground } from '../../../contract/background.js'
 import { sleep } from '../../../contract/clock.js'
 import { ClosedError, UnsupportedError } from '../../../contract/errors.js'
-import type { Argument, RedisClient } from '../client.js'
+import { type Argument, hangUp, type RedisClient } from '../client.js'
 import { asBackendError, isReplyError } from '../errors.js'
 import type { Timeouts } from './client-options.js'
 import { checkServer, type Warn } from './server-check.js'
@@ -204,9 +204,10 @@ export class Connection {
   }
 }
 
-/** A client that has ended would start a timer. */
+/** A command that still waits in the socket gets a moment to reach the server. */
 function disconnect(client: RedisClient | undefined): void {
-  if (client?.status !== 'end') client?.disconnect()
+  if (client?.status === 'ready' && client.commandQueue?.length) client.disconnect()
+  else hangUp(client)
 }
 
 /** Unreferences each socket of a client. A request that waits has a timer, which keeps the process alive. */

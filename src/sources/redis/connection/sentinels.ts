@@ -11,7 +11,7 @@
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
 import { type Clock, sleep } from '../../../contract/clock.js'
-import type { RedisClient } from '../client.js'
+import { hangUp, type RedisClient } from '../client.js'
 import { isReplyError } from '../errors.js'
 import type { Timeouts } from './client-options.js'
 
@@ -102,7 +102,7 @@ export class Sentinels {
 
   close(): void {
     for (const sentinel of this.#known) {
-      sentinel.client?.disconnect()
+      hangUp(sentinel.client)
       sentinel.client = undefined
       sentinel.master = undefined
     }
@@ -153,7 +153,7 @@ export class Sentinels {
     sentinel.answered = this.#greet(sentinel, client, timeouts)
       .catch((error) => {
         failure ??= error
-        if (client.status !== 'end') client.disconnect()
+        hangUp(client)
       })
       // After a wrong password the sentinel may still answer, as to its default user.
       .then(() => failure && Promise.reject(failure))

@@ -4,6 +4,9 @@
 import { asBuffer } from '../contract/codec.js'
 import type { LogLine } from '../contract/driver.js'
 
+/** The bound keeps a text of nothing but escapes from overflowing the stack. */
+const JSON_ESCAPES = /(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g
+
 /** A stored message in any state. */
 interface Searchable {
   readonly id: string
@@ -22,13 +25,15 @@ export function mentions(message: Searchable, text: string, hidePayloads = false
   const { id, key = '', errors = [], reason = '', lastError = '', bytes, headers = {}, result, log = [] } = message
   if ([id, key, reason, lastError, ...errors].some((part) => contains(part, text))) return true
   if (hidePayloads) return false
-  // JSON has stored quotes, backslashes and line breaks as escapes.
-  const forms = new Set([text, JSON.stringify(text).slice(1, -1)])
   const values = (result ? [bytes, result] : [bytes]).map((value) => asBuffer(value).toString())
   const parts = [...values, ...Object.entries(headers).flat(), ...log.map((line) => line.text)]
-  return parts.some((part) => [...forms].some((form) => contains(part, form)))
+  return parts.some((part) => contains(part, text))
 }
 
+/** Ignores case. JSON may hold any character as an escape, so `Müller` is also a part of `"M\u00fcller"`. */
 export function contains(whole: string, part: string): boolean {
-  return whole.toLowerCase().includes(part.toLowerCase())
+  const hasPart = (text: string): boolean => text.toLowerCase().includes(part.toLowerCase())
+  return (
+    hasPart(whole) || (whole.includes('\\') && hasPart(whole.replace(JSON_ESCAPES, (all) => JSON.parse(`"${all}"`))))
+  )
 }

@@ -2,6 +2,7 @@
 import { bytes, consume, Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
+import { workOn } from '../../diagnosis/shop.js'
 import { queueOn } from '../../support/queues.js'
 import { bury, operatorOf, storeOf } from './operator.js'
 
@@ -90,6 +91,17 @@ it('hides the input of a step that its schema has refused', async () => {
   await order.start(SECRET, { id: 'r' })
   await order.outcome('r')
   await expectHidden(backend, ['/workflows', '/workflows/order/runs', '/workflows/order/run?id=r'])
+})
+
+it.each(['key', 'id', 'undoReasons', 'toJSON', '__proto__'])('hides the input of an undo named %s', async (name) => {
+  const backend = storeOf('memory')
+  const order = workOn(new Workflow('order', { backend }), async (run) => {
+    run.undo(name, () => JSON.parse(SECRET), { retry: { baseMs: 0 } })
+    throw new Error('broken')
+  })
+  await order.start(null, { id: 'r' })
+  await order.outcome('r')
+  await expectHidden(backend, ['/workflows/order/runs', '/workflows/order/run?id=r'])
 })
 
 it("shows a handler's own error, and an id whatever it says", async () => {

@@ -1,7 +1,9 @@
-import { Workflow } from 'millrace/workflow'
+import { NonRetryableError, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { outage, workOn } from '../diagnosis/shop.js'
+import { operatorOf } from '../http/routes/operator.js'
 import { until } from '../support/wait.js'
+import { all } from '../workflow/world.js'
 import { millrace, openStore } from './in-process.js'
 
 it('shows the timeline of a failed run, and retries the run', async () => {
@@ -17,6 +19,27 @@ it('shows the timeline of a failed run, and retries the run', async () => {
   expect((await onRun('timeline', '--step', 'send')).out).toMatch(/^Step send: done\nAttempt 1 failed .*paper\n$/)
   expect(await onRun('timeline', '--step', 'typo')).toMatchObject({ code: 1, out: '' })
   expect(await onRun('retry')).toMatchObject({ code: 1, out: expect.stringContaining('cannot run again') })
+})
+
+it('each listing tells undone runs from those that a retry lets go on', async () => {
+  const { url, backend } = await openStore()
+  const order = workOn(new Workflow<string>('order', { backend }), async (run, kind) => {
+    if (kind === 'refunded') run.undo('refund', () => {})
+    if (kind === 'stuck') run.undo('refund', () => Promise.reject(new NonRetryableError('no bank')))
+    if (kind === 'parent') await run.step('child', order, 'plain').catch(() => {})
+    else throw new Error('broken')
+  })
+  for (const id of ['plain', 'refunded', 'stuck', 'parent']) await order.start(id, { id }).then(() => order.outcome(id))
+  const { ask } = operatorOf(backend)
+  for (const runs of [await all(order.list()), (await ask('/workflows/order/runs')).runs]) {
+    const idsWith = (flag: string) => runs.flatMap((run) => (run[flag] ? run.id : [])).sort()
+    expect([runs.length, idsWith('isRetryable'), idsWith('isUndone')]).toEqual([5, ['plain', 'stuck'], ['refunded']])
+  }
+  const { out } = await millrace('runs', url)
+  expect(out).toMatch(/refunded +failed .* undone; Error: broken/)
+  expect(out).toMatch(/plain +failed .* retryable; Error: broken/)
+  expect((await ask('/workflows/order/failed-groups')).groups).toMatchObject([{ count: 4, retryable: 2 }])
+  expect((await millrace('failed', url, 'order')).out).toContain('Failed runs: 4. A retry lets 2 of them go on.')
 })
 
 it('posts values, and shows a long run page by page', async () => {

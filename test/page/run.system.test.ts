@@ -36,3 +36,18 @@ it('pages through a timeline, retries the run, and posts a value', async () => {
   await tab.confirm('Send value')
   expect(await agent.outcome('r')).toEqual({ state: 'done', result: 'thanks' })
 })
+
+it('tells an undone run from one that can be retried', async () => {
+  const { backend, watched } = onSqlite()
+  const order = workOn(new Workflow<string>('order', { backend }), async (run, id) => {
+    if (id === 'paid') run.undo('refund', () => {})
+    throw new Error('broken')
+  })
+  for (const id of ['paid', 'unbilled']) await order.start(id, { id }).then(() => order.outcome(id))
+  const tab = await open(await serve(watched), 'workflows/order')
+  await tab.sees(/paid Failed undone/)
+  await tab.sees(/unbilled Failed retryable/)
+  await tab.sees('1 cannot be retried')
+  await tab.press('Retry')
+  await tab.confirm('Retry 1 run')
+})

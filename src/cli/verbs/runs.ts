@@ -51,9 +51,11 @@ export async function workflowNamed(backend: Backend, given: string): Promise<st
   throw new Error(`there is no workflow ${shellWord(given)}. The store has: ${wordsOf(all) || 'none'}`)
 }
 
-function rowOf({ workflow, id, state, startedAt, endedAt, end, blocked, undoFailed }: WorkflowRun): string[] {
+function rowOf(run: WorkflowRun): string[] {
+  const { workflow, id, state, startedAt, endedAt, end, blocked, undoFailed } = run
+  const prospect = run.isRetryable ? 'retryable' : run.isUndone && 'undone'
   const undos = undoFailed.length > 0 && `undo failed: ${wordsOf(undoFailed)}`
-  const note = [undos, blocked?.error, end?.state === 'failed' && end.reason].filter(Boolean).join('; ')
+  const note = [prospect, undos, blocked?.error, end?.state === 'failed' && end.reason].filter(Boolean).join('; ')
   const instants = [startedAt, endedAt].map((at) => (at === undefined ? '-' : ago(at)))
   return [shellWord(workflow), shellWord(id), state, ...instants, cut(note)]
 }
@@ -102,10 +104,13 @@ function describeGroups(
       ? 'No failed runs.'
       : 'No failed runs with this error. --error takes the whole text of a group.'
   const rows = groups.map((group) => [group.count, ago(group.lastFailedAt), shellWord(group.id), group.error])
-  const text = `Failed runs: ${count}\n\n${table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows)}`
+  const retryable = groups.reduce((sum, group) => sum + group.retryable, 0)
+  const note = groups.some((group) => group.retryable < group.count) ? `. A retry lets ${retryable} of them go on.` : ''
+  const text = `Failed runs: ${count}${note}\n\n${table(['COUNT', 'LAST', 'LAST ID', 'ERROR'], rows)}`
   const look = commandLine('why', url, [workflow, largest.id])
   const again = commandLine('failed', url, [workflow], ['--error', largest.error, '--retry'])
-  return retry ? text : `${text}\n\nNext: look at one: ${look}\nOr retry its group: ${again}`
+  const orRetry = largest.retryable > 0 ? `\nOr retry its group: ${again}` : ''
+  return retry ? text : `${text}\n\nNext: look at one: ${look}${orRetry}`
 }
 
 const SENT = {

@@ -48,7 +48,7 @@ export function FailedRuns(props: {
 }
 
 function Group(props: GroupProps): JSX.Element {
-  const { workflow, group } = props
+  const { workflow, group, hasMore } = props
   const { error, id, firstFailedAt, lastFailedAt } = group
   const isOne = group.count === 1
   return (
@@ -74,19 +74,22 @@ function Group(props: GroupProps): JSX.Element {
           <span>
             {isOne ? 'Run' : 'Newest'} <NameLink href={links.run(workflow, id)} name={id} isId />
           </span>
+          {group.retryable < group.count && <span>{count(group.count - group.retryable)} cannot be retried</span>}
         </p>
       </div>
       <div class="row">
-        <Action icon="retry" look="primary" onClick={() => confirmRetry(props)}>
-          Retry
-        </Action>
+        {(group.retryable > 0 || hasMore) && (
+          <Action icon="retry" look="primary" onClick={() => confirmRetry(props)}>
+            Retry
+          </Action>
+        )}
       </div>
     </li>
   )
 }
 
 function confirmRetry({ workflow, group, hasMore }: GroupProps): void {
-  const verb = `Retry ${hasMore ? 'at least ' : ''}${counted(group.count, 'run')}`
+  const verb = `Retry ${hasMore ? 'at least ' : ''}${counted(group.retryable, 'run')}`
   const buttons = (
     <>
       <Button onClick={closeDialog}>Close</Button>

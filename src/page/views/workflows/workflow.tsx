@@ -1,5 +1,6 @@
 /** One workflow: its findings, its failed runs by error, and its runs by state. */
 
+import type { JSX } from 'preact'
 import { timeTaken } from '../../../diagnosis/steps.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
 import type { RunState, RunSummary } from '../../../workflow/index.js'
@@ -113,12 +114,21 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
       keyOf={({ id }) => id}
       columns={[
         { title: 'Run', cell: ({ id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
-        { title: 'State', width: 'medium', cell: ({ state }) => <Badge label={RUN_STATES[state]} /> },
+        { title: 'State', width: 'medium', cell: (run) => <State {...run} /> },
         runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
         { title: 'Took', width: 'narrow', look: 'number', cell: (run) => timeTaken(run) ?? <None /> },
       ]}
     />
+  )
+}
+
+function State({ state, isRetryable, isUndone }: RunSummary): JSX.Element {
+  return (
+    <>
+      <Badge label={RUN_STATES[state]} />
+      {(isRetryable || isUndone) && <span class="hint block">{isUndone ? 'undone' : 'retryable'}</span>}
+    </>
   )
 }
 

@@ -111,7 +111,7 @@ describe('list', () => {
         if (ids.size === 0) await runs.send('r119', 'go').then(() => wait(1))
         ids.add(_.id)
       }
-      expect([ids.size, calls.filter((verb) => verb === 'list').length]).toEqual([120, 17])
+      expect([ids.size, calls.filter((verb) => verb !== 'read').length]).toEqual([120, 15])
     }))
 })
 
@@ -128,7 +128,7 @@ describe('a process without the code', () => {
       const answers = [unknown.status('r'), all(unknown.list()), unknown.cancel('r'), unknown.send('r', 'a')]
       expect(await Promise.all(answers)).toEqual([undefined, [], 'unknown', 'unknown'])
       expect([await known.status('@run/open/r'), await Workflow.names(backend)]).toEqual([undefined, [order.name]])
-      expect(new Set(calls)).toEqual(new Set(['read', 'list']))
+      expect(new Set(calls)).toEqual(new Set(['read', 'list', 'findHeads']))
       await known.cancel('r')
       expect([(await order.outcome('r')).state, calls.includes('configure')]).toEqual(['cancelled', false])
     }))

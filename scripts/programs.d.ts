@@ -7,6 +7,8 @@ export const REDIS: Program
 export const ETCD: Program
 export const POSTGRES: Program
 export const PGBOUNCER: Program
+export const NATS: Program
+export const RABBITMQ: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean
 export function pathOf(program: Program): string

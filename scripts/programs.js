@@ -31,6 +31,14 @@ export const POSTGRES = {
   ],
 }
 export const PGBOUNCER = { binary: 'pgbouncer', packages: ['pgbouncer'], brew: 'pgbouncer', folders: ['/usr/sbin'] }
+export const NATS = { binary: 'nats-server', packages: ['nats-server'], brew: 'nats-server', folders: ['/usr/sbin'] }
+// Debian's script on the PATH runs only as root, and changes the user.
+const RABBITMQ_OF_DEBIAN = '/usr/lib/rabbitmq/bin/rabbitmq-server'
+export const RABBITMQ = {
+  binary: isThere('apt-get') ? RABBITMQ_OF_DEBIAN : 'rabbitmq-server',
+  packages: ['rabbitmq-server'],
+  brew: 'rabbitmq',
+}
 
 /** Only the system tests need these. */
 export const CLIENTS = [

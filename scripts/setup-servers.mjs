@@ -3,15 +3,17 @@
  * start their own, on free ports. Fails if a program is still missing.
  *
  *   --tests   for `npm test`, which skips the files of a missing server. So this fails only in CI
- *   --system  for the system tests: also the clients, such as Chromium
+ *   --system  for the system tests: also the brokers, and the clients, such as Chromium
+ *   --brokers for their bench: also the brokers
  *
  * Silent when there is nothing to do. Uses only Node, because it may run before the installation of packages.
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, POSTGRES, REDIS } from './programs.js'
+import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, NATS, POSTGRES, RABBITMQ, REDIS } from './programs.js'
 
-const NEEDED = [REDIS, ETCD, POSTGRES, ...(process.argv.includes('--system') ? CLIENTS : [])]
+const MORE = { '--system': [...CLIENTS, NATS, RABBITMQ], '--brokers': [NATS, RABBITMQ] }
+const NEEDED = [REDIS, ETCD, POSTGRES, ...(MORE[process.argv[2]] ?? [])]
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI
 const INSTALLER = fileURLToPath(new URL('install-packages.sh', import.meta.url))
 

@@ -5,7 +5,8 @@
  * one, with few optimisations, because all of them take three times as long.
  *
  *   --tests   for `npm test`: better-sqlite3 on any Node, and the servers, by setup-servers.mjs
- *   --system  for the system tests: the same, and the clients
+ *   --system  for the system tests: the same, the clients, and the brokers with their packages
+ *   --brokers for their bench: the servers, and the brokers with their packages
  *   --bench   for the benches: better-sqlite3 on any Node, with all optimisations
  *
  * The installations run side by side, because each uses only one core.
@@ -20,22 +21,24 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const SQLITE_FOLDER = 'scripts/better-sqlite3'
+const BROKERS_FOLDER = 'test/broker/clients'
 const SQLITE = 'node_modules/better-sqlite3'
 /** This file marks a better-sqlite3 that is too slow for a bench. */
 const QUICK_BUILD = `${SQLITE}/quick-build`
-const testFlag = ['--system', '--tests'].find((flag) => process.argv.includes(flag))
+const testFlag = ['--system', '--brokers', '--tests'].find((flag) => process.argv.includes(flag))
 const isForTests = testFlag !== undefined
 const isForBench = process.argv.includes('--bench')
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
-function staleBecause() {
-  const installed = readPackages('node_modules/.package-lock.json')
-  if (installed === undefined) return 'node_modules is missing'
-  for (const [path, locked] of Object.entries(readPackages('package-lock.json') ?? {})) {
+function staleBecause(folder = '.') {
+  const installed = readPackages(`${folder}/node_modules/.package-lock.json`)
+  if (installed === undefined) return `${join(folder, 'node_modules')} is missing`
+  for (const [path, locked] of Object.entries(readPackages(`${folder}/package-lock.json`) ?? {})) {
     if (path === '') continue
     // An optional package may be for another platform.
     if (installed[path] === undefined && locked.optional) continue
-    if (!isSame(installed[path], locked) || !existsSync(join(root, path))) return `${path} differs from the lock`
+    if (!isSame(installed[path], locked) || !existsSync(join(root, folder, path)))
+      return `${path} differs from the lock`
   }
   return undefined
 }
@@ -102,6 +105,12 @@ function installPackages() {
   return reason === undefined || isShared(reason) || npm(reason, '.', ['ci', '--ignore-scripts'])
 }
 
+/** They have a lock of their own, so that `npm test` and an install from git do not fetch them. */
+function installBrokerClients() {
+  const reason = isForTests && testFlag !== '--tests' && staleBecause(BROKERS_FOLDER)
+  return !reason || npm(reason, BROKERS_FOLDER, ['ci', '--ignore-scripts'])
+}
+
 async function compileSqlite(reason) {
   if (isForBench) return npm(reason, SQLITE_FOLDER, ['ci'])
   if (!(await npm(reason, SQLITE_FOLDER, ['ci'], { CFLAGS: '-O1', CXXFLAGS: '-O1' }))) return false
@@ -126,5 +135,5 @@ function installPrograms() {
 }
 
 const packages = installPackages()
-const results = await Promise.all([packages, installSqlite(packages), installPrograms()])
+const results = await Promise.all([packages, installSqlite(packages), installPrograms(), installBrokerClients()])
 process.exitCode = results.every(Boolean) ? 0 : 1

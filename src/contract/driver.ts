@@ -148,6 +148,8 @@ export interface ClaimRequest {
    * the request yet, it may answer at once with `withdrawn`.
    */
   readonly signal?: AbortSignal
+  /** With `features.longPolls`: the claim begins to wait, so other sources may use its lanes. */
+  readonly onWait?: () => void
 }
 
 export interface ClaimReply {
@@ -432,6 +434,8 @@ export interface QueueDriver {
   readonly ownTransaction?: OwnTransaction
   /** Present if `features.asyncTransactions` is true. */
   readonly asyncTransactions?: AsyncTransactions
+  /** The consumer whose claims had this signal has settled its last message. Its stop awaits the answer. */
+  leave?(consumer: AbortSignal): Promise<void>
   /** Disconnects this queue from the store. Its claims stay until their leases end. A second call is harmless. */
   close(): Promise<void>
 }

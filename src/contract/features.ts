@@ -25,6 +25,8 @@ export interface DriverFeatures {
    * lanes too. Only speed depends on this flag.
    */
   readonly costlyCalls?: boolean
+  /** A claim may wait for one message, after a call of `ClaimRequest.onWait`. Only the sources of `millrace/broker` do so. */
+  readonly longPolls?: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */
   readonly ownTransactions: boolean
   /** The driver has {@link AsyncTransactions}, which `enqueueWithin`, `ackWithin` and `startWithin` need. */

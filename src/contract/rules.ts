@@ -125,7 +125,7 @@ function noMiddleware(item: unknown, field: string): InvalidOptionError {
 
 const shared = { codec, maxDeliveries: integer(1, 1_000), limits, retention }
 
-const queueRules = {
+export const queueRules = {
   ...shared,
   ageing,
   perKey,

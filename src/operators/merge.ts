@@ -145,7 +145,8 @@ class Merged implements Reader<DeliveryHandle<unknown>> {
     assertDelivery(delivery, 'merge')
     const { held } = delivery
     // The answer of a backend that was down comes late, when another branch has served the lane.
-    if (this.#deliveries.demand === 0) held.release()
+    // The one message of a long poll waits for the next lane instead, because a broker counts each delivery.
+    if (this.#deliveries.demand === 0 && !held.queue.backend.features.longPolls) held.release()
     else {
       branch.onArrived(held)
       this.#deliveries.push(delivery)

@@ -65,7 +65,7 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
   const { consumed, waitDuration } = instruments()
   consumed.add(1, labelsOf(held.queue, 'process'))
   const { deliveryCount, enqueuedAt } = held.claim
-  if (deliveryCount === 1) {
+  if (deliveryCount === 1 && !Number.isNaN(enqueuedAt)) {
     // Both instants are by the store's clock.
     const waitMs = claimedAtOf(held.claim) - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
     waitDuration.record(Math.max(0, waitMs) / 1_000, labelsOf(held.queue))

@@ -5,6 +5,7 @@
  */
 
 export type { Inspection } from '../sources/memory/backend.js'
+export { type BrokerConformanceOptions, type BrokerFixture, brokerConformance } from './broker/conformance.js'
 export { type CancelSweep, cancelSweep, type SweepReport } from './cancel-sweep.js'
 export { conformance } from './conformance/index.js'
 export type { ConformanceOptions, ScenarioInfo, TestRunner } from './conformance/kit.js'

@@ -2,11 +2,14 @@
  * A queue in virtual time, whose arrivals are a marble string.
  */
 import type { Observable, SchedulerLike } from 'rxjs'
+import { type BrokerSourceOptions, brokerSource } from '../broker/source.js'
 import type { Entry, QueueOptions, SourceOptions } from '../contract/queue.js'
 import type { QueueSource } from '../contract/source.js'
 import { describeReason } from '../engine/reporting/describe.js'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { Queue } from '../queue.js'
 import { type Inspection, MemoryBackend } from '../sources/memory/backend.js'
+import { queueBroker } from './broker/queue-broker.js'
 import { type Fault, type FaultyBackend, faultyBackend } from './faulty-backend.js'
 import type { Latencies } from './latency.js'
 import { ClaimRecord, type ClaimWindow, recordingBackend, type StepListener } from './recording-backend.js'
@@ -17,6 +20,8 @@ export interface TestQueueOptions<T> extends Partial<Omit<QueueOptions<T>, 'back
   readonly faults?: readonly Fault[]
   /** As on Redis, a consumer with many lanes may have two claims on their way. Default false. */
   readonly pipelined?: boolean
+  /** The queue plays a broker: `source()` returns a `brokerSource` with these options. Default: an ordinary source. */
+  readonly broker?: BrokerSourceOptions<T>
 }
 
 /** A real `Queue` on a memory backend in virtual time. It also shows what happens to its messages. */
@@ -38,18 +43,21 @@ export class TestQueue<T> extends Queue<T> {
   readonly #record: ClaimRecord
   readonly #store: MemoryBackend
   readonly #sources = new Set<QueueSource<T>>()
+  readonly #broker: BrokerSourceOptions<T> | undefined
   #ended = false
   /** How many marbles are on their way into the store. */
   #arriving = 0
 
   /** @internal */
   constructor(name: string, scheduler: SchedulerLike, options: TestQueueOptions<T>) {
-    const { latencies, faults, pipelined = false, ...queueOptions } = options
+    const { latencies, faults, pipelined = false, broker, ...queueOptions } = options
     const record = new ClaimRecord(scheduler)
     const store = new MemoryBackend(scheduler)
     const recording = recordingBackend(store, scheduler, record, latencies)
     const backend = faultyBackend({ ...recording, features: { ...store.features, pipelined } }, faults)
-    super(name, { ...queueOptions, backend })
+    // A broker has no limit of its own.
+    super(name, { ...(broker && { maxDeliveries: 1_000 }), ...queueOptions, backend })
+    this.#broker = broker
     this.backend = backend
     this.acks = record.acks
     this.requeues = record.requeues
@@ -68,7 +76,12 @@ export class TestQueue<T> extends Queue<T> {
   }
 
   override source(options?: SourceOptions): QueueSource<T> {
-    const source = super.source(options)
+    const source = this.#broker
+      ? brokerSource(this.name, queueBroker(openQueueOf(this) as OpenQueue<T>), {
+          ...this.#broker,
+          ...(options as object),
+        })
+      : super.source(options)
     this.#sources.add(source)
     return source
   }

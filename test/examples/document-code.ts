@@ -54,6 +54,7 @@ export function compilerSettings() {
     'millrace/etcd': 'sources/etcd/index.ts',
     'millrace/workflow': 'workflow/index.ts',
     'millrace/http': 'http/index.ts',
+    'millrace/broker': 'broker/index.ts',
     'millrace/otel': 'otel/index.ts',
     'millrace/upgrade': 'upgrade/index.ts',
     'millrace/testing': 'testing/index.ts',

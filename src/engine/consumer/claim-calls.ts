@@ -16,6 +16,7 @@ const MAX_CLAIM = 1_000
 export class ClaimCalls {
   readonly #calls = new Set<StoreCall<ClaimReply>>()
   readonly #withdrawal = new AbortController()
+  readonly #onWait = (): void => this.claimant.onAnswer()
   /** How many calls of `next()` the claims will answer, if they are granted in full. */
   #requested = 0
   #wasAnswered = false
@@ -68,7 +69,7 @@ export class ClaimCalls {
     // Otherwise the claim could overtake the ack that makes room for it.
     if (queue.backend.features.ordered) queue.settlements.flush()
     const call = queue.send((driver, token) =>
-      driver.claim({ token, max, leaseMs, take, consumer, leavesProcess, signal }),
+      driver.claim({ token, max, leaseMs, take, consumer, leavesProcess, signal, onWait: this.#onWait }),
     )
     const { sentAt } = call
     this.#calls.add(call)

@@ -10,7 +10,7 @@
  * messages then gets only the time that is left.
  */
 
-import type { Timer } from '../../contract/clock.js'
+import { type Timer, waitAtMost } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import type { Context } from '../claims/held-claim.js'
@@ -65,6 +65,8 @@ export class Stopping {
     workload.settleBoundMs = () => this.#settleBoundMs
     releaseNewestFirst(workload.claims)
     if (this.calls.isBusy) await this.#wait(undefined)
+    const { driver, clock } = this.context.queue
+    if (driver.leave) await waitAtMost(clock, this.#settleBoundMs, driver.leave(this.calls.withdrawal))
     close()
   }
 

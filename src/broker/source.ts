@@ -1,0 +1,98 @@
+/** Puts the engine on a broker. The engine sees a backend with one queue, whose driver has only the verbs of a consumer. */
+
+import { clockOf } from '../contract/clock.js'
+import { defaultScheduler } from '../contract/default-scheduler.js'
+import type { Backend, DriverFeatures, QueueDriver } from '../contract/driver.js'
+import { callable, checkOptions, duration, oneOf, type Rules } from '../contract/options.js'
+import type { QueueOptions, SourceOptions } from '../contract/queue.js'
+import { queueName, queueRules, sourceOptions } from '../contract/rules.js'
+import type { QueueSource } from '../contract/source.js'
+import { Source } from '../engine/flow/source.js'
+import { OpenQueue } from '../engine/store/open-queue.js'
+import type { Broker } from './broker.js'
+import { BrokerDriver, type ConsumerVerbs, WAIT_MS } from './driver.js'
+
+export interface BrokerSourceOptions<T>
+  extends Omit<SourceOptions, 'autoAck'>,
+    Pick<QueueOptions<T>, 'schema' | 'codec' | 'middleware' | 'onWarning'> {
+  /** Completes when a wait for a message has ended without one, and the source's own work is done. Default: never. */
+  readonly until?: 'empty'
+  /** How soon the messages of a dead consumer come back, in milliseconds. Default 30 000, at least 2 000. */
+  readonly leaseMs?: number
+  /** A failure is final from this delivery on. A broker also counts the deliveries that a stop has ended. Default: no limit. */
+  readonly maxDeliveries?: number
+}
+
+// With `autoAck`, a broker would deliver a message again whose ack was lost.
+const { autoAck: _, ...sourceRules } = sourceOptions
+const { schema, codec, middleware, onWarning, maxDeliveries } = queueRules
+const RULES = {
+  ...sourceRules,
+  schema,
+  codec,
+  middleware,
+  onWarning,
+  maxDeliveries,
+  until: oneOf('empty'),
+  // The engine counts a lease from the start of the wait.
+  leaseMs: duration(2 * WAIT_MS),
+} satisfies Rules<BrokerSourceOptions<unknown>>
+
+const FEATURES: DriverFeatures = {
+  durable: true,
+  multiProcess: true,
+  exactHints: true,
+  serverTime: false,
+  ordered: true,
+  pipelined: false,
+  costlyCalls: true,
+  longPolls: true,
+  ownTransactions: false,
+  claimLimits: false,
+  topics: false,
+  ephemeral: false,
+  leaseStepMs: 1,
+  maxBatch: 0,
+  maxBatchBytes: 0,
+}
+
+/**
+ * Makes a source of a broker's queue. Does no I/O before a consumer reads the source, and never closes your client.
+ *
+ * The source outlasts an outage. It fails with a `BackendError` when the broker refuses a call or gives a wrong answer. A stop
+ * releases all unfinished messages, and awaits a running `receive`.
+ *
+ * `name` becomes `delivery.queue`. Keep the name across deploys, because a forward derives the id of its copy from the name.
+ *
+ * @example
+ * ```ts
+ * const orders = brokerSource('orders', sqs(client, queueUrl), { schema: Order })
+ * await run(pipe(orders, mergeMap(ship, 32)), { signal })
+ * ```
+ */
+export function brokerSource<T = unknown, Receipt = unknown>(
+  name: string,
+  broker: Broker<Receipt>,
+  options: BrokerSourceOptions<T> = {},
+): QueueSource<T> {
+  queueName(name, 'brokerSource.name')
+  for (const verb of ['receive', 'ack', 'release', 'extend'] as const) callable(broker?.[verb], `broker.${verb}`)
+  for (const verb of ['deadLetter', 'close'] as const)
+    if (broker[verb] !== undefined) callable(broker[verb], `broker.${verb}`)
+  const checked = checkOptions(options, 'brokerSource', RULES)
+  const backend = backendOf(broker)
+  return new Source(new OpenQueue<T>(name, { ...checked, backend }, backend), checked)
+}
+
+function backendOf(broker: Broker): Backend {
+  const scheduler = defaultScheduler()
+  return {
+    name: 'broker',
+    features: FEATURES,
+    ...(scheduler && { scheduler }),
+    // Only a `Queue` calls the other verbs.
+    open: (name, owner) => new BrokerDriver(name, broker, clockOf(scheduler), owner) as ConsumerVerbs as QueueDriver,
+    queues: async () => [],
+    close: async () => {},
+  }
+}

@@ -1,0 +1,15 @@
+/** Reports each message that it has done, and hangs from the twentieth on. */
+import { consume } from 'millrace'
+import { brokerSource } from 'millrace/broker'
+import { RIGS } from '../rigs/all.js'
+import type { Rig } from '../rigs/rig.js'
+
+const [name, port, queue = '', leaseMs] = process.argv.slice(2)
+const { broker } = await (RIGS.find((rig) => rig.name === name) as Rig).open(Number(port), queue, Number(leaseMs))
+let begun = 0
+await consume(
+  brokerSource<number>(queue, broker, { leaseMs: Number(leaseMs) }),
+  ({ payload }) =>
+    new Promise((resolve) => (++begun < 20 ? process.send?.(payload, resolve) : process.send?.('hangs'))),
+  { concurrency: 8 },
+)

@@ -1,0 +1,1 @@
+export { Queue as BullQueue } from 'bullmq'

@@ -1,0 +1,142 @@
+/** The promises that a source keeps on each real broker. */
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import fc from 'fast-check'
+import { BackendError, collect, consume, mergeMap, pipe } from 'millrace'
+import { brokerSource } from 'millrace/broker'
+import { brokerConformance } from 'millrace/testing'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { Child } from '../support/child.js'
+import { scaled } from '../support/scale.js'
+import { gate, until } from '../support/wait.js'
+import { numbers, type Rig, type RigQueue } from './rigs/rig.js'
+
+export const SHORT_LEASE_MS = 3_000
+/** No test lasts as long, so a claim that is left never comes back. */
+const LONG_LEASE_MS = 600_000
+const WORKER = fileURLToPath(new URL('children/worker.ts', import.meta.url))
+
+type Filled = (name: string, count: number, leaseMs?: number) => Promise<RigQueue>
+
+/** `kinds` are the first words of the names of queues, by which a rig chooses their type. */
+export async function keepsPromises(rig: Rig, kinds = ['plain']): Promise<{ filled: Filled; port: number }> {
+  const server = await rig.start()
+  afterAll(() => server.stop())
+  const filled: Filled = async (name, count, leaseMs = LONG_LEASE_MS) => {
+    const queue = await rig.open(server.port, name, leaseMs)
+    onTestFinished(() => queue.close())
+    await queue.send(numbers(count))
+    return queue
+  }
+
+  for (const kind of kinds) {
+    brokerConformance({
+      name: `${rig.name}, ${kind}`,
+      describe,
+      it: it.concurrent,
+      leaseMs: SHORT_LEASE_MS,
+      async open(leaseMs) {
+        const queue = await rig.open(server.port, `${kind}-${randomUUID()}`, leaseMs)
+        return { ...queue, send: (body) => queue.send([body]) }
+      },
+    })
+  }
+
+  it.each(kinds)(
+    'stops at random instants leave no claim in a %s queue, and each message is done once',
+    async (kind) => {
+      const instants = fc.sample(fc.noBias(fc.nat(30)), { seed: 1, numRuns: scaled(40) })
+      const count = 25 * instants.length
+      const queue = await filled(`${kind}-stops`, count)
+      const done: number[] = []
+      let released = 0
+      for (const ms of instants) {
+        const source = brokerSource<number>('stops', queue.broker, { leaseMs: LONG_LEASE_MS, maxDeliveries: 1 })
+        const working = consume(
+          source,
+          ({ payload, signal }) => sleep(payload % 12, payload, { signal }).then(() => done.push(payload)),
+          { concurrency: 6 },
+        )
+        await sleep(ms)
+        released += (await source.stop()).released
+        expect(await working).toMatchObject({ abandoned: 0, deadLettered: 0 })
+      }
+      expect(done.length * released).toBeGreaterThan(0)
+      await expect.poll(queue.left).toBe(count - done.length)
+      await finish(queue, count, done, LONG_LEASE_MS)
+      expect(done).toHaveLength(count)
+    },
+  )
+
+  it('loses no message when a worker is killed', async () => {
+    const queue = await filled('kill', 60, SHORT_LEASE_MS)
+    const args = [rig.name, `${server.port}`, 'kill', `${SHORT_LEASE_MS}`]
+    const worker = new Child<number | 'hangs'>(WORKER, args, [process.execPath, '--import=tsx'])
+    await worker.hear((said) => said === 'hangs')
+    await worker.kill()
+    await finish(
+      queue,
+      60,
+      worker.said.filter((said) => said !== 'hangs'),
+      SHORT_LEASE_MS,
+    )
+  })
+
+  it('goes on after a restart of the server, and loses no message', async () => {
+    const queue = await filled('restart', 200, SHORT_LEASE_MS)
+    const restarted = gate()
+    let begun = 0
+    await finish(queue, 200, [], SHORT_LEASE_MS, async () => {
+      begun += 1
+      if (begun === 50) void server.restart().then(restarted.open, restarted.fail)
+      // These handlers ack with the receipts of the old server.
+      await (begun > 46 && begun <= 50 ? restarted.promise : sleep(2))
+    })
+  })
+
+  it('passes headers on', async () => {
+    const source = brokerSource('headers', (await filled('headers', 1)).broker, { until: 'empty' })
+    expect(
+      await collect(
+        pipe(
+          source,
+          mergeMap(({ headers }) => headers['from'], 2),
+        ),
+      ),
+    ).toEqual(['test'])
+  })
+
+  it('ends with a BackendError if the queue does not exist', async () => {
+    const { missing } = await filled('other', 0)
+    await expect(consume(brokerSource('missing', missing), () => {})).rejects.toThrow(BackendError)
+  })
+
+  return { filled, port: server.port }
+}
+
+/** Works until each message is done and the broker has none left. */
+async function finish(
+  queue: RigQueue,
+  count: number,
+  done: number[],
+  leaseMs: number,
+  work = async () => {},
+): Promise<void> {
+  const source = brokerSource<number>('rest', queue.broker, { leaseMs })
+  const working = consume(source, ({ payload }) => work().then(() => done.push(payload)), { concurrency: 10 })
+  const isDone = async () => new Set(done).size === count && (await queue.left()) === 0
+  await Promise.race([working, until('all messages are done', isDone)])
+  await source.stop()
+  expect(new Set(done.map(String))).toEqual(new Set(numbers(count)))
+}
+
+/** For a broker with dead letters. */
+export function givesUp(filled: Filled): void {
+  it('makes a dead letter of a failure in delivery number maxDeliveries', async () => {
+    const queue = await filled('dead', 1)
+    const source = brokerSource('dead', queue.broker, { until: 'empty', maxDeliveries: 4 })
+    expect(await consume(source, ({ requeue }) => requeue())).toMatchObject({ requeued: 3, deadLettered: 1 })
+    expect(await queue.left()).toBe(0)
+  })
+}

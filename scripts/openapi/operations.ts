@@ -33,11 +33,19 @@ interface ByIdAndNumber extends ById {
   number?: number
 }
 
-/** A queue with the codec for JSON shows `payload`, and any other `payloadBase64`. A server may hide all three. */
+/** A queue with the codec for JSON shows `payload`, and any other `payloadBase64`. A server may hide all these fields. */
 interface Contents {
   payload?: unknown
   payloadBase64?: string
   headers?: Record<string, string>
+  /** The last cursor that a worker has stored. */
+  cursor?: unknown
+}
+
+interface Advancing {
+  token: Token
+  /** A JSON value of up to 64 KiB, which the next delivery gets. Default, and with `null`: the stored cursor stays. */
+  cursor?: unknown
 }
 
 export interface Push extends Omit<EnqueueInOptions, 'priority' | 'ttlMs'> {
@@ -51,13 +59,13 @@ export interface Push extends Omit<EnqueueInOptions, 'priority' | 'ttlMs'> {
   ttlMs?: number
 }
 
-export interface Delivery extends Omit<Claim, 'head' | 'bytes' | 'headers'>, Contents {}
+export interface Delivery extends Omit<Claim, 'head' | 'bytes' | 'cursor' | 'headers'>, Contents {}
 
-export interface PeekedMessage extends Omit<StoredMessage, 'bytes' | 'headers' | 'progress'>, Contents {
+export interface PeekedMessage extends Omit<StoredMessage, 'bytes' | 'headers' | 'progress' | 'cursor'>, Contents {
   progress?: unknown
 }
 
-export interface DeadLetter extends Omit<StoredDeadLetter, 'bytes' | 'headers'>, Contents {}
+export interface DeadLetter extends Omit<StoredDeadLetter, 'bytes' | 'cursor' | 'headers'>, Contents {}
 
 export interface Settled {
   state: 'acked' | 'ready' | 'delayed' | 'dead' | 'cancelled'
@@ -87,13 +95,12 @@ export interface Operations {
   /** Ends a claim: the message is done */
   ack: { args: { token: Token; result?: unknown }; answer: Settled }
   /** Ends a claim, and counts a failed attempt */
-  fail: { args: { token: Token; reason?: string }; answer: Settled }
+  fail: { args: Advancing & { reason?: string }; answer: Settled }
   /** Ends a claim, and counts no attempt */
-  release: { args: { token: Token }; answer: Settled }
+  release: { args: Advancing; answer: Settled }
   /** Extends the lease of a claim */
   extend: {
-    args: {
-      token: Token
+    args: Advancing & {
       /** From now. Default: the queue's. @asType integer @minimum 1 @maximum 3600000 */
       leaseMs?: number
     }

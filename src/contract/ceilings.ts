@@ -7,8 +7,9 @@ import { LimitError } from './errors.js'
 export const CEILINGS = {
   /** The names and values of one message's headers. */
   maxHeaderBytes: 64 * 1024,
-  /** Each renewal of the claim carries its progress. */
+  /** Each renewal of the claim carries its progress and its cursor. */
   maxProgressBytes: 64 * 1024,
+  maxCursorBytes: 64 * 1024,
   maxResultBytes: 16 * 1024 * 1024,
   /** The groups of one topic. A publish stores a copy in each, in one atomic step. */
   maxGroups: 10_000,

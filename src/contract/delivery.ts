@@ -65,6 +65,9 @@ export interface Delivery<T> extends AsyncDisposable {
    * a `LeaseLostError` when the lease has ended.
    */
   readonly signal: AbortSignal
+  /** The last value of `advance()`, in this delivery of the message or in an earlier one. At first `undefined`. */
+  // biome-ignore lint/suspicious/noExplicitAny: as from `JSON.parse`. With `unknown`, `({ cursor = 0 })` would need a cast
+  readonly cursor: any
   /** True once you have called a settlement, and when the claim has ended. */
   readonly settled: boolean
   /** Marks the message as done. `result` is kept as its outcome, and must be a JSON value. */
@@ -130,6 +133,14 @@ export interface Delivery<T> extends AsyncDisposable {
   extend(ms: number): Promise<'extended' | 'stale' | 'capped'>
   /** Shows that the handler is still at work: `maxLeaseMs` begins anew. Events show `value` at once, `peek` within a second. */
   progress(value?: unknown): void
+  /**
+   * Says how far the work has come: the next delivery of the message gets this JSON value as its `cursor`. The store has the value
+   * within a second, and at once with a release or a failure. `maxLeaseMs` begins anew.
+   *
+   * Does nothing for `undefined` and `null`, and after the claim has ended. Throws `PayloadError` for a value that JSON would
+   * change, `LimitError` above 64 KiB, and `UnsupportedError` on a backend without `features.cursors`.
+   */
+  advance(cursor: unknown): void
   /**
    * Adds a line to the log of the message. `peek` shows the line within a second, and later with the retry, the dead letter or
    * the finished message. A message keeps its last 100 lines, and a line its first 1,000 characters.

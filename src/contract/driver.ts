@@ -27,6 +27,7 @@ import type {
   HeadSearch,
   HistoryPage,
   InspectedMessage,
+  NewCursor,
   NewLines,
   Page,
   Paged,
@@ -194,6 +195,8 @@ export interface Claim {
    * when 0. A requeued dead letter begins at 0.
    */
   readonly lostLeases?: number
+  /** The last stored value of `delivery.advance()`, as JSON. */
+  readonly cursor?: Uint8Array
   /** Lower numbers come first. */
   readonly priority: number
   readonly key?: string
@@ -217,9 +220,14 @@ export interface CarriedMessage {
 
 /**
  * How a claim ends. A command whose token is not that of the live claim changes nothing and is answered with `'stale'`.
- * A live claim gets its `log` first, even if the store then refuses the command.
+ * A live claim gets its `log` and its `newCursor` first, even if the store then refuses the command.
  */
-export type SettleCommand = { readonly id: string; readonly token: string; readonly log?: NewLines } & (
+export type SettleCommand = {
+  readonly id: string
+  readonly token: string
+  readonly log?: NewLines
+  readonly newCursor?: NewCursor
+} & (
   | {
       /** The message is done. `result` is kept with its outcome. With `carry` it counts as forwarded. */
       readonly kind: 'ack'
@@ -284,6 +292,7 @@ export interface Renewal {
   /** Replaces the progress that `peek` shows. */
   readonly progress?: Uint8Array
   readonly log?: NewLines
+  readonly newCursor?: NewCursor
 }
 
 export interface RenewResult {

@@ -47,6 +47,8 @@ export interface DriverFeatures {
    * this flag the engine refuses the setting, and sends no log.
    */
   readonly history?: boolean
+  /** A message keeps its cursor until it has ended. Without this flag the engine refuses `resumable` and `delivery.advance`. */
+  readonly cursors?: boolean
   /**
    * Any request of a driver upgrades a store of an older release, even a read. So monitoring calls `Backend.queues()` first,
    * which changes nothing.

@@ -20,6 +20,14 @@ export interface NewLines {
   readonly written: number
 }
 
+/** Replaces the cursor of a claimed message. */
+export interface NewCursor {
+  /** JSON. */
+  readonly bytes: Uint8Array
+  /** How many cursors the claim has written. By this number the store skips a renewal that comes late. Absent: skips none. */
+  readonly written?: number
+}
+
 export interface QueueStats {
   readonly ready: number
   readonly delayed: number
@@ -89,6 +97,8 @@ export interface StoredMessage {
   readonly leaseExpiresAt?: number
   readonly consumer?: string
   readonly progress?: Uint8Array
+  /** The last stored value of `delivery.advance()`, as JSON. */
+  readonly cursor?: Uint8Array
   /** The message is claimed, and `cancel` has answered `'cancelling'` for it. Absent otherwise. */
   readonly cancelRequested?: true
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
@@ -109,6 +119,8 @@ export interface StoredDeadLetter {
   readonly headers?: Readonly<Record<string, string>>
   readonly enqueuedAt: number
   readonly deadAt: number
+  /** The last stored value of `delivery.advance()`, as JSON. */
+  readonly cursor?: Uint8Array
   /** Why its attempts failed, oldest first. The last {@link ERRORS_KEPT} are kept. */
   readonly errors: readonly string[]
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
@@ -188,16 +200,16 @@ export type StoredOutcome =
  * - `'unknown'`: the queue never had it, it was purged, or `retention` is over.
  */
 export type Explanation<Progress = unknown> =
-  | (Tried & { readonly state: 'paused' | 'ready'; readonly ahead: number; readonly hasMoreAhead?: true })
-  | (Tried & {
+  | (Tried<Progress> & { readonly state: 'paused' | 'ready'; readonly ahead: number; readonly hasMoreAhead?: true })
+  | (Tried<Progress> & {
       readonly state: 'limited'
       readonly ahead: number
       readonly hasMoreAhead?: true
       readonly limit: ClaimLimit
       readonly until?: number
     })
-  | (Tried & { readonly state: 'delayed'; readonly dueAt: number })
-  | (Tried & {
+  | (Tried<Progress> & { readonly state: 'delayed'; readonly dueAt: number })
+  | (Tried<Progress> & {
       readonly state: 'claimed'
       readonly consumer: string
       readonly claimedAt: number
@@ -209,14 +221,23 @@ export type Explanation<Progress = unknown> =
       /** A message of `ifExists: 'again'` waits for the end of this claim. A cancel ends both. Absent otherwise. */
       readonly hasFollowUp?: true
     })
-  | { readonly state: 'dead' | 'dead-elsewhere'; readonly reason: string; readonly endedAt: number }
+  | (Resumed<Progress> & {
+      readonly state: 'dead' | 'dead-elsewhere'
+      readonly reason: string
+      readonly endedAt: number
+    })
   | { readonly state: 'done' | 'cancelled' | 'expired'; readonly endedAt: number }
   | { readonly state: 'unknown' }
 
 /** What holds ready messages back. `'retryAfter'`: a handler has thrown a `RetryAfter`. */
 export type ClaimLimit = 'maxClaimed' | 'perKey' | 'rate' | 'retryAfter'
 
-interface Tried {
+interface Resumed<Cursor> {
+  /** The last stored value of `delivery.advance()`. Absent if there is none. */
+  readonly cursor?: Cursor
+}
+
+interface Tried<Cursor> extends Resumed<Cursor> {
   /** The attempt that is under way, or comes next. From 1. */
   readonly attempt: number
   readonly lastError?: string

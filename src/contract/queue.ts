@@ -222,6 +222,8 @@ export interface QueuedMessage<T> {
   readonly consumer: string | undefined
   /** The last value of `delivery.progress()`. */
   readonly progress: unknown
+  /** The last stored value of `delivery.advance()`. Absent if there is none. */
+  readonly cursor?: unknown
   /** `queue.cancel()` was called, and the claim has not ended yet. Absent otherwise. */
   readonly cancelRequested?: true
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
@@ -273,6 +275,8 @@ export interface DeadLetter<T> {
   readonly enqueuedAt: number
   /** Epoch milliseconds. */
   readonly deadAt: number
+  /** The last stored value of `delivery.advance()`. Absent if there is none. */
+  readonly cursor?: unknown
   /** Why its attempts failed, oldest first. The last ten are kept. */
   readonly errors: readonly string[]
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */

@@ -232,6 +232,7 @@ export const afterAbortOption = { afterAbort: oneOf('keep', 'discard') } satisfi
 export const handlerOptions = {
   ...afterAbortOption,
   storeResult: boolean,
+  resumable: boolean,
   timeoutMs: duration(1),
 } satisfies Rules<HandlerOptions>
 

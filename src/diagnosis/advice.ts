@@ -6,6 +6,7 @@ import type { Backend, Explanation, InspectedMessage, Retention, StoredFinished 
 import type { Advice, AnyAction, AnyRemedy } from '../contract/finding.js'
 import { FOLLOW_UP, followedId, wantsReport } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
+import { withValues } from '../engine/store/stored-result.js'
 import { findFinished } from '../queue/history.js'
 import { firstLine } from './errors.js'
 import { onDriver } from './open.js'
@@ -17,12 +18,12 @@ const WAIT_OR_SCALE = 'Wait, or let more consumers work.'
 const MAX_QUOTED = 200
 
 export interface AdviceOptions {
-  /** The words quote no progress and no result. */
+  /** The words quote no progress, no cursor and no result. */
   readonly hidesPayloads?: boolean
 }
 
 export interface MessageAdvice {
-  /** Its `progress` is `Encoded`, so that no number is rounded. */
+  /** Its `progress` and its `cursor` are `Encoded`, so that no number is rounded. */
   readonly explanation: Explanation
   readonly advice: Advice
   /** Absent if the message has ended, or if the driver has no `inspect`. */
@@ -76,8 +77,7 @@ export async function adviseOnMessage(
   const isLatest = stored.state === 'unknown' || ('endedAt' in stored && stored.endedAt === finished?.endedAt)
   const known = { ...options, queue, id, isPaused: paused, retention }
   if (number !== undefined || (finished && isLatest)) return adviseOnFinished(finished, stored, known)
-  const explanation =
-    stored.state === 'claimed' && stored.progress ? { ...stored, progress: storedJson(stored.progress) } : stored
+  const explanation = withValues(stored, storedJson)
   const blockedBy = message?.state === 'ready' ? message.blockedBy : undefined
   const context = { ...known, key: message?.key, blockedBy }
   return { explanation, advice: adviceOf(describe(explanation, context), notesOn(explanation, context)), message }
@@ -94,11 +94,12 @@ function adviseOnFinished(finished: StoredFinished | undefined, outcome: Explana
   return { explanation, advice: adviceOf([reason, remedy], notes), message: undefined, finished }
 }
 
-function notesOn(explanation: Explanation, { key, blockedBy }: Context): string[] {
+function notesOn(explanation: Explanation, { key, blockedBy, hidesPayloads }: Context): string[] {
   const blocker = blockedBy === undefined ? '' : ` The message ${shellWord(blockedBy)} holds that key.`
   return [
     key !== undefined && `Its key is ${shellWord(key)}.${blocker}`,
     'lastError' in explanation && `Last error: ${firstLine(explanation.lastError ?? '')}`,
+    'cursor' in explanation && !hidesPayloads && `Cursor: ${quoted(explanation.cursor)}`,
     'hasFollowUp' in explanation &&
       'A follow-up waits with a newer payload, and comes when this claim has ended. A cancel ends both.',
   ].filter((note) => note !== false)

@@ -2,6 +2,7 @@
  * Reads the facts for a diagnosis. Each read is bounded, and the counts decide which are needed. So an idle queue costs one
  * read of its settings.
  */
+import { isDeepStrictEqual } from 'node:util'
 import type { ClaimLimit, QueueDriver, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
 import { firstLine, groupOf } from './errors.js'
 
@@ -30,10 +31,10 @@ export interface Details {
   readonly retries: Failures | undefined
 }
 
-export interface SeenClaim extends Pick<StoredMessage, 'id' | 'key' | 'attempt' | 'progress'> {
+export interface SeenClaim extends Pick<StoredMessage, 'id' | 'key' | 'attempt' | 'progress' | 'cursor'> {
   readonly consumer: string
   readonly claimedAt: number
-  /** When it began, or when a read first showed its present progress. The store does not keep the time of a progress. */
+  /** When it began, or when a read first showed its present progress and cursor. The store does not keep their times. */
   readonly quietSince: number
 }
 
@@ -84,18 +85,18 @@ export async function readDetails(driver: QueueDriver, { at, stats }: Sample, be
 /** The store lists the oldest claim first. */
 async function readClaims(driver: QueueDriver): Promise<SeenClaim[]> {
   const { items } = await driver.list('claimed', { limit: 2 * MAX_CLAIMS_KEPT })
-  return items.map(({ id, key, attempt, progress, consumer = '', claimedAt = 0 }) => {
+  return items.map(({ id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 }) => {
     // The copy lets go of the reply, which has the payloads too.
     const optional = { ...(key !== undefined && { key }), ...(progress && { progress: Uint8Array.from(progress) }) }
-    return { id, attempt, consumer, claimedAt, quietSince: claimedAt, ...optional }
+    return { id, attempt, consumer, claimedAt, quietSince: claimedAt, ...optional, ...(cursor && { cursor }) }
   })
 }
 
 function withQuietTime(claim: SeenClaim, now: number, before: Details | undefined): SeenClaim {
-  const { id, claimedAt, progress } = claim
-  if (!progress) return claim
+  const { id, claimedAt, progress, cursor } = claim
+  if (!progress && !cursor) return claim
   const seen = before?.claims.find((each) => each.id === id && each.claimedAt === claimedAt)
-  const isSame = seen?.progress !== undefined && Buffer.compare(seen.progress, progress) === 0
+  const isSame = seen && isDeepStrictEqual([seen.progress, seen.cursor], [progress, cursor])
   return { ...claim, quietSince: isSame ? seen.quietSince : now }
 }
 

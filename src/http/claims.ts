@@ -9,7 +9,7 @@
 
 import { claimedAtOf } from '../contract/clock.js'
 import type { Encoded } from '../contract/codec.js'
-import type { Claim, SettleState } from '../contract/driver.js'
+import type { Claim, NewCursor, SettleState } from '../contract/driver.js'
 import { describeValue } from '../contract/errors.js'
 import { parseExactly } from '../contract/exact-json.js'
 import { isRequest } from '../contract/names.js'
@@ -19,7 +19,7 @@ import { backoffMs } from '../engine/claims/failure.js'
 import { withReport } from '../engine/claims/report.js'
 import { receiveOne } from '../engine/consumer/receive.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { encodeResultBy } from '../engine/store/stored-result.js'
+import { encodeCursor, encodeResultBy } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
 import { type Context, formatJson } from './http-call.js'
 import { type ClaimToken, decodeToken, encodeToken, showMessage, tokenOf } from './wire.js'
@@ -28,6 +28,11 @@ const RECEIVE_MS = 20_000
 
 /** A claim that a client has. It lacks the payload, which a waiting stream would keep in memory. */
 export type Delivered = ClaimToken & { readonly claimedAt: number }
+
+interface OnClaim {
+  readonly token: string
+  readonly cursor?: Encoded
+}
 
 interface Handover {
   /** Claims the next message, and takes it from the engine. */
@@ -83,24 +88,34 @@ export async function ack(context: Context, { token, result }: { token: string; 
   })
 }
 
-export function release(context: Context, { token }: { token: string }): Promise<object> {
-  return settle(context, decodeToken(token), RELEASE)
+export function release(context: Context, args: OnClaim): Promise<object> {
+  return settle(context, decodeToken(args.token), { ...RELEASE, ...cursorIn(args, context.open) })
 }
 
-export function fail(context: Context, { token = '', reason = 'the client gave no reason' }): Promise<object> {
+export function fail(context: Context, args: OnClaim & { reason?: string }): Promise<object> {
+  const { token, reason = 'the client gave no reason' } = args
+  const cursor = cursorIn(args, context.open)
   const claim = decodeToken(token)
   // A requester waits for the error, so no other attempt follows.
   if (isRequest(claim.id)) return settle(context, claim, { kind: 'dead-letter', reason })
   const delayMs = backoffMs({}, claim.attempt, context.open.clock.random())
-  return settle(context, claim, { kind: 'requeue', delayMs, countAttempt: true, reason })
+  return settle(context, claim, { kind: 'requeue', delayMs, countAttempt: true, reason, ...cursor })
 }
 
-export async function extend({ open }: Context, args: { token: string; leaseMs?: number }): Promise<object> {
+export async function extend({ open }: Context, args: OnClaim & { leaseMs?: number }): Promise<object> {
   const { id, token } = decodeToken(args.token)
   const { leaseMs = consumerOptions(open, {}).leaseMs } = args
-  const [result] = await open.request((driver) => driver.renew([{ id, token, leaseMs }]))
+  const renewal = { id, token, leaseMs, ...cursorIn(args, open) }
+  const [result] = await open.request((driver) => driver.renew([renewal]))
   if (!result || result.state === 'stale') throw staleError(id)
   return { ...result, state: result.state === 'renewed' ? 'extended' : 'cancelled' }
+}
+
+/** Refuses a number that JavaScript would round, because any worker may get the cursor. A `null` passes on every backend. */
+function cursorIn({ cursor }: OnClaim, { backend }: OpenQueue<unknown>): { readonly newCursor?: NewCursor } {
+  const value = cursor ? parseExactly(Buffer.from(cursor.bytes).toString(), 'cursor') : null
+  const bytes = value !== null && encodeCursor(backend, value)
+  return bytes ? { newCursor: { bytes } } : {}
 }
 
 /** Rejects unless the message of a token is claimed. Writes nothing. */

@@ -25,7 +25,7 @@ const HEARTBEAT = Buffer.from(':\n\n')
 /** The objects that all requests to one server share. */
 export interface Shared {
   readonly options: Required<HttpLimits>
-  /** No payload, header, progress or result may leave. */
+  /** No payload, header, cursor, progress or result may leave. */
   readonly hidePayloads: boolean
   readonly incoming: Budget
   readonly outgoing: Budget

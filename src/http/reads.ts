@@ -23,9 +23,9 @@ export const PAGE_BYTES = 8 * 1_048_576
 /** A shorter listing goes out in one piece, so an error on the way still gets its status. */
 const PIECE_BYTES = 262_144
 /** The error of a result may quote it. */
-const CONTENT = new Set(['bytes', 'headers', 'progress', 'log', 'result', 'resultError'])
+const CONTENT = new Set(['bytes', 'headers', 'progress', 'cursor', 'log', 'result', 'resultError'])
 
-type Listed = Pick<StoredMessage, 'bytes' | 'progress'>
+type Listed = Pick<StoredMessage, 'bytes'>
 type ReadPage = (driver: QueueDriver, page: Page) => Promise<Paged<Listed>>
 
 export function peek(context: Context, { state, limit }: { state?: StoredMessage['state']; limit?: number }) {
@@ -45,7 +45,7 @@ async function list({ open, httpCall }: Context, reads: readonly ReadPage[], lim
   let piece: Buffer[] = [Buffer.from('{"messages":[')]
   let [count, size] = [0, 0]
   for await (const message of messagesOf(open, reads, limit)) {
-    const shown = shared.hidePayloads ? withoutContent(message) : showItem(open, message)
+    const shown = shared.hidePayloads ? withoutContent(message) : showMessage(open, message)
     const item = Buffer.from((count++ === 0 ? '' : ',') + stringify(shown))
     piece.push(item)
     size += item.length
@@ -75,10 +75,6 @@ async function* messagesOf(open: OpenQueue<unknown>, reads: readonly ReadPage[],
       yield* page
     }
   }
-}
-
-function showItem(open: OpenQueue<unknown>, { progress, ...message }: Listed): object {
-  return { ...showMessage(open, message), progress: progress && storedJson(progress) }
 }
 
 /** Leaves out all that `hidePayloads` hides. */

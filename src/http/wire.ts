@@ -6,6 +6,7 @@ import type { Claim } from '../contract/driver.js'
 import { STEP, wantsReport } from '../contract/names.js'
 import { integer, name } from '../contract/options.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { withValues } from '../engine/store/stored-result.js'
 import { Refusal } from './errors.js'
 
 /** No backend makes a longer token. On etcd a part of it goes into a key. */
@@ -43,5 +44,9 @@ export function showMessage(
   { bytes, ...message }: { readonly bytes: Uint8Array },
 ): object {
   const payload = codec?.name === 'json' ? storedJson(bytes) : undefined
-  return { headers: {}, ...message, ...(payload ? { payload } : { payloadBase64: asBuffer(bytes).toString('base64') }) }
+  return {
+    headers: {},
+    ...withValues(message, storedJson),
+    ...(payload ? { payload } : { payloadBase64: asBuffer(bytes).toString('base64') }),
+  }
 }

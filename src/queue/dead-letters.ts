@@ -2,6 +2,7 @@ import type { StoredDeadLetter } from '../contract/driver.js'
 import { callable, name } from '../contract/options.js'
 import type { DeadLetter, DeadLetterFilter } from '../contract/queue.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
+import { withValues } from '../engine/store/stored-result.js'
 import { changeLetters, type DeadLetterVerb, scanOfAll } from './dead-scan.js'
 import { tryDecode } from './listing.js'
 import { pages } from './paging.js'
@@ -62,7 +63,7 @@ export class DeadLetters<T> implements AsyncIterable<DeadLetter<T>> {
   }
 
   async #letter(stored: StoredDeadLetter): Promise<DeadLetter<T>> {
-    const { key, headers = {}, ...rest } = stored
+    const { key, headers = {}, ...rest } = withValues(stored)
     return { ...rest, payload: await tryDecode(this.#queue, stored.bytes), key, headers }
   }
 }

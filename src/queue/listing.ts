@@ -3,7 +3,7 @@ import type { Explanation, StoredMessage } from '../contract/driver.js'
 import type { QueuedMessage } from '../contract/queue.js'
 import { decode } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
-import { decodeResult } from '../engine/store/stored-result.js'
+import { withValues } from '../engine/store/stored-result.js'
 import { pages } from './paging.js'
 
 /** Lists messages without claiming them, one state after the other. */
@@ -23,16 +23,23 @@ export async function* listing<T>(
 
 /** Reads where a message is, and why. */
 export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Explanation> {
-  const explanation = await queue.call((driver) => driver.explain(id))
-  if (explanation.state !== 'claimed' || !explanation.progress) return explanation
-  return { ...explanation, progress: decodeResult(explanation.progress).result }
+  return withValues(await queue.call((driver) => driver.explain(id)))
 }
 
 async function toQueuedMessage<T>(queue: OpenQueue<T>, stored: StoredMessage): Promise<QueuedMessage<T>> {
-  const { key, headers = {}, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress, ...rest } = stored
+  const {
+    key,
+    headers = {},
+    lastError,
+    dueAt,
+    claimedAt,
+    leaseExpiresAt,
+    consumer,
+    progress,
+    ...rest
+  } = withValues(stored)
   const payload = await tryDecode(queue, stored.bytes)
-  const value = progress && decodeResult(progress).result
-  return { ...rest, payload, key, headers, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress: value }
+  return { ...rest, payload, key, headers, lastError, dueAt, claimedAt, leaseExpiresAt, consumer, progress }
 }
 
 /** Decodes a payload for a listing. Returns `undefined` if it does not decode. */

@@ -27,10 +27,12 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   declare readonly output?: O
 
   /** As `queue.work`, but `storeResult` is on unless you turn it off. */
-  override async work(
-    handler: (delivery: Delivery<I>) => O | PromiseLike<O>,
-    options: ConsumeOptions = {},
-  ): Promise<Summary> {
+  override work(handler: (delivery: Delivery<I>) => O | PromiseLike<O>, options?: ConsumeOptions): Promise<Summary>
+  override work(
+    handler: (delivery: Delivery<I>) => AsyncGenerator<unknown, O>,
+    options: ConsumeOptions & { readonly resumable: true },
+  ): Promise<Summary>
+  override async work(handler: (delivery: Delivery<I>) => unknown, options: ConsumeOptions = {}): Promise<Summary> {
     const checked = checkOptions(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }

@@ -170,10 +170,10 @@ describe('stuck', () => {
       expect(await queue.diagnose()).toMatchObject([{ code: 'stuck', severity: 'warning', sentence }])
     }))
 
-  it('spares a long job until its progress ends', () =>
+  it.each(['progress', 'advance'])('spares a long job until its last call of %s', (method) =>
     scene({}, async ({ queue, work, sendEvery, codes }) => {
       const report = async (delivery) => {
-        for (let page = 0; page < 20; page += 1) await frames(5 * SECOND).then(() => delivery.progress(page))
+        for (let page = 0; page < 20; page += 1) await frames(5 * SECOND).then(() => delivery[method](page))
         await never()
       }
       work(4, (delivery) => (delivery.id === 'job-1' ? report(delivery) : frames(200)))
@@ -183,7 +183,8 @@ describe('stuck', () => {
       expect(await watch(queue, 40)).toEqual([])
       const sentence = expect.stringContaining('its progress has not changed for')
       expect(await watch(queue, 50)).toMatchObject([{ code: 'stuck', sentence }])
-    }))
+    }),
+  )
 })
 
 describe('failing', () => {

@@ -18,7 +18,10 @@ interface PeekOptions extends OutputOptions {
 }
 
 type Notes = Partial<
-  Pick<QueuedMessage<unknown>, 'consumer' | 'claimedAt' | 'progress' | 'cancelRequested' | 'lastError' | 'log'>
+  Pick<
+    QueuedMessage<unknown>,
+    'consumer' | 'claimedAt' | 'progress' | 'cursor' | 'cancelRequested' | 'lastError' | 'log'
+  >
 >
 
 /** A message or a dead letter, as this verb shows it. */
@@ -66,11 +69,12 @@ async function* messagesOf(queue: Queue, options: PeekOptions, tally: { read: nu
     tally.read += 1
     if (wanted !== undefined && message.key !== wanted) continue
     const { id, state, priority, attempt, enqueuedAt, key, payload } = message
-    const { consumer, claimedAt, progress, cancelRequested, lastError, log } = message
+    const { consumer, claimedAt, progress, cursor, cancelRequested, lastError, log } = message
     const notes = {
       consumer,
       claimedAt,
       progress,
+      ...(cursor !== undefined && { cursor }),
       ...(cancelRequested && { cancelRequested }),
       lastError,
       ...(log && { log }),
@@ -89,11 +93,12 @@ function rowOf({ id, state, priority, attempt, enqueuedAt, key, payload, ...note
   return [shellWord(id), state, priority, attempt, age(enqueuedAt), shownKey, cut(jsonOf(payload)), notesOf(notes)]
 }
 
-function notesOf({ consumer, claimedAt, progress, cancelRequested, lastError, log }: Notes): string {
+function notesOf({ consumer, claimedAt, progress, cursor, cancelRequested, lastError, log }: Notes): string {
   const notes = [
     claimedAt !== undefined && `held by ${consumer} for ${age(claimedAt)}`,
     cancelRequested && 'cancel requested',
     progress !== undefined && `progress ${cut(jsonOf(progress))}`,
+    cursor !== undefined && `cursor ${cut(jsonOf(cursor))}`,
     lastError !== undefined && `last error: ${cut(lastError)}`,
     log && `last log: ${cut(log.at(-1)?.text ?? '')}`,
   ]

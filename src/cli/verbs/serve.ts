@@ -11,7 +11,10 @@ export function addServe(program: Command): void {
     .option('--host <address>', 'the address to listen on', '127.0.0.1')
     .option('--port <number>', 'the port to listen on; 0 takes a free one', wholeNumber(0, 65_535), PORT)
     .option('--read-only', 'refuse all changes')
-    .option('--hide-payloads', "show no payloads, headers, progress or results. A handler's own errors still show")
+    .option(
+      '--hide-payloads',
+      "show no payloads, headers, cursors, progress or results. A handler's own errors still show",
+    )
     .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
     .addHelpText('after', `\nThe URL ${MEMORY} makes a broker to try things with. MILLRACE_KEY sets the key.`)
     .action(async (url, options) => {

@@ -16,8 +16,8 @@ export function stuck(facts: Facts): Finding | undefined {
   const limitMs = Math.max(MIN_MS, Math.min(comparedMs, aloneMs))
   const [oldest, ...others] = claims.filter(({ quietSince }) => now - quietSince >= limitMs)
   if (!oldest) return undefined
-  const { id, consumer, claimedAt, quietSince, progress } = oldest
-  const quiet = progress ? `and its progress has not changed for ${age(quietSince, now)}` : 'without progress'
+  const { id, consumer, claimedAt, quietSince, progress, cursor } = oldest
+  const quiet = progress || cursor ? `and its progress has not changed for ${age(quietSince, now)}` : 'without progress'
   const more = others.length > 0 ? ` ${countIs(others.length, 'other message')} stuck too.` : ''
   const isSure = now - quietSince >= comparedMs
   return {

@@ -15,10 +15,11 @@ export const ACK: Command = { kind: 'ack' }
 /** Releases a message that user code has seen. */
 export const RELEASE: Command = { kind: 'release', delivered: true }
 
-/** Adds the lines that no renewal has stored. */
-export function withLog(command: SettleCommand, lease: Lease): SettleCommand {
+/** Adds the lines that no renewal has stored, and the cursor of a message that may come again. */
+export function withNotes(command: SettleCommand, lease: Lease): SettleCommand {
   const log = lease.log?.unconfirmed
-  return log ? { ...command, log } : command
+  const newCursor = command.kind !== 'ack' && lease.cursor
+  return log || newCursor ? { ...command, ...(log && { log }), ...(newCursor && { newCursor }) } : command
 }
 
 export function forClaim(command: Command, claim: Claim, queue: Pick<AnyQueue, 'settings'>): SettleCommand {

@@ -9,7 +9,7 @@ import { boolean, checkOptions, delay, duration } from '../../contract/options.j
 import type { EnqueueOptions, ForwardTarget } from '../../contract/queue.js'
 import { enqueueOptions } from '../../contract/rules.js'
 import { describeReason } from '../reporting/describe.js'
-import { encodeResult } from '../store/stored-result.js'
+import { decodeResult, encodeCursor, encodeResult } from '../store/stored-result.js'
 import { ackWith } from './ack-with.js'
 import { ACK, RELEASE } from './commands.js'
 import { fail, type Policies, withStack } from './failure.js'
@@ -79,6 +79,10 @@ export class DeliveryHandle<T> implements Delivery<T> {
     this.#isSignalRead = true
     return this.runSignal
   }
+  get cursor(): unknown {
+    const bytes = this.held.lease.cursor?.bytes ?? this.held.claim.cursor
+    return bytes && decodeResult(bytes).result
+  }
   get settled(): boolean {
     return this.held.isSettled
   }
@@ -130,6 +134,14 @@ export class DeliveryHandle<T> implements Delivery<T> {
   progress = (value?: unknown): void => {
     this.renewals.heartbeat(this.held, value === undefined ? undefined : encodeResult(value, 'progress'))
     this.held.reporter.onProgress(this.id, value)
+  }
+
+  /** A getter, so that only a handler with a cursor pays for the function. */
+  get advance(): (cursor: unknown) => void {
+    return (cursor) => {
+      const bytes = encodeCursor(this.held.queue.backend, cursor)
+      if (bytes) this.renewals.advance(this.held, bytes)
+    }
   }
 
   log = (line: unknown): void => {

@@ -20,7 +20,7 @@ import { isRequest, timeoutOf } from '../../contract/names.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { AckState, AckWatch } from './ack-watch.js'
-import { ACK, type Command, endOf, forClaim, withLog } from './commands.js'
+import { ACK, type Command, endOf, forClaim, withNotes } from './commands.js'
 import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
 import { isEndedWithClaim } from './end-signal.js'
 import { Lease } from './lease.js'
@@ -358,7 +358,7 @@ export class HeldClaim {
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(
-        withLog(forClaim(command, this.claim, this.queue), this.lease),
+        withNotes(forClaim(command, this.claim, this.queue), this.lease),
         this.#workload.settleBoundMs?.(),
       )
       // User code has left the message, and will not settle it again.

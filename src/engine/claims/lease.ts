@@ -3,10 +3,10 @@
  *
  * A lease only keeps times. `renewals.ts` talks to the store. Instants are by the clock of this process, except `expiresAt`.
  */
-import type { LogLine, Renewal } from '../../contract/driver.js'
+import type { LogLine, NewCursor, Renewal } from '../../contract/driver.js'
 import { LogBuffer } from './log-buffer.js'
 
-/** How long a value of `progress()` or a line of the log waits for newer ones before it is stored. `peek` shows it within a second. */
+/** How long a value of `progress()`, a cursor or a line of the log waits for newer ones before it is stored. `peek` shows it within a second. */
 const PROGRESS_MS = 500
 const NEVER = Number.POSITIVE_INFINITY
 
@@ -32,6 +32,7 @@ export class Lease {
   #progress: Uint8Array | undefined
   #progressDueAt = NEVER
   #log: LogBuffer | undefined
+  #cursor: NewCursor | undefined
   #isBehindWork: (() => boolean) | undefined
 
   constructor(terms: Terms, grant: Grant, sentAt: number) {
@@ -84,6 +85,17 @@ export class Lease {
     this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
   }
 
+  /** `undefined` until the handler advances. */
+  get cursor(): NewCursor | undefined {
+    return this.#cursor
+  }
+
+  advance(now: number, bytes: Uint8Array): void {
+    this.heartbeat(now, undefined)
+    this.#cursor = { bytes, written: (this.#cursor?.written ?? 0) + 1 }
+    this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
+  }
+
   onRenewed(grant: Grant, sentAt: number): void {
     this.#grant = grant
     this.#grantedAt = sentAt
@@ -126,11 +138,12 @@ export class Lease {
     this.#keptUntil = at
   }
 
-  /** Returns the terms of a renewal. It takes the progress and the log along, so they are not due any more. */
+  /** Returns the terms of a renewal. It takes the progress, the cursor and the log along, so they are not due any more. */
   beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
     this.#progressDueAt = NEVER
     const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)
     const log = this.#log?.unconfirmed
-    return { leaseMs, ...(this.#progress && { progress: this.#progress }), ...(log && { log }) }
+    const cursor = this.#cursor && { newCursor: this.#cursor }
+    return { leaseMs, ...(this.#progress && { progress: this.#progress }), ...(log && { log }), ...cursor }
   }
 }

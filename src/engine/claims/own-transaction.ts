@@ -20,7 +20,7 @@ import type { OpenQueue } from '../store/open-queue.js'
 import { encodeResultBy } from '../store/stored-result.js'
 import { AckWatch } from './ack-watch.js'
 import { ackCommand } from './ack-with.js'
-import { ACK, forClaim, withLog } from './commands.js'
+import { ACK, forClaim, withNotes } from './commands.js'
 import type { AnyQueue } from './context.js'
 import { type FailedDelivery, fail } from './failure.js'
 import type { HeldClaim } from './held-claim.js'
@@ -50,7 +50,7 @@ export function ackIn(held: HeldClaim, connection: object, value: unknown): Sett
   }
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim, queue)
-  return held.settleInTransaction(() => verbs.settle(connection, withLog(command, held.lease)))
+  return held.settleInTransaction(() => verbs.settle(connection, withNotes(command, held.lease)))
 }
 
 export async function ackWithin(
@@ -63,7 +63,7 @@ export async function ackWithin(
   const ack = result === undefined ? ACK : ackCommand(held, result)
   const send = async (): Promise<PendingAck | undefined> => {
     const command = forClaim(typeof ack === 'function' ? await ack() : ack, held.claim, held.queue)
-    return verbs.ack(transaction, withLog(command, held.lease) as SettleCommand & { kind: 'ack' })
+    return verbs.ack(transaction, withNotes(command, held.lease) as SettleCommand & { kind: 'ack' })
   }
   const failAttempt = (): Promise<Settlement> =>
     fail(delivery, new UnsettledError(id, 'the transaction of its ackWithin() was rolled back'))

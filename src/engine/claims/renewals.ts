@@ -48,6 +48,12 @@ export class Renewals {
     this.watch(claim)
   }
 
+  advance(held: HeldClaim, cursor: Uint8Array): void {
+    if (held.isOver) return
+    held.lease.advance(this.#now, cursor)
+    this.watch(held)
+  }
+
   log(held: HeldClaim, text: string): void {
     if (held.isOver) return
     const now = this.#now

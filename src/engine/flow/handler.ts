@@ -6,6 +6,7 @@
  */
 
 import { abortable } from 'abort-controller-x'
+import { isObservable, tap } from 'rxjs'
 import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
@@ -21,6 +22,7 @@ import { describeReason } from '../reporting/describe.js'
 import { encodeResultError } from '../store/stored-result.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import { type Stream, streamOf, takeValues } from './results.js'
+import { refuseToResume, resume } from './resumable.js'
 import { TimeLimit } from './time-limit.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
 
@@ -77,6 +79,8 @@ export class Work<V, R> {
    * handler's error if the value has no delivery that could fail.
    */
   run(value: V): Promise<void> {
+    const refusal = this.options.resumable && refuseToResume(value, this.deliveries)
+    if (refusal) return Promise.reject(refusal)
     this.#isBatch = Array.isArray(value)
     return new Promise((resolve, reject) => {
       const end = () => {
@@ -170,6 +174,7 @@ export class Work<V, R> {
     return isolate(() => {
       const result = this.handler(input, this.index)
       const stream = streamOf(result)
+      if (stream && this.options.resumable) return this.#resume(stream, deliveries[0] as DeliveryHandle<unknown>, limit)
       if (stream) return this.#takeStream(stream, deliveries, limit)
       return { kind: 'value', result: (limit ? limit.bound(result) : Promise.resolve(result)) as Promise<R> }
     })
@@ -188,6 +193,18 @@ export class Work<V, R> {
     const result = (limit ? limit.bound(taking) : taking).then((isComplete) => {
       if (!isComplete) call.kind = 'cut'
       return last
+    })
+    const call: Call<R> = { kind: 'stream', result }
+    return call
+  }
+
+  #resume(stream: Stream<R>, delivery: DeliveryHandle<unknown>, limit: TimeLimit | undefined): Call<R> {
+    if (isObservable(stream)) return this.#takeStream(stream.pipe(tap<R>(delivery.advance)), [delivery], limit)
+    const emit = (cursor: R): void => this.observer.onValue(cursor)
+    const resuming = resume(stream, { delivery, options: this.options, limit, emit })
+    const result = (limit ? limit.bound(resuming) : resuming).then((returned) => {
+      if (!returned) call.kind = 'cut'
+      return returned?.value
     })
     const call: Call<R> = { kind: 'stream', result }
     return call

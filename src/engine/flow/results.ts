@@ -5,7 +5,7 @@ import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
 
-type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
+export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
 export type Stream<R> = Observable<R> | AnyIterator<R>
 
 /** Returns the stream in the result of a handler, or `undefined` for a promise and for a plain value. */

@@ -7,7 +7,8 @@ import { isUtf8 } from 'node:buffer'
 import { checkCeiling } from '../../contract/ceilings.js'
 import { type AsyncCodec, asBuffer, json } from '../../contract/codec.js'
 import { asBytes, decodeBy, encodeBy, isCodecOutage } from '../../contract/codec-calls.js'
-import { describeValue, InvalidOptionError, PayloadError } from '../../contract/errors.js'
+import type { Backend, StoredMessage } from '../../contract/driver.js'
+import { describeValue, InvalidOptionError, PayloadError, UnsupportedError } from '../../contract/errors.js'
 import { printable } from '../../contract/safe-text.js'
 import { andThen } from '../async/deferred.js'
 import { describeReason } from '../reporting/describe.js'
@@ -26,6 +27,15 @@ export interface LoadedResult {
 export function encodeResult(result: unknown, field: 'result' | 'progress' = 'result'): Uint8Array {
   const bytes = encodeJson(result, field)
   checkCeiling(field === 'progress' ? 'maxProgressBytes' : 'maxResultBytes', bytes.byteLength)
+  return bytes
+}
+
+/** Returns `undefined` for a value that stands for no cursor. Throws as `encodeResult` does, and if the backend keeps no cursors. */
+export function encodeCursor(backend: Backend, cursor: unknown): Uint8Array | undefined {
+  if (!backend.features.cursors) throw new UnsupportedError(backend.name, 'cursors')
+  if (cursor === undefined || cursor === null) return undefined
+  const bytes = encodeJson(cursor, 'cursor')
+  checkCeiling('maxCursorBytes', bytes.byteLength)
   return bytes
 }
 
@@ -75,6 +85,21 @@ export async function decodeResultBy(
     if (isCodecOutage(error)) throw error
     return { result: undefined, resultError: describeReason(error) }
   }
+}
+
+type WithValues<S> = { [Field in keyof S]: Field extends 'progress' | 'cursor' ? unknown : S[Field] }
+
+/** Decodes the progress and the cursor of a message. */
+export function withValues<S extends object>(
+  stored: S,
+  decode = (bytes: Uint8Array): unknown => decodeResult(bytes).result,
+): WithValues<S> {
+  const { progress, cursor } = stored as Pick<StoredMessage, 'progress' | 'cursor'>
+  return {
+    ...stored,
+    ...(progress && { progress: decode(progress) }),
+    ...(cursor && { cursor: decode(cursor) }),
+  } as WithValues<S>
 }
 
 export function isEncodedResult(stored: Uint8Array): boolean {

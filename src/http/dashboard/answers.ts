@@ -72,7 +72,7 @@ export interface Content {
   readonly isCut: boolean
 }
 
-/** With `hidePayloads` it has no `payload`, `headers`, `progress`, `log` and `result`. In a listing it has no `headers` and no `log`. */
+/** With `hidePayloads` it has no `payload`, `headers`, `progress`, `cursor`, `log` and `result`. In a listing it has no `headers` and no `log`. */
 export interface Message {
   readonly id: string
   readonly state: Exclude<MessageState, 'finished'> | StoredFinished['state']
@@ -94,6 +94,7 @@ export interface Message {
   readonly payload?: Content
   readonly headers?: Readonly<Record<string, string>>
   readonly progress?: Content
+  readonly cursor?: Content
   readonly log?: readonly LogLine[]
   /** JSON, or a text that says why the result could not be stored. */
   readonly result?: Content
@@ -116,7 +117,7 @@ export interface SearchResult {
 
 /** `GET /queues/NAME/message?id=&number=`. A message that has ended has no `message`, unless the history keeps it. */
 export interface MessageDetail {
-  /** It has no `progress`, because `message` shows that. */
+  /** It has no `progress` and no `cursor`, because `message` shows those. */
   readonly explanation: Explanation
   readonly advice: Advice
   readonly message?: Message

@@ -76,7 +76,7 @@ export interface DashboardOptions extends HttpLimits {
   /** Refuses each action that `changes`, with status 403. Default false. */
   readonly readOnly?: boolean
   /**
-   * No payload, header, progress or result leaves by any route, so `receive` and `stream` get status 403. An error ends where
+   * No payload, header, cursor, progress or result leaves by any route, so `receive` and `stream` get status 403. An error ends where
    * Millrace or `JSON.parse` quotes a value. Ids, keys and the text of a handler's own error still show. Default false.
    */
   readonly hidePayloads?: boolean

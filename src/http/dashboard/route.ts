@@ -37,7 +37,7 @@ export interface RouteContext {
   readonly name: string
   readonly httpCall: HttpCall
   readonly readOnly: boolean
-  /** No payload, header, progress, log or result may leave, and no search may read one. */
+  /** No payload, header, cursor, progress, log or result may leave, and no search may read one. */
   readonly hidePayloads: boolean
   /** The streams of a workflow use one object, because its watchers share their reads. */
   readonly workflows: SharedByKey<Workflow>

@@ -132,7 +132,8 @@ export function explain(queue: QueueStore, id: string): Explanation<Uint8Array> 
     }
     default: {
       const { reason = '', at: endedAt } = message.ending as Ending
-      return state === 'dead' || state === 'dead-elsewhere' ? { state, reason, endedAt } : { state, endedAt }
+      if (state === 'dead') return { state, reason, endedAt, ...cursorOf(message) }
+      return state === 'dead-elsewhere' ? { state, reason, endedAt } : { state, endedAt }
     }
   }
 }
@@ -265,12 +266,17 @@ function storedMessage(message: Message): StoredMessage {
 
 function storedDeadLetter(message: Message): StoredDeadLetter {
   const { reason = '', attempts = 0, at: deadAt = 0 } = message.ending ?? {}
-  return { ...shown(message), reason, attempts, deadAt, errors: message.errors }
+  return { ...shown(message), reason, attempts, deadAt, errors: message.errors, ...cursorOf(message) }
 }
 
-function triesOf({ attempt, errors }: Message) {
+function cursorOf({ cursor }: Message): { readonly cursor: Uint8Array } | undefined {
+  return cursor && { cursor: Buffer.from(cursor.json) }
+}
+
+function triesOf(message: Message) {
+  const { attempt, errors } = message
   const lastError = errors.at(-1)
-  return { attempt, ...(lastError !== undefined && { lastError }) }
+  return { attempt, ...(lastError !== undefined && { lastError }), ...cursorOf(message) }
 }
 
 function holderOf({ dueAt: leaseExpiresAt }: Message, claim: ClaimRecord) {
@@ -308,7 +314,7 @@ function pageOf<T>(queue: QueueStore, state: Listed, page: Page, show: (message:
 function firstPage(messages: readonly Message[], limit: number): readonly Message[] {
   let bytes = 0
   const tooMuch = messages.findIndex((message, index) => {
-    bytes += message.size + sizeOfLog(message.log?.lines)
+    bytes += message.size + sizeOfLog(message.log?.lines) + (message.cursor?.json.length ?? 0)
     return index === limit || (index > 0 && bytes > PAGE_BYTES)
   })
   return tooMuch === -1 ? messages : messages.slice(0, tooMuch)

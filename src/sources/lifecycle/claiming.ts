@@ -1,6 +1,15 @@
 import { LOG_LINES_KEPT } from '../../contract/ceilings.js'
 import { isTransient } from '../../contract/checks.js'
-import type { Claim, ClaimReply, ClaimRequest, Losses, NewLines, Renewal, RenewResult } from '../../contract/driver.js'
+import type {
+  Claim,
+  ClaimReply,
+  ClaimRequest,
+  Losses,
+  NewCursor,
+  NewLines,
+  Renewal,
+  RenewResult,
+} from '../../contract/driver.js'
 import { WORKFLOW } from '../../contract/names.js'
 import { newSecret } from '../../contract/secret.js'
 import { readPayload } from './administration.js'
@@ -105,19 +114,28 @@ export function claimOf(message: Message, since: number): Claim {
   }
   if (message.key !== undefined) granted.key = message.key
   if (message.headers) granted.headers = message.headers
+  if (message.cursor) granted.cursor = Buffer.from(message.cursor.json)
   const lostLeases = message.errors.length > 0 ? countLostLeases(message) : 0
   if (lostLeases > 0) granted.lostLeases = lostLeases
   return granted
 }
 
 /** Extends a claim's lease, from now. */
-export function renew(queue: QueueStore, { id, token, leaseMs, progress, log }: Renewal): RenewResult {
+export function renew(queue: QueueStore, { id, token, leaseMs, progress, log, newCursor }: Renewal): RenewResult {
   const message = queue.findClaim(id, token)
   if (!message) return { state: 'stale', leaseMs: 0, leaseExpiresAt: 0 }
   if (log) appendLog(message, log)
+  if (newCursor) setCursor(message, newCursor)
   queue.updateClaim(message, progress ? { progress } : {}, queue.instantIn(queue.leaseFor(leaseMs)))
   const state = message.claim?.isCancelRequested ? 'cancelled' : 'renewed'
   return { state, leaseMs: message.dueAt - queue.nowRoundedUp, leaseExpiresAt: message.dueAt }
+}
+
+/** Replaces the cursor of a claimed message, unless the claim has stored a later one. */
+export function setCursor(message: Message, { bytes, written }: NewCursor): void {
+  const { fence } = message.claim as ClaimRecord
+  if (written && message.cursor?.fence === fence && message.cursor.written >= written) return
+  message.cursor = { json: Buffer.from(bytes).toString(), fence, written: written ?? 0 }
 }
 
 /** Adds to the log of a claimed message. A renewal may come twice or late, so this skips the lines that the log has seen. */

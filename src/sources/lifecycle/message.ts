@@ -68,6 +68,15 @@ export interface Message {
   ending: Ending | undefined
   /** Only after a handler has logged a line. */
   log?: Log | undefined
+  /** Only after a handler has advanced. */
+  cursor?: Cursor | undefined
+}
+
+export interface Cursor {
+  readonly json: string
+  /** The claim that has written it, and its number among the cursors of that claim. */
+  readonly fence: number
+  readonly written: number
 }
 
 export interface Log {

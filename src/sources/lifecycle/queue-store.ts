@@ -367,6 +367,7 @@ export abstract class QueueStore {
       message.headers = undefined
       message.errors = NO_ERRORS
       message.log &&= undefined
+      message.cursor &&= undefined
     }
     this.#endMove(message)
     this.changes.ended.push(message.id)

@@ -1,6 +1,6 @@
 import type { CarriedMessage, SettleCommand, SettleResult, SettleState } from '../../contract/driver.js'
 import { BackendUnavailableError, MillraceError } from '../../contract/errors.js'
-import { appendLog } from './claiming.js'
+import { appendLog, setCursor } from './claiming.js'
 import { planEnqueue } from './enqueueing.js'
 import { promoteFollowUp } from './follow-ups.js'
 import { removeStartOf, startCooldown } from './key-queues.js'
@@ -10,7 +10,7 @@ import { addError, doWhatIsDue, failAttempt, returnUncounted } from './upkeep.js
 
 /** Ends a claim. Changes nothing if the claim is not live, or if a forwarded message does not fit into its queue. */
 export function settle(queue: QueueStore, command: SettleCommand): SettleResult {
-  storeLog(queue, command)
+  storeNotes(queue, command)
   const result = carryOut(queue, command)
   promoteFollowUp(queue, command.id)
   return result
@@ -21,10 +21,11 @@ export function settleAll(queue: QueueStore, commands: readonly SettleCommand[])
   return commands.map((command) => settle(queue, command))
 }
 
-function storeLog(queue: QueueStore, { id, token, log }: SettleCommand): void {
-  const message = log && queue.findClaim(id, token)
+function storeNotes(queue: QueueStore, { id, token, log, newCursor }: SettleCommand): void {
+  const message = (log || newCursor) && queue.findClaim(id, token)
   if (!message) return
-  appendLog(message, log)
+  if (log) appendLog(message, log)
+  if (newCursor) setCursor(message, newCursor)
   queue.updateClaim(message, {})
 }
 

@@ -29,6 +29,7 @@ const FEATURES: DriverFeatures = {
   ephemeral: true,
   followUps: true,
   history: true,
+  cursors: true,
   leaseStepMs: 1,
   maxBatch: 100_000,
   maxBatchBytes: 512 * 1024 * 1024,

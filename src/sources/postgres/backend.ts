@@ -47,6 +47,7 @@ const FEATURES: DriverFeatures = {
   ephemeral: false,
   followUps: true,
   history: true,
+  cursors: true,
   upgradesOnUse: true,
   leaseStepMs: 1,
   maxBatch: 10_000,

@@ -68,6 +68,7 @@ function featuresOf(target: Target): DriverFeatures {
     followUps: true,
     upgradesOnUse: true,
     history: true,
+    cursors: true,
     leaseStepMs: 1,
     // One transaction stores this much without blocking the process for long.
     maxBatch: 10_000,

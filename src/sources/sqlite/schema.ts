@@ -142,6 +142,7 @@ CREATE INDEX millrace_history_by_id ON millrace_history (queue, id, number);
 CREATE INDEX millrace_history_by_key ON millrace_history (queue, key, number) WHERE key IS NOT NULL;
 CREATE TRIGGER millrace_history_removal AFTER DELETE ON millrace_queues
   BEGIN DELETE FROM millrace_history WHERE queue = old.id; END`,
+  'ALTER TABLE millrace_messages ADD COLUMN cursor TEXT',
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

@@ -17,6 +17,7 @@ import { atMostOnce } from './consumers/at-most-once.js'
 import { batches } from './consumers/batches.js'
 import { composedFlows } from './consumers/composed-flows.js'
 import { concurrency } from './consumers/concurrency.js'
+import { cursors } from './consumers/cursors.js'
 import { handOvers } from './consumers/hand-overs.js'
 import { limitedFlows } from './consumers/limited-flows.js'
 import { logs } from './consumers/logs.js'
@@ -96,7 +97,18 @@ const PARTS: Readonly<Record<string, readonly Concern[]>> = {
     ephemeralQueues,
     replies,
   ],
-  consumers: [waiting, settling, concurrency, batches, limitedFlows, atMostOnce, composedFlows, handOvers, logs],
+  consumers: [
+    waiting,
+    settling,
+    concurrency,
+    batches,
+    limitedFlows,
+    atMostOnce,
+    composedFlows,
+    handOvers,
+    logs,
+    cursors,
+  ],
   failures: [
     requeueing,
     whatCountsAsAFailure,

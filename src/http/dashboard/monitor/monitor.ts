@@ -79,7 +79,7 @@ export class Monitor {
     if (queue?.error) throw queue.error
     if (!queue?.reading || !queue.checked) throw new Refusal('NOT_FOUND', `there is no queue ${describeName(name)}`)
     const { details } = queue.checked
-    const claims = details.claims.map(({ quietSince: _, progress, ...claim }) => ({
+    const claims = details.claims.map(({ quietSince: _, cursor, progress = cursor, ...claim }) => ({
       ...claim,
       ...(progress && { progress: contentOf(progress, true) }),
     }))

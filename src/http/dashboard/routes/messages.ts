@@ -120,7 +120,7 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
     finished,
     message = finished,
   } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, number })
-  const { progress: _, ...shown } = { progress: undefined, ...explanation }
+  const { progress: _, cursor: __, ...shown } = { progress: undefined, cursor: undefined, ...explanation }
   return {
     explanation: shown,
     advice,

@@ -61,11 +61,16 @@ function factsOf(stored: Stored): Omit<Message, 'errors'> {
   return { ...facts, state, attempt, ...(dueAt !== undefined && { dueAt }), ...holder }
 }
 
-function contentsOf(stored: Stored, view: View, maxBytes: number): Pick<Message, 'payload' | 'progress' | 'result'> {
+function contentsOf(
+  stored: Stored,
+  view: View,
+  maxBytes: number,
+): Pick<Message, 'payload' | 'progress' | 'cursor' | 'result'> {
   if (view.hidePayloads) return {}
   const progress = 'progress' in stored && stored.progress && { progress: contentOf(stored.progress, true, maxBytes) }
+  const cursor = 'cursor' in stored && stored.cursor && { cursor: contentOf(stored.cursor, true, maxBytes) }
   const result = 'result' in stored && stored.result && { result: resultOf(stored.result, maxBytes) }
-  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress, ...result }
+  return { payload: contentOf(stored.bytes, view.isJson, maxBytes), ...progress, ...cursor, ...result }
 }
 
 function resultOf(stored: Uint8Array, maxBytes: number): Content {

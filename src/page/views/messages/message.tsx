@@ -83,7 +83,7 @@ function Actions({ queue, message: { id, state, number } }: { queue: string; mes
 }
 
 function Body({ message }: { message: Message }) {
-  const { errors, payload, progress, result, log, headers = {} } = message
+  const { errors, payload, progress, cursor, result, log, headers = {} } = message
   const headerFacts = Object.entries(headers).map(([name, value]): Fact => [name, <Text key={name}>{value}</Text>])
   return (
     <div class="columns top">
@@ -99,6 +99,11 @@ function Body({ message }: { message: Message }) {
         {result && (
           <Card title="Result" hint={describeContent(result)}>
             <Stored content={result} />
+          </Card>
+        )}
+        {cursor && (
+          <Card title="Cursor" hint="The next delivery goes on from here">
+            <Stored content={cursor} />
           </Card>
         )}
         {log && <Log lines={log} />}

@@ -26,7 +26,7 @@ export type MessageRow = readonly [
 
 /** The rare fields of a message, which share the column `details`. A later release may add more. */
 interface Details
-  extends Partial<Pick<Message, 'headers' | 'ttlMs' | 'whenExpired' | 'errors' | 'returns' | 'log'>>,
+  extends Partial<Pick<Message, 'headers' | 'ttlMs' | 'whenExpired' | 'errors' | 'returns' | 'log' | 'cursor'>>,
     Pick<Ending, 'reason' | 'stack' | 'attempts'> {
   readonly isCancelRequested?: boolean
   readonly progress?: string
@@ -66,7 +66,7 @@ export function parseRow(sent: MessageRow): Row {
   const { 18: dueAt, 19: number, 20: at } = sent
   const hasEnded = token === null && number !== undefined
   const details = sentDetails ?? NO_DETAILS
-  const { headers, ttlMs, whenExpired = 'drop', errors = NO_ERRORS, returns = 0, log } = details
+  const { headers, ttlMs, whenExpired = 'drop', errors = NO_ERRORS, returns = 0, log, cursor } = details
   const bytes = typeof hex === 'string' ? Buffer.from(hex, 'hex') : undefined
   const message: Message = {
     id: fromText(id),
@@ -91,6 +91,7 @@ export function parseRow(sent: MessageRow): Row {
     claim: undefined,
     ending: undefined,
     log,
+    cursor,
   }
   if (token !== null) {
     const isCancelRequested = details.isCancelRequested ?? false
@@ -140,7 +141,7 @@ export function columnsOf(message: Message, before: Row | undefined): Fields {
 }
 
 function detailsOf(message: Message, before: Details | undefined): string | undefined {
-  const { headers, ttlMs, whenExpired, errors, returns, log, claim, ending } = message
+  const { headers, ttlMs, whenExpired, errors, returns, log, cursor, claim, ending } = message
   const text = JSON.stringify({
     ...before,
     headers,
@@ -149,6 +150,7 @@ function detailsOf(message: Message, before: Details | undefined): string | unde
     errors: errors.length > 0 ? errors : undefined,
     returns: returns || undefined,
     log,
+    cursor,
     isCancelRequested: claim?.isCancelRequested || undefined,
     progress: toBase64(claim?.progress),
     reason: ending?.reason,

@@ -13,7 +13,7 @@ import type {
   StoredFinished,
   StoredMessage,
 } from '../../../contract/driver.js'
-import { recordIn } from './records.js'
+import { findCursor, recordIn } from './records.js'
 import { hexOf } from './tokens.js'
 import { arrayIn, bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
 
@@ -82,7 +82,7 @@ export function historyIn(reply: Reply): PagedHistory {
 
 function storedFinished(item: Fields): StoredFinished {
   const { number, state, attempts, errors, claimedAt, consumer, endedAt, result } = item
-  const { deliveryCount: _, ...message } = shown(item)
+  const { deliveryCount: _, cursor: __, ...message } = shown(item)
   return {
     number: numberIn(number),
     ...message,
@@ -106,7 +106,12 @@ export function inspectedIn(reply: Reply): InspectedMessage | undefined {
 }
 
 export function explanationIn(reply: Reply): Explanation<Uint8Array> {
-  const { state: text, tries, ahead, limit, endsAt, dueAt, holder, hasFollowUp, endedAt, reason } = fieldsIn(reply)
+  const { cursor, ...fields } = fieldsIn(reply)
+  return { ...stateIn(fields), ...(cursor && findCursor(bytesIn(cursor))) }
+}
+
+function stateIn(fields: Fields): Explanation<Uint8Array> {
+  const { state: text, tries, ahead, limit, endsAt, dueAt, holder, hasFollowUp, endedAt, reason } = fields
   const state = textIn(text) as Explanation['state']
   switch (state) {
     case 'ready':

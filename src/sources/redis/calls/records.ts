@@ -11,6 +11,7 @@ export interface MessageRecord {
   readonly size: number
   readonly enqueuedAt: number
   readonly bytes: Buffer
+  readonly cursor?: Buffer
   readonly key?: string
   readonly headers?: { readonly [name: string]: string }
 }
@@ -36,7 +37,8 @@ export function isLive(packed: Buffer): boolean {
 /** Reads the record of a message. `MESSAGE_LAYOUT` in `lua/constants.ts` has its layout. */
 export function recordIn(packed: Buffer): MessageRecord {
   const metaEnd = META + packed.readUInt32LE(META_SIZE)
-  const bytes = packed.subarray(metaEnd + packed.readUInt32LE(MORE_SIZE), packed.byteLength - ARRIVAL)
+  const moreEnd = metaEnd + packed.readUInt32LE(MORE_SIZE)
+  const bytes = packed.subarray(moreEnd, packed.byteLength - ARRIVAL)
   const record = {
     priority: packed.readUInt16LE(PRIORITY),
     attempt: packed.readUInt32LE(ATTEMPT),
@@ -45,6 +47,7 @@ export function recordIn(packed: Buffer): MessageRecord {
     enqueuedAt: packed.readDoubleLE(ENQUEUED_AT),
     bytes,
   }
+  if (moreEnd > metaEnd) Object.assign(record, findCursor(packed.subarray(metaEnd, moreEnd)))
   if (metaEnd === META) return record
   return Object.assign(record, JSON.parse(packed.toString('utf8', META, metaEnd)))
 }
@@ -58,4 +61,17 @@ export function countLostLeases(packed: Buffer): number {
   const more = packed.toString('latin1', from, from + packed.readUInt32LE(MORE_SIZE))
   const found = [...more.matchAll(new RegExp(LOST_LEASE, 'g'))]
   return found.filter(({ 0: reason, index }) => more.charCodeAt(index - 1) === reason.length).length
+}
+
+/** No text has the byte 255, and no number is long enough for the marks. Base64 keeps `countLostLeases` out of the cursor. */
+const MARKED_CURSOR = /\xffthe cursor\xff([^\xff]*)\xff/
+
+/** A cursor as the script stores it. A search finds the marks, so the script need not unpack a record for a claim. */
+export function markCursor(cursor: Uint8Array): Buffer {
+  return Buffer.from(`\xffthe cursor\xff${Buffer.from(cursor).toString('base64')}\xff`, 'latin1')
+}
+
+export function findCursor(bytes: Buffer): { readonly cursor: Buffer } | undefined {
+  const base64 = MARKED_CURSOR.exec(bytes.toString('latin1'))?.[1]
+  return base64 ? { cursor: Buffer.from(base64, 'base64') } : undefined
 }

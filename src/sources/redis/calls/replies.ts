@@ -102,10 +102,11 @@ function claimIn(
 ): Claim | undefined {
   const record = reply === null ? undefined : bytesIn(reply)
   if (!record || !isLive(record)) return undefined
-  const { deliveries, size, priority, attempt, enqueuedAt, bytes, key, headers } = recordIn(record)
+  const { deliveries, size, priority, attempt, enqueuedAt, bytes, key, headers, cursor } = recordIn(record)
   const deliveryCount = deliveries + 1
   const token = tokenOf(start, leavesProcess ? undefined : size)
   const claim = { id, token, fence, bytes, attempt, deliveryCount, priority, enqueuedAt, leaseMs, leaseExpiresAt }
+  if (cursor) Object.assign(claim, { cursor })
   const lostLeases = attempt > 1 ? countLostLeases(record) : 0
   if (key === undefined && headers === undefined && lostLeases === 0) return claim
   return Object.assign(claim, key !== undefined && { key }, headers && { headers }, lostLeases > 0 && { lostLeases })

@@ -11,6 +11,7 @@ import type {
   ClaimRequest,
   HeadSearch,
   HistoryPage,
+  NewCursor,
   NewLines,
   NewMessage,
   Page,
@@ -24,6 +25,7 @@ import type { AllFields } from '../../../contract/options.js'
 import { firstNumberOf } from '../../lifecycle/history.js'
 import { byQueue, cutReason } from '../../lifecycle/message.js'
 import type { Argument } from '../client.js'
+import { markCursor } from './records.js'
 import { claimNameOf, randomLabelsOf, trustedSizeIn } from './tokens.js'
 
 /** A verb of the script with its arguments. */
@@ -172,6 +174,7 @@ function commandOf(command: SettleCommand, keysAt: (queue: string) => number, at
   const { kind } = command
   const claim = claimNameOf(command)
   const log = command.log && logOf(command.log)
+  const cursor = command.newCursor && cursorOf(command.newCursor, attach)
   const carriedOf = ([queue, batch]: [string, NewMessage[]]) => ({
     keysAt: keysAt(queue),
     batch: batch.map((message) => sourceOf(message, attach)),
@@ -179,28 +182,33 @@ function commandOf(command: SettleCommand, keysAt: (queue: string) => number, at
   const carry = carriedBy(command).length > 0 ? [...byQueue(carriedBy(command))].map(carriedOf) : undefined
   switch (kind) {
     case 'ack':
-      return { kind, claim, log, result: command.result && attach(command.result), carry }
+      return { kind, claim, log, cursor, result: command.result && attach(command.result), carry }
     case 'release':
       return {
         kind,
         claim,
         log,
+        cursor,
         delivered: command.delivered,
         restMs: command.restMs ? whole(command.restMs) : undefined,
       }
     case 'requeue': {
       const { countAttempt, delayMs, reason, stack } = command
       const cause = { reason: reason && cutReason(reason), stack }
-      return { kind, claim, log, countAttempt, delayMs: whole(Math.max(0, delayMs)), ...cause }
+      return { kind, claim, log, cursor, countAttempt, delayMs: whole(Math.max(0, delayMs)), ...cause }
     }
     case 'dead-letter':
-      return { kind, claim, log, reason: cutReason(command.reason), stack: command.stack, carry }
+      return { kind, claim, log, cursor, reason: cutReason(command.reason), stack: command.stack, carry }
   }
 }
 
 /** Each line as JSON. The escape keeps `countLostLeases`, also that of earlier releases, from taking a line for a reason. */
 function logOf({ lines, written }: NewLines): object {
   return { written, lines: lines.map((line) => JSON.stringify(line).replaceAll('the lease', 'the\\u0020lease')) }
+}
+
+function cursorOf({ bytes, written }: NewCursor, attach: Attach): object {
+  return { marked: attach(markCursor(bytes)), written }
 }
 
 export function renew(renewals: readonly Renewal[]): Encoded {
@@ -210,6 +218,7 @@ export function renew(renewals: readonly Renewal[]): Encoded {
       leaseMs: whole(renewal.leaseMs),
       progress: renewal.progress && attach(renewal.progress),
       log: renewal.log && logOf(renewal.log),
+      cursor: renewal.newCursor && cursorOf(renewal.newCursor, attach),
     })),
   }))
 }

@@ -38,10 +38,11 @@ const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount 
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 /** Apart from `CLAIM`, because a new claim has not read the log. */
 const SET_LOG = 'UPDATE millrace_messages SET log = ? WHERE seq = ?'
+const SET_CURSOR = 'UPDATE millrace_messages SET cursor = ? WHERE seq = ?'
 const DEAD_LETTER = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
-  headers = NULL, bytes = NULL, log = NULL`
+  headers = NULL, bytes = NULL, log = NULL, cursor = NULL`
 const SET_OUTCOME = `UPDATE millrace_messages SET state = ?, endNumber = ?, endedAt = ?, reason = ?, result = ?,
   ${CLEAR_FOR_OUTCOME}`
 const END = `${SET_OUTCOME} WHERE seq = ?`
@@ -55,6 +56,7 @@ export function update(statements: Statements, message: StoredRow): void {
     const flags = [Number(isAtMostOnce), Number(isCancelRequested)] as const
     statements.of(CLAIM).run(instant(dueAt), deliveryCount, token, fence, claimedAt, consumer, ...flags, progress, seq)
     if (message.log) statements.of(SET_LOG).run(JSON.stringify(message.log), seq)
+    if (message.cursor) statements.of(SET_CURSOR).run(JSON.stringify(message.cursor), seq)
   } else if (ending) {
     const { number, at, reason = null, attempts = 0, result = null } = ending
     if (state === 'dead')
@@ -67,7 +69,7 @@ export function update(statements: Statements, message: StoredRow): void {
 
 type Fixed = 'id' | 'priority' | 'enqueuedAt' | 'size' | 'whenExpired' | 'key' | 'headers' | 'bytes'
 type Position = 'state' | 'dueAt' | 'arrivedAt' | 'arrival' | 'rank' | 'place' | 'ttlMs'
-type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending' | 'log'
+type History = 'attempt' | 'deliveryCount' | 'returns' | 'errors' | 'claim' | 'ending' | 'log' | 'cursor'
 /** A new field needs a column, in `schema.ts` and in the statements here. */
 type KnownMessage = AllFields<Message, Fixed | Position | History>
 
@@ -99,7 +101,7 @@ function stackOf({ number, stack }: Ending): string | null {
 
 /** The columns of a waiting message. One JSON text reaches JavaScript faster than so many values. */
 const WAITING = `json_array(seq, id, priority, enqueuedAt, size, whenExpired, key, headers, state, dueAt, arrivedAt,
-  arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors)`
+  arrival, rank, place, ttlMs, attempt, deliveryCount, returns, errors, cursor)`
 const OTHERS = `token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress,
   endNumber, endedAt, reason, attempts, result, stack, log`
 export const READ_WAITING = `SELECT ${WAITING}, bytes FROM millrace_messages`
@@ -115,7 +117,7 @@ type Waiting = [
   ...[seq: number, id: string, priority: number, enqueuedAt: number, size: number],
   ...[whenExpired: Message['whenExpired'], key: Text, headers: Text, state: number, dueAt: number | null],
   ...[arrivedAt: number, arrival: number, rank: number, place: number, ttlMs: number | null],
-  ...[attempt: number, deliveryCount: number, returns: number, errors: Text],
+  ...[attempt: number, deliveryCount: number, returns: number, errors: Text, cursor: Text],
 ]
 type Others = [
   ...[token: string, fence: number, claimedAt: number, consumer: string],
@@ -132,7 +134,7 @@ export function messageOf(row: readonly unknown[]): StoredRow {
   const [
     seq, id, priority, enqueuedAt, size, whenExpired, key, headers,
     state, dueAt, arrivedAt, arrival, rank, place, ttlMs,
-    attempt, deliveryCount, returns, errors,
+    attempt, deliveryCount, returns, errors, cursor,
   ]: Waiting = JSON.parse(text)
   return {
     seq,
@@ -158,6 +160,7 @@ export function messageOf(row: readonly unknown[]): StoredRow {
     claim: state === 2 ? claimOf(row.slice(2) as Others) : undefined,
     ending: state > 2 ? endingOf(row.slice(2) as Others) : undefined,
     log: log ? JSON.parse(log) : undefined,
+    cursor: cursor ? JSON.parse(cursor) : undefined,
   }
 }
 

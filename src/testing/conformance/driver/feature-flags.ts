@@ -64,9 +64,26 @@ async function noHistory(bench: Bench): Promise<void> {
   assert.ok(warnings.includes('MILLRACE_NO_LOGS'))
 }
 
+async function noCursors(bench: Bench): Promise<void> {
+  const queue = bench.queue()
+  await assert.rejects(
+    queue.work(() => {}, { resumable: true }),
+    unsupported('cursors'),
+  )
+  await queue.enqueue('a')
+  const delivery = await nextNow(queue)
+  assert.throws(() => delivery.advance(1), unsupported('cursors'))
+  assert.equal(await delivery.ack(), 'settled')
+}
+
 export const featureFlags: Concern = {
   name: 'feature flags',
   scenarios: [
+    scenario(
+      'a backend without cursors refuses them with an error that names the feature',
+      noCursors,
+      lacking('cursors'),
+    ),
     scenario('a backend without a history refuses the setting, and warns of a log', noHistory, lacking('history')),
     scenario(
       'a backend without own transactions refuses them with an error that names the feature',

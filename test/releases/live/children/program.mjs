@@ -244,6 +244,8 @@ const tasks = {
   /** Makes the next message a dead letter, by an error with a stack. */
   bury: async (name) => (await queue(name).tryReceive()).deadLetter(new Error('broken')),
 
+  advance: async (cursor) => held[0].advance(cursor),
+
   log: async (line) => held[0].log(line),
 
   /** Calls a method of a topic, and returns nothing. */

@@ -99,6 +99,14 @@ function Claiming.append_log(queue, message, claim, new)
   QueueStore.write(queue, message)
 end
 
+-- Replaces the cursor of a claimed message, and writes its record, unless the claim has stored a later cursor.
+function Claiming.set_cursor(queue, message, claim, new)
+  local old, fence = message.more.cursor, sub(claim, 1, FENCE_DIGITS)
+  if new.written and old and old.fence == fence and old.written >= new.written then return end
+  message.more.cursor = { marked = Wire.attachment(new.marked), fence = fence, written = new.written or 0 }
+  QueueStore.write(queue, message)
+end
+
 -- Extends a claim's lease, from now.
 local function renew(queue, renewal)
   local claim = renewal.claim
@@ -107,8 +115,9 @@ local function renew(queue, renewal)
   call('ZADD', queue[CLAIMED_KEY], leaseEnd, claim)
   QueueStore.update_next_due_at(queue, leaseEnd)
   queue[MAX_LEASE_MS] = math.max(queue[MAX_LEASE_MS], renewal.leaseMs)
-  local message = renewal.log and QueueStore.message_of(queue, CLAIMED_KEY, claim)
-  if message then Claiming.append_log(queue, message, claim, renewal.log) end
+  local message = (renewal.log or renewal.cursor) and QueueStore.message_of(queue, CLAIMED_KEY, claim)
+  if message and renewal.cursor then Claiming.set_cursor(queue, message, claim, renewal.cursor) end
+  if message and renewal.log then Claiming.append_log(queue, message, claim, renewal.log) end
   if renewal.progress then Notes.write(queue, id, 'progress', { claim, Wire.attachment(renewal.progress) }) end
   return { state = Notes.read(queue, id).isCancelled and 'cancelled' or 'renewed', leaseExpiresAt = leaseEnd }
 end

@@ -5,7 +5,7 @@
 --   deadLettersOnExpiry  whether it becomes a dead letter when its time to live ends
 --   arrival              its position among the messages of its priority, packed so that Redis sorts it
 --   meta                 its key and headers as JSON, or empty
---   more                 the fields that few messages have: ttl, errors, returns, log,
+--   more                 the fields that few messages have: ttl, errors, returns, log, cursor,
 --                        and of a dead letter reason, stack, attempts, at
 --   leftSet              the set that it has just left; not stored
 --   claim                the name of the claim that has just ended; not stored

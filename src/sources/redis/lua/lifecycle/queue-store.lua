@@ -281,7 +281,7 @@ end
 function QueueStore.revive_dead_letter(queue, message)
   call('ZREM', queue[DEAD_KEY], message.id)
   message.kind, message.attempt, message.deliveries = LIVE, 1, 0
-  -- The log stays, and so do the keys of a later release.
+  -- The log and the cursor stay, and so do the keys of a later release.
   for _, name in ipairs({ 'ttl', 'errors', 'returns', 'reason', 'stack', 'attempts', 'at' }) do message.more[name] = nil end
   QueueStore.add(queue, message, 0)
 end

@@ -71,6 +71,7 @@ local function settle(queue, command)
   local message = leaseEnd and QueueStore.message_of(queue, CLAIMED_KEY, command.claim)
   if not message then return 'stale' end
   if command.log then Claiming.append_log(queue, message, command.claim, command.log) end
+  if command.cursor then Claiming.set_cursor(queue, message, command.claim, command.cursor) end
   local isCancelled = command.kind ~= 'ack' and Notes.read(queue, message.id).isCancelled
   if command.carry and not isCancelled then return forward(queue, message, command, leaseEnd) end
   QueueStore.detach_claim(queue, message, command.claim)

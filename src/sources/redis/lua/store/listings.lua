@@ -42,13 +42,14 @@ end
 function Listings.explain(queue, args)
   local message = QueueStore.find(queue, args.id)
   if not message then return { state = 'unknown' } end
-  if message.kind == DEAD then return { state = 'dead', endedAt = message.more.at, reason = message.more.reason } end
+  local cursor = message.more and message.more.cursor and message.more.cursor.marked
+  if message.kind == DEAD then return { state = 'dead', endedAt = message.more.at, reason = message.more.reason, cursor = cursor } end
   if message.kind ~= LIVE then
     local reason = message.kind == DEAD_ELSEWHERE and (message.detail or '')
     return { state = Message.end_state_of(message), endedAt = message.endedAt, reason = reason }
   end
   local reply = explain_live(queue, message)
-  reply.tries = tries_of(message)
+  reply.tries, reply.cursor = tries_of(message), cursor
   return reply
 end
 

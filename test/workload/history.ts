@@ -23,6 +23,8 @@ export type Note =
   | { type: 'aborted'; work: number; reason: string }
   | { type: 'succeeded'; work: number }
   | { type: 'threw'; work: number; wasStopped: boolean }
+  | { type: 'resumed'; id: string; fence: number; cursor: number }
+  | { type: 'advanced'; id: string; fence: number; cursor: number }
   // Closures. The attempt returns `result` if it succeeds.
   | { type: 'attempted'; run: string; name: string; id: string; attempt: number; trail: string[]; result: string }
   // The finisher.

@@ -15,7 +15,7 @@
  */
 import fc from 'fast-check'
 
-const FACES = ['consume', 'pipe', 'batch', 'rxjs', 'loop', 'receive', 'merge', 'breaker'] as const
+const FACES = ['consume', 'pipe', 'batch', 'rxjs', 'loop', 'receive', 'merge', 'breaker', 'resume'] as const
 const DEEDS = ['rush', 'work', 'wait', 'throw', 'hang', 'ack', 'release', 'fail', 'forward', 'extend'] as const
 const STOPS = ['signal', 'stop', 'close', 'unsubscribe'] as const
 const VERBS = ['batch', 'cancel', 'retry', 'purge', 'request', 'outcome', 'publish', 'pause', 'stats'] as const

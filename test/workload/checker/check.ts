@@ -5,6 +5,7 @@
  *   message-rules.ts   no message is lost, doubled, or counted wrongly
  *   order-rules.ts     the order of delivery, and the limits of a queue
  *   consumer-rules.ts  handlers, their signals, and stops
+ *   cursor-rules.ts    a job goes on where it has stopped
  *   run-rules.ts       the runs of a workflow: their closures, values and streams
  *
  * A rule reports only what is certain. In a campaign each process notes its own calls, so a call takes effect at some instant
@@ -13,6 +14,7 @@
  */
 import type { Entry } from '../history.js'
 import { CONSUMER_RULES } from './consumer-rules.js'
+import { CURSOR_RULES } from './cursor-rules.js'
 import { type Facts, Ledger } from './ledger.js'
 import { MESSAGE_RULES } from './message-rules.js'
 import { ORDER_RULES } from './order-rules.js'
@@ -23,7 +25,7 @@ export interface Violation {
   readonly detail: string
 }
 
-const RULES = Object.entries({ ...MESSAGE_RULES, ...ORDER_RULES, ...CONSUMER_RULES, ...RUN_RULES })
+const RULES = Object.entries({ ...MESSAGE_RULES, ...ORDER_RULES, ...CONSUMER_RULES, ...CURSOR_RULES, ...RUN_RULES })
 
 /** Returns the first violation of each broken rule, and what the history held. */
 export function check(history: readonly Entry[], facts: Facts): { violations: Violation[]; ledger: Ledger } {

@@ -10,5 +10,4 @@ it('a message shows its cursor', async () => {
   const tab = await open(await serve(watched), 'queues/orders')
   await tab.get('link', 'held-1').click()
   await tab.sees('secret-cursor', tab.get('region', 'Cursor'))
-  await tab.page.screenshot({ path: '/tmp/resume-p/page.png' })
 })

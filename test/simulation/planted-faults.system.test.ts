@@ -6,8 +6,9 @@ import { replay, search } from './simulator.js'
 const MAX_SEEDS = 3_000
 
 it.each(Object.entries(PLANTED_FAULTS))('the simulator finds the planted fault %s', async (_, fault) => {
-  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: fault.rule, family: fault.family }, fault)
-  expect(Object.keys(broken)).toContain(fault.rule)
+  const { from = 1, rule, family } = fault
+  const { broken } = await search({ from, seeds: MAX_SEEDS, untilBroken: rule, family }, fault)
+  expect(Object.keys(broken)).toContain(rule)
 })
 
 it('shrinking leaves a shorter history that breaks the same rule', async () => {
@@ -19,4 +20,15 @@ it('shrinking leaves a shorter history that breaks the same rule', async () => {
   expect(shrunk.violations.map(({ rule }) => rule)).toContain(whole.violations[0].rule)
   expect(shrunk.lines.length).toBeLessThan(whole.lines.length)
   expect(shrunk.scenario.workers).toHaveLength(1)
+})
+
+it('a program that breaks a rule shrinks to a few steps, and prints as JavaScript', async () => {
+  const fault = PLANTED_FAULTS['repeated-later-step']
+  const { rule, family } = fault
+  const { broken } = await search({ from: 1, seeds: MAX_SEEDS, untilBroken: rule, family }, fault)
+  const { lines, violations } = await replay({ seed: broken[rule][0], shrinks: true, rule, family }, fault)
+
+  expect(violations.map((each) => each.rule)).toContain(rule)
+  expect(lines[1]).toContain('async function main(run, app) {')
+  expect(lines[1].match(/run\.\w+\(/g)?.length).toBeLessThan(5)
 })

@@ -19,7 +19,9 @@ export class Changes {
   /** `position` is that of the last event which the function has got. Code that has gone on from there has left a later trace. */
   answer(name: string, position: number): boolean {
     const recorded = this.history.changes.get(name)
-    const isNew = recorded ? recorded.position <= position : (this.#known(name) ?? this.history.lastTrace <= position)
+    const isNew = recorded
+      ? recorded.position <= position
+      : (this.#answers.get(name) ?? this.#isUnpassed(name, position))
     this.#note(name, isNew, isNew ? { position: 0, isBinding: true } : { position: NEVER })
     return isNew
   }
@@ -35,7 +37,7 @@ export class Changes {
     for (const { name, position, isBinding } of this.history.changes.values()) {
       if (position === NEVER && this.#retired.has(name))
         return `is on the old branch of the change ${describeValue(name)}, which this code has retired`
-      if (isBinding && this.#known(name) === undefined)
+      if (isBinding && ![this, ...this.earlier].some((changes) => changes.#answers.has(name)))
         return `has taken a change that this code lacks: it calls neither run.changed(${describeValue(name)}) nor run.retire(${describeValue(name)})`
     }
     return undefined
@@ -45,9 +47,9 @@ export class Changes {
     return this.#newEvents.splice(0)
   }
 
-  #known(name: string): boolean | undefined {
-    for (const changes of [this, ...this.earlier]) if (changes.#answers.has(name)) return changes.#answers.get(name)
-    return undefined
+  /** Old code may have passed the call before a retry, or only after the retry. */
+  #isUnpassed(name: string, position: number): boolean {
+    return this.history.lastTrace <= position && this.earlier.every((changes) => changes.#answers.get(name) !== false)
   }
 
   #note(name: string, answer: boolean, event: Pick<Changed, 'position' | 'isBinding'>): void {

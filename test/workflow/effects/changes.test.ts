@@ -97,3 +97,24 @@ it('a retry goes on although only the catch has asked for a change', () =>
     )
     expect(end).toEqual({ state: 'done', result: 1 })
   }))
+
+it('a run keeps the old branch that old code has begun after a retry', () =>
+  inVirtualTime(async ({ flow, deploy }) => {
+    const version = (hasChange: boolean) => (run: Run) =>
+      Promise.all([
+        run.changed('approval') && run.waitFor('approval', { timeoutMs: 100 }),
+        run.do('slow', () => wait(500)).then(() => (hasChange && run.changed('no fax') ? 'none' : run.waitFor('fax'))),
+      ])
+    const order = flow()
+    const stop = deploy(order, version(false))
+    await order.start(null, { id: 'r' })
+    await order.outcome('r')
+    await order.retry('r')
+    await order.send('r', 'approval', 'yes')
+    await wait(1_000)
+    await stop()
+
+    deploy(order, version(true))
+    await order.send('r', 'fax', 'faxed')
+    expect(await order.outcome('r', { timeoutMs: 5_000 })).toEqual({ state: 'done', result: ['yes', 'faxed'] })
+  }))

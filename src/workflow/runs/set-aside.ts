@@ -84,17 +84,19 @@ function mayBeOtherRound(call: TracedCall, replay: Replay, twin: TracedCall, the
   if (then.hasOtherNameAt(twin)) return false
   if (isOfLaterRound(twin, then, replay.trace)) return true
   if (replay.trace.hasOtherNameAt(call)) return false
-  return isOtherBranch(twin.place, call.place) || followsOtherFailure(call, replay, then.wayTo(twin))
+  return isOtherBranch(twin.place, call.place) || followsOtherFailure(call, replay, twin, then)
 }
 
 /** `alarm` followed the failure of `charge Ada`, and now follows that of `charge Bob`. Its `catch` may stand inside their loop. */
-function followsOtherFailure(call: TracedCall, { trace, history }: Replay, wayThen: readonly TracedCall[]): boolean {
-  const namesThen = new Set(wayThen.map(({ name }) => name))
-  const way = trace.wayTo(call)
-  if (way.every(({ name }) => namesThen.has(name) || isSuccess(history.ended.get(name) as Step))) return false
+function followsOtherFailure(call: TracedCall, { trace, history }: Replay, twin: TracedCall, then: Trace): boolean {
+  const [way, wayThen] = [trace.wayTo(call), then.wayTo(twin)]
+  // The number in the name of a step may differ between two passes.
+  const isNew = (each: TracedCall): boolean =>
+    !wayThen.includes(then.twinsOf(each)[trace.twinsOf(each).indexOf(each)] as TracedCall)
+  if (!way.some((each) => !isSuccess(history.ended.get(each.name) as Step) && isNew(each))) return false
   return wayThen.some(({ place }) => {
     const latest = way.find((each) => isSamePlace(each.place, place))
-    return latest !== undefined && !namesThen.has(latest.name)
+    return latest !== undefined && isNew(latest)
   })
 }
 

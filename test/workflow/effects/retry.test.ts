@@ -199,6 +199,17 @@ describe('a retry', () => {
     expect(played).toEqual({ end: { state: 'done' }, done: ['unlock', ...'abc'] })
   })
 
+  it('goes on behind a failure whose step has only got another number', async () => {
+    const played = await retried([['a']], (effect) => async (run) => {
+      const first = run.do('a', effect('a')).then(() => run.do('mail', effect('mail')))
+      await first.catch(() => {})
+      await run.do('mail', () => Promise.reject(new NonRetryableError('bounced'))).catch(() => {})
+      await run.do('log', effect('log'))
+      await first
+    })
+    expect(played).toEqual({ end: { state: 'done' }, done: ['log', 'a', 'mail'] })
+  })
+
   it('repeats each failed step of an AggregateError', async () => {
     const played = await retried([['a', 'b']], (effect) => async (run) => {
       const ends = await Promise.allSettled([...'ab'].map((c) => run.do(c, effect(c))))

@@ -10,3 +10,5 @@ process.on('SIGHUP', () => {
   app.server.closeAllConnections()
 })
 process.on('SIGUSR2', () => app.server.listen(address, () => console.log('again')))
+// Otherwise the process would end while its port is closed.
+new MessageChannel().port1.on('message', () => {})

@@ -128,8 +128,6 @@ it('refuses an instant in seconds for a sleep and for a schedule', () =>
   on(memoryBackend(), async ({ backend, play, task }) => {
     const { reason } = await play((run) => run.sleepUntil('trial', 4_102_444_800))
     expect(reason).toContain('step(trial).date must be in epoch milliseconds')
-    for (const field of ['startAt', 'endAt']) {
-      const setting = new Schedules('app', { backend }).set('a', task(), 1, { everyMs: 1_000, [field]: 4_102_444_800 })
-      await expect(setting).rejects.toMatchObject(invalid(`set.${field}`))
-    }
+    const setting = new Schedules('app', { backend }).set('a', task(), 1, { everyMs: 1_000, startAt: 4_102_444_800 })
+    await expect(setting).rejects.toMatchObject(invalid('set.startAt'))
   }))

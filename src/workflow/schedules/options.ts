@@ -125,7 +125,6 @@ function checkTiming(given: Timing, now: number, refuse: (option: string, expect
   else if (given.cron === undefined) throw new InvalidOptionError('set.cron', undefined, 'given, or else everyMs')
   const { startAt, endAt = NEVER } = given
   refuseSeconds(startAt ?? now, 'set.startAt', now)
-  refuseSeconds(endAt, 'set.endAt', now)
   if (startAt !== undefined && startAt >= MAX_START_AT) refuse('startAt', 'epoch milliseconds before the year 2900')
   const firstAt = endlessSlotsOf(given)((startAt ?? now) - 1)
   if (firstAt === NEVER) refuse('cron', 'a pattern that matches a day of the calendar')

@@ -121,7 +121,7 @@ class Lanes<V, R, O> implements Reader<O> {
       requestedEarly = undefined
       if (done) return
       const working = work(value)
-      if (working) await working
+      if (working !== undefined) await working
     }
   }
 

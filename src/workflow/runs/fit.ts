@@ -39,11 +39,11 @@ export function misfitOfSteps(replay: Replay, { steps }: RunRecord): Misfit | un
 
 /**
  * Only the function knows the undos, and only a person may skip them. In a rolling deploy any cancel may meet the other version,
- * so there the person must have cancelled a run that was blocked already.
+ * so there the person must cancel a second time.
  */
 export function mayEndWithoutFunction(record: RunRecord, history: History, isOtherVersion = false): boolean {
   if (record.cancelReason === undefined) return false
-  const isWanted = isOtherVersion ? record.cancelledBy === 'person-while-blocked' : isCancelledByPerson(record)
+  const isWanted = isOtherVersion ? record.cancelledBy === 'person-again' : isCancelledByPerson(record)
   return isWanted || hasNothingToUndo(record, history)
 }
 

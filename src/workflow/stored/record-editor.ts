@@ -13,7 +13,7 @@ import type { Report } from '../../engine/claims/report.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
 import { type HistoryEvent, sizeOf } from './events.js'
 import { MAX_INLINE_BYTES } from './limits.js'
-import type { Restart, RunRecord, RunState, RunTimer, TimerName } from './record.js'
+import type { Canceller, Restart, RunRecord, RunState, RunTimer, TimerName } from './record.js'
 import type { Step } from './step.js'
 import { eventsOfOldRecord, type OldRecord } from './upgrade-record.js'
 
@@ -150,10 +150,8 @@ export class RecordEditor {
 
   // --- the end
 
-  cancel(by: 'run' | 'person'): void {
-    const record = this.#record
-    if (by === 'person') record.cancelledBy = record.error === undefined ? by : 'person-while-blocked'
-    else if (record.cancelReason === undefined) record.cancelledBy = by
+  cancel(by: Canceller): void {
+    if (by !== 'run' || this.#record.cancelReason === undefined) this.#record.cancelledBy = by
     this.#clear('timesOutAt')
   }
 
@@ -204,7 +202,7 @@ export class RecordEditor {
     this.#enter('undoing')
     this.#record.ending = ending
     // Now the undos must wait for code of the right version.
-    if (this.#record.cancelledBy === 'person-while-blocked') this.#record.cancelledBy = 'person'
+    if (this.#record.cancelledBy === 'person-again') this.#record.cancelledBy = 'person'
   }
 
   /** Begins an empty history behind the stored parts. */

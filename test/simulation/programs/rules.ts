@@ -160,9 +160,12 @@ function isUndoOwed(journal: Journal, { graceMs, afterAbort }: ProgramScenario, 
   return effect.work.undo === 'early' || isStored(journal, effect) || !mayLoseResults
 }
 
-/** Only a person may skip undos, by the cancel of a blocked run. */
+/** Only a person may skip undos, by one cancel of a run that crashes have blocked, or by two if old code has. */
 function maySkipUndos(journal: Journal, run: string): boolean {
-  return faultsOf(journal, 'cancel').length > 0 && journal.all('blocked').some((each) => each.run === run)
+  const cancels = faultsOf(journal, 'cancel').length
+  return journal
+    .all('blocked')
+    .some((each) => each.run === run && cancels > (each.error.includes('its worker') ? 0 : 1))
 }
 
 function isUsed(journal: Journal, value: string): boolean {

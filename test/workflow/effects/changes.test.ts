@@ -58,11 +58,13 @@ it.each([
   }),
 )
 
-it('a person can cancel a run that is blocked by a change, and a retry then runs the right undo', () =>
+it('only a second cancel ends a run that is blocked by a change, and a retry then runs the right undo', () =>
   inVirtualTime(async (world) => {
     const order = await begunBy(world, 'both')
     const stop = world.deploy(order, paying(world, 'old'))
     await order.send('r', 'go').then(() => wait(1_000))
+    await order.cancel('r')
+    expect((await order.outcome('r', { timeoutMs: 1_000 })).state).toBe('pending')
     await order.cancel('r').then(() => order.outcome('r'))
     expect((await order.status('r'))?.undoFailed).toEqual(['release'])
     await order.retry('r')

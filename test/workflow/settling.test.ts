@@ -20,8 +20,8 @@ const moving =
   (backendOf: (world: World) => Backend): Way =>
   async (queue, world) => {
     const to = new Queue<number>('failed', { backend: backendOf(world) })
-    await consume(once(queue), broken, { ...world.quiet, deadLetter: { to: to as never } })
-    expect(await to.size()).toBe(1)
+    const summary = await consume(once(queue), broken, { ...world.quiet, deadLetter: { to: to as never } })
+    expect([await to.size(), summary]).toMatchObject([1, { acked: 0, deadLettered: 1 }])
   }
 
 /** Lets a plain queue with one attempt do a step. No check comes for a day, so only a report can end it. */

@@ -9,7 +9,14 @@ import type { Lease } from './lease.js'
 import { type WithReport, withReport } from './report.js'
 
 /** A settlement without the id and token of the claim. */
-export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> & WithReport : never
+export type Command<C = SettleCommand> = C extends SettleCommand
+  ? Omit<C, 'id' | 'token'> & WithReport & WithMove
+  : never
+
+interface WithMove {
+  /** The store gets an ack, because another backend has the dead letter. */
+  readonly isMove?: true
+}
 
 export const ACK: Command = { kind: 'ack' }
 /** Releases a message that user code has seen. */
@@ -30,9 +37,9 @@ export function forClaim(command: Command, claim: Claim, queue: Pick<AnyQueue, '
 }
 
 /** How a claim has ended, by the store's answer to a command. */
-export function endOf(state: Exclude<SettleState, 'stale' | 'refused'>, { kind }: Command): SettledAs {
-  if (state === 'acked') return 'acked'
-  if (state === 'forwarded') return kind === 'dead-letter' ? 'dead-lettered' : 'acked'
+export function endOf(state: Exclude<SettleState, 'stale' | 'refused'>, { kind, isMove }: Command): SettledAs {
+  if (state === 'acked') return isMove ? 'dead-lettered' : 'acked'
+  if (state === 'forwarded') return kind === 'dead-letter' || isMove ? 'dead-lettered' : 'acked'
   if (state === 'dead') return 'dead-lettered'
   if (state === 'cancelled') return 'cancelled'
   return kind === 'release' ? 'released' : 'requeued'

@@ -79,7 +79,12 @@ export async function moveCommand(cause: Cause, to: ForwardTarget<never>, reason
   if (carry) return { kind: 'dead-letter', reason, carry }
   const moved = `moved to queue ${describeValue(to.name)}: ${reason}`
   // Without the report, a run would take the ack for work that was done.
-  return { kind: 'ack', result: encodeResultError(moved), ...(wantsReport(held.claim) && { report: failure(moved) }) }
+  return {
+    kind: 'ack',
+    isMove: true,
+    result: encodeResultError(moved),
+    ...(wantsReport(held.claim) && { report: failure(moved) }),
+  }
 }
 
 /** A move keeps stored JSON as it is, unless a schema has changed the payload. A decode may have rounded its numbers. */

@@ -66,8 +66,7 @@ export interface Delivery<T> extends AsyncDisposable {
    */
   readonly signal: AbortSignal
   /** The last value of `advance()`, in this delivery of the message or in an earlier one. At first `undefined`. */
-  // biome-ignore lint/suspicious/noExplicitAny: as from `JSON.parse`. With `unknown`, `({ cursor = 0 })` would need a cast
-  readonly cursor: any
+  readonly cursor: unknown
   /** True once you have called a settlement, and when the claim has ended. */
   readonly settled: boolean
   /** Marks the message as done. `result` is kept as its outcome, and must be a JSON value. */

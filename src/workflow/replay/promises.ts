@@ -8,10 +8,8 @@
  * it, or the handler of another promise of the function. All other promises stay as they are.
  */
 import v8 from 'node:v8'
-import { readStack } from './stack.js'
+import { isCalledByRace } from './stack.js'
 
-/** The frames from `readStack` up to a `Promise.race` that calls `then`. */
-const FRAMES_TO_RACE = 6
 const MAX_REJECTIONS = 1_000
 
 /** One promise of a function. A `then` and an `await` each make a promise, which stands for their handler. */
@@ -47,7 +45,7 @@ const HOOKS = {
     if (!from) return
     from.hasHandler = true
     if (!link.owner.followsValues) return
-    link.isInRace = readStack(FRAMES_TO_RACE).some(isRace)
+    link.isInRace = isCalledByRace()
     connect(from, link)
   },
   settled(promise: Linked): void {
@@ -151,8 +149,4 @@ function newLink(owner: FunctionPromises): Link {
 function connect(from: Link, to: Link): void {
   from.next ??= []
   from.next.push(to)
-}
-
-function isRace(frame: NodeJS.CallSite): boolean {
-  return !frame.isAsync() && !frame.getLineNumber() && ['race', 'any'].includes(frame.getFunctionName() ?? '')
 }

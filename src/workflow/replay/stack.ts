@@ -3,6 +3,7 @@
  */
 
 const MAX_PLACE_FRAMES = 50
+const FRAMES_TO_RACE = 7
 
 /** Where in the code a call stands: its frames, the innermost first. Places compare only within one process. */
 export type Place = readonly Frame[]
@@ -14,7 +15,7 @@ interface Frame {
   readonly branch: number | null
 }
 
-export function readStack(maxFrames: number): NodeJS.CallSite[] {
+function readStack(maxFrames: number): NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error
   Reflect.set(Error, 'stackTraceLimit', maxFrames)
   Reflect.set(Error, 'prepareStackTrace', (_: Error, frames: NodeJS.CallSite[]) => frames)
@@ -22,6 +23,13 @@ export function readStack(maxFrames: number): NodeJS.CallSite[] {
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
   Reflect.set(Error, 'prepareStackTrace', prepareStackTrace)
   return Array.isArray(stack) ? stack : []
+}
+
+/** Whether `Promise.race` or `Promise.any` has called the `then` for which a promise hook is at work. */
+export function isCalledByRace(): boolean {
+  return readStack(FRAMES_TO_RACE).some(
+    (frame) => !frame.isAsync() && !frame.getLineNumber() && ['race', 'any'].includes(frame.getFunctionName() ?? ''),
+  )
 }
 
 export function placeOfCall(): Place {

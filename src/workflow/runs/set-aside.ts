@@ -79,7 +79,7 @@ function wasRepeated(history: History, pass: Pass, lastTwin: TracedCall | undefi
   return step !== undefined && step.index >= pass.history.nextIndex
 }
 
-/** A name may repeat although each pass has used it only once so far. A place that gives several names is taken not to repeat one. */
+/** A name may repeat although each pass has used it only once so far. The rule trusts a place that gives several names. */
 function mayBeOtherRound(call: TracedCall, replay: Replay, twin: TracedCall, then: Trace): boolean {
   if (then.hasOtherNameAt(twin)) return false
   if (isOfLaterRound(twin, then, replay.trace)) return true

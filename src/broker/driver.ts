@@ -202,7 +202,7 @@ export class BrokerDriver implements ConsumerVerbs {
       return resultOf('delayed', await broker.release(receipt, Math.max(0, Math.ceil(command.delayMs))))
     if (broker.deadLetter)
       return resultOf('dead', await broker.deadLetter(receipt, command.reason ?? 'no attempt left'))
-    const warning = `The adapter keeps no dead letters, so message ${describeValue(command.id)} comes back in ${leaseMs} ms.`
+    const warning = `The adapter keeps no dead letters, so message ${describeValue(command.id)} is none after all, and comes back in ${leaseMs} ms. Set the broker's own limit of deliveries, or the adapter's option deadLetters.`
     this.owner.warn?.('MILLRACE_NO_DEAD_LETTERS', warning)
     return resultOf('delayed', await broker.release(receipt, leaseMs))
   }

@@ -126,13 +126,14 @@ type Limits = Readonly<Record<'ackWaitMs' | 'maxBatch' | 'maxWaitMs', number>>
 async function readLimits(client: NatsClient, subject: string): Promise<Limits> {
   const { data } = await client.request(subject, '', { timeout: TIMEOUT_MS })
   const { error, config } = JSON.parse(Buffer.from(data).toString())
-  if (error) throw error.code < 500 ? refusal('NATS', error.description) : new Error(error.description)
+  if (error)
+    throw error.code < 500 ? refusal('NATS', `${error.description} (${subject})`) : new Error(error.description)
   // With another policy, a message would be gone before its handler has ended.
   if (config.ack_policy !== 'explicit' || config.deliver_subject)
     throw new InvalidOptionError(
       'jetStream.consumer',
       config.name ?? config.durable_name,
-      'a pull consumer with explicit acks',
+      `a pull consumer with explicit acks (its ack_policy is ${config.ack_policy})`,
     )
   return {
     ackWaitMs: Math.min(config.ack_wait, ...(config.backoff ?? [])) / NANOS_PER_MS,

@@ -76,6 +76,8 @@ export default defineConfig({
       }),
       project('timed', { include: [timed], maxWorkers: 1, sequence: { groupOrder: 2 } }),
     ],
+    // The clients of the brokers are installed below `test`, with tests of their own.
+    exclude: ['**/node_modules/**'],
     reporters: ['default', new SummaryReporter()],
     globalSetup: 'test/support/temporary-folder.ts',
     // These limits only end a test that hangs.

@@ -144,6 +144,8 @@ it.each([
     inVirtualTime(async ({ flow, deploy }) => {
       const order = flow()
       let calls = 0
+      // Idle workers leave their room to the others.
+      for (const _ of range(300)) flow(async () => {})
       deploy(order, (run) => run.waitFor('go', { timeoutMs: DAY + calls++ }), { maxCachedBytes })
       for (const id of 'abc') await order.start('x'.repeat(100_000), { id }).then(() => wait(10))
       for (const id of 'cba') await order.send(id, 'go').then(() => order.outcome(id))

@@ -51,13 +51,20 @@ export async function keepsPromises(rig: Rig, kinds = ['plain']): Promise<{ fill
       const queue = await filled(`${kind}-stops`, count)
       const done: number[] = []
       let released = 0
-      for (const ms of instants) {
+      for (const [round, ms] of instants.entries()) {
+        const firstDone = gate()
         const source = brokerSource<number>('stops', queue.broker, { leaseMs: LONG_LEASE_MS, maxDeliveries: 1 })
         const working = consume(
           source,
-          ({ payload, signal }) => sleep(payload % 12, payload, { signal }).then(() => done.push(payload)),
+          ({ payload, signal }) =>
+            sleep(payload % 12, payload, { signal }).then(() => {
+              done.push(payload)
+              firstDone.open()
+            }),
           { concurrency: 6 },
         )
+        // A slow broker delivers nothing within these instants. So some instants count from the first result.
+        if (round % 4 === 0 && done.length < count / 2) await firstDone.promise
         await sleep(ms)
         released += (await source.stop()).released
         expect(await working).toMatchObject({ abandoned: 0, deadLettered: 0 })

@@ -26,7 +26,7 @@ import { Dispatcher, type OnSettling } from './dispatcher.js'
 import { OrderedResults, type ResultBuffer } from './ordered-results.js'
 import { prefetchRule } from './prefetch.js'
 
-/** What an operator emits: the values of the handler, or how each delivery ended. */
+/** The output of an operator: the values of the handler, or how each delivery ended. */
 export interface Emissions<R, O> {
   readonly ofValue?: (value: R) => O
   readonly ofEnd?: (...end: End<R>) => O

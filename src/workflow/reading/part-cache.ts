@@ -1,7 +1,7 @@
 /**
  * Keeps the parts of histories that watchers have read last. A stored part never changes, so no entry gets old.
  *
- * A part is kept as JSON text. So its size is known, and each watcher parses a copy of its own.
+ * The cache keeps a part as JSON text. So it knows the size, and each watcher parses a copy of its own.
  */
 
 const MAX_CHARACTERS = 8 * 1024 * 1024

@@ -5,7 +5,7 @@ import type { Client } from 'pg'
 import type { SqlTransaction } from '../../../contract/driver.js'
 import { textFrom } from '../connection/format.js'
 
-/** What a statement that writes an entry tells about its transaction. */
+/** The facts that the write of an entry returns about its transaction. */
 export type Written = readonly [hadWritten: boolean, writer: string | null, transaction: string, serverStart: string]
 
 const TRANSACTION = 'pg_current_xact_id_if_assigned()::text'

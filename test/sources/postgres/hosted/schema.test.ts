@@ -1,4 +1,4 @@
-/** What tools and operators do to the schema. */
+/** Tools and operators change the schema. */
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS, schemaSql } from '../../../../src/sources/postgres/sql/schema.js'

@@ -61,6 +61,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    * oldest message or makes the new one a dead letter, as its `limits.whenFull` says. The status is `'duplicate'` if the
    * `id` is taken in all groups.
    *
+   * The time of a publish grows with the number of groups, because all backends but memory store a copy for each. Redis serves
+   * no other command meanwhile.
+   *
    * @example
    * ```ts
    * await orders.publish({ sku: 'A-1' }, { id: 'order-1' })
@@ -96,7 +99,8 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   /**
    * Makes a group if it is new, and fulfils with its queue when the store has it. The queue closes with this topic.
    *
-   * `options` take the place of the topic's, also in later calls of `source()` and `group()` for this group.
+   * `options` take the place of the topic's, also in later calls of `source()` and `group()` for this group. Pass them in every
+   * process that opens the group. Otherwise that process stores the topic's settings in the group.
    *
    * @example
    * ```ts

@@ -28,7 +28,14 @@ const MAX_COUNTS = 10_000
 
 /**
  * Reads a queue of RabbitMQ. The `messageId` of a message is its `id`, and the header `amqp-routing-key` has its routing key.
- * Connect with `recovery`, or the source ends with the connection.
+ * Give each message a `messageId` of its own, so that a queue recognises a repeated forward. Connect with `recovery`, or the
+ * source ends with the connection, and listen for the connection's `'error'`.
+ *
+ * RabbitMQ confirms no ack, and a lost channel ends all its claims. It pushes a message after each ack, which goes back if no
+ * lane takes it within a second. Of a classic queue, each process counts the deliveries by itself.
+ *
+ * RabbitMQ keeps no delays. So the worker holds up to about 1,000 messages for their retries, and a stop ends their delays.
+ * Keep a handler and its delay below the server's `consumer_timeout`.
  *
  * @example
  * ```ts

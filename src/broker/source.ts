@@ -17,7 +17,7 @@ export interface BrokerSourceOptions<T>
     Pick<QueueOptions<T>, 'schema' | 'codec' | 'middleware' | 'onWarning'> {
   /** Completes when a wait for a message has ended without one, and the source's own work is done. Default: never. */
   readonly until?: 'empty'
-  /** How soon the messages of a dead consumer come back, in milliseconds. Default 30 000, at least 2 000. */
+  /** How soon the messages of a dead consumer come back, in milliseconds. Default 30,000, at least 2,000. */
   readonly leaseMs?: number
   /** A failure is final from this delivery on. A broker also counts the deliveries that a stop has ended. Default: no limit. */
   readonly maxDeliveries?: number
@@ -60,7 +60,8 @@ const FEATURES: DriverFeatures = {
  * Makes a source of a broker's queue. Does no I/O before a consumer reads the source, and never closes your client.
  *
  * The source outlasts an outage. It fails with a `BackendError` when the broker refuses a call or gives a wrong answer. A stop
- * releases all unfinished messages, and awaits a running `receive`.
+ * releases all unfinished messages, and awaits a running `receive`, which takes up to a second. In a `merge`, one message of
+ * each broker may wait for a lane.
  *
  * `name` becomes `delivery.queue`. Keep the name across deploys, because a forward derives the id of its copy from the name.
  *

@@ -49,6 +49,8 @@ const PASSING = /Throttl|OverLimit|RequestExpired|RequestTime/
 /**
  * Reads a queue of SQS. The group of a message is its `key`, and its attributes with a text are its `headers`.
  *
+ * The adapter rounds delays up to seconds. An idle source sends one request a second.
+ *
  * @example
  * ```ts
  * const orders = brokerSource('orders', sqs(new SQS({ region }), queueUrl))

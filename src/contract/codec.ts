@@ -16,8 +16,17 @@ export interface Codec<T> {
 /**
  * A codec whose functions may be async, such as one that compresses or encrypts.
  *
- * While a service that the codec needs is down, throw a `RetryAfter`, or a `BackendUnavailableError` for a wait of 1 s. A worker then
- * releases the message uncounted, and pauses. Any other error of `decode` makes a dead letter. The same holds for a schema.
+ * An error of `decode` makes a dead letter. While a service that the codec needs is down, throw a `RetryAfter` instead, or a
+ * `BackendUnavailableError` for a wait of 1 s. No message then loses an attempt. The same holds for a schema.
+ *
+ * | the outage hits | what happens |
+ * |---|---|
+ * | a payload in a worker | The message returns to its place. That worker warns, and claims nothing during the wait |
+ * | a handler's result, or `deadLetter({ to })` | The worker keeps the message, and encodes again after the wait |
+ * | `forward` or `enqueue` in a handler | The handler runs again, as after its own `RetryAfter` |
+ * | a value of a run | The run tries again later. A closure whose result could not be encoded runs again, with the same `id` |
+ * | `receive`, `take` or a reply | The call waits, and rejects at its timeout |
+ * | any other call | The call rejects with the error. HTTP answers with status 503 |
  */
 export interface AsyncCodec<T> {
   readonly name: string
@@ -29,7 +38,7 @@ export interface AsyncCodec<T> {
  * The codec for JSON values: objects, arrays, strings, finite numbers, booleans and null.
  *
  * It refuses all values that JSON would change, such as a `Date`, a `Map`, an instance of a class or `NaN`. The `PayloadError`
- * names the path to the value. It also refuses more than 5 000 levels of objects and arrays. As in JSON, it leaves out a
+ * names the path to the value. It also refuses more than 5,000 levels of objects and arrays. As in JSON, it leaves out a
  * property that is `undefined`, a symbol as a key, and the named properties of an array.
  *
  * It decodes as `JSON.parse` does. So if another language has stored more digits than a `number` holds, you get the nearest one.
@@ -43,7 +52,7 @@ export function bytes(): Codec<Uint8Array> {
   return BYTES_CODEC
 }
 
-/** The most levels of objects and arrays in a JSON value. `JSON.stringify` overflows the stack at about 4 100. */
+/** The most levels of objects and arrays in a JSON value. `JSON.stringify` overflows the stack at about 4,100. */
 export const MAX_DEPTH = 5_000
 /** `JSON.stringify` compares each container with all containers around it, so it gets only values of so many levels. */
 const MAX_SIMPLE_DEPTH = 64

@@ -94,10 +94,17 @@ export interface Delivery<T> extends AsyncDisposable {
   /**
    * Acks inside your own transaction on PostgreSQL. The ack is committed or rolled back with that transaction.
    *
-   * Fulfils with `'settled'` if the ack is part of the transaction. After any other answer, roll back. Rejects with the error of
-   * your connection, and with `UnsupportedError` on another backend.
+   * Fulfils with `'settled'` if the ack is part of the transaction. After any other answer, roll back. Rejects with the error
+   * of your connection, and with `UnsupportedError` on another backend. Above `READ COMMITTED` that error may be a
+   * serialization failure, if the claim began or ended after your snapshot. Then repeat the transaction.
    *
-   * After a rollback you can settle the delivery again. If the handler just returns, the attempt has failed.
+   * While the transaction is open, no other worker gets the message, and the message keeps its lane. Other settlements answer
+   * `'already-settled'`, a purge leaves the message alone, and `queue.retry(id)` rejects. A worker that stops waits `graceMs`
+   * for the transaction. A later commit still acks, and after a later rollback the message comes back when its lease ends.
+   *
+   * After a commit the outcome has this `result`, and an error of the handler is reported but causes no retry. After a
+   * rollback, also to an earlier savepoint, you can settle the delivery again. If the handler or the body of a loop just
+   * returns, the attempt fails with an `UnsettledError`. After `queue.receive()`, you must settle the delivery yourself.
    *
    * @example
    * ```ts
@@ -116,13 +123,18 @@ export interface Delivery<T> extends AsyncDisposable {
   requeue(options?: RequeueOptions): Promise<Settlement>
   /** Makes the message a dead letter. */
   deadLetter(reason: unknown): Promise<Settlement>
-  /** Puts the message back into its old place at once. Counts no attempt. */
+  /**
+   * Puts the message back into its old place at once. Counts no attempt. A message that has gone back uncounted ten times in a
+   * row waits up to 1 s, which prevents a busy loop.
+   */
   release(): Promise<Settlement>
   /**
    * Acks the message and enqueues `payload` into another queue.
    *
    * If both queues are on one backend, this is one atomic step. Otherwise it enqueues first, with an id that is derived from
    * this message, and then acks. So a repeated attempt stores no second message.
+   *
+   * The new message has its own id, priority, key and headers. To keep the old values, pass them in `options`.
    */
   forward<U>(to: ForwardTarget<U>, payload: U, options?: EnqueueOptions): Promise<Settlement>
   /**

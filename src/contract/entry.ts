@@ -8,25 +8,39 @@ export interface EnqueueOptions {
    * Stores a message once, however often you enqueue it. Default: a new unique id.
    *
    * The queue answers `'duplicate'` while a message with this id is waiting, claimed or dead. After the message is done,
-   * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (10 000)
+   * the queue recognises the id for `retention.outcomesMs` (an hour), unless more than `retention.maxOutcomes` (10,000)
    * messages have ended since. A message that was cancelled or purged, or has expired, frees its id at once.
+   *
+   * An id must not begin with `@request/`, `@again/` or `@step/`.
    */
   readonly id?: string
   /**
-   * Decides between this message and one that has its id. Default `'keep'`: the old one stays.
+   * Decides between this message and one that has its id. Default `'keep'`.
    *
-   * - `'replace'`: the new message takes the place of one that still waits, with its own payload, delay and priority.
-   * - `'again'`: it also takes the place of one that is done or dead. Beside a claimed one it waits until the claim has ended.
-   *   So the last change is always handled, and never beside an earlier one.
+   * | the old message is | `'keep'` | `'replace'` | `'again'` |
+   * |---|---|---|---|
+   * | ready or delayed | a duplicate | replaces the old message | replaces the old message |
+   * | claimed | a duplicate | a duplicate | becomes a follow-up |
+   * | done or dead | a duplicate | a duplicate | is enqueued, and deletes the old outcome or dead letter |
+   *
+   * A message that replaces another has its own payload, delay and priority, and begins at attempt 1.
+   *
+   * A follow-up waits until the old claim ends, and for the rest of its own `delayMs`. An id has one follow-up at most: a newer
+   * one replaces it. If the old handler fails meanwhile, the old message gets no retry and leaves no dead letter, and `stats()`
+   * counts it as purged. `outcome(id)` reports on the newest message, and `cancel(id)` cancels both. `peek` shows a follow-up
+   * as a delayed message with an id such as `@again/page-7`, which counts towards the queue's `limits`.
    */
   readonly ifExists?: 'keep' | 'replace' | 'again'
-  /** From 0 to 65 535. Lower numbers come first. Default 0. */
+  /** From 0 to 65,535. Lower numbers come first, and messages of equal priority keep their order of arrival. Default 0. */
   readonly priority?: number
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
   readonly delayMs?: number
   /** A text such as a customer's number. Deliveries and listings carry it. `QueueOptions.perKey` gives each key its turn. */
   readonly key?: string
-  /** Texts for your own use, such as a trace id. Deliveries and listings carry them. */
+  /**
+   * Texts for your own use, such as a trace id. Deliveries and listings carry them. Give a plain object: convert a `Map` or a
+   * `Headers` with `Object.fromEntries`.
+   */
   readonly headers?: Readonly<Record<string, string>>
   /** As `QueueOptions.ttlMs`, for this message. Default: the queue's. */
   readonly ttlMs?: number

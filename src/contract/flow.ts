@@ -82,7 +82,8 @@ export interface SinkOptions {
   /** Stops the flow at once: unsettled messages go back to the queue. */
   readonly killSignal?: AbortSignal
   /**
-   * Called for every attempt that failed. Default: a warning of the process, unless somebody listens to `source.events`.
+   * Called for every attempt that failed, with the whole error. When a batch fails, each of its messages is reported before it
+   * runs again alone. Default: a warning of the process, unless somebody listens to `source.events`.
    */
   readonly onFailure?: (failure: Failure) => void
 }

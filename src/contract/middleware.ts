@@ -29,7 +29,8 @@ export interface HandlerRun {
 }
 
 /**
- * Wraps the enqueues and the handlers of a queue object. In a list, the first is the outermost.
+ * Wraps the enqueues and the handlers of a queue object. In a list, the first is the outermost. A topic applies its middleware
+ * to its groups too.
  *
  * Call `next` once, and before your function ends. Any other call rejects with a `MiddlewareError`, and does nothing.
  *
@@ -45,16 +46,49 @@ export interface HandlerRun {
 export interface Middleware {
   /**
    * Runs around each call that stores messages. It may change the headers of the entries, refuse by throwing, or only watch.
+   * Pass all entries to `next`, in their order. Any other change, or a return without `next`, is a `MiddlewareError`. A retry
+   * and a requeued dead letter are no enqueue.
    *
    * `next` fulfils when the store has the messages. The caller gets the store's answer or the store's error, unless you throw.
+   *
+   * | the message comes from | the middleware of | if the middleware throws |
+   * |---|---|---|
+   * | `enqueue`, `publish`, `request`, `start`, `runNow` and their kin | the object that you call | The call rejects |
+   * | `forward`, `toQueue`, `deadLetter({ to })` | the target queue | The message stays in its queue, as if the target were full |
+   * | a push over HTTP | the object that the server has | A `PayloadError` gives status 400, and any other error 500 |
+   * | a step or a child run | the target queue or workflow | The step fails |
+   * | the slot of a schedule | the `Schedules`, and not the target | `onFailure` gets the error, and the worker tries again |
+   *
+   * **Order.** While you await something before `next`, later writes through the same object wait, for 10 s at most. So if you
+   * write through that object yourself, call `next` first. Only `workflow.start` lets later calls overtake it at once.
+   *
+   * **Transactions.** In `enqueueIn` and `enqueueWithin`, `next` fulfils before the commit. `enqueueIn` is synchronous, so call
+   * `next` before your first `await`. Otherwise `enqueueIn` stores nothing, and throws a `MiddlewareError`.
+   *
+   * **Acks.** A forward, a step and a slot are stored with an ack. There and in `enqueueWithin`, the status is always
+   * `'enqueued'`, although the store still drops a duplicate. Once that ack is confirmed, an error that you throw only causes a
+   * warning.
    */
   enqueue?(call: EnqueueCall, next: (entries: readonly Entry<unknown>[]) => Promise<Enqueued[]>): Promise<Enqueued[]>
   /**
-   * Runs around each run of a handler. The handler runs in the async context in which you call `next`.
+   * Runs around each run of a handler, and so not in a `for await` loop or after `receive`. The handler runs in the async
+   * context in which you call `next`, and `onFailure` runs outside that context.
    *
-   * `next` settles when the handler has ended, also one that returns a stream. An error that you throw is the handler's failure.
-   * If you return without calling `next`, or catch its error, the message is handled. A value that you return is its result.
-   * But a function that you return without calling `next` fails the message with a `MiddlewareError`.
+   * `next` settles when the handler has ended, also one that returns a stream. If the delivery's signal has aborted, `next`
+   * starts no handler, and rejects with the signal's reason.
+   *
+   * | if the middleware | then |
+   * |---|---|
+   * | throws | The attempt fails, and the signal of a running handler aborts |
+   * | catches the error of `next` | The message is acked, unless a stop or a cancel has aborted the handler |
+   * | returns without calling `next` | The message is acked. But a returned function, as in `(_, next) => next`, is a `MiddlewareError` |
+   * | does not await `next` | The handler's end decides |
+   * | returns a value other than `undefined` | That value replaces the handler's result |
+   * | hangs | `timeoutMs`, `maxLeaseMs` and `graceMs` apply, as for a handler |
+   *
+   * In a `Workflow` it runs around each attempt of a closure, with `step`. It also runs around the function, each time that a
+   * worker takes the run up. If it throws there or skips `next`, the worker tries the run again later. The one delivery has the
+   * headers of the run, and no payload. Do not settle that delivery.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
 }

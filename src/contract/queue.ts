@@ -30,8 +30,8 @@ export type Input<T, In> = [In] extends [never]
 /**
  * The options of a queue. Handlers get a `T`. `In` is the input of the schema.
  *
- * Options marked *shared* are stored with the queue. If you leave one out, the stored value applies. If you give another
- * value, it changes for every process, and a warning names the old and the new value.
+ * Options marked *shared* are stored with the queue. If you leave one out, the stored value applies. If you give another value,
+ * it changes for every process when this object is first used, and a warning names the old and the new value.
  */
 export interface QueueOptions<T, In = never> {
   readonly backend: Backend
@@ -51,15 +51,18 @@ export interface QueueOptions<T, In = never> {
    */
   readonly resultCodec?: AsyncCodec<unknown>
   /**
-   * How soon the messages of a dead consumer come back, in milliseconds. Default 30 000, at least 50. A handler may take
+   * How soon the messages of a dead consumer come back, in milliseconds. Default 30,000, at least 50. A handler may take
    * longer, because a live consumer renews its leases.
    */
   readonly leaseMs?: number
-  /** A message that failed this many times becomes a dead letter. Default 5. Shared. */
+  /**
+   * The attempts of a message, the first one included, before the message becomes a dead letter. An attempt whose worker has
+   * crashed counts too. Default 5, and 1,000 at most. Shared.
+   */
   readonly maxDeliveries?: number
   /**
    * Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority, for priorities up to `cap`.
-   * With `stepMs` 1 000, a message of priority 5 comes before those of priority 0 that arrive more than 5 s later. Default:
+   * With `stepMs` 1,000, a message of priority 5 comes before those of priority 0 that arrive more than 5 s later. Default:
    * strict priority. Shared.
    */
   readonly ageing?: { readonly stepMs: number; readonly cap?: number }
@@ -81,27 +84,35 @@ export interface QueueOptions<T, In = never> {
    * At most `limit` messages start in any `perMs` milliseconds, in all processes together. Retries count too. With `perKey`
    * each key has this rate for itself, and the keys take turns. Default: no limit. Shared.
    *
-   * `limit` is 10 000 at most. For a higher rate, divide both numbers.
+   * `limit` is 10,000 at most. For a higher rate, divide both numbers.
    */
   readonly rate?: Pick<Rate, 'limit' | 'perMs'> & Partial<Rate>
-  /** How long a message may be ready before somebody claims it, in milliseconds. Then it expires. Default: for ever. */
+  /**
+   * How long a message may be ready before its first delivery, in milliseconds. Then the message expires. A message that waits
+   * for a retry does not expire. Set `ttlMs` and `whenExpired` in the producer, because a message takes both from the object
+   * that enqueues it. Default: for ever.
+   */
   readonly ttlMs?: number
   /** What happens to an expired message. Default `'drop'`. */
   readonly whenExpired?: 'drop' | 'dead-letter'
   /**
    * How long the queue remembers how a message ended, and so recognises its id as a duplicate. Default: for an hour
-   * (`outcomesMs`), and for the last 10 000 messages (`maxOutcomes`), whichever is less. Shared.
+   * (`outcomesMs`), and for the last 10,000 messages (`maxOutcomes`), whichever is less. Shared.
    */
   readonly retention?: Partial<Retention>
   /**
    * Keeps finished messages whole, for `peek({ state: 'finished' })` and `rerun`: for `keepMs` (default 7 days), and the last
-   * `maxMessages` (default 100 000), whichever is less. Default: a finished message leaves only its outcome. Shared.
+   * `maxMessages` (default 100,000), whichever is less. Default: a finished message leaves only its outcome. Shared.
    */
   readonly history?: Partial<HistoryLimits>
   /**
-   * Makes a queue for the moment, in memory or on Redis. It keeps no outcomes and no dead letters. It holds 10 000 messages
-   * and 16 MiB at most, unless `limits` says otherwise. After `idleMs` without use (default 300 000, at least 100) the store
-   * deletes it with its messages. Excludes `retention` and `history`. Default false.
+   * Makes a queue for the moment, in memory or on Redis. The queue keeps no outcomes, no ids and no dead letters. It holds
+   * 10,000 messages and 16 MiB at most, unless `limits` says otherwise. Excludes `retention` and `history`. Default false.
+   *
+   * After `idleMs` without use (default 300,000, at least 100) the store deletes the queue with its messages, and the next use
+   * makes it again. An enqueue, a claim, a settlement and a waiting consumer are uses. `stats()`, `peek()`, `explain()` and a
+   * publish to the topic of a group are not. `idleMs` counts from the end of the last delay, lease or `ttlMs` in the queue. You
+   * need not close an ephemeral queue that has no consumer.
    *
    * Shared. A queue is ephemeral from its start or never: a change of that is refused with a `SettingsConflictError`.
    */
@@ -138,7 +149,7 @@ export type GroupOptions = Pick<
 export type EnqueueInOptions = Omit<EnqueueOptions, 'signal'>
 
 export interface RequestOptions extends Pick<EnqueueOptions, 'priority' | 'key' | 'headers'> {
-  /** How long to wait for the reply, in milliseconds. Default 10 000, a day at most. */
+  /** How long to wait for the reply, in milliseconds. Default 10,000, a day at most. */
   readonly timeoutMs?: number
   /** Cancels the request. `request` then rejects with an `AbortError`. */
   readonly signal?: AbortSignal
@@ -156,12 +167,13 @@ export interface SourceOptions {
   readonly autoAck?: boolean
   /**
    * When the source completes. `'empty'`: when no message is ready and its own work is done. `'idle'`: when, besides, no
-   * message is delayed or claimed by others. Default: never.
+   * message is delayed or claimed by others, so the source also waits for retries. A paused queue with ready messages is
+   * neither empty nor idle. Default: never.
    */
   readonly until?: 'empty' | 'idle'
   /** How long handlers go on undisturbed after a stop, in milliseconds. Default 0. */
   readonly drainMs?: number
-  /** How long handlers may still settle after their signals have aborted, in milliseconds. Default 10 000. */
+  /** How long handlers may still settle after their signals have aborted, in milliseconds. Default 10,000. */
   readonly graceMs?: number
   /** As `QueueOptions.leaseMs`. Default: the queue's. */
   readonly leaseMs?: number

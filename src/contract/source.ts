@@ -14,7 +14,10 @@ export interface StopBounds {
   readonly graceMs?: number
 }
 
-/** The deliveries of a queue, as an Observable and as an AsyncIterable. */
+/**
+ * The deliveries of a queue, as an Observable and as an AsyncIterable. A source that you declare with `await using` stops at
+ * the end of its scope.
+ */
 export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
   /** What happens to the messages and to the backend, for logs and metrics. */
   readonly events: Observable<SourceEvent>

@@ -12,7 +12,7 @@ import { type QueueReading, Readings } from './readings.js'
 /** How often to look for a provider of meters that was registered later. */
 const PROVIDER_CHECK_MS = 1_000
 
-/** Each number has an instrument of its own, because the SDK keeps 2 000 series of an instrument. */
+/** Each number has an instrument of its own, because the SDK keeps 2,000 series of an instrument. */
 const DEPTHS = {
   ready: 'The messages that wait for a consumer',
   delayed: 'The messages whose delay is not over',
@@ -29,9 +29,10 @@ export interface QueueObserver extends Disposable {
 
 /**
  * Reports the counters of `stats()` for all queues of a store as metrics. Reads the store only when the SDK collects, and
- * changes nothing there. Call it in one process for each store.
+ * changes nothing there. Call it in one process for each store. Ephemeral queues have no totals.
  *
- * While the store does not answer, it reports no number of a queue, and `millrace.store.up` is 0.
+ * A collection gives up after 5 s. While the store does not answer, it reports no number of a queue, and `millrace.store.up` is
+ * 0. Where listing the queues is slow, a new queue may appear up to a minute late.
  *
  * @example
  * ```ts

@@ -21,6 +21,26 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  *
  * It uses the global providers and the global propagator, also if you register them later. Without an SDK it records nothing.
  *
+ * **Traces.** A `traceparent` that is in the headers of a message already stays. If the context would make the headers too
+ * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
+ * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts
+ * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and makes no span for a client
+ * that consumes.
+ *
+ * | attribute of a span | value |
+ * |---|---|
+ * | `messaging.system`, `messaging.operation.name`, `messaging.operation.type` | The library and the operation |
+ * | `messaging.destination.name`, `messaging.consumer.group.name` | The queue or topic, and the topic's group |
+ * | `messaging.message.id` or `messaging.batch.message_count` | The id of one message, or the size of a batch |
+ * | `messaging.millrace.attempt` | The number of the attempt |
+ * | `messaging.millrace.step` | The name of the step, with its number if the name repeats: `charge#2` |
+ * | `error.type` | The name of the error's class, or `_OTHER`. A release is no error |
+ * | `server.address`, `server.port` | The server of the backend, or the first of several nodes |
+ *
+ * **Metrics.** Ids, keys and payloads never become labels, and all ephemeral queues share the name `(ephemeral)`. The label
+ * `messaging.millrace.outcome` of `millrace.attempts` is a `SettledAs`. `millrace.wait.duration` leaves out the `delayMs` of a
+ * message, which travels in the header `millrace-delay-ms`. For a requeued dead letter it counts from the first enqueue.
+ *
  * @example
  * ```ts
  * const orders = new Queue('orders', { backend, middleware: [openTelemetry()] })

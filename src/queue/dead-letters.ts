@@ -8,7 +8,19 @@ import { tryDecode } from './listing.js'
 import { pages } from './paging.js'
 
 /**
- * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page.
+ * The messages that could not be handled, oldest first. Each `for await` reads them anew, page by page. Dead letters do not
+ * count towards the queue's `limits`.
+ *
+ * A dead letter keeps each error as a text of up to 2,000 characters, and the store keeps the top five frames of the last
+ * stack. No field of an error is stored but those below, because other fields may hold credentials.
+ *
+ * | the handler throws | the stored text |
+ * |---|---|
+ * | an error with a `code`, an HTTP status or a `signal` | `Error: declined (code card_declined, status 402)` |
+ * | an error with a `cause` | `TypeError: fetch failed, because of Error: socket hang up (code ECONNRESET)` |
+ * | an `AggregateError`, a `SuppressedError` or a `ZodError` | Up to three inner errors or issues |
+ * | a `Response` | `Response (status 503)` |
+ * | an object without a `message` | The object as JSON |
  *
  * @example
  * ```ts

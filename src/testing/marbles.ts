@@ -22,13 +22,13 @@ export interface MarbleHelpers extends Omit<RunHelpers, 'flush'> {
     values?: Readonly<Record<string, Arrival<T>>>,
     options?: TestQueueOptions<T>,
   ): TestQueue<T>
-  /** Fulfils when nothing is scheduled any more. */
+  /** Lets virtual time run. Fulfils when nothing is scheduled any more, or at `maxFrames`. */
   flush(): Promise<void>
 }
 
 export interface MarbleOptions {
   /**
-   * The last frame. Default 100 000. Without it a test might never end, because an unsettled message is renewed for ever.
+   * The last frame. Default 100,000. Without it a test might never end, because an unsettled message is renewed for ever.
    */
   readonly maxFrames?: number
   /** The instant of frame 0, in epoch milliseconds, for `scheduler.now()` and for stores. `Date` stays real. Default 0. */

@@ -7,7 +7,7 @@ import type { Released } from '../contract/events.js'
 import type { Inspection } from '../sources/memory/backend.js'
 import { conserved } from './conserved.js'
 
-/** The ways in which a consumer can be cancelled. */
+/** The ways to cancel a consumer: abort its signal, unsubscribe, call the source's `stop()`, or leave a `for await` loop. */
 export type CancelWay = 'signal' | 'unsubscribe' | 'stop' | 'return'
 
 /** What a sweep expects of its messages. */

@@ -66,7 +66,8 @@ export function fromKysely(transaction: {
 }
 
 /**
- * Adapts an interactive transaction of Prisma.
+ * Adapts an interactive transaction of Prisma. Give `$transaction` a function, because its form with an array takes only
+ * Prisma's own queries.
  *
  * @example
  * ```ts

@@ -7,11 +7,17 @@ import type { End, ErrorFacts } from '../engine/claims/report.js'
 /** A step of a workflow has failed, or was cancelled. `index` is the place of the input in a `map`, and otherwise 0. */
 export class StepError extends MillraceError {
   readonly code = 'ERR_MILLRACE_STEP'
-  /** The `name`, `message` and `code` of the error that the step has thrown, also from inside a child run. */
+  /**
+   * The `name`, `message` and `code` of the error that the step has thrown, also from inside a child run. It is rebuilt from
+   * stored data, so `instanceof` does not recognise your class.
+   */
   declare readonly cause?: Error & ErrorFacts
   /** How each input of the step has ended. After a `map` they name the results to undo. */
   readonly ends: readonly End[]
-  /** The work was done, and only its result could not be stored. If this error fails the run, no undo runs. */
+  /**
+   * The work was done, and only its result could not be stored. If this error fails the run, no undo runs. Mend the closure and
+   * retry the run: the closure runs again, with the same `id`.
+   */
   readonly hasTakenEffect: boolean
 
   constructor(

@@ -8,7 +8,10 @@ import type { End } from '../engine/claims/report.js'
 /** As for `enqueue`. A step into a workflow takes only `delayMs`. */
 export type StepOptions = Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'delayMs' | 'ttlMs'>
 
-/** A `Task`, a `Workflow`, or a plain `Queue`, whose result is `unknown`. It must be on the backend of the workflow. */
+/**
+ * A `Task`, a `Workflow`, or a plain `Queue`, whose result is `unknown`. It must use the backend object of the workflow. It
+ * cannot be a topic, a group or an ephemeral queue.
+ */
 export type StepTarget<I, O> = (ForwardTarget<I> | WorkflowTarget<I>) & { readonly output?: O }
 
 interface WorkflowTarget<in I> {
@@ -54,14 +57,25 @@ export interface DoOptions extends AfterAbortOption {
  * One run of a workflow. A name that repeats gets a number: `model`, `model#2`. A bad name, target or option is refused with an
  * `InvalidOptionError`, and step 10,001 with a `LimitError`. After 1,000 refusals the run fails, and a refused step never
  * settles.
+ *
+ * Millrace detects these mistakes of a function:
+ *
+ * - It awaits its own I/O or timer while no step is open. The run is blocked, and `onFailure` gets the error.
+ * - It calls a step after such an await. The step never begins. While a closure runs, the call throws a `RunError`. Otherwise
+ *   the call stays pending, and `onFailure` gets an error that names the step.
+ * - A closure calls a step. The closure gets a `RunError`, and is not retried.
+ * - It returns without awaiting a step. The step is cancelled, or never begins and causes the warning `MILLRACE_STEP_SKIPPED`.
+ *   If such a step has failed, `onFailure` gets its error when the run ends.
  */
 export interface Run {
   readonly id: string
   /**
-   * Runs a closure in the worker of the workflow, at least once, and stores its result once.
+   * Runs a closure in the worker of the workflow, at least once, and stores its result once. The result must be `undefined`, or
+   * a JSON value of 1 MiB at most.
    *
-   * Fulfils with a copy of the result. Rejects with a `StepError` when the last attempt has failed, when the closure has thrown a
-   * `NonRetryableError`, and when the run stops the step.
+   * Fulfils with a copy of the result. Rejects with a `StepError` when the last attempt has failed, when the closure has thrown
+   * a `NonRetryableError`, when the result cannot be stored, and when the run stops the step. A closure that throws a
+   * `RetryAfter` runs again after that time, and uses up no attempt.
    *
    * @example
    * ```ts
@@ -69,7 +83,15 @@ export interface Run {
    * ```
    */
   do<O>(name: string, closure: Closure<O>, options?: DoOptions): Promise<O>
-  /** Sends one message, or starts a child run. Fulfils with its result. Rejects with a `StepError` if it fails. */
+  /**
+   * Sends one message, or starts a child run. Fulfils with its result. Rejects with a `StepError` if it fails. If the queue is
+   * full, the step waits for room, unless the queue has `whenFull: 'dropOldest'`.
+   *
+   * The message has the header `millrace-run`, with the id of the run. With the JSON codec, an input of `undefined` arrives as
+   * `null`. Any consumer can handle the message. The result is the handler's return value, or the value of `ack`, `ackIn` or
+   * `ackWithin`. The return value of a batch's handler counts only with `storeResult: true`, and each step then gets the whole
+   * value. After a `forward` the result is `undefined`, and after a move by `deadLetter({ to })` the step has failed.
+   */
   step<I, O>(name: string, to: StepTarget<I, O>, input: NoInfer<I>, options?: StepOptions): Promise<O>
   /**
    * Sends one message for each input, all at once. Fulfils with the results in the order of the inputs.
@@ -90,8 +112,10 @@ export interface Run {
   /** Fulfils at a date, or at an instant in epoch milliseconds. Refuses an instant in seconds. */
   sleepUntil(name: string, date: Date | number): Promise<void>
   /**
-   * Fulfils with the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError`
-   * of the state `'failed'` when no value has come within `timeoutMs`.
+   * Fulfils with the value of `workflow.send(run.id, name, value)`, also if that came earlier. Rejects with a `StepError` of
+   * the state `'failed'` when no value has come within `timeoutMs`, and of the state `'cancelled'` when the run is cancelled.
+   *
+   * Millrace does not check the type `V`. A sender can address a later wait by its numbered name, such as `vote#2`.
    */
   waitFor<V = unknown>(name: string, options?: WaitOptions): Promise<V>
   /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
@@ -107,7 +131,14 @@ export interface Run {
    */
   receive<V = unknown>(names: readonly string[]): Promise<NamedValue<V>>
   receive<V = unknown>(names: readonly string[], options: WaitOptions | undefined): Promise<NamedValue<V> | undefined>
-  /** Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first. */
+  /**
+   * Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first.
+   *
+   * A blocked run that may need undos waits beyond its `timeoutMs`. If you cancel such a run, only the undos that the current
+   * code names can run. The status lists the others in `undoFailed`, and `retry` runs them when the right code is back. If the
+   * code lacks one of the run's changes, the cancel waits for another worker, and a second cancel ends the run without any
+   * undo. A cancel also skips the undos while a run pauses after crashes in its function.
+   */
   undo(name: string, closure: Closure, options?: DoOptions): void
   undo<I>(name: string, to: StepTarget<I, unknown>, input: NoInfer<I>, options?: StepOptions): void
   /** The end of the last step, or else the start of the run, in epoch milliseconds. Each replay gets the same instant. */
@@ -121,7 +152,12 @@ export interface Run {
   changed(name: string): boolean
   /** Takes the place of the first `changed(name)` when you delete the old branch. Delete this call when the runs from before have ended. */
   retire(name: string): void
-  /** Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history. */
+  /**
+   * Write `return run.restart(input)`. It stops the open steps, drops the undos, and begins the run anew with an empty history.
+   *
+   * The run keeps its id, its parent, the deadline of its `timeoutMs`, and the values that no step has taken. Calls of
+   * `outcome` and `watch` follow the restarted run. The id of a posted value that the run has taken counts as new again.
+   */
   restart(input?: unknown): Promise<never>
 }
 

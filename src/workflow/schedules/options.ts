@@ -26,12 +26,17 @@ export interface SlotPolicy {
    * `'skip'`: the last, if it is at most `lateMs` late. Default `'once'`.
    */
   readonly missed?: 'once' | 'skip' | 'all'
-  /** How late a slot may be sent with `missed: 'skip'`, in milliseconds. Default 60 000. */
+  /** How late a slot may be sent with `missed: 'skip'`, in milliseconds. Default 60,000. */
   readonly lateMs?: number
-  /** `'skip'` leaves a slot out while the last message or run of the schedule has not ended. Default `'allow'`. */
+  /**
+   * `'skip'` leaves a slot out while the last message or run of the schedule has not ended, also one of `runNow`. A message
+   * that waits for a worker or for a retry has not ended. Of several overdue slots, only the last is then sent. A topic refuses
+   * `'skip'`. Default `'allow'`.
+   */
   readonly overlap?: 'allow' | 'skip'
 }
 
+/** Give either `cron` or `everyMs`. A schedule of a workflow takes none of the options of a message. */
 export type ScheduleOptions = Timing & SlotPolicy & Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'ttlMs'>
 
 /** Two names and an instant make the id of a slot, which may have 512 bytes. */

@@ -46,7 +46,10 @@ import { NEVER } from './timing.js'
 
 export type SchedulesOptions = Pick<QueueOptions<unknown>, 'backend' | 'leaseMs' | 'onWarning' | 'middleware'>
 
-/** A `Queue`, a `Task`, a `Topic` or a `Workflow` that takes payloads of type `I`. */
+/**
+ * A `Queue`, a `Task`, a `Topic` or a `Workflow` that takes payloads of type `I`. It must use the backend object of the
+ * schedules. It cannot be an ephemeral queue, or a group of a topic.
+ */
 export type ScheduleTarget<I> =
   | ForwardTarget<I>
   | { readonly publish: (payload: I) => Promise<Enqueued> }
@@ -83,10 +86,11 @@ const WORKING = { concurrency: 16, retry: { baseMs: 100, maxMs: 10_000 } }
 const RESERVE_BYTES = 32 * 1024
 
 /**
- * The schedules of one application. They are in the store, and any number of processes may set them and work on them.
+ * The schedules of one application. They are in the store, and any number of processes may set them and work on them. Give each
+ * application its own name, because `keepOnly` would remove the schedules of the other.
  *
  * The constructor does no I/O. It throws `UnsupportedError` on a Redis Cluster without a `hashTag`. The methods refuse bad
- * arguments and reject as those of a `Queue` do.
+ * arguments and reject as those of a `Queue` do. Only `set` needs the target, so an admin tool can call the other methods.
  *
  * @example
  * ```ts
@@ -146,7 +150,8 @@ export class Schedules implements AsyncDisposable {
   }
 
   /**
-   * Stops the slots of a schedule for all processes, until `resume`. The pause outlasts `set`, and ends with `remove`.
+   * Stops the slots of a schedule for all processes, until `resume`. The pause outlasts `set`, and ends with `remove`. Slots
+   * that are overdue or fall into the pause are dropped without an event. `runNow` still works.
    *
    * Fulfils when the store has the pause. A slot that a worker is sending at that moment still comes. Rejects with
    * `InvalidOptionError` if there is no such schedule.
@@ -225,10 +230,14 @@ export class Schedules implements AsyncDisposable {
   }
 
   /**
-   * Sends the slots of all these schedules when they are due, also of those that other processes set.
+   * Sends the slots of all these schedules when they are due, also of those that other processes set. The store's clock
+   * decides. etcd has no clock, so there a slot can be early or late by the difference between the clocks of the processes.
    *
    * Ends as `consume` does: it fulfils after an abort, and rejects with `ClosedError` after `close()`. Until then it keeps the
-   * process alive. A slot that cannot be sent goes to `onFailure`, and is tried again.
+   * process alive.
+   *
+   * A slot that cannot be sent goes to `onFailure`, and holds up no other schedule. The worker tries again after up to 10 s,
+   * and after 100 tries once a minute. A `DecodeError` means that the stored schedule is unreadable: call `set` to repair it.
    */
   async work(options: SinkOptions = {}): Promise<Summary> {
     const checked = checkOptions(options, 'work', sinkOptions)

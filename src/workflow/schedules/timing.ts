@@ -6,22 +6,42 @@ import { describeValue, InvalidOptionError } from '../../contract/errors.js'
 import { mistakeIn } from './dialects.js'
 
 export type Timing = Recurrence & {
-  /** No slot comes before this instant, in epoch milliseconds. With `everyMs` it is the first slot. */
+  /**
+   * No slot comes before this instant, in epoch milliseconds. With `everyMs` it is the first slot. Give a fixed instant,
+   * because `Date.now()` would move the slots at each `set`. Slots from before the call of `set` are not sent.
+   */
   readonly startAt?: number
-  /** No slot comes after this instant, in epoch milliseconds. */
+  /**
+   * No slot comes after this instant, in epoch milliseconds. A schedule that has ended stays in the store, and a later `endAt`
+   * lets it go on. `set` rejects if no slot lies between `startAt` and `endAt`, and warns with `MILLRACE_SCHEDULE_ENDED` if the
+   * last slot has passed.
+   */
   readonly endAt?: number
 }
 
 type Recurrence =
   | {
-      /** Five fields, or six with the seconds first, or a nickname such as `@daily`. */
+      /**
+       * Five fields, or six with the seconds first, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`.
+       * Weekdays and months may have their English names. Sunday is 0 or 7, and begins the week. `?` means the same as `*`.
+       *
+       * `set` rejects a pattern that never matches, a date, a year, a time zone, a range that wraps around, and the `H` of
+       * Jenkins. Its error says what to write instead. A pattern that AWS, Quartz, Spring or a crontab would read in another
+       * way causes the warning `MILLRACE_CRON_DIALECT`.
+       */
       readonly cron: string
-      /** An IANA name such as `'Europe/Berlin'`. Default `'UTC'`. */
+      /**
+       * An IANA name such as `'Europe/Berlin'`, and no abbreviation such as `PST`. Default `'UTC'`.
+       *
+       * A fixed time that the clocks skip has its slot at the jump, unless they jump to midnight, as in America/Nuuk. A fixed
+       * time that occurs twice has its slot the first time. A pattern with `*` or `/` in its second, minute or hour follows the
+       * local clock: a skipped time has no slot, and a repeated time has two.
+       */
       readonly timeZone?: string
       readonly everyMs?: never
     }
   | {
-      /** The milliseconds between two slots, counted from `startAt`. Without that from 1970, so 3 600 000 means each full hour. */
+      /** The milliseconds between two slots, counted from `startAt`. Without that from 1970, so 3,600,000 means each full hour. */
       readonly everyMs: number
       readonly cron?: never
       readonly timeZone?: never

@@ -14,11 +14,19 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * A backend that keeps its queues on etcd 3.4 or later, by etcd3. Needs the package `etcd3`.
  *
  * `target` is one of these:
- * - a URL: `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`, or `etcds://` for TLS; or only hosts, with commas between them
+ * - a URL: `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`, or `etcds://` for TLS; or only hosts, with commas between them.
+ *   The prefix is all text behind the first slash, and is not percent-decoded. `ca`, `cert` and `key` are parameters that name files.
  * - the options of an etcd3 client (`hosts`, `credentials`, `auth`), and optionally a `prefix` for all keys
  * - an etcd3 client or a namespace of one. The backend copies its address, TLS and user, and neither uses nor closes it.
  *
- * The backend connects at first use, and disconnects when the last queue closes.
+ * The backend connects at first use, and disconnects when the last queue closes. It logs in again when its token expires or the
+ * users change. It sets its own deadlines and retries, runs no gRPC interceptors, and obeys only the `grpcOptions` for host names,
+ * TLS, proxies and tracing.
+ *
+ * If the wall clock jumps forward, as after a sleep of the host, delays count the jump as time that has passed. The backend ignores
+ * a jump back, so restart the process after you have corrected a clock that was ahead.
+ *
+ * `stats().oldestReadyAgeMs` and `whenFull: 'dropOldest'` consider at most 64 priorities, and with `ageing` the next 512 messages.
  *
  * Throws `InvalidOptionError` for a bad target, and `BackendError` if etcd3 is not installed. No error shows a
  * password.

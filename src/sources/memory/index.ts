@@ -17,7 +17,8 @@ export interface MemoryBackendOptions {
  * A backend that keeps its queues in memory. Two queues opened here under one name are one queue.
  *
  * Messages live as long as the backend object, also while no queue is open. To close the backend drops them. The
- * backend does not keep the process alive.
+ * backend does not keep the process alive. If the wall clock jumps forward, as after a sleep of the host, delays count the jump as
+ * time that has passed, but leases do not. The backend ignores a jump back.
  *
  * Throws `InvalidOptionError` for an unknown or invalid option.
  *

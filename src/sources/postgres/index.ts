@@ -43,8 +43,24 @@ const schemaName: Rule = (value, field) => {
 /**
  * A backend that keeps its queues in PostgreSQL. `target` is a URL, or a pool of `pg` that stays yours to end.
  *
- * The backend connects at its first use, and makes its tables if they are missing. Throws `InvalidOptionError` for a bad target or
- * option.
+ * The backend connects at its first use, and makes its tables if they are missing. A call fulfils when its change is committed.
+ * Delays and leases follow the server's clock. Throws `InvalidOptionError` for a bad target or option.
+ *
+ * Calls and workers reject with a `BackendError` for a wrong set-up: a missing right or table, a pooler in statement mode, or a pool
+ * that has ended. So they do if the first connection meets a replica, a wrong password, a missing database or a bad certificate.
+ * Once the backend has worked, those four count as an outage, like any other error. So a worker outlasts a failover.
+ *
+ * Warns with `MILLRACE_POSTGRES_NO_HINTS` if `LISTEN` does not work. If your code gives a connection back to the pool inside a
+ * transaction, the backend closes that connection, and warns with `MILLRACE_POSTGRES_LEAKED_TRANSACTION`.
+ *
+ * @remarks
+ * A URL begins with `postgres://` or `postgresql://`, and names one host. `pg` reads its own parameters, such as `sslmode` and
+ * `options`, and takes missing parts from variables such as `PGPASSWORD`. `sslrootcert=system` checks the server against Node's
+ * authorities. `millraceSchema=NAME` chooses the schema. Millrace ignores `schema`, so it can share a URL with Prisma. PgBouncer
+ * refuses a URL with a setting such as `statement_timeout`, so use `ALTER ROLE … SET` there.
+ *
+ * The backend's own connections have the `application_name` `millrace`. If your pool has no listener for `'error'`, the backend adds
+ * one, because Node would otherwise end the process when the server restarts.
  *
  * @example
  * const backend = postgresBackend('postgres://localhost/shop')

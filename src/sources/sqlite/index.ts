@@ -29,12 +29,14 @@ export interface SqliteBackendOptions {
   /**
    * What a power cut can lose. `'full'`, the default: no change that was confirmed. `'normal'`: the changes of the last
    * moments, but the file stays intact (https://sqlite.org/pragma.html#pragma_synchronous). A crash of the process
-   * loses nothing with either.
+   * loses nothing with either. On macOS, `'full'` sets `PRAGMA fullfsync`, which is slow. For `enqueueIn` and `ackIn`, the
+   * `PRAGMA synchronous` of your connection decides instead.
    */
   readonly durability?: Durability
   /**
    * How long one try waits, in milliseconds, while another connection holds the lock of the file. Default 5 000. Then a
-   * source emits `reconnecting`, and the request is tried again: for up to 10 s, or 5 s for a settlement.
+   * source emits `reconnecting`, and the request is tried again: for up to 10 s, or 5 s for a settlement. A request that has
+   * rejected may still take effect, because its last try goes on waiting.
    */
   readonly busyTimeoutMs?: number
 }
@@ -47,7 +49,8 @@ export interface SqliteBackendOptions {
  * application can keep its own tables in the same file.
  *
  * `database` is one of these:
- * - a path, or a URL that begins with `sqlite:` or `file:`. `':memory:'` is a database that lives as long as the backend.
+ * - a path, or a URL that begins with `sqlite:` or `file:` and has no parameters. `sqlite:///jobs.db` is an absolute path.
+ *   `':memory:'` is a database that lives as long as the backend.
  * - an open database. The backend opens its own connection to the same file, and neither uses nor closes yours. Only a
  *   database in memory has no second connection. The backend then uses yours, but never during one of your transactions.
  *
@@ -55,7 +58,26 @@ export interface SqliteBackendOptions {
  *
  * The file is first opened by the first request. Requests reject with:
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
+ * - `BackendError` if the file or its log was deleted or replaced. The next request opens the file that is now at the path, or
+ *   creates an empty one. Reopen your own connections too, because requests reject while one holds the old `-shm` file.
+ * - `BackendUnavailableError` if the file stays locked
  * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
+ *
+ * A worker ends for a lasting fault, such as a corrupt or read-only file. It outlasts a locked file, a full disk and an I/O error.
+ *
+ * Warns with `MILLRACE_SQLITE_VERSION` if this SQLite can lose a commit, with `MILLRACE_SQLITE_FILE_LOST`, and with
+ * `MILLRACE_SQLITE_LONG_READER` when a long read lets the log grow past 40 MB.
+ *
+ * @remarks
+ * A waiting consumer watches the file for the commits of other processes, and also checks it every 20 ms.
+ *
+ * Time is the host's clock, also under the fake timers of a test. When that clock jumps, leases keep their remaining time. A jump
+ * forward counts as time that has passed for delays and rates, and a jump back lengthens the delays of stored messages.
+ *
+ * On Node 22, `node:sqlite` prints an `ExperimentalWarning`, and cuts a string at its first NUL, so ids and keys must have none.
+ *
+ * Do not `terminate()` a worker thread that uses the file, because `better-sqlite3` may then abort the whole process. Let the
+ * thread close its queues.
  *
  * @example
  * const backend = sqliteBackend('orders.db')

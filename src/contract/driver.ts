@@ -42,7 +42,8 @@ import type { SharedSettings } from './settings.js'
 export * from './features.js'
 export type * from './hints.js'
 export * from './listings.js'
-export * from './settings.js'
+export type { Ageing, Ephemeral, HistoryLimits, Limits, PerKey, Rate, Retention, SharedSettings } from './settings.js'
+export { DEFAULT_SETTINGS, EPHEMERAL_SETTINGS, MAX_PRIORITY } from './settings.js'
 
 /** The place of a store in the network, without a user or a password. */
 export interface ServerAddress {

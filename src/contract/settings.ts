@@ -79,12 +79,34 @@ export interface Retention {
 /** The largest number, and so the last in the order of delivery. */
 export const MAX_PRIORITY = 65_535
 
-export const DEFAULT_SETTINGS: SharedSettings = {
+/** A setting as the table has it. A group names each of its fields, also an optional one. */
+type Defaults<S> = S extends object ? { readonly [F in keyof Required<S>]: S[F] | undefined } : S
+
+/**
+ * Each setting with its default. A group has the defaults that its fields get when it is turned on. A field that is
+ * `undefined` here is stored only when a process gives it. The compiler names each setting and each field that the table lacks.
+ */
+export const SETTINGS = {
   codec: 'json',
   maxDeliveries: 5,
-  ageing: null,
+  ageing: { stepMs: undefined, cap: MAX_PRIORITY },
   limits: { maxLength: null, maxBytes: null, maxPayloadBytes: 1_048_576, whenFull: 'reject', maxClaimed: null },
   retention: { outcomesMs: 3_600_000, maxOutcomes: 10_000 },
+  perKey: { concurrency: null, whenFailed: 'wait' },
+  rate: { perKey: false, limit: undefined, perMs: undefined },
+  ephemeral: { idleMs: 300_000 },
+  history: { keepMs: 7 * 86_400_000, maxMessages: 100_000 },
+} as const satisfies { readonly [N in keyof SharedSettings]-?: Defaults<NonNullable<SharedSettings[N]>> }
+
+export const SETTING_NAMES = Object.keys(SETTINGS) as readonly (keyof SharedSettings)[]
+
+/** The settings of a queue for which no process has given any. */
+export const DEFAULT_SETTINGS: SharedSettings = {
+  codec: SETTINGS.codec,
+  maxDeliveries: SETTINGS.maxDeliveries,
+  ageing: null,
+  limits: SETTINGS.limits,
+  retention: SETTINGS.retention,
   perKey: null,
   rate: null,
   ephemeral: null,
@@ -94,5 +116,5 @@ export const DEFAULT_SETTINGS: SharedSettings = {
 export const EPHEMERAL_SETTINGS = {
   limits: { ...DEFAULT_SETTINGS.limits, maxLength: 10_000, maxBytes: 16 * 1024 * 1024 },
   retention: { outcomesMs: 0, maxOutcomes: 0 },
-  ephemeral: { idleMs: 300_000 },
+  ephemeral: SETTINGS.ephemeral,
 } as const satisfies Partial<SharedSettings>

@@ -10,58 +10,36 @@ import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
 import {
   DEFAULT_SETTINGS,
   EPHEMERAL_SETTINGS,
-  type HistoryLimits,
-  MAX_PRIORITY,
+  SETTING_NAMES,
+  SETTINGS,
   type SharedSettings,
 } from '../../contract/settings.js'
 
-const DEFAULT_HISTORY: HistoryLimits = { keepMs: 7 * 86_400_000, maxMessages: 100_000 }
-
-const PER_KEY = { concurrency: null, whenFailed: 'wait' } as const
+type Group = Readonly<Record<string, unknown>>
 
 /** Makes settings of options. `limits: { maxLength: 5 }` sets one field of a group, and the other fields come from `others`. */
 export function settingsOf<T>(
-  {
-    codec,
-    maxDeliveries,
-    ageing,
-    limits,
-    retention,
-    perKey,
-    rate,
-    ephemeral,
-    history,
-  }: SettingChanges<T> & Pick<QueueOptions<T>, 'ephemeral'>,
+  options: SettingChanges<T> & Pick<QueueOptions<T>, 'ephemeral'>,
   others: SharedSettings = DEFAULT_SETTINGS,
 ): Partial<SharedSettings> {
-  return {
-    ...(codec && { codec: codec.name }),
-    ...(maxDeliveries !== undefined && { maxDeliveries }),
-    ...(ageing !== undefined && {
-      ageing: ageing && {
-        ...others.ageing,
-        stepMs: ageing.stepMs,
-        cap: ageing.cap ?? others.ageing?.cap ?? MAX_PRIORITY,
-      },
-    }),
-    ...(limits && { limits: { ...others.limits, ...given(limits, others.limits) } }),
-    ...(retention && { retention: { ...others.retention, ...given(retention, others.retention) } }),
-    ...(perKey !== undefined && {
-      perKey: perKey && { ...PER_KEY, ...others.perKey, ...given(perKey, PER_KEY) },
-    }),
-    ...(rate !== undefined && {
-      rate: rate && { perKey: false, ...others.rate, ...given(rate, { limit: 0, perMs: 0, perKey: false }) },
-    }),
-    ...(typeof ephemeral === 'object' && { ephemeral: { ...others.ephemeral, idleMs: ephemeral.idleMs } }),
-    ...(history !== undefined && {
-      history: history && { ...DEFAULT_HISTORY, ...others.history, ...given(history, DEFAULT_HISTORY) },
-    }),
-  }
+  const settings = SETTING_NAMES.map((name) => {
+    const [given, defaults] = [options[name], SETTINGS[name]]
+    if (name === 'codec') return [name, options.codec?.name]
+    // `ephemeral: true` names no field. `proposalOf` gives a new queue the defaults.
+    if (typeof given === 'boolean') return [name, undefined]
+    if (!isGroup(given) || !isGroup(defaults)) return [name, given]
+    const fields = withoutUndefined(withInherited(given, defaults))
+    return [name, withoutUndefined({ ...defaults, ...(others[name] as Group | null), ...fields })]
+  })
+  return withoutUndefined(Object.fromEntries(settings))
 }
 
-/** Leaves out the fields that are `undefined`, which would otherwise replace a default. */
-function given<G extends object>(group: G, known: object): G {
-  return Object.fromEntries(Object.entries(withInherited(group, known)).filter(([, value]) => value !== undefined)) as G
+function isGroup(setting: unknown): setting is Group {
+  return typeof setting === 'object' && setting !== null
+}
+
+function withoutUndefined(group: Group): Group {
+  return Object.fromEntries(Object.entries(group).filter(([, value]) => value !== undefined))
 }
 
 /** The settings for a new queue. Always names a codec. Otherwise the first messages would be stored before it has one. */
@@ -78,19 +56,17 @@ export function checkEphemeral<T>(queue: string, { ephemeral }: QueueOptions<T>,
 
 /** Lists the options of this process that differ from the stored settings. */
 export function differences<T>(options: QueueOptions<T>, stored: SharedSettings): SourceEvent[] {
-  const found: SourceEvent[] = []
-  const compare = (field: string, to: unknown, from: unknown) => {
-    if (to !== undefined && to !== from) found.push({ type: 'setting-changed', field, from, to })
-  }
-  compare('maxDeliveries', options.maxDeliveries, stored.maxDeliveries)
-  // `history: {}` names no field, but turns on a history that is off.
-  const wanted = { ...withInherited(options, stored), history: settingsOf(options, stored).history }
-  for (const group of ['ageing', 'limits', 'retention', 'perKey', 'rate', 'ephemeral', 'history'] as const) {
-    const kept = stored[group] as Readonly<Record<string, unknown>> | null
-    for (const [field, value] of Object.entries(withInherited(wanted[group] ?? {}, kept ?? {})))
-      compare(`${group}.${field}`, value, kept?.[field] ?? null)
-  }
-  return found
+  const before = new Map(fieldsOf(stored))
+  return fieldsOf(settingsOf(options, stored))
+    .map(([field, to]) => ({ type: 'setting-changed' as const, field, from: before.get(field) ?? null, to }))
+    .filter(({ from, to }) => from !== to)
+}
+
+/** `['limits.maxLength', 5]`, … */
+function fieldsOf(group: object, prefix = ''): [field: string, value: unknown][] {
+  return Object.entries(group).flatMap(([name, value]) =>
+    isGroup(value) ? fieldsOf(value, `${prefix}${name}.`) : [[prefix + name, value]],
+  )
 }
 
 /** Returns the codec of the stored messages. Throws if the options of this process give another one. */

@@ -5,7 +5,7 @@
 import { CEILINGS, LOG_LINES_KEPT } from '../../../contract/ceilings.js'
 import { ERRORS_KEPT } from '../../../contract/driver.js'
 import { FOLLOW_UP, REQUEST } from '../../../contract/names.js'
-import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import { DEFAULT_SETTINGS, SETTING_NAMES } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
 import { FOLLOW_UP_DUE_AT, PAGE_BYTES } from '../../lifecycle/message.js'
@@ -142,7 +142,7 @@ export const CONSTANTS = {
   /** The totals that have fields of their own, because few messages count in them. */
   RARE_TOTALS: ['forwarded', 'purged', 'expired', 'cancelled', 'dropped'],
   DEFAULT_SETTINGS,
-  SETTING_NAMES: [...Object.keys(DEFAULT_SETTINGS), 'history'],
+  SETTING_NAMES,
   KEY_SUFFIXES: SUFFIXES,
   /** The keys that only a queue with limits on claims has. */
   LIMIT_SUFFIXES: ['lines', 'keyed', 'open', 'opening', 'starts'],

@@ -20,7 +20,7 @@ import { Source } from '../engine/flow/source.js'
 import { type HookedQueue, Hooks } from '../engine/store/hooks.js'
 import { confirmCodec, prepare } from '../engine/store/messages.js'
 import { OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { CALL_BOUND_MS, type CallOptions, type Verb } from '../engine/store/store-call.js'
+import type { CallOptions, Verb } from '../engine/store/store-call.js'
 
 /** The delay of a record that no worker needs to see. */
 export const FOR_EVER_MS = 100 * 365 * 86_400_000
@@ -100,7 +100,7 @@ export class Records implements HookedQueue {
   }
 
   /** Reads records without claiming them. It stores no settings, so it does not create the queue. */
-  async read<T>(ids: readonly string[], signal?: AbortSignal, boundMs = CALL_BOUND_MS): Promise<(T | undefined)[]> {
+  async read<T>(ids: readonly string[], signal?: AbortSignal, boundMs?: number): Promise<(T | undefined)[]> {
     this.assertSupported()
     const { codec = json() } = this.queue.options
     const values: (T | undefined)[] = []

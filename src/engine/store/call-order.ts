@@ -66,8 +66,7 @@ export class CallOrder {
   /** Sends a verb that takes a token. */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
     const ready = this.#queue.whenReady(conditions?.signal)
-    if (ready === undefined && !this.#first && conditions?.before === undefined)
-      return this.#change(verb, CALL_BOUND_MS)
+    if (ready === undefined && !this.#first && conditions?.before === undefined) return this.#change(verb)
     return this.#inTurn(this.#prepare(ready, conditions?.before), (boundMs) => {
       conditions?.check?.()
       return this.#change(verb, boundMs())
@@ -87,14 +86,14 @@ export class CallOrder {
    * verb without a token, which the store cannot put in order.
    */
   alone<R>(task: (send: Send) => Promise<R>): Promise<R> {
-    const run = async (boundMs: () => number) => {
+    const run = async (boundMs: () => number | undefined) => {
       while (this.#orderedCalls.last) await this.#orderedCalls.last.answer.catch(ignore)
       return task((verb) => this.#change(verb, boundMs()))
     }
     return this.#inTurn(this.#queue.whenReady(), run, true)
   }
 
-  #change<R>(verb: Verb<R>, boundMs: number): Promise<R> {
+  #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS): Promise<R> {
     const error = this.#queue.closedError()
     return error ? Promise.reject(error) : this.#orderedCalls.send(verb, boundMs)
   }
@@ -123,13 +122,13 @@ export class CallOrder {
   /** Starts a call when `need` has fulfilled, and the calls before it have started. */
   #inTurn<R>(
     need: Promise<unknown> | undefined,
-    run: (boundMs: () => number) => Promise<R>,
+    run: (boundMs: () => number | undefined) => Promise<R>,
     isAlone = false,
   ): Promise<R> {
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
     // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before it.
-    const boundMs = () => CALL_BOUND_MS - (this.#orderedCalls.gaveUpAt >= madeAt ? clock.now() - madeAt : 0)
+    const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? CALL_BOUND_MS - (clock.now() - madeAt) : undefined)
     const { promise, resolve, reject } = deferred<R>()
     const goOn = () => {
       place.isHeldUp = false

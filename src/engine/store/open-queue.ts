@@ -162,10 +162,11 @@ export class OpenQueue<T> implements Closable {
     return inDriverContext(() => this.#request(verb, options))
   }
 
-  #request<R>(verb: Verb<R>, { boundMs = CALL_BOUND_MS, signal }: CallOptions = {}): Promise<R> {
+  #request<R>(verb: Verb<R>, { boundMs, signal }: CallOptions = {}): Promise<R> {
     if (this.isClosed) return Promise.reject(this.#closedError())
     if (signal?.aborted) return Promise.reject(cancelled(signal))
-    const call = new StoreCall(this.#context, verb, boundMs)
+    const call = new StoreCall(this.#context, verb, boundMs ?? CALL_BOUND_MS)
+    if (boundMs === undefined) call.waitInLine()
     call.send()
     if (signal) call.endOn(signal)
     return call.answer

@@ -21,6 +21,7 @@ export class OrderedCalls {
 
   send<R>(verb: Verb<R>, boundMs: number): Promise<R> {
     const change = new OrderedCall(this, verb, boundMs)
+    change.waitInLine()
     change.send()
     return change.answer
   }

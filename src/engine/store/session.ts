@@ -9,6 +9,8 @@ import { newSecret } from '../../contract/secret.js'
 export class Session {
   /** The tokens of claims hold the name. So ids, which anyone may see, have a prefix of their own. */
   readonly name = newSecret()
+  /** When the store has last answered a call behind which all other open calls were waiting. */
+  movedAt = Number.NEGATIVE_INFINITY
   /** Has no sign, because a command would take an id that begins with `-` for an option. */
   readonly #idPrefix = randomBytes(9).toString('base64').replace(/[+/]/g, '0')
   #seq = 0
@@ -21,6 +23,11 @@ export class Session {
   begin(): RequestToken {
     this.#seq += 1
     return { session: this.name, seq: this.#seq, floor: this.#floor }
+  }
+
+  /** Whether later calls are on their way, and no earlier one is. */
+  isFirstOfSeveral({ seq }: RequestToken): boolean {
+    return seq === this.#floor && seq < this.#seq
   }
 
   end({ seq }: RequestToken): void {

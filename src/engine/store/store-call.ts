@@ -12,7 +12,10 @@ import type { HintDispatcher } from './hints.js'
 import { Session } from './session.js'
 import type { SharedTimer } from './shared-timer.js'
 
-/** How long a call waits for the backend, unless it is a claim, a renewal or a settlement. */
+/**
+ * How long a call waits for a silent backend, unless it is a claim, a renewal or a settlement. In a burst, the time counts from
+ * the last answer to an earlier call of the same queue object.
+ */
 export const CALL_BOUND_MS = 10_000
 /** How long a try waits for its answer before the next is sent. */
 const SILENCE_LIMIT_MS = 5_000
@@ -25,8 +28,8 @@ const NEVER = Number.POSITIVE_INFINITY
 export type Verb<R> = (driver: QueueDriver, token: RequestToken) => Promise<R>
 
 export interface CallOptions {
-  /** How long the call tries. Default `CALL_BOUND_MS`. */
-  readonly boundMs?: number
+  /** How long the call tries. Without it, the call waits in line: see `CALL_BOUND_MS`. */
+  readonly boundMs?: number | undefined
   /** Aborts when the caller has gone. The call ends then, because its repeats would keep the process alive. */
   readonly signal?: AbortSignal | undefined
 }
@@ -65,6 +68,8 @@ export class StoreCall<T> {
   #lastError: Error | undefined
   #resendAt = NEVER
   #deadline: number
+  /** The instant from which the bound counts, if answers to earlier calls may move that instant. */
+  #waitsSince = NEVER
   /** Only a call that is late or has failed has a timer of its own. */
   #timer: Timer | undefined
 
@@ -102,6 +107,11 @@ export class StoreCall<T> {
     )
   }
 
+  /** Counts no time in which the store answers earlier calls. Otherwise the end of a long burst would fail on a healthy store. */
+  waitInLine(): void {
+    this.#waitsSince = this.sentAt
+  }
+
   /** Lets the call wait for `boundMs` more at most. */
   limit(boundMs: number): void {
     const deadline = this.#context.clock.now() + boundMs
@@ -131,7 +141,8 @@ export class StoreCall<T> {
   }
 
   onDue(): void {
-    if (this.#deadline <= this.#resendAt) this.#giveUp()
+    if (this.#context.session.movedAt > this.#waitsSince) this.#moveUp()
+    else if (this.#deadline <= this.#resendAt) this.#giveUp()
     else this.resend()
   }
 
@@ -160,6 +171,14 @@ export class StoreCall<T> {
 
   protected onEnd(_isAnswered: boolean): void {}
 
+  #moveUp(): void {
+    const { movedAt } = this.#context.session
+    this.#deadline += movedAt - this.#waitsSince
+    this.#waitsSince = movedAt
+    if (this.#failures === 0) this.#resendAt = Math.max(this.#resendAt, movedAt + this.#silenceMs)
+    this.setOwnTimer()
+  }
+
   #onError(error: unknown, tries: number): void {
     if (!this.#isPending) return
     if (!(error instanceof BackendUnavailableError)) {
@@ -185,10 +204,11 @@ export class StoreCall<T> {
   /** Returns false if the call has ended before. */
   #end(isAnswered: boolean): boolean {
     if (!this.#isPending) return false
-    const { timer, session, hints } = this.#context
+    const { clock, timer, session, hints } = this.#context
     this.#isPending = false
     timer.delete(this)
     this.#timer?.stop()
+    if (isAnswered && session.isFirstOfSeveral(this.token)) session.movedAt = clock.now()
     session.end(this.token)
     hints.onCallEnded(isAnswered, this.#failures > 0)
     this.onEnd(isAnswered)

@@ -19,6 +19,24 @@ function queueIn({ scheduler }: MarbleHelpers, options: Partial<QueueOptions<num
   return { backend, cutOff, queue: new Queue<number>('q', { backend, ...options }) }
 }
 
+/** A queue whose store answers one enqueue or count a second, in their order, and only the first `answers` of them. */
+function slowQueueIn({ scheduler }: MarbleHelpers, answers = Number.POSITIVE_INFINITY) {
+  const backend = faultyBackend(memoryBackend({ scheduler }))
+  const sent: unknown[] = []
+  let line = Promise.resolve()
+  const slowly = <R>(answer: Promise<R>) => {
+    const isAnswered = sent.push(answer) <= answers
+    line = line.then(() => (isAnswered ? frames(1_000) : new Promise(() => {})))
+    return line.then(() => answer)
+  }
+  const { open } = backend
+  backend.open = (name, owner) => {
+    const driver = open(name, owner)
+    return { ...driver, enqueue: (...args) => slowly(driver.enqueue(...args)), stats: () => slowly(driver.stats()) }
+  }
+  return { sent, queue: new Queue<number>('q', { backend }) }
+}
+
 function schemaOf(check: (value: number) => Promise<unknown>) {
   const validate = (value: unknown) => check(value as number).then(() => ({ value: value as number }))
   return { '~standard': { version: 1 as const, vendor: 'test', validate } }
@@ -161,6 +179,23 @@ describe('the calls of one queue object', () => {
         return helpers.scheduler.frame - madeAt
       })
       expect(new Set(waits)).toEqual(new Set([10_000]))
+    }))
+
+  it.each(['enqueue', 'stats'] as const)('neither give up nor repeat while the store answers each earlier %s', (verb) =>
+    marbles(async (helpers) => {
+      const { queue, sent } = slowQueueIn(helpers)
+      await Promise.all(NUMBERS.map((number) => (verb === 'enqueue' ? queue.enqueue(number) : queue.stats())))
+      expect(helpers.scheduler.now()).toBe(20_000)
+      expect(sent).toHaveLength(20)
+    }),
+  )
+
+  it('give up 10 s after the last answer to an earlier one', () =>
+    marbles(async (helpers) => {
+      const { queue } = slowQueueIn(helpers, 15)
+      const calls = await Promise.allSettled(NUMBERS.map((number) => queue.enqueue(number)))
+      expect(calls.map(({ status }) => status)).toEqual(NUMBERS.map((at) => (at < 15 ? 'fulfilled' : 'rejected')))
+      expect(helpers.scheduler.now()).toBe(25_000)
     }))
 
   it('are all sent at once while the backend is healthy', () =>

@@ -1,4 +1,4 @@
-/** A step of the build, for bundlers. Puts the files that are read at run time, and the names of errors, into modules. */
+/** A step of the build, for bundlers. Puts the files that are read at run time into modules. */
 import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { pageFiles } from '../src/http/dashboard/page-files.js'
 import { VERSION } from '../src/http/dashboard/version.js'
@@ -25,13 +25,6 @@ writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.
 const page = ' The page, built from src/page. Its script begins with the licences of the packages in it. '
 writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)
 writeModule('http/dashboard/version.js', ' The version of the package. ', 'VERSION', VERSION)
-
-// An error takes its name from its class, and a minifier, such as that of Next.js, renames classes.
-for (const folder of ['contract', 'workflow']) {
-  const file = new URL(`../dist/${folder}/errors.js`, import.meta.url)
-  const named = "$&\n    static { Object.defineProperty(this, 'name', { value: '$1' }); }"
-  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/^export class (\w+) extends \w+ \{/gm, named))
-}
 
 // npm sets this at an install, but `npx millrace` in a clone needs it after each build.
 chmodSync(new URL('../dist/cli/main.js', import.meta.url), 0o755)

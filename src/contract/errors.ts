@@ -6,29 +6,12 @@
  *
  * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
  */
+import { describeValue, keepNames, MillraceError, matchByCode } from './error-base.js'
 import { WORKFLOW } from './names.js'
-import { describeName, escaped, printable, safeValue, withoutSecrets } from './safe-text.js'
+import { waitMsOf } from './retry-after.js'
+import { describeName, safeValue } from './safe-text.js'
 
-/** The base class of all errors of Millrace. */
-export abstract class MillraceError extends Error {
-  abstract readonly code: `ERR_MILLRACE_${string}`
-
-  constructor(message: string, options?: ErrorOptions) {
-    super(printable(String(message ?? '')), options)
-    this.name = new.target.name
-  }
-}
-
-Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
-
-function hasInstance(this: object, value: unknown): boolean {
-  if (Function.prototype[Symbol.hasInstance].call(this, value)) return true
-  if (Object.prototype.toString.call(value) !== '[object Error]') return false
-  const { code } = value as { readonly code?: unknown }
-  return (
-    typeof code === 'string' && (this === MillraceError ? code.startsWith('ERR_MILLRACE_') : code === CODES.get(this))
-  )
-}
+export { describeValue, MillraceError }
 
 /** An argument or an option has a wrong value. No request was sent. */
 export class InvalidOptionError extends MillraceError {
@@ -317,21 +300,6 @@ export class RetryAfter extends MillraceError {
   }
 }
 
-const DEFAULT_WAIT_MS = 1_000
-
-/** Never throws, because the header comes from outside, and an error here would count as a failed attempt. */
-function waitMsOf(wait: Date | string | null | undefined): number {
-  const ms = typeof wait === 'string' ? headerMsOf(wait.trim()) : Number(wait ?? Number.NaN) - Date.now()
-  return Number.isFinite(ms) ? Math.max(0, ms) : DEFAULT_WAIT_MS
-}
-
-function headerMsOf(header: string): number {
-  if (/^\d+(\.\d+)?$/.test(header)) return Number(header) * 1_000
-  // `Date.parse` finds a date in nearly any text. The oldest form of an HTTP date names no zone, and means GMT.
-  if (!/\d:\d\d/.test(header)) return Number.NaN
-  return Date.parse(/:\d\d \d{4}$/.test(header) ? `${header} GMT` : header) - Date.now()
-}
-
 /**
  * A loop was left, or an `await using` scope ended, before its delivery was settled. Or the transaction of an `ackWithin` was rolled
  * back, and no other settlement followed. The attempt has failed.
@@ -380,48 +348,35 @@ export class RequestFailedError extends MillraceError {
   }
 }
 
-/** The code that stands for each class. Its name cannot, because bundlers change it. */
-const CODES = new Map<object, MillraceError['code']>([
-  [InvalidOptionError, 'ERR_MILLRACE_INVALID_OPTION'],
-  [PayloadError, 'ERR_MILLRACE_PAYLOAD'],
-  [SchemaError, 'ERR_MILLRACE_SCHEMA'],
-  [DecodeError, 'ERR_MILLRACE_DECODE'],
-  [LimitError, 'ERR_MILLRACE_LIMIT'],
-  [QueueFullError, 'ERR_MILLRACE_QUEUE_FULL'],
-  [NotEmptyError, 'ERR_MILLRACE_NOT_EMPTY'],
-  [SettingsConflictError, 'ERR_MILLRACE_SETTINGS_CONFLICT'],
-  [PipelineError, 'ERR_MILLRACE_PIPELINE'],
-  [MiddlewareError, 'ERR_MILLRACE_MIDDLEWARE'],
-  [ClosedError, 'ERR_MILLRACE_CLOSED'],
-  [UnsupportedError, 'ERR_MILLRACE_UNSUPPORTED'],
-  [BackendUnavailableError, 'ERR_MILLRACE_BACKEND_UNAVAILABLE'],
-  [BackendError, 'ERR_MILLRACE_BACKEND'],
-  [StoreVersionError, 'ERR_MILLRACE_STORE_VERSION'],
-  [TokenExpiredError, 'ERR_MILLRACE_TOKEN_EXPIRED'],
-  [SettlementUnknownError, 'ERR_MILLRACE_SETTLEMENT_UNKNOWN'],
-  [CancelledError, 'ERR_MILLRACE_CANCELLED'],
-  [LeaseLostError, 'ERR_MILLRACE_LEASE_LOST'],
-  [HandlerTimeoutError, 'ERR_MILLRACE_HANDLER_TIMEOUT'],
-  [RetryAfter, 'ERR_MILLRACE_RETRY_AFTER'],
-  [UnsettledError, 'ERR_MILLRACE_UNSETTLED'],
-  [MessageCancelledError, 'ERR_MILLRACE_MESSAGE_CANCELLED'],
-  [RequestTimeoutError, 'ERR_MILLRACE_REQUEST_TIMEOUT'],
-  [RequestFailedError, 'ERR_MILLRACE_REQUEST_FAILED'],
-])
-
-/** A value as error messages show it: short, on one line, without a password, and with quotes around a string. */
-export function describeValue(value: unknown): string {
-  if (typeof value === 'string') {
-    // Mask before the cut, which could remove the `@` that marks a password.
-    const text = withoutSecrets(value)
-    return escaped(JSON.stringify(text.length > 60 ? `${text.slice(0, 57)}...` : text))
-  }
-  if (typeof value === 'bigint') return `${value}n`
-  if (typeof value === 'function') return value.name === '' ? 'a function' : `the function ${value.name}`
-  if (typeof value !== 'object' || value === null) return String(value)
-  const kind = Array.isArray(value) ? 'array' : (Object.getPrototypeOf(value)?.constructor?.name ?? 'object')
-  return `an instance of ${kind}`
+const CLASSES = {
+  InvalidOptionError,
+  PayloadError,
+  SchemaError,
+  DecodeError,
+  LimitError,
+  QueueFullError,
+  NotEmptyError,
+  SettingsConflictError,
+  PipelineError,
+  MiddlewareError,
+  ClosedError,
+  UnsupportedError,
+  BackendUnavailableError,
+  BackendError,
+  StoreVersionError,
+  TokenExpiredError,
+  SettlementUnknownError,
+  CancelledError,
+  LeaseLostError,
+  HandlerTimeoutError,
+  RetryAfter,
+  UnsettledError,
+  MessageCancelledError,
+  RequestTimeoutError,
+  RequestFailedError,
 }
+keepNames(CLASSES)
+matchByCode(CLASSES)
 
 function describeIssue(issue: SchemaIssue): string {
   const path = issue.path?.map((step) => String(typeof step === 'object' ? step.key : step)).join('.')

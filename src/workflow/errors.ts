@@ -1,7 +1,7 @@
 /**
  * The errors of workflows.
  */
-import { describeValue, MillraceError } from '../contract/errors.js'
+import { describeValue, keepNames, MillraceError } from '../contract/error-base.js'
 import type { End, ErrorFacts } from '../engine/claims/report.js'
 
 /** A step of a workflow has failed, or was cancelled. `index` is the place of the input in a `map`, and otherwise 0. */
@@ -67,3 +67,5 @@ export class RunError extends MillraceError {
     super(`step ${describeValue(step)} of run ${describeValue(run)} ${problem}`, options)
   }
 }
+
+keepNames({ StepError, NonRetryableError, RunError })

@@ -1,0 +1,56 @@
+/**
+ * What all errors of Millrace share: a base class, a name that outlasts a minifier, and an `instanceof` across copies.
+ */
+import { escaped, printable, withoutSecrets } from './safe-text.js'
+
+type ClassesByName = Readonly<Record<string, object>>
+
+const CODES = new Map<object, string>()
+
+/** The base class of all errors of Millrace. */
+export abstract class MillraceError extends Error {
+  abstract readonly code: `ERR_MILLRACE_${string}`
+
+  constructor(message: string, options?: ErrorOptions) {
+    super(printable(String(message ?? '')), options)
+    this.name = new.target.name
+  }
+}
+
+Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
+
+function hasInstance(this: object, value: unknown): boolean {
+  if (Function.prototype[Symbol.hasInstance].call(this, value)) return true
+  if (Object.prototype.toString.call(value) !== '[object Error]') return false
+  const { code } = value as { readonly code?: unknown }
+  return (
+    typeof code === 'string' && (this === MillraceError ? code.startsWith('ERR_MILLRACE_') : code === CODES.get(this))
+  )
+}
+
+/** An error takes its name from its class. A minifier, such as that of Next.js, renames classes, but not the keys of an object. */
+export function keepNames(classes: ClassesByName): void {
+  for (const [name, each] of Object.entries(classes)) Object.defineProperty(each, 'name', { value: name })
+}
+
+/** Makes `instanceof` hold for each error with the code of the class. The code of `QueueFullError` ends in `QUEUE_FULL`. */
+export function matchByCode(classes: ClassesByName): void {
+  for (const [name, each] of Object.entries(classes)) {
+    const words = name.replace(/Error$/, '').split(/(?=[A-Z])/)
+    CODES.set(each, `ERR_MILLRACE_${words.join('_').toUpperCase()}`)
+  }
+}
+
+/** A value as error messages show it: short, on one line, without a password, and with quotes around a string. */
+export function describeValue(value: unknown): string {
+  if (typeof value === 'string') {
+    // Mask before the cut, which could remove the `@` that marks a password.
+    const text = withoutSecrets(value)
+    return escaped(JSON.stringify(text.length > 60 ? `${text.slice(0, 57)}...` : text))
+  }
+  if (typeof value === 'bigint') return `${value}n`
+  if (typeof value === 'function') return value.name === '' ? 'a function' : `the function ${value.name}`
+  if (typeof value !== 'object' || value === null) return String(value)
+  const kind = Array.isArray(value) ? 'array' : (Object.getPrototypeOf(value)?.constructor?.name ?? 'object')
+  return `an instance of ${kind}`
+}

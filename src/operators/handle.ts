@@ -75,7 +75,7 @@ function cancel(held: HeldClaim, running: Promise<void>): void {
   held.abort(new CancelledError('handling'))
   const grace = held.queue.clock.after(held.options.graceMs, () => {
     held.release()
-    held.giveUpWork('hung')
+    held.handlers.giveUp('hung')
   })
   void running.then(grace.stop)
 }

@@ -19,7 +19,7 @@ export interface ConsumerOptions
 }
 
 /** The objects that the parts of one consumer share. None of them knows the consumer. */
-export interface ClaimContext<Claim> {
+export interface ClaimContext<Claim extends object> {
   readonly queue: AnyQueue
   readonly options: ConsumerOptions
   readonly reporter: Reporter

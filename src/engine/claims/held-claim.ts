@@ -9,30 +9,22 @@
  * taken it away from user code.
  */
 
-import { isolate } from '../../contract/background.js'
 import { hasKeyQueues } from '../../contract/checks.js'
-import { claimedAtOf, type Timer } from '../../contract/clock.js'
+import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
 import { CancelledError, LeaseLostError, MessageCancelledError, SettlementUnknownError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
-import { isRequest, timeoutOf } from '../../contract/names.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { AckState, AckWatch } from './ack-watch.js'
 import { ACK, type Command, endOf, forClaim, withNotes } from './commands.js'
 import type { AnyQueue, ClaimContext, ConsumerOptions } from './context.js'
 import { isEndedWithClaim } from './end-signal.js'
+import { type AbortReason, type GiveUp, Handlers } from './handlers.js'
 import { Lease } from './lease.js'
+import { atRequestTimeout } from './request-timeout.js'
 import type { Workload } from './workload.js'
-
-/** Stores and timers round. A request that is released before the store sees its timeout would start again. */
-const ROUNDING_MS = 3
-
-export type AbortReason = CancelledError | LeaseLostError | MessageCancelledError
-
-/** Makes a lane stop waiting for its handler: the consumer has closed, or the handler has outlasted its grace. */
-export type GiveUp = (why: 'closed' | 'hung') => void
 
 export type Context = ClaimContext<HeldClaim>
 
@@ -41,6 +33,7 @@ export class HeldClaim {
   readonly options: ConsumerOptions
   readonly reporter: Reporter
   readonly lease: Lease
+  readonly handlers = new Handlers()
   readonly #workload: Workload<HeldClaim>
   #state: 'held' | 'settling' | 'over' = 'held'
   #endedAs: SettledAs | undefined
@@ -55,13 +48,7 @@ export class HeldClaim {
   #ackWatch: AckWatch | undefined
   #payload: unknown
   #settling: Promise<Settlement> | undefined
-  #abortReason: AbortReason | undefined
-  #controller: AbortController | undefined
   #over: Deferred<void> | undefined
-  #handlers = 0
-  #giveUp: GiveUp | undefined
-  #grace: Timer | undefined
-  #coolsDownUntil = 0
   readonly #requestTimer: Timer | undefined
 
   constructor(
@@ -75,7 +62,7 @@ export class HeldClaim {
     this.lease = new Lease(options, claim, sentAt)
     this.#workload = workload
     workload.add(this)
-    if (isRequest(claim.id)) this.#requestTimer = this.#abortAtTimeout()
+    this.#requestTimer = atRequestTimeout(claim, queue.clock, (reason) => this.isHeld && this.abort(reason))
   }
 
   /** No settlement was sent yet, and the lease is not known to be lost. */
@@ -101,13 +88,9 @@ export class HeldClaim {
     return this.#isSeen && this.isHeld && !this.#isInLoop
   }
 
-  get hasHandlers(): boolean {
-    return this.#handlers > 0
-  }
-
   /** The handler of a neighbour has thrown a `RetryAfter` that holds for this message too. */
   get isCoolingDown(): boolean {
-    return this.#coolsDownUntil > 0 && this.queue.clock.now() < this.#coolsDownUntil
+    return this.#workload.cooldowns.holdBack(this, this.queue.clock)
   }
 
   /** The consumer of this claim was stopped. */
@@ -145,16 +128,12 @@ export class HeldClaim {
   }
 
   get abortReason(): AbortReason | undefined {
-    return this.#abortReason
+    return this.handlers.abortReason
   }
 
   get signal(): AbortSignal {
     this.loseIfOverdue()
-    if (!this.#controller) {
-      this.#controller = new AbortController()
-      if (this.#abortReason) this.#controller.abort(this.#abortReason)
-    }
-    return this.#controller.signal
+    return this.handlers.signal
   }
 
   /** Fulfils when the store has confirmed a settlement, or the lease is lost. */
@@ -198,35 +177,23 @@ export class HeldClaim {
   }
 
   beginWork(giveUp: GiveUp): void {
-    const others = this.#giveUp
-    this.#giveUp = others ? (why) => void [others(why), giveUp(why)] : giveUp
-    this.#handlers += 1
+    this.handlers.add(giveUp)
     this.#workload.onHandlerBegan(this, this.isOver)
   }
 
   endWork(): void {
-    this.#handlers -= 1
+    this.handlers.remove()
     this.#workload.onHandlerEnded(this, this.#leaveIfDone())
-  }
-
-  giveUpWork(why: 'closed' | 'hung'): void {
-    this.#grace?.stop()
-    this.#giveUp?.(why)
   }
 
   /** Aborts the signal. User code that ignores it loses the message and its lane after the grace. A stop has its own. */
   abort(reason: AbortReason): void {
-    if (this.#abortReason) return
-    this.#abortReason = reason
-    // A prefetched message has no handler that needs a grace.
-    if (!this.#isSeen && this.lease.isWaiting) this.release()
-    if (!(reason instanceof CancelledError) && (this.isHeld || this.hasHandlers)) {
-      this.#grace = this.queue.clock.after(this.options.graceMs, () => {
-        this.release()
-        this.giveUpWork('hung')
-      })
-    }
-    isolate(() => this.#controller?.abort(reason))
+    this.handlers.abort(reason, () => {
+      // A prefetched message has no handler that needs a grace.
+      if (!this.#isSeen && this.lease.isWaiting) this.release()
+      if (reason instanceof CancelledError || !(this.isHeld || this.handlers.isAtWork)) return
+      this.handlers.beginGrace(this.queue.clock, this.options.graceMs, () => this.release())
+    })
   }
 
   // --- settlements
@@ -337,13 +304,6 @@ export class HeldClaim {
     return !this.loseIfOverdue() && this.isHeld && !this.#isPreparing
   }
 
-  /** A requester that was killed cannot cancel its request. Both instants here are by the store's clock. */
-  #abortAtTimeout(): Timer {
-    const { id, enqueuedAt } = this.claim
-    const leftMs = enqueuedAt + timeoutOf(id) - claimedAtOf(this.claim) + ROUNDING_MS
-    return this.queue.clock.after(leftMs, () => this.isHeld && this.abort(new MessageCancelledError(id)))
-  }
-
   /** No release can undo the ack in an open transaction. After a later rollback, the end of the lease brings the message back. */
   async #releaseIfEnded(watch: AckWatch): Promise<void> {
     await watch.check(this.#workload.settleBoundMs?.())
@@ -381,16 +341,10 @@ export class HeldClaim {
     return 'settled'
   }
 
-  /** The store holds back the messages of the key, or of the queue. It cannot hold back those that are claimed already. */
   #beginCooldown(ms: number): void {
     const { clock, settings } = this.queue
     const key = settings && hasKeyQueues(settings) ? this.claim.key : undefined
-    const until = clock.now() + ms
-    const coolDown = (other: HeldClaim): void => {
-      if (key === undefined || other.claim.key === key) other.#coolsDownUntil = Math.max(other.#coolsDownUntil, until)
-    }
-    this.#workload.claims.forEach(coolDown)
-    this.#workload.cooldowns.set(this, coolDown)
+    this.#workload.cooldowns.begin(this, clock.now() + ms, (other) => key === undefined || other.claim.key === key)
   }
 
   #onSettled(as: SettledAs, isAfterStop: boolean): void {
@@ -436,8 +390,8 @@ export class HeldClaim {
 
   /** Returns whether the claim and its handlers have all ended. */
   #leaveIfDone(): boolean {
-    if (!this.isOver || this.hasHandlers) return false
-    this.#grace?.stop()
+    if (!this.isOver || this.handlers.isAtWork) return false
+    this.handlers.endGrace()
     return true
   }
 }

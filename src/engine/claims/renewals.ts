@@ -142,7 +142,7 @@ export class Renewals {
   /** A handler may hang after it has settled its message. No lease ends then, so `maxLeaseMs` and the grace bound it. */
   #watchHandler(held: HeldClaim, now: number): void {
     const givesUpAt = held.lease.capsAt + this.#context.options.graceMs
-    if (now >= givesUpAt) held.giveUpWork('hung')
+    if (now >= givesUpAt) held.handlers.giveUp('hung')
     else this.#setAlarm(givesUpAt)
   }
 

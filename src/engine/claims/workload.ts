@@ -5,6 +5,8 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
+import { Cooldowns } from './cooldowns.js'
+
 type Phase = 'open' | 'stopping' | 'releasing'
 
 const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
@@ -13,12 +15,11 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
   releasing: undefined,
 }
 
-export class Workload<Claim> {
+export class Workload<Claim extends object> {
   /** Set while releasing: how long a settlement that begins now may wait for the store. */
   settleBoundMs: (() => number) | undefined
-  /** The cooldowns that the store has not confirmed, by their causes. They also hold for claims that were on their way. */
-  readonly cooldowns = new Map<Claim, (other: Claim) => void>()
   readonly #claims = new Set<Claim>()
+  readonly cooldowns = new Cooldowns(this.#claims)
   #phase: Phase = 'open'
   #live = 0
   #handlers = 0
@@ -60,12 +61,12 @@ export class Workload<Claim> {
   add(claim: Claim): void {
     this.#claims.add(claim)
     this.#live += 1
-    if (this.cooldowns.size > 0) for (const coolDown of this.cooldowns.values()) coolDown(claim)
+    this.cooldowns.onClaimed(claim)
   }
 
   onClaimEnded(claim: Claim, isLast: boolean): void {
     this.#live -= 1
-    if (this.cooldowns.size > 0) this.cooldowns.delete(claim)
+    this.cooldowns.onClaimEnded(claim)
     this.#onEnd(claim, isLast)
   }
 

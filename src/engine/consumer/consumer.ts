@@ -178,7 +178,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     this.#renewals.stop()
     this.stalls.stop()
     this.#context.queue.hints.leave(this)
-    for (const claim of this.#context.workload.claims) claim.giveUpWork('closed')
+    for (const claim of this.#context.workload.claims) claim.handlers.giveUp('closed')
     const { released, settledDuringGrace, abandoned } = this.summary
     this.#closed.resolve({ released, settledDuringGrace, abandoned })
     const error = this.#error?.(cancelled)

@@ -48,7 +48,7 @@ export class Quarantine {
     this.claimant.setExhausted(true)
     await this.#waitUntil(() => workload.size <= 1 || !suspect.isHeld)
     await deliver()
-    await this.#waitUntil(() => suspect.isOver && !suspect.hasHandlers)
+    await this.#waitUntil(() => suspect.isOver && !suspect.handlers.isAtWork)
     this.claimant.setExhausted(!workload.isOpen)
     // Suspects come in rows. A full claim would have to release all but one of them, each time.
     this.#room = 1

@@ -1,9 +1,9 @@
 /**
  * One queue during one atomic step. Each method moves a message to another state and updates the counters of the queue.
  *
- * A backend implements the abstract methods, which read and store messages. The rules that decide on the moves are the
- * same for all backends:
+ * The rules that decide on the moves are the same for all backends:
  *
+ *   queue-storage.ts   what a backend implements: it reads and stores messages
  *   message.ts         a message and its states
  *   counters.ts        the counters of a queue
  *   order.ts           the order of the messages in each state
@@ -22,12 +22,11 @@
 import { checkSettings } from '../../contract/checks.js'
 import type { NewMessage, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { isRequest, timeoutOf } from '../../contract/names.js'
-import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { noChanges } from './changes.js'
-import { type Counters, countEnd, countMessage, forgottenOf, type Total } from './counters.js'
-import { addStart, newGate, type QueueGate } from './gate.js'
-import { type HistoryStore, keepFinished } from './history.js'
-import { type KeyQueueStore, moveInKeyQueue, type Role, rearrangeKeyQueues, roleOf } from './key-queues.js'
+import { countEnd, countMessage, forgottenOf, type Total } from './counters.js'
+import { addStart } from './gate.js'
+import { keepFinished } from './history.js'
+import { moveInKeyQueue, type Role, rearrangeKeyQueues, roleOf } from './key-queues.js'
 import {
   type ClaimRecord,
   cutReason,
@@ -44,56 +43,17 @@ import {
   newMessage,
   type State,
 } from './message.js'
-import { type Listed, placeOf } from './order.js'
+import { placeOf } from './order.js'
+import { QueueStorage } from './queue-storage.js'
 
 /** The last instant that every store can keep. */
 const LAST_INSTANT = Number.MAX_SAFE_INTEGER
 
-export abstract class QueueStore {
+export abstract class QueueStore extends QueueStorage {
   changes = noChanges()
-  abstract readonly name: string
-  /** Epoch milliseconds, a whole number, the same during one step. */
-  abstract readonly now: number
-  abstract readonly counters: Counters
-  /** The settings that a process has set. The store keeps only these. */
-  explicitSettings: Partial<SharedSettings> = {}
-  /** The explicit settings, and the defaults for all others. */
-  settings = DEFAULT_SETTINGS
-  abstract isPaused: boolean
-  /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
-  readonly gate: QueueGate = newGate()
   /** The key of a detached message, and how it counted in its key queue. */
   #detached: { readonly key: string | undefined; readonly role: ReturnType<typeof roleOf> } | undefined
 
-  /** Replaces these settings. If the ageing changes, the ready messages get new places. */
-  abstract configure(changes: Partial<SharedSettings>): void
-  /** The message or the outcome that is stored under an id. */
-  abstract read(id: string): Message | undefined
-  /**
-   * The first messages of a state in the order of `positionIn`. With `after`, the first ones after that position. A store may leave
-   * out the payloads of those that begin at `maxBytes` or later.
-   */
-  abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
-  /** The newest dead letters, newest first. A store may leave out their payloads. */
-  abstract lastDead(limit: number): readonly Message[]
-  /** How many ready messages come before a ready one. */
-  abstract countAhead(message: Message): number
-  /** The ready message that arrived first, whatever its priority. */
-  abstract oldestReady(): Message | undefined
-  /** The message with the earliest `dueAt`. `undefined` if no message has one. */
-  abstract nextDue(): Message | undefined
-  /** Deletes outcomes that are past their retention, about so many at most. */
-  abstract forgetOutcomes(limit: number): void
-  /** The token of the claim that has just got `counters.fence`. It holds the secret, and no other claim ever has the same. */
-  abstract newToken(secret: string, message: Message): string
-  /** Stores a message whose id is free. */
-  protected abstract insert(message: Message): void
-  /** Removes a message from the list of its state, before its fields change. */
-  protected abstract detach(message: Message): void
-  /** Stores the fields of a detached message, and adds it to the list of its new state. */
-  protected abstract attach(message: Message): void
-  /** Deletes a detached message. */
-  protected abstract delete(message: Message): void
   /** Another queue of the same backend, which changes in the same atomic step. */
   abstract other(name: string): QueueStore
 
@@ -102,56 +62,9 @@ export abstract class QueueStore {
     return this.explicitSettings.codec !== undefined
   }
 
-  /** The start of delays and leases. If they began at `now`, they would be too short by a fraction of a millisecond. */
-  get nowRoundedUp(): number {
-    return this.now
-  }
-
-  /** The earliest `dueAt`, or an earlier instant. A store may know it without reading the message. */
-  get nextDueAt(): number {
-    return this.nextDue()?.dueAt ?? NEVER
-  }
-
-  /** The key queues. `undefined` unless the present settings give each key a key queue: see `hasKeyQueues`. */
-  get keyQueues(): KeyQueueStore | undefined {
-    return undefined
-  }
-
-  /** The finished messages. Only stores with the feature `history` have them. */
-  get history(): HistoryStore | undefined {
-    return undefined
-  }
-
-  /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
-  groups?(): Iterable<string>
-  countGroups?(topic: string): number
-  /** Deletes the queue with all that it holds. */
-  abstract remove(): void
-  /** Whether this process holds as many claims as the store keeps for one. The store sends a hint when there is room again. */
-  isAtClaimLimit?(): boolean
-  /** Called when a process opens the queue. */
-  onOpen?(warnOfOldFormat: () => void): void
-  /** Called after a step that counts as a use of the queue. Only stores with `ephemeral` have this method. */
-  onUse?(): void
-
   /** The end of a delay, a lease or a cooldown that begins now. */
   instantIn(ms: number): number {
     return Math.min(this.nowRoundedUp + Math.ceil(ms), LAST_INSTANT)
-  }
-
-  /** Whether the step has reached the size that the store takes. The rest of the upkeep waits for the next step. */
-  get isFull(): boolean {
-    return false
-  }
-
-  /** Above this number, `countAhead` need not be exact. */
-  get maxAhead(): number {
-    return Number.POSITIVE_INFINITY
-  }
-
-  /** The lease that the store grants when a consumer requests `leaseMs`. */
-  leaseFor(leaseMs: number): number {
-    return Math.ceil(leaseMs)
   }
 
   /** The message with the earliest `dueAt`, if that has passed. */
@@ -170,11 +83,6 @@ export abstract class QueueStore {
   find(id: string): Message | undefined {
     const message = this.read(id)
     return message && !this.isForgotten(message) ? message : undefined
-  }
-
-  /** The payload of a message that `read` has returned. A store may keep a payload apart from its message. */
-  payloadOf(message: Message): Uint8Array {
-    return message.bytes
   }
 
   /** The message of a live claim. */
@@ -318,11 +226,6 @@ export abstract class QueueStore {
     this.#beginMove(message)
     this.delete(message)
     this.#updateKeyQueue()
-  }
-
-  protected useSettings(explicitSettings: Partial<SharedSettings>): void {
-    this.explicitSettings = explicitSettings
-    this.settings = { ...DEFAULT_SETTINGS, ...explicitSettings }
   }
 
   /** Gives a message the position of one that arrives now, or at the end of the delay. */

@@ -1,0 +1,254 @@
+/**
+ * The arguments and the answers of the driver's verbs that change a queue. `driver.ts` has the verbs and their rules.
+ */
+import { TokenExpiredError } from './errors.js'
+import type { NewCursor, NewLines } from './listings.js'
+
+/** Identifies a request, so that the store can tell a repeat from a new request. */
+export interface RequestToken {
+  /** Each open queue object has a session of its own. Its name is a secret of 96 random bits: no answer may show it. */
+  readonly session: string
+  /** Rises by one with each request of the session. */
+  readonly seq: number
+  /**
+   * The engine has the answers to all requests below this number, so the store may forget them. It refuses such a request
+   * with `TokenExpiredError`. The other answers it keeps for at least two leases after the session's last request.
+   */
+  readonly floor: number
+  /**
+   * The number of an earlier request that must take effect first, and whose answer the engine does not have yet. If that one
+   * was lost, the driver should reject this one with `BackendUnavailableError`. A driver that ignores this keeps the order only
+   * as far as its requests fail together.
+   */
+  readonly after?: number
+}
+
+/** A message to store. */
+export interface NewMessage {
+  readonly id: string
+  /** The encoded payload. */
+  readonly bytes: Uint8Array
+  /** From 0 to 65 535. Lower numbers come first. */
+  readonly priority: number
+  /** With 0 it is ready at once. */
+  readonly delayMs: number
+  readonly key?: string
+  readonly headers?: Readonly<Record<string, string>>
+  readonly ttlMs?: number
+  /** What happens when nobody claims it within `ttlMs`. Default `'drop'`. */
+  readonly whenExpired?: 'drop' | 'dead-letter'
+  /** As `EnqueueOptions.ifExists`. Only a backend with `features.followUps` gets `'again'`. */
+  readonly ifExists?: 'keep' | 'replace' | 'again'
+  /**
+   * The message is one of several copies, so no limit may refuse it. If its batch does not fit, it becomes a dead letter. A
+   * queue with `dropOldest` drops it instead. All messages of a batch have this flag, or none.
+   */
+  readonly isCopy?: boolean
+}
+
+/**
+ * `'duplicate'`: the id is taken, and nothing was stored. An id is taken while its message is waiting, claimed or dead, and
+ * while the store keeps the outcome of a message that is done (`Retention`).
+ */
+export type EnqueueStatus = 'enqueued' | 'duplicate' | 'replaced'
+
+export interface ClaimRequest {
+  readonly token: RequestToken
+  /** The most messages to grant. */
+  readonly max: number
+  readonly leaseMs: number
+  /** Delivery at most once: when the lease ends, the message is dropped and not delivered again. */
+  readonly take: boolean
+  /** The consumer's name for people. It decides nothing. */
+  readonly consumer: string
+  /**
+   * Clients in other processes get these claims. So each token needs 96 random bits of its own, and must not show the
+   * session. Otherwise a client could derive the token of another's claim.
+   */
+  readonly leavesProcess?: boolean
+  /**
+   * Aborts when the consumer does not want the messages any more. The driver must answer all the same. If it has not sent
+   * the request yet, it may answer at once with `withdrawn`.
+   */
+  readonly signal?: AbortSignal
+  /** With `features.longPolls`: the claim begins to wait, so other sources may use its lanes. */
+  readonly onWait?: () => void
+}
+
+export interface ClaimReply {
+  /** In the order of delivery. Fewer than `max` means that nobody can claim another message now. */
+  readonly claims: readonly Claim[]
+  /**
+   * Milliseconds until a delay, a lease or a time to live ends in this queue, or until a rate or a cooldown lets the next message
+   * start. Absent when there is none.
+   */
+  readonly nextDueMs?: number
+  readonly paused: boolean
+  /** Messages are ready, but limits hold all of them back. */
+  readonly limited?: boolean
+  /** The signal aborted before the store was read. So the answer does not say whether messages are ready. */
+  readonly withdrawn?: boolean
+  /** Only from an ephemeral queue or a group. */
+  readonly losses?: Losses
+}
+
+/** The messages that consumers will never get. */
+export interface Losses {
+  /** How many messages were dropped, have expired or found no room since the last claim. */
+  readonly missed: number
+  /** Changes when the queue is deleted and made again. */
+  readonly generation: number
+}
+
+/** One granted claim. */
+export interface Claim {
+  readonly id: string
+  /** Proves that a settlement or a renewal comes from the holder of this claim. Each claim has another one, which cannot be guessed. */
+  readonly token: string
+  /** Rises with each claim of the queue. */
+  readonly fence: number
+  readonly bytes: Uint8Array
+  /** From 1. */
+  readonly attempt: number
+  /** From 1. Counts this claim too. */
+  readonly deliveryCount: number
+  /**
+   * How often a lease of this message has ended without a settlement, among its last `ERRORS_KEPT` failed attempts. Absent
+   * when 0. A requeued dead letter begins at 0.
+   */
+  readonly lostLeases?: number
+  /** The last stored value of `delivery.advance()`, as JSON. */
+  readonly cursor?: Uint8Array
+  /** Lower numbers come first. */
+  readonly priority: number
+  readonly key?: string
+  readonly headers?: Readonly<Record<string, string>>
+  readonly enqueuedAt: number
+  /**
+   * In the queue of a workflow, a driver may add what `read([key])` answers at the instant of the claim: the record of the run.
+   * The worker then saves a read. A driver omits `head` for the record itself, and may omit `head` for a repeated request.
+   */
+  readonly head?: Uint8Array
+  /** The granted lease. A store may round it up, or grant the rest of a lease that claims share. It never ends sooner than this. */
+  readonly leaseMs: number
+  readonly leaseExpiresAt: number
+}
+
+/** A message for another queue of the same backend, stored in the same atomic step as the settlement. */
+export interface CarriedMessage {
+  readonly queue: string
+  readonly message: NewMessage
+}
+
+/**
+ * How a claim ends. A command whose token is not that of the live claim changes nothing and is answered with `'stale'`.
+ * A live claim gets its `log` and its `newCursor` first, even if the store then refuses the command.
+ */
+export type SettleCommand = {
+  readonly id: string
+  readonly token: string
+  readonly log?: NewLines
+  readonly newCursor?: NewCursor
+} & (
+  | {
+      /** The message is done. `result` is kept with its outcome. With `carry` it counts as forwarded. */
+      readonly kind: 'ack'
+      readonly result?: Uint8Array
+      readonly carry?: readonly CarriedMessage[]
+    }
+  | {
+      /**
+       * The message goes back to the queue. With `delayMs` 0 it returns to its old place. Otherwise it takes a new place when
+       * the delay is over.
+       *
+       * `countAttempt` raises `attempt`. If the attempt was number `maxDeliveries`, the message becomes a dead letter in the
+       * same step. Without `countAttempt`, a message that comes back more than ten times in a row waits, for a second at most.
+       */
+      readonly kind: 'requeue'
+      readonly delayMs: number
+      readonly countAttempt: boolean
+      readonly reason?: string
+      /** As that of `dead-letter`. It counts only if the message dies in this step. */
+      readonly stack?: string
+    }
+  | {
+      /**
+       * The message returns to its old place, and no attempt is counted. `delivered: false` means that user code never had
+       * it, so `deliveryCount` does not count it either, nor does `rate`.
+       */
+      readonly kind: 'release'
+      readonly delivered: boolean
+      /**
+       * Starts a cooldown: for so many milliseconds no consumer can claim from the queue. If the message has a key, and the queue lets keys
+       * take turns, only that key cools down. A cooldown never shortens a longer one.
+       */
+      readonly restMs?: number
+    }
+  | {
+      readonly kind: 'dead-letter'
+      readonly reason: string
+      /** Where the error was thrown. A driver with `inspect` keeps it with the dead letter. */
+      readonly stack?: string
+      /** Messages to store in other queues, instead of a dead letter in this one. */
+      readonly carry?: readonly CarriedMessage[]
+    }
+)
+
+/**
+ * What a settlement did. `'stale'`: the claim was not live, and nothing changed. `'refused'`: a carried message could not be
+ * stored, and the claim is still live. `'cancelled'`: somebody had cancelled the message, and the command was no `ack`.
+ */
+export type SettleState = 'acked' | 'forwarded' | 'ready' | 'delayed' | 'dead' | 'cancelled' | 'stale' | 'refused'
+
+export interface SettleResult {
+  readonly state: SettleState
+  /** Why the command was refused. */
+  readonly error?: Error
+}
+
+export interface Renewal {
+  readonly id: string
+  readonly token: string
+  /** How long the lease lasts from now. */
+  readonly leaseMs: number
+  /** Replaces the progress that `peek` shows. */
+  readonly progress?: Uint8Array
+  readonly log?: NewLines
+  readonly newCursor?: NewCursor
+}
+
+export interface RenewResult {
+  /** `'cancelled'`: the lease is renewed, and somebody has cancelled the message. `'stale'`: the claim was not live. */
+  readonly state: 'renewed' | 'cancelled' | 'stale'
+  readonly leaseMs: number
+  readonly leaseExpiresAt: number
+}
+
+export interface SweepReply {
+  /** How many messages changed their state, and how many keys can go on. If this equals the limit, more may be due. */
+  readonly moved: number
+  readonly nextDueMs?: number
+}
+
+export type CancelReply = 'cancelled' | 'cancelling' | 'finished' | 'unknown'
+
+/**
+ * The effect of a retry. The message is ready after the first four answers.
+ *
+ * - `'ready'`: it was ready before, and nothing changed.
+ * - `'promoted'`: it was delayed, and has lost its delay.
+ * - `'requeued'`: it was a dead letter, and begins anew with attempt 1.
+ * - `'reclaimed'`: it was claimed. That claim is over, and no attempt is counted.
+ * - `'finished'`: it has ended, or ends now because it was cancelled, or a consumer takes it at most once.
+ * - `'unknown'`: the queue has no such message.
+ */
+export type RetryReply = 'ready' | 'promoted' | 'requeued' | 'reclaimed' | 'finished' | 'unknown'
+
+export type PurgeState = 'ready' | 'delayed' | 'claimed' | 'dead'
+
+/** The error for a repeated request whose first answer the store has forgotten. */
+export function tokenExpired({ seq }: RequestToken): TokenExpiredError {
+  return new TokenExpiredError(
+    `the backend no longer knows the answer to request ${seq}, and did not carry it out again`,
+  )
+}

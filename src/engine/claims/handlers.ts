@@ -1,0 +1,71 @@
+/**
+ * The handlers at work on one claim, and the signal that aborts them. They may outlast the claim.
+ */
+import { isolate } from '../../contract/background.js'
+import type { Clock, Timer } from '../../contract/clock.js'
+import type { CancelledError, LeaseLostError, MessageCancelledError } from '../../contract/errors.js'
+
+export type AbortReason = CancelledError | LeaseLostError | MessageCancelledError
+
+/** Makes a lane stop waiting for its handler: the consumer has closed, or the handler has outlasted its grace. */
+export type GiveUp = (why: 'closed' | 'hung') => void
+
+export class Handlers {
+  #count = 0
+  #abortReason: AbortReason | undefined
+  #controller: AbortController | undefined
+  #giveUp: GiveUp | undefined
+  #grace: Timer | undefined
+
+  get isAtWork(): boolean {
+    return this.#count > 0
+  }
+
+  get abortReason(): AbortReason | undefined {
+    return this.#abortReason
+  }
+
+  /** Made at its first use, because most handlers never read it. */
+  get signal(): AbortSignal {
+    if (!this.#controller) {
+      this.#controller = new AbortController()
+      if (this.#abortReason) this.#controller.abort(this.#abortReason)
+    }
+    return this.#controller.signal
+  }
+
+  add(giveUp: GiveUp): void {
+    const others = this.#giveUp
+    this.#giveUp = others ? (why) => void [others(why), giveUp(why)] : giveUp
+    this.#count += 1
+  }
+
+  remove(): void {
+    this.#count -= 1
+  }
+
+  /** Only the first abort counts. It calls `prepare` before the listeners of the signal, which are user code. */
+  abort(reason: AbortReason, prepare: () => void): void {
+    if (this.#abortReason) return
+    this.#abortReason = reason
+    prepare()
+    isolate(() => this.#controller?.abort(reason))
+  }
+
+  /** After `graceMs`, calls `release` and gives the handlers up. */
+  beginGrace(clock: Clock, graceMs: number, release: () => void): void {
+    this.#grace = clock.after(graceMs, () => {
+      release()
+      this.giveUp('hung')
+    })
+  }
+
+  endGrace(): void {
+    this.#grace?.stop()
+  }
+
+  giveUp(why: 'closed' | 'hung'): void {
+    this.endGrace()
+    this.#giveUp?.(why)
+  }
+}

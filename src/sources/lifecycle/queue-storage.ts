@@ -1,0 +1,112 @@
+/**
+ * How one queue is read and stored during one atomic step. A backend implements the abstract members, and overrides the others
+ * where its store differs. `QueueStore` makes the moves between the states of them.
+ */
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
+import type { Counters } from './counters.js'
+import { newGate, type QueueGate } from './gate.js'
+import type { HistoryStore } from './history.js'
+import type { KeyQueueStore } from './key-queues.js'
+import { type Message, NEVER } from './message.js'
+import type { Listed } from './order.js'
+
+export abstract class QueueStorage {
+  abstract readonly name: string
+  /** Epoch milliseconds, a whole number, the same during one step. */
+  abstract readonly now: number
+  abstract readonly counters: Counters
+  /** The settings that a process has set. The store keeps only these. */
+  explicitSettings: Partial<SharedSettings> = {}
+  /** The explicit settings, and the defaults for all others. */
+  settings = DEFAULT_SETTINGS
+  abstract isPaused: boolean
+  /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
+  readonly gate: QueueGate = newGate()
+
+  /** Replaces these settings. If the ageing changes, the ready messages get new places. */
+  abstract configure(changes: Partial<SharedSettings>): void
+  /** The message or the outcome that is stored under an id. */
+  abstract read(id: string): Message | undefined
+  /**
+   * The first messages of a state in the order of `positionIn`. With `after`, the first ones after that position. A store may leave
+   * out the payloads of those that begin at `maxBytes` or later.
+   */
+  abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
+  /** The newest dead letters, newest first. A store may leave out their payloads. */
+  abstract lastDead(limit: number): readonly Message[]
+  /** How many ready messages come before a ready one. */
+  abstract countAhead(message: Message): number
+  /** The ready message that arrived first, whatever its priority. */
+  abstract oldestReady(): Message | undefined
+  /** The message with the earliest `dueAt`. `undefined` if no message has one. */
+  abstract nextDue(): Message | undefined
+  /** Deletes outcomes that are past their retention, about so many at most. */
+  abstract forgetOutcomes(limit: number): void
+  /** The token of the claim that has just got `counters.fence`. It holds the secret, and no other claim ever has the same. */
+  abstract newToken(secret: string, message: Message): string
+  /** Stores a message whose id is free. */
+  protected abstract insert(message: Message): void
+  /** Removes a message from the list of its state, before its fields change. */
+  protected abstract detach(message: Message): void
+  /** Stores the fields of a detached message, and adds it to the list of its new state. */
+  protected abstract attach(message: Message): void
+  /** Deletes a detached message. */
+  protected abstract delete(message: Message): void
+
+  /** The start of delays and leases. If they began at `now`, they would be too short by a fraction of a millisecond. */
+  get nowRoundedUp(): number {
+    return this.now
+  }
+
+  /** The earliest `dueAt`, or an earlier instant. A store may know it without reading the message. */
+  get nextDueAt(): number {
+    return this.nextDue()?.dueAt ?? NEVER
+  }
+
+  /** The key queues. `undefined` unless the present settings give each key a key queue: see `hasKeyQueues`. */
+  get keyQueues(): KeyQueueStore | undefined {
+    return undefined
+  }
+
+  /** The finished messages. Only stores with the feature `history` have them. */
+  get history(): HistoryStore | undefined {
+    return undefined
+  }
+
+  /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
+  groups?(): Iterable<string>
+  countGroups?(topic: string): number
+  /** Deletes the queue with all that it holds. */
+  abstract remove(): void
+  /** Whether this process holds as many claims as the store keeps for one. The store sends a hint when there is room again. */
+  isAtClaimLimit?(): boolean
+  /** Called when a process opens the queue. */
+  onOpen?(warnOfOldFormat: () => void): void
+  /** Called after a step that counts as a use of the queue. Only stores with `ephemeral` have this method. */
+  onUse?(): void
+
+  /** Whether the step has reached the size that the store takes. The rest of the upkeep waits for the next step. */
+  get isFull(): boolean {
+    return false
+  }
+
+  /** Above this number, `countAhead` need not be exact. */
+  get maxAhead(): number {
+    return Number.POSITIVE_INFINITY
+  }
+
+  /** The lease that the store grants when a consumer requests `leaseMs`. */
+  leaseFor(leaseMs: number): number {
+    return Math.ceil(leaseMs)
+  }
+
+  /** The payload of a message that `read` has returned. A store may keep a payload apart from its message. */
+  payloadOf(message: Message): Uint8Array {
+    return message.bytes
+  }
+
+  protected useSettings(explicitSettings: Partial<SharedSettings>): void {
+    this.explicitSettings = explicitSettings
+    this.settings = { ...DEFAULT_SETTINGS, ...explicitSettings }
+  }
+}

@@ -11,6 +11,80 @@ import { type DeadLetterOptions, deadLetter as deadLetterByRule } from './operat
 import { mergeMapSettled, type Settled } from './operators/merge-map-settled.js'
 import { policyOperator, type WithDeliveries } from './operators/transform.js'
 
+// An editor reads the tag of each name, and none above the whole list.
+export {
+  /** @deprecated Import it from `millrace/driver`. */
+  type AsyncTransactions,
+  /** @deprecated Import it from `millrace/driver`. */
+  type BackendOwner,
+  /** @deprecated Import it from `millrace/driver`. */
+  type CarriedMessage,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Claim,
+  /** @deprecated Import it from `millrace/driver`. */
+  type ClaimReply,
+  /** @deprecated Import it from `millrace/driver`. */
+  type ClaimRequest,
+  /** @deprecated Import it from `millrace/driver`. */
+  DEFAULT_SETTINGS,
+  /** @deprecated Import it from `millrace/driver`. */
+  type DriverFeatures,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Hint,
+  /** @deprecated Import it from `millrace/driver`. */
+  type HistoryPage,
+  /** @deprecated Import it from `millrace/driver`. */
+  type InspectedMessage,
+  /** @deprecated Import it from `millrace/driver`. */
+  type LeaseState,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Losses,
+  /** @deprecated Import it from `millrace/driver`. */
+  MAX_PRIORITY,
+  /** @deprecated Import it from `millrace/driver`. */
+  type NewLines,
+  /** @deprecated Import it from `millrace/driver`. */
+  type NewMessage,
+  /** @deprecated Import it from `millrace/driver`. */
+  type OwnTransaction,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Page,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Paged,
+  /** @deprecated Import it from `millrace/driver`. */
+  type PagedHistory,
+  /** @deprecated Import it from `millrace/driver`. */
+  type PendingAck,
+  /** @deprecated Import it from `millrace/driver`. */
+  type QueueDriver,
+  /** @deprecated Import it from `millrace/driver`. */
+  type Renewal,
+  /** @deprecated Import it from `millrace/driver`. */
+  type RenewResult,
+  /** @deprecated Import it from `millrace/driver`. */
+  type RequestToken,
+  /** @deprecated Import it from `millrace/driver`. */
+  type ServerAddress,
+  /** @deprecated Import it from `millrace/driver`. */
+  type SettleCommand,
+  /** @deprecated Import it from `millrace/driver`. */
+  type SettleResult,
+  /** @deprecated Import it from `millrace/driver`. */
+  type SettleState,
+  /** @deprecated Import it from `millrace/driver`. */
+  type SharedSettings,
+  /** @deprecated Import it from `millrace/driver`. */
+  type StoredDeadLetter,
+  /** @deprecated Import it from `millrace/driver`. */
+  type StoredFinished,
+  /** @deprecated Import it from `millrace/driver`. */
+  type StoredMessage,
+  /** @deprecated Import it from `millrace/driver`. */
+  type StoredOutcome,
+  /** @deprecated Import it from `millrace/driver`. */
+  type SweepReply,
+} from './contract/driver.js'
+
 declare module './contract/queue.js' {
   interface EnqueueOptions {
     /** @deprecated Leave it out. Only `undefined` is accepted. */

@@ -1,7 +1,8 @@
 /** One map, from its start until its results are deleted: the calls to the store, the time and the heap for each child. */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Backend, QueueDriver } from 'millrace'
+import type { Backend } from 'millrace'
+import type { QueueDriver } from 'millrace/driver'
 import { Task, Workflow } from 'millrace/workflow'
 import { type Sample, timed } from '../scenario.js'
 import { LANES, numbers, sum } from './flows.js'

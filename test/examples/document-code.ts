@@ -57,6 +57,7 @@ export function compilerSettings() {
     'millrace/broker': 'broker/index.ts',
     'millrace/otel': 'otel/index.ts',
     'millrace/upgrade': 'upgrade/index.ts',
+    'millrace/driver': 'driver/index.ts',
     'millrace/testing': 'testing/index.ts',
   }
   return {

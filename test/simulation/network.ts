@@ -4,7 +4,8 @@
  * The link keeps the driver contract. So it tests the engine, and cannot show that a real driver breaks the contract.
  */
 import assert from 'node:assert'
-import { type Backend, type BackendOwner, BackendUnavailableError, type Hint, type QueueDriver } from 'millrace'
+import { type Backend, BackendUnavailableError } from 'millrace'
+import type { BackendOwner, Hint, QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
 import type { Random } from '../workload/random.js'

@@ -1,6 +1,7 @@
 /** Plays one scenario: starts its processes and its faults, ends the faults, lets all work drain, and checks the history. */
 
-import { type ClaimReply, type ClaimRequest, Queue } from 'millrace'
+import { Queue } from 'millrace'
+import type { ClaimReply, ClaimRequest } from 'millrace/driver'
 import { Actor, type Queues, sleep } from '../workload/actor.js'
 import { check, type Violation } from '../workload/checker/check.js'
 import { type Entry, lineOf, type Note, witnessed } from '../workload/history.js'

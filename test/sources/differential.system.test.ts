@@ -5,7 +5,8 @@
  */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
-import type { Backend, DriverFeatures } from 'millrace'
+import type { Backend } from 'millrace'
+import type { DriverFeatures } from 'millrace/driver'
 import { it, onTestFinished } from 'vitest'
 import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/differential/comparable.js'

@@ -1,4 +1,4 @@
-import type { BackendOwner, Claim, QueueDriver } from 'millrace'
+import type { BackendOwner, Claim, QueueDriver } from 'millrace/driver'
 import type { FaultyBackend } from 'millrace/testing'
 
 /** Wraps a backend, so that a test can end all claims without their holders' knowledge. */

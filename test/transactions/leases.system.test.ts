@@ -1,6 +1,7 @@
 /** An ack in a transaction meets the end of its lease. These tests use bare drivers, because the engine would renew the leases. */
 import { randomUUID } from 'node:crypto'
-import type { Claim, SqlTransaction } from 'millrace'
+import type { SqlTransaction } from 'millrace'
+import type { Claim } from 'millrace/driver'
 import { expect, it } from 'vitest'
 import { range } from '../../src/testing/conformance/wait.js'
 import { expectStats } from '../support/queues.js'

@@ -1,5 +1,6 @@
 /** The notes that the processes of a run write. The checker reads nothing else. */
-import type { Backend, QueueDriver, QueueStats } from 'millrace'
+import type { Backend, QueueStats } from 'millrace'
+import type { QueueDriver } from 'millrace/driver'
 import type { RunEvent, RunOutcome } from 'millrace/workflow'
 import type { Act, Deed, Face } from './plan.js'
 

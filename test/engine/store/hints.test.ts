@@ -1,5 +1,6 @@
 import { getEventListeners } from 'node:events'
-import { BackendError, type BackendOwner, BackendUnavailableError, Queue } from 'millrace'
+import { BackendError, BackendUnavailableError, Queue } from 'millrace'
+import type { BackendOwner } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { interval } from 'rxjs'

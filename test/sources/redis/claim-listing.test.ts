@@ -1,4 +1,4 @@
-import type { Claim } from 'millrace'
+import type { Claim } from 'millrace/driver'
 import { expect, it } from 'vitest'
 import { all, range } from '../../../src/testing/conformance/wait.js'
 import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'

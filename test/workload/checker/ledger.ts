@@ -1,5 +1,13 @@
 /** Turns the notes of a history into the calls, messages, claims and runs of handlers that the rules speak of. */
-import type { Claim, ClaimRequest, NewMessage, Renewal, RenewResult, SettleCommand, SettleResult } from 'millrace'
+import type {
+  Claim,
+  ClaimRequest,
+  NewMessage,
+  Renewal,
+  RenewResult,
+  SettleCommand,
+  SettleResult,
+} from 'millrace/driver'
 import type { Entry, Note } from '../history.js'
 import type { Plan } from '../plan.js'
 

@@ -1,6 +1,7 @@
 /** No message is lost or doubled, each has one live claim at most, and the store counts exactly. */
 
-import type { QueueStats, SettleCommand, SettleResult } from 'millrace'
+import type { QueueStats } from 'millrace'
+import type { SettleCommand, SettleResult } from 'millrace/driver'
 import { isRequest } from '../../../src/contract/names.js'
 import { conserved } from '../../../src/testing/conserved.js'
 import {

@@ -1,0 +1,47 @@
+/**
+ * The driver contract, for authors of a backend. A {@link Backend} opens one {@link QueueDriver} for each queue, and
+ * `conformance` of `millrace/testing` checks both. A program that only uses queues needs none of these names.
+ *
+ * @packageDocumentation
+ */
+export {
+  type AsyncTransactions,
+  type Backend,
+  type BackendOwner,
+  type CarriedMessage,
+  type Claim,
+  type ClaimReply,
+  type ClaimRequest,
+  DEFAULT_SETTINGS,
+  type DriverFeatures,
+  type FoundHeads,
+  type HeadSearch,
+  type Hint,
+  type HistoryPage,
+  type InspectedMessage,
+  type LeaseState,
+  type Losses,
+  MAX_PRIORITY,
+  type NewCursor,
+  type NewLines,
+  type NewMessage,
+  type OwnTransaction,
+  type Page,
+  type Paged,
+  type PagedHistory,
+  type PendingAck,
+  type QueueDriver,
+  type Renewal,
+  type RenewResult,
+  type RequestToken,
+  type ServerAddress,
+  type SettleCommand,
+  type SettleResult,
+  type SettleState,
+  type SharedSettings,
+  type StoredDeadLetter,
+  type StoredFinished,
+  type StoredMessage,
+  type StoredOutcome,
+  type SweepReply,
+} from '../contract/driver.js'

@@ -43,7 +43,35 @@ const NAMES: Readonly<Record<string, string>> = {
 
 const DESCRIPTION = `The routes of \`millrace serve\` and of \`dashboard()\`. \`serve()\` has only those with the tag \`messages\`.
 
-An \`operationId\` is the \`action\` that \`authorize\` gets. Instants are epoch milliseconds. The server refuses an unknown argument. Later releases may add fields to answers.`
+An \`operationId\` is the \`action\` that \`authorize\` gets. Instants are epoch milliseconds. Later releases may add fields to answers.
+
+A POST takes its arguments as a JSON body, whatever its \`Content-Type\`, and the body may be compressed. A GET takes them in the query, where a plus is \`%2B\`. The server refuses an unknown argument, a property that comes twice, and an argument that JavaScript would round. An optional argument that is \`null\` counts as left out, except \`payload\` and \`result\`.
+
+In the dashboard, only \`push\`, \`receive\` and \`stream\` create a missing queue. Only \`receive\` and \`stream\` create a missing group, and \`push\` takes no group. Percent-encode a name in a path. Write a queue that is named \`.\` or \`..\` with a comma before it: \`/queues/,../stats\`.
+
+Searches, groupings and listings read a bounded number of messages, and say how many in \`searched\`. Identical requests share one answer for 1 to 20 s, unless a route changes the queue or the run.`
+
+const MEANINGS: Readonly<Record<keyof typeof STATUSES | 'INTERNAL', string>> = {
+  INVALID_OPTION: 'An argument is invalid.',
+  PAYLOAD: 'The payload is invalid.',
+  FORBIDDEN: 'The request is not allowed.',
+  NOT_FOUND: 'The route, the queue, the workflow, the run or the schedule does not exist.',
+  METHOD: 'The route needs another HTTP method.',
+  TIMEOUT: 'The request has arrived too slowly.',
+  LEASE_LOST: 'The token belongs to no current claim.',
+  NOT_EMPTY: 'A removal needs `force`.',
+  LIMIT: 'The request is too large. If the URL and the headers exceed 16 KiB, the status is 431.',
+  SCHEMA: 'The payload does not fit the schema of the queue.',
+  QUEUE_FULL: 'The queue is full.',
+  TOO_MANY_WAITERS: 'The server has reached `maxWaiters`.',
+  TOO_MANY_QUEUES: 'The server has reached `maxQueues`.',
+  BUSY: 'The server has reached `maxBufferedBytes`, or runs too many searches.',
+  INTERNAL: 'The server has failed. Its warning `MILLRACE_HTTP` has the cause.',
+  UNSUPPORTED: 'The backend or the server lacks the feature.',
+  BACKEND_UNAVAILABLE: 'The store has not answered.',
+  SETTLEMENT_UNKNOWN: 'The store has not confirmed a settlement.',
+  CLOSED: 'The server or the queue is closing.',
+}
 
 export function makeDocument(): object {
   const { Operations, ...schemas } = readSchemas()
@@ -103,7 +131,8 @@ function withOptionalValues(name: string, value: unknown): unknown {
     : value
 }
 
-function describe({ action, path, method, needs, summary }: Operation, types: Schema = {}, schemas: Schemas): object {
+function describe(operation: Operation, types: Schema = {}, schemas: Schemas): object {
+  const { action, path, method, needs } = operation
   const { args, answer } = types.properties ?? {}
   if (!args) throw new Error(`operations.ts lacks the action ${action}`)
   const { properties = {}, required = [] } = schemas[args.$ref?.slice(SCHEMAS.length) ?? ''] ?? args
@@ -114,14 +143,20 @@ function describe({ action, path, method, needs, summary }: Operation, types: Sc
   return {
     operationId: action,
     tags: [action in ACTIONS ? 'messages' : folder in NAMES ? folder : 'server'],
-    summary: summary ?? types.description,
-    description: needs && needs.length > 1 ? `Give exactly one of ${needs.map(quoted).join(', ')}.` : undefined,
+    ...textsOf(operation, types.description),
     // The page holds no data, and a browser sends no key for it.
     security: action === 'page' ? [] : undefined,
     parameters: [...(path.includes(':name') ? namingParameters(folder) : []), ...inQuery],
     requestBody: method === 'POST' ? { required: needs !== undefined, content: jsonOf(args) } : undefined,
     responses: responsesOf(action, answer),
   }
+}
+
+/** An action has no summary in its table, so its comment begins with one. */
+function textsOf({ summary, needs = [] }: Operation, comment = ''): object {
+  const paragraphs = comment.split('\n\n').filter(Boolean)
+  if (needs.length > 1) paragraphs.push(`Give exactly one of ${needs.map(quoted).join(', ')}.`)
+  return { summary: summary ?? paragraphs.shift(), description: paragraphs.join('\n\n') || undefined }
 }
 
 function responsesOf(action: string, answer: Schema | undefined): object {
@@ -147,8 +182,11 @@ function namingParameters(folder: string): object[] {
 
 function describeErrors(): string {
   const statuses = Object.entries({ ...STATUSES, INTERNAL: 500 }).sort(([, one], [, other]) => one - other)
-  const rows = statuses.map(([code, status]) => `| ${status} | ${quoted(`ERR_MILLRACE_${code}`)} |`)
-  return ['An error. 429 and 503 carry `Retry-After`.', '', '| status | code |', '|---|---|', ...rows].join('\n')
+  const rows = statuses.map(([code, status]) => {
+    return `| ${status} | ${quoted(`ERR_MILLRACE_${code}`)} | ${MEANINGS[code as keyof typeof MEANINGS]} |`
+  })
+  const head = ['An error. 429 and 503 carry `Retry-After`.', '', '| status | code | meaning |', '|---|---|---|']
+  return [...head, ...rows].join('\n')
 }
 
 /** The schemas that `root` refers to, at any depth. */

@@ -79,26 +79,54 @@ export interface Failure {
 }
 
 export interface Operations {
-  /** Stores a message, or publishes it to a topic */
+  /**
+   * Stores a message, or publishes it to a topic
+   *
+   * In the dashboard, a name means a topic only while that topic has a group and no queue has the name. `@topic/NAME` always
+   * means the topic. The server copies no HTTP header into the message.
+   */
   push: { args: Push; answer: Enqueued }
   /** Claims the next message, and waits for one */
   receive: { args: { /** Default 20 000. */ timeoutMs?: Timeout }; answer: Delivery }
-  /** Sends deliveries as Server-Sent Events */
+  /**
+   * Sends deliveries as Server-Sent Events
+   *
+   * The event `message` has a delivery. `reconnecting` and `reconnected` mark an outage of the store. `gap` has the number of messages
+   * that a group or an ephemeral queue has `missed`, or `null` if the whole queue was gone. `end` has the `code` and the `message` of
+   * the error that ends the stream.
+   *
+   * An `EventSource` gives up after any status but 200. So a request with `Accept: text/event-stream` gets no 429 and no 503. It gets
+   * the event `reconnecting`, and the stream ends.
+   */
   stream: {
     args: {
-      /** The most unsettled messages. @default 1 */
+      /** The most unsettled messages. The stream notices a settlement through another server within 5 s. @default 1 */
       credit?: Count
-      /** The server acks each message after it has written it. */
+      /** The server acks each message after it has written it. If the client disconnects, the messages on their way are lost. */
       autoAck?: boolean
     }
   }
-  /** Ends a claim: the message is done */
+  /**
+   * Ends a claim: the message is done
+   *
+   * A repeated ack gets status 409, and `outcome` says whether the first has arrived. If the id begins with `@request/`, the
+   * `result` is the reply to a `queue.request()`.
+   */
   ack: { args: { token: Token; result?: unknown }; answer: Settled }
-  /** Ends a claim, and counts a failed attempt */
+  /**
+   * Ends a claim, and counts a failed attempt
+   *
+   * The `state` is `delayed` if a retry follows after the default backoff, and `dead` if no attempt is left. A `queue.request()` gets
+   * no retry, and rejects with the `reason`.
+   */
   fail: { args: Advancing & { reason?: string }; answer: Settled }
   /** Ends a claim, and counts no attempt */
   release: { args: Advancing; answer: Settled }
-  /** Extends the lease of a claim */
+  /**
+   * Extends the lease of a claim
+   *
+   * Stop the work if the `state` is `cancelled`.
+   */
   extend: {
     args: Advancing & {
       /** From now. Default: the queue's. @asType integer @minimum 1 @maximum 3600000 */
@@ -131,6 +159,7 @@ export interface Operations {
   schedules: { args: None; answer: answers.ScheduleList }
 
   diagnose: { args: None; answer: { findings: Finding[] } }
+  /** The finished messages are not here, but in `messages?state=finished`. */
   history: { args: None; answer: answers.QueueHistory }
   messages: {
     args: {
@@ -160,7 +189,9 @@ export interface Operations {
   }
   message: { args: ByIdAndNumber; answer: answers.MessageDetail }
   'dead-groups': { args: { /** A part of the error, in any case. */ text?: string }; answer: answers.DeadGroups }
+  /** Pass the largest `lastDeadAt` of all steps as `diedUntil` to a requeue or a purge. Later dead letters then stay. */
   'count-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
+  /** A full queue ends the step, and answers the next with status 429, also with `whenFull: 'dropOldest'`. */
   'requeue-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
   'purge-dead': { args: answers.DeadSelection; answer: answers.DeadStep }
   pause: { args: { key?: Name }; answer: { paused: true } }
@@ -182,6 +213,7 @@ export interface Operations {
     answer: answers.RunList
   }
   'failed-groups': { args: None; answer: FailedGroups }
+  /** Repeat the request with the `after` of each answer until `isDone`. Such a series retries each run only once. */
   'retry-runs': {
     args: {
       /** The text of a group of failed runs. */
@@ -201,9 +233,15 @@ export interface Operations {
     }
     answer: answers.RunDetail
   }
+  /**
+   * Each event of `workflow.watch()` is the JSON `data` of one event, and its `number` is the `id`. The last has the type `run-ended`.
+   * If the store fails, an event named `end` has the error, and an `EventSource` connects again.
+   */
   'run-events': { args: ById }
+  /** The `state` is `child` for a child run. Retry its parent instead. */
   'retry-run': { args: ById; answer: RunRetry }
   'cancel-run': { args: ById; answer: { state: 'cancelling' | 'finished' | 'unknown' } }
+  /** This works for `run.step` and `run.map`. It shortens neither a sleep nor the delay between two attempts of a `run.do`. */
   'retry-step': { args: { id: Name /** Default: all open steps. */; step?: Name }; answer: StepRetry }
   send: {
     args: { id: Name /** The name in `run.waitFor(name)`. */; name: Name; value?: unknown }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { Command } from 'commander'
 import { refuseEmpty, safeError, sorted, verb, YES } from './arguments.js'
 import { addRerun } from './history.js'
+import { addNotes } from './notes.js'
 import { onBackend } from './store.js'
 import { addConfigure } from './verbs/configure.js'
 import { addDead } from './verbs/dead.js'
@@ -53,6 +54,7 @@ export async function runCommand(words: readonly string[]): Promise<void> {
       process.exit()
     })
   for (const add of VERBS) add(program)
+  addNotes(program)
   await program.parseAsync(sorted(program, words), { from: 'user' })
 }
 

@@ -42,7 +42,9 @@ export interface Failure {
   readonly delayMs: number
 }
 
+/** What `source.events` emits. */
 export type SourceEvent =
+  /** An attempt has failed. The event has the fields that `onFailure` gets. */
   | ({ readonly type: 'failed' } & Failure)
   /** This process opened the queue with another value of a shared setting, and so changed it for all processes. */
   | { readonly type: 'setting-changed'; readonly field: string; readonly from: unknown; readonly to: unknown }
@@ -53,7 +55,9 @@ export type SourceEvent =
   | { readonly type: 'gap'; readonly missed: number | undefined }
   /** The backend granted this many messages. */
   | { readonly type: 'claimed'; readonly count: number }
+  /** Your code has got the message. */
   | { readonly type: 'delivered'; readonly id: string; readonly attempt: number }
+  /** A delivery has ended, for example by an ack. */
   | { readonly type: 'settled'; readonly id: string; readonly as: SettledAs }
   /** The engine released a message, because its consumer was stopped, say. */
   | { readonly type: 'released'; readonly id: string }
@@ -95,14 +99,35 @@ export type SourceEvent =
   | { readonly type: 'circuit-opened'; readonly error: unknown; readonly halfOpenAfterMs: number }
   /** A message was done while the circuit was half open, so messages are claimed as before. */
   | { readonly type: 'circuit-closed' }
+  /** A handler has reported progress. */
   | { readonly type: 'progress'; readonly id: string; readonly value: unknown }
-  /** The backend works, but its store is set up in a way that costs speed or may lose messages. */
+  /** The backend works, but its store is set up in a way that costs speed or may lose messages. Only the oldest open queue gets this. */
   | { readonly type: 'backend-warning'; readonly code: string; readonly message: string }
+  /** The store cannot be reached. The consumer waits for as long as that takes. */
   | { readonly type: 'reconnecting'; readonly error: unknown }
+  /** The store answers again. */
   | { readonly type: 'reconnected' }
+  /** Another call has failed, such as an ack that the store has refused. */
   | { readonly type: 'error'; readonly error: unknown }
 
-/** A problem that no call rejects with. A problem that repeats comes once a minute at most for one queue object. */
+/**
+ * A problem that no call rejects with. A problem that repeats comes once a minute at most for one queue object.
+ *
+ * The `message` says what to do. These codes stand for a {@link SourceEvent}:
+ *
+ * | code | event |
+ * |---|---|
+ * | `MILLRACE_FAILED` | `failed`, unless you have set `onFailure` |
+ * | `MILLRACE_DEAD_LETTER` | `failed` for the last time, unless you have set `onFailure`; `decode-failed` |
+ * | `MILLRACE_UNREACHABLE` | `reconnecting` |
+ * | `MILLRACE_AFTER_ABORT` | `returned-after-abort` |
+ * | `MILLRACE_CREDIT`, `MILLRACE_ONE_AT_A_TIME` | `held-back` |
+ * | `MILLRACE_STUCK`, `MILLRACE_STALLED`, `MILLRACE_GIVEN_UP`, `MILLRACE_RUNS_ALONE`, `MILLRACE_GAP` | the event of that name |
+ * | `MILLRACE_CODEC_UNAVAILABLE`, `MILLRACE_CIRCUIT_OPENED`, `MILLRACE_PREFETCH_OFF` | the event of that name |
+ * | `MILLRACE_SETTING_CHANGED`, `MILLRACE_ERROR` | the event of that name |
+ *
+ * Backends, workflows, schedules and the HTTP server have further codes, whose event is `backend-warning`.
+ */
 export interface MillraceWarning extends Error {
   /** Such as `'MILLRACE_FAILED'`. */
   readonly code: string

@@ -3,13 +3,27 @@
  */
 
 export type FindingCode =
+  /** Messages are ready, and no limit holds them back, but no worker takes them. A warning, and an alarm after a wait of 1 min. */
   | 'no-consumer'
+  /** Messages arrive faster than they finish. A note, a warning after a wait of 10 s, and an alarm after 5 min. */
   | 'falling-behind'
+  /** The queue has a backlog that shrinks. A note. */
   | 'catching-up'
+  /**
+   * A handler has reported no progress for ten times as long as other messages take, and for at least 15 s. With too few other
+   * messages to compare, the limit is 1 to 5 min. Mostly a warning, and an alarm when a ready message has waited for 15 min.
+   */
   | 'stuck'
+  /**
+   * A message has become a dead letter in the last hour, or three attempts have failed whose messages wait for a retry. A warning
+   * while the trouble is fresh, and an alarm if at least half of the ending messages die.
+   */
   | 'failing'
+  /** The queue or one of its keys is paused. A warning if messages wait, and otherwise a note. */
   | 'paused'
+  /** `maxClaimed`, `perKey` or a cooldown holds messages back. A note. A `rate` gives no finding. */
   | 'limited'
+  /** The queue has reached 90 % of its `maxLength` or `maxBytes`. A warning, and an alarm at 100 %. */
   | 'nearly-full'
 
 export type Severity = 'note' | 'warning' | 'alarm'
@@ -65,8 +79,15 @@ export interface Advice {
   readonly remedy: AnyRemedy
 }
 
-/** One trouble of a workflow. `'waiting'`: runs wait for a value that only a `send` or a `post` can give. */
+/** One trouble of a workflow. */
 export interface WorkflowFinding extends Omit<Finding, 'code' | 'remedy'> {
-  readonly code: 'no-consumer' | 'stuck' | 'failing' | 'waiting'
+  readonly code: /** No worker serves the workflow. An alarm. */
+    | 'no-consumer'
+    /** A run is blocked. An alarm. */
+    | 'stuck'
+    /** A run has failed in the last 15 min, which is a warning. Or the dashboard cannot read the runs, which is an alarm. */
+    | 'failing'
+    /** A run waits for a value that only a `send` or a `post` can give. A note. */
+    | 'waiting'
   readonly remedy: AnyRemedy
 }

@@ -49,24 +49,27 @@ export interface HttpOptions {
   readonly host?: string
   /** Default 0: the system chooses a free port, and `url` names it. */
   readonly port?: number
-  /** A larger body gets status 413. Default 1 048 576, which is 1 MiB. */
+  /** A larger body gets status 413. Default 1,048,576, which is 1 MiB. */
   readonly maxBodyBytes?: number
-  /** How many `receive`, `stream` and `outcome` requests may be open at once. One more gets status 429. Default 1 000. */
+  /** How many `receive`, `stream` and `outcome` requests may be open at once. One more gets status 429. Default 1,000. */
   readonly maxWaiters?: number
   /**
    * How many bytes of bodies the server holds for all requests together, and as many again for responses. Beyond that a push
    * gets status 429, and a response waits. Bodies of up to 16 KiB always pass. Default: 64 MiB, or 64 times a larger `maxBodyBytes`.
    */
   readonly maxBufferedBytes?: number
-  /** The server cuts off a client that sends no byte of its body for so long, or reads none of a large response. Default 30 000. */
+  /** The server cuts off a client that sends no byte of its body for so long, or reads none of a large response. Default 30,000. */
   readonly bodyTimeoutMs?: number
-  /** How many open queues and topics the function `queues` may have returned. Another name gets status 429. Default 10 000. */
+  /** How many open queues and topics the function `queues` may have returned. Another name gets status 429. Default 10,000. */
   readonly maxQueues?: number
-  /** How long an idle connection stays open. It must be longer than in your proxy. Default 620 000, a little over ten minutes. */
+  /** How long an idle connection stays open. It must be longer than in your proxy. Default 620,000, a little over ten minutes. */
   readonly keepAliveMs?: number
-  /** The origins whose pages may read responses, such as `'https://app.example'`, or `'*'` for all. Default: none. */
+  /**
+   * The origins whose pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'` for all. The
+   * dashboard also lets an origin make changes, but only one that is listed by name. Default: none.
+   */
   readonly allowOrigins?: readonly string[]
-  /** Milliseconds between the comments that keep a quiet stream open. Default 15 000. */
+  /** Milliseconds between the comments that keep a quiet stream open. Keep it below the read timeout of your proxy. Default 15,000. */
   readonly heartbeatMs?: number
 }
 

@@ -14,7 +14,7 @@ import type { HttpCall } from './http-call.js'
 import { FetchTransport } from './transport/fetch.js'
 
 export interface RunEventsOptions {
-  /** How many streams of this `Workflow` object may be open at once, for all its runs. One more gets status 429. Default 1 000. */
+  /** How many streams of this `Workflow` object may be open at once, for all its runs. One more gets status 429. Default 1,000. */
   readonly maxWaiters?: number
 }
 

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from 'commander'
 import { verb } from '../arguments.js'
-import { MEMORY, onBackend } from '../store.js'
+import { onBackend } from '../store.js'
 import { wholeNumber } from '../values.js'
 
 /** MILL on the keys of a phone. */
@@ -16,7 +16,6 @@ export function addServe(program: Command): void {
       "show no payloads, headers, cursors, progress or results. A handler's own errors still show",
     )
     .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
-    .addHelpText('after', `\nThe URL ${MEMORY} makes a broker to try things with. MILLRACE_KEY sets the key.`)
     .action(async (url, options) => {
       // No other verb loads the server.
       const { serveStore } = await import('../serve.js')

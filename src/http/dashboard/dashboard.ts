@@ -39,7 +39,10 @@ const RULES = {
  * the first request that `authorize` allows.
  *
  * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not have.
- * No other route does.
+ * No other route does. The queues that hold workflows and schedules get status 403.
+ *
+ * The dashboard reads the store only while a browser tab or a scrape asks, and all of them share the reads: the counters of each queue
+ * every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour.
  *
  * @example
  * ```ts

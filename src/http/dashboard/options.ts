@@ -76,8 +76,9 @@ export interface DashboardOptions extends HttpLimits {
   /** Refuses each action that `changes`, with status 403. Default false. */
   readonly readOnly?: boolean
   /**
-   * No payload, header, cursor, progress or result leaves by any route, so `receive` and `stream` get status 403. An error ends where
-   * Millrace or `JSON.parse` quotes a value. Ids, keys and the text of a handler's own error still show. Default false.
+   * No payload, header, cursor, progress, log, input or result leaves by any route, and no search reads one. So `receive` and `stream`
+   * get status 403. An error ends where Millrace or `JSON.parse` quotes a value, as in `SyntaxError: (hidden)`. That goes by the names
+   * of the error classes, so a minifier must keep them. Ids, keys, stacks and the text of a handler's own error still show. Default false.
    */
   readonly hidePayloads?: boolean
   /**
@@ -87,15 +88,26 @@ export interface DashboardOptions extends HttpLimits {
   readonly allowHosts?: readonly string[]
   /** The middleware of the queues and topics that the dashboard opens. Each push passes it. Default: none. */
   readonly middleware?: readonly Middleware[]
-  /** How many queues and topics stay open. One more closes the one that was unused for longest, or gets status 429 if all are in use. Default 10 000. */
+  /** How many queues and topics stay open. One more closes the one that was unused for longest, or gets status 429 if all are in use. Default 10,000. */
   readonly maxQueues?: number
 }
 
 /** Each function works without its object: `export const GET = ops.fetch`. */
 export interface Dashboard extends AsyncDisposable {
-  /** The handler for Hono, Next.js and all others that speak `Request` and `Response`. Never rejects. */
+  /**
+   * The handler for Hono, Next.js and all others that speak `Request` and `Response`. Never rejects, and compresses nothing.
+   *
+   * Prefer `listener` if workers receive messages, because `fetch` cannot see the socket. A message counts as written once your server
+   * has read it from the `Response`. Your server must read no faster than it sends, and must report a disconnect by aborting
+   * `request.signal` or by cancelling the body. Otherwise a request goes on claiming for a client that has gone.
+   */
   readonly fetch: (request: Request, environment?: unknown) => Promise<Response>
-  /** The listener for `node:http`, Express and Fastify. It takes an `IncomingMessage` and a `ServerResponse`. Never rejects. */
+  /**
+   * The listener for `node:http`, Express and Fastify. It takes an `IncomingMessage` and a `ServerResponse`. Never rejects.
+   *
+   * Mount it before any body parser. Behind a parser, the listener takes the text in `body` or `rawBody`, or else the parsed JSON. It
+   * then refuses a payload whose numbers the parser may have rounded. With neither, the status is 501.
+   */
   readonly listener: (request: object, response: object) => Promise<void>
   /**
    * Ends all waiters and streams, and closes the queues that the dashboard has opened. Later requests get status 503.

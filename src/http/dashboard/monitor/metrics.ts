@@ -47,10 +47,17 @@ function declareMetrics(registry: Registry) {
     paused: gauge('queue_paused', 'Whether the queue is paused.'),
     age: gauge('queue_oldest_ready_age_seconds', 'How long the oldest ready message has waited. 0 without one.'),
     enqueued: counter('queue_enqueued_total', 'Messages that the queue has taken.'),
-    ended: counter('queue_ended_total', 'Messages that have left the queue, by outcome.', ['queue', 'outcome']),
+    ended: counter('queue_ended_total', 'Messages that were acked, forwarded, purged, expired, cancelled or dropped.', [
+      'queue',
+      'outcome',
+    ]),
     findings: gauge('queue_findings', 'The present findings of the diagnosis.', ['queue', 'code', 'severity']),
     runs: gauge('workflow_runs', 'Runs in the store, by state. Each count stops at 10000.', ['workflow', 'state']),
-    runEnds: gauge('workflow_end_rate', 'Runs that have ended each second, over five minutes.', ['workflow', 'state']),
+    runEnds: gauge(
+      'workflow_end_rate',
+      'Runs that have ended each second, over five minutes. Too low if keepMs is shorter.',
+      ['workflow', 'state'],
+    ),
     workflowFindings: gauge('workflow_findings', 'The present findings of a workflow.', [
       'workflow',
       'code',

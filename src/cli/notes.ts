@@ -1,0 +1,53 @@
+/**
+ * The text at the end of `--help`: the behaviour that the line of a verb or of an option has no room for.
+ */
+import type { Command } from 'commander'
+import { MEMORY } from './store.js'
+
+const OF_ALL = `A group of a topic is the queue @topic/TOPIC/GROUP. If a queue and a workflow
+have one name, @workflow/NAME means the workflow. Write -- before an id that is
+spelled like an option.
+
+--json prints exact values. Other output quotes names for the shell, escapes
+control characters, and shows the password of a URL as PASSWORD.
+
+The exit code is 1 after an error, for an unknown id, if a retry, send or post
+came too late, and if you answer no. Findings do not change the exit code.`
+
+const OF_VERB: Readonly<Record<string, string>> = {
+  status: `If a message is ready or claimed, status watches the queue for 2 s. --watch also
+outlasts an outage. The table ends at the first blank line, and no later line
+begins with the name of a queue.`,
+  serve: `Programs send the key as Authorization: Bearer KEY. Each start makes a new key,
+unless MILLRACE_KEY has one of at least 8 characters. The server has no TLS.
+While the store is down, the server answers 503, and says so on stderr.
+
+The URL ${MEMORY} makes a broker to try things with. A SQLite file must exist.`,
+  dead: `--requeue and --purge count, ask, and then change exactly the counted messages.
+--requeue stops and fails when the queue is full.`,
+  retry: `A delayed, claimed or dead message becomes ready now. A failed run goes on at
+its failed step, or repeats its failed undos. A blocked run is replayed. Of an
+open run, the messages of run.step and run.map become ready now, even if a
+handler works on them. The delay of a run.do stays.`,
+  enqueue: `The codec of the queue must be json. Lines keep their order, and numbers their
+digits. An import stops at a bad line or a full queue, and prints the
+--from-line to go on with. After an outage it also prints the --id that keeps
+lines from being stored twice.`,
+  purge: 'Messages that arrive while you read the question are deleted too.',
+  configure: `The value none removes a limit. If your code passes the same setting to
+new Queue(), the next process that starts overwrites your change.`,
+  timeline: `Without --from, the page has the open step, the failed step, or else the last.
+The table shortens long values, and --json does not.`,
+  failed: `--error needs the whole text of a group. --retry also takes the runs that fail
+while you read the question. It skips child runs and undone runs. A retried run
+shows as failed until a worker takes it.`,
+  'run-now': 'The slots of the schedule stay as they are.',
+}
+
+export function addNotes(program: Command): void {
+  program.addHelpText('after', `\n${OF_ALL}`)
+  for (const verb of program.commands) {
+    const note = OF_VERB[verb.name()]
+    if (note) verb.addHelpText('after', `\n${note}`)
+  }
+}

@@ -5,17 +5,29 @@ import type { NewMessage } from './driver.js'
 import { LimitError } from './errors.js'
 
 export const CEILINGS = {
-  /** The names and values of one message's headers. */
+  /** The names and values of one message's headers. More cause a `LimitError`. @limit A message */
   maxHeaderBytes: 64 * 1024,
-  /** Each renewal of the claim carries its progress and its cursor. */
+  /**
+   * A progress value, which each renewal of the claim carries. For a larger one, `progress()` throws a `LimitError`.
+   * @limit A message
+   */
   maxProgressBytes: 64 * 1024,
+  /** A cursor. For a larger one, `advance()` throws a `LimitError`. @limit A message */
   maxCursorBytes: 64 * 1024,
+  /**
+   * A result. For a larger one, `ack()` rejects with a `LimitError`. If a handler returns it, the message is done, and its
+   * outcome has a `resultError`. On etcd, the result must also fit one transaction.
+   * @limit A message
+   */
   maxResultBytes: 16 * 1024 * 1024,
-  /** The groups of one topic. A publish stores a copy in each, in one atomic step. */
+  /**
+   * The groups of one topic. A publish stores a copy in each, in one atomic step. One more causes a `LimitError`.
+   * @limit A queue
+   */
   maxGroups: 10_000,
 } as const
 
-/** How many lines of its log a message keeps. */
+/** The lines of a log. One more drops the oldest. @limit A message */
 export const LOG_LINES_KEPT = 100
 
 export function checkCeiling(limit: keyof typeof CEILINGS, value: number): void {

@@ -52,7 +52,8 @@ export function bytes(): Codec<Uint8Array> {
   return BYTES_CODEC
 }
 
-/** The most levels of objects and arrays in a JSON value. `JSON.stringify` overflows the stack at about 4,100. */
+// `JSON.stringify` overflows the stack at about 4,100.
+/** The levels of objects and arrays in a JSON value. More cause a `PayloadError`. @limit A message */
 export const MAX_DEPTH = 5_000
 /** `JSON.stringify` compares each container with all containers around it, so it gets only values of so many levels. */
 const MAX_SIMPLE_DEPTH = 64

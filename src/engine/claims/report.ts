@@ -36,7 +36,12 @@ export interface WithReport {
 
 /** Leaves room for a message that must overtake the reports. */
 export const REPORT_PRIORITY = 1
-/** The queue of the reports takes more than these two. Otherwise it could refuse the settlement. */
+// The queue of the reports takes more than these bytes and this reason. Otherwise it could refuse the settlement.
+/**
+ * An input or a result of a run or a step, and a value for `send` or `post`. For a larger one, the call rejects with a
+ * `LimitError`, or the step or the run fails.
+ * @limit A workflow
+ */
 export const MAX_REPORTED_BYTES = 1024 * 1024
 const MAX_REASON_LENGTH = 4_096
 const MAX_NAME_LENGTH = 200

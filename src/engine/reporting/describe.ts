@@ -9,6 +9,7 @@ import { MillraceError } from '../../contract/errors.js'
 /** The most errors in one text, and the most members of one list. */
 const MAX_ERRORS = 12
 const MAX_MEMBERS = 3
+/** The frames in the stack trace of a dead letter. The others are left out. @limit A message */
 const MAX_FRAMES = 5
 const MAX_FRAME_LENGTH = 300
 

@@ -26,7 +26,9 @@ const FEATURES: DriverFeatures = {
   followUps: true,
   // The smallest lease is two seconds.
   leaseStepMs: 1_000,
+  /** The messages of one `enqueueAll` on etcd. More cause a `LimitError`. @limit A queue */
   maxBatch: 500,
+  /** The payloads and headers of one `enqueueAll` on etcd. More cause a `LimitError`. @limit A queue */
   maxBatchBytes: 1_400_000,
 }
 

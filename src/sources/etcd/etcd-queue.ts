@@ -30,7 +30,10 @@ import { decodeHead, encodeHead, endOf, type Head, type Keys, OLD_VERSION, VERSI
 /** Upkeep stops when the plan has this size. */
 const FULL_BYTES = 500_000
 const FULL_KEYS = 1_500
-/** A change of the ageing moves all ready messages in one transaction. It is refused if there are more than these. */
+/**
+ * The ready messages when you change `ageing`, which moves them all in one transaction. More cause an `UnsupportedError`.
+ * @limit etcd
+ */
 const MAX_MOVED = 500
 const EXPIRED_AT_ONCE = 100
 const AGED_ROWS = 512

@@ -7,7 +7,8 @@ import { EtcdQueue } from './etcd-queue.js'
 import type { Plan } from './plan.js'
 import { Keys } from './records.js'
 
-/** etcd takes requests of 1.5 MiB. The rest is for keys and framing. */
+// etcd takes requests of 1.5 MiB. The rest is for keys and framing.
+/** One transaction. A larger one causes a `LimitError`. @limit etcd */
 export const MAX_TXN_BYTES = 1_450_000
 
 export interface PendingStep {

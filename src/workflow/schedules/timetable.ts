@@ -12,7 +12,11 @@ export interface Period {
   readonly since: number
 }
 
-/** While no worker runs, a schedule remembers the overdue slots of so many timings. */
+/**
+ * The timings whose overdue slots a schedule remembers, if you keep changing it while no worker runs. Older slots are never
+ * sent.
+ * @limit A schedule
+ */
 const MAX_PERIODS = 16
 
 export class Timetable {

@@ -8,35 +8,70 @@ import { enqueueOptions } from '../../contract/rules.js'
 
 /** How long a run is kept after its end. */
 export const DEFAULT_KEEP_MS = 7 * 86_400_000
-/** The most steps of a run. A `map` is one step. */
+/**
+ * The steps of a run. A `map` is one step. Beyond the limit, your function gets a `LimitError`, so go on with `run.restart`.
+ * @limit A workflow
+ */
 export const MAX_STEPS = 10_000
-/** Further steps begin when others have ended, because each activation moves all open steps. */
+// Each activation moves all open steps.
+/** The open steps of a run. Further steps begin when others have ended. @limit A workflow */
 export const MAX_OPEN_STEPS = 1_000
+/** The undos of a run. Beyond the limit, your function gets a `LimitError`. @limit A workflow */
 export const MAX_UNDOS = 1_000
-/** A sender is refused when a run has so many values that no step has taken. */
+/**
+ * The values that no step of a run has taken. `send` and `post` reject one more with a `LimitError`. A value counts only once a
+ * worker has seen it.
+ * @limit A workflow
+ */
 export const MAX_VALUES = 1_000
-/** No step begins when the history and the results of a run have more bytes. A replay holds them in memory. */
+/**
+ * The history of a run with all results, which a replay holds in memory. Beyond the limit, the next step fails with a
+ * `RunError`. Undos still run.
+ * @limit A workflow
+ */
 export const MAX_HISTORY_BYTES = 256 * 1024 * 1024
-/** The most bytes that the closures of a run emit. */
+/**
+ * All values that the closures of a run emit, since its start, retry or restart. Beyond the limit, `emit` throws a `RunError`.
+ * @limit A workflow
+ */
 export const MAX_STREAM_BYTES = 32 * 1024 * 1024
-/** The most calls that one replay refuses. After a cancel it may have to refuse each step of a sound function. */
+// After a cancel, a replay may have to refuse each step of a sound function.
+/**
+ * The refused calls of one replay. Then the run fails, because a function that catches each refusal in a loop would freeze its
+ * worker.
+ * @limit A workflow
+ */
 export const MAX_REFUSALS = 1_000
 /** The most characters that a record keeps of the reason why an undo has failed. */
 export const MAX_UNDO_REASON = 200
-/** The most bytes of the inputs of a `map`, and of its results. One activation holds them in memory. */
+/**
+ * All inputs of a `map`, and likewise all its results. With larger inputs, the step fails and sends no message. An input whose
+ * result does not fit counts as failed.
+ * @limit A workflow
+ */
 export const MAX_MAP_BYTES = 32 * 1024 * 1024
 /** Each input of a `map` counts as so many bytes more. So the same limit bounds their number. */
 export const OVERHEAD_PER_INPUT = 64
 /** A smaller input stands in the record, which saves the replay a read. */
 export const MAX_INLINE_BYTES = 512
 
+/**
+ * The name of a workflow, in which each `/` and `%` counts as three bytes. A longer one causes an `InvalidOptionError`.
+ * @limit A workflow
+ */
+const MAX_WORKFLOW_NAME_BYTES = 100
+/** The name of a step, counted in the same way. @limit A workflow */
+const MAX_STEP_NAME_BYTES = 150
+/** The id of a run, counted in the same way. @limit A workflow */
+const MAX_RUN_ID_BYTES = 200
+
 /** The id of a step holds all three names, and has 512 bytes at most. */
-export const workflowName = partOfId(100)
-export const stepName = partOfId(150)
+export const workflowName = partOfId(MAX_WORKFLOW_NAME_BYTES)
+export const stepName = partOfId(MAX_STEP_NAME_BYTES)
 export const valueId = partOfId(100)
 
 export const runId: Rule = (value, field) => {
-  partOfId(200)(value, field)
+  partOfId(MAX_RUN_ID_BYTES)(value, field)
   enqueueOptions.id(value, field)
   if ((value as string).startsWith(RUN))
     throw new InvalidOptionError(field, value, `an id that does not begin with ${RUN}`)

@@ -7,7 +7,10 @@ import { abortable } from 'abort-controller-x'
 import { Refusal } from '../../errors.js'
 import type { RouteContext } from '../route.js'
 
-/** Each running read may hold a page of payloads. */
+/**
+ * The searches, groupings and listings that run at once, each with a page of payloads. One more gets status 429.
+ * @limit The dashboard
+ */
 const MAX_RUNNING_READS = 16
 const MAX_KEPT_ANSWERS = 32
 const MIN_KEEP_MS = 1_000

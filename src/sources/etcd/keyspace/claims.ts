@@ -22,7 +22,12 @@ import {
 } from '../records.js'
 import { Progress } from './progress.js'
 
-/** A process gets no more claims when its record has this size. The record and a message of 1 MiB then fit one transaction. */
+// The record and a message of 1 MiB then fit one transaction.
+/**
+ * The record of the claims that one process or HTTP server holds in one queue. That is about 1,300 claims, and fewer with long
+ * ids. The process gets more only when it settles some.
+ * @limit etcd
+ */
 const FULL_RECORD_BYTES = 350_000
 const MAX_PROCESSES = 10_000
 /** A record without claims that has not changed for this time is deleted. */

@@ -29,10 +29,17 @@ export const BATCH_SIZE = 1_000
 /** The priority of a record. It leaves room for a message that must overtake. */
 export const RECORD_PRIORITY = REPORT_PRIORITY
 
+/**
+ * One record, such as the definition of a schedule. That leaves about 3 MB for the payload of the schedule, and on etcd about
+ * 500 kB. A larger payload causes a `LimitError`.
+ * @limit A schedule
+ */
+const MAX_RECORD_BYTES = 4 * 1024 * 1024
+
 const SETTINGS = {
   retention: { outcomesMs: 0, maxOutcomes: 0 },
   maxDeliveries: 1_000,
-  limits: { maxPayloadBytes: 4 * 1024 * 1024 },
+  limits: { maxPayloadBytes: MAX_RECORD_BYTES },
 } as const
 
 /** From this attempt on, failures do not count. The rest of `maxDeliveries` is for leases that end. */

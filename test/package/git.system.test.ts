@@ -17,9 +17,9 @@ async function commitWorkingTree(): Promise<string> {
   return `git+${pathToFileURL(`${repository.folder}/millrace.git`)}`
 }
 
-it('installs from a git URL without a compiler, and runs the worker of the README and the command', async () => {
+it('installs from a git URL without a compiler, and runs the worker of the guide and the command', async () => {
   const project = new Project({ env: NO_COMPILER })
   await project.install(await commitWorkingTree(), 'rxjs')
   project.linkBetterSqlite()
-  await project.expectReadmeToWork()
+  await project.expectGuideToWork()
 })

@@ -11,7 +11,8 @@ export const ENTRIES = Object.keys(manifest.exports)
 /** The entries that load without an optional package. */
 export const BARE_ENTRIES = ENTRIES.filter((entry) => entry !== 'millrace/otel')
 
-const README_WORKER = /```js\n(.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? ''
+const LESSON = readFileSync(join(ROOT, 'docs/guide/2-life-of-a-message.md'), 'utf8')
+const GUIDE_WORKER = /```js\n\/\/ kill-me\.mjs\n(.*?)```/s.exec(LESSON)?.[1] ?? ''
 
 export class Project {
   readonly folder = mkdtempSync(join(inject('projects'), 'project-'))
@@ -47,9 +48,9 @@ export class Project {
     symlinkSync(join(ROOT, path), join(this.folder, path), 'junction')
   }
 
-  /** Runs the worker of the README, and then the command on its file. */
-  async expectReadmeToWork(): Promise<void> {
-    this.write('worker.mjs', README_WORKER)
+  /** Runs the worker of the guide, and then the command on its file. */
+  async expectGuideToWork(): Promise<void> {
+    this.write('worker.mjs', GUIDE_WORKER)
     const lines = (await this.run('node', 'worker.mjs')).trim().split('\n')
     expect(lines.toSorted()).toEqual(Array.from({ length: 50 }, (_, n) => `sent mail ${n}`).toSorted())
     // Without `--no`, npx would fetch a package of that name if ours had no command.

@@ -24,9 +24,9 @@ async function projectWithClients(version: string, node: string): Promise<Projec
 }
 
 describe.concurrent.each(Object.entries(inject('nodes')))('on Node %s', (version, node) => {
-  it('installs beside the newest clients, and runs the worker of the README and the command', async () => {
+  it('installs beside the newest clients, and runs the worker of the guide and the command', async () => {
     const project = await projectWithClients(version, node)
-    await project.expectReadmeToWork()
+    await project.expectGuideToWork()
   })
 
   it.each(WAYS_TO_LOAD)('loads each entry without a client, with %s', async (flag, load) => {

@@ -1,4 +1,4 @@
-/** The worker of the README is killed during its work and started again, and loses no message. */
+/** The worker of the guide is killed during its work and started again, and loses no message. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -9,11 +9,11 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
 import { compilerSettings } from './document-code.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'millrace-readme-'))
+const folder = mkdtempSync(join(tmpdir(), 'millrace-guide-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-const [, code = ''] = /^```js\n(.*?)^```$/ms.exec(readme) ?? []
+const page = readFileSync(new URL('../../docs/guide/2-life-of-a-message.md', import.meta.url), 'utf8')
+const [, code = ''] = /^```js\n\/\/ kill-me\.mjs\n(.*?)^```$/ms.exec(page) ?? []
 const file = join(folder, 'worker.ts')
 writeFileSync(file, code)
 writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(compilerSettings()))

@@ -28,7 +28,7 @@ export interface NewMessage {
   readonly id: string
   /** The encoded payload. */
   readonly bytes: Uint8Array
-  /** From 0 to 65 535. Lower numbers come first. */
+  /** From 0 to 65,535. Lower numbers come first. */
   readonly priority: number
   /** With 0 it is ready at once. */
   readonly delayMs: number

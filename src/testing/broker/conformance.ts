@@ -20,7 +20,7 @@ export interface BrokerConformanceOptions extends TestRunner {
   /** The adapter's name in the test titles. */
   readonly name: string
   readonly open: (leaseMs: number) => BrokerFixture | Promise<BrokerFixture>
-  /** The lease of all claims. A test takes two leases at most. Default 2 000. Raise it on a slow machine. */
+  /** The lease of all claims. A test takes two leases at most. Default 2,000. Raise it on a slow machine. */
   readonly leaseMs?: number
 }
 

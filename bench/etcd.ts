@@ -1,10 +1,9 @@
-/** Calls of the etcd backend, beside one transaction per message and beside what the server can do at most. */
-import { contentionScenarios } from './etcd/contention.js'
+/** Calls of the etcd backend, beside one transaction per message. */
 import { depthScenario } from './etcd/depth.js'
 import { millrace } from './etcd/millrace.js'
 import { recipe } from './etcd/recipe.js'
 import { Server } from './etcd/server.js'
-import { claimScenarios, enqueueScenarios } from './etcd/throughput.js'
+import { claimScenarios } from './etcd/throughput.js'
 import { installServers } from './peers.js'
 import { runBench } from './runner.js'
 import { chosen, ROUNDS } from './trial.js'
@@ -15,15 +14,10 @@ installServers()
 
 const products = [millrace, recipe]
 const server = await Server.start()
-const scenarios = [
-  ...enqueueScenarios(server, products),
-  ...claimScenarios(server, products),
-  ...contentionScenarios(server, products),
-  depthScenario(),
-]
+const scenarios = [...claimScenarios(server, products), depthScenario()]
 
 await runBench({
-  title: 'etcd: enqueue, claim, settle, leases on',
+  title: 'etcd: claim, settle, leases on',
   payload: '200 bytes of JSON',
   durability: 'each transaction is synced to the disk of this host before it is answered; one member, no copies',
   packages: ['millrace', 'rxjs', 'etcd3'],

@@ -1,11 +1,10 @@
-// The history: a million kept messages beside a thousand, on beside BullMQ with kept jobs, and off beside 3bc13bf.
+// The history: a million kept messages beside a thousand, and a worker beside BullMQ with kept jobs.
 import { keptScenarios } from './history/kept.js'
 import { installPeers, installServers } from './peers.js'
 import { bullmq } from './redis/bullmq.js'
 import { millraceWith } from './redis/millrace.js'
 import { Server } from './redis/server.js'
 import { consumeFilled, scenario } from './redis/throughput.js'
-import { besideCommit } from './release/beside.js'
 import { runBench } from './runner.js'
 import type { Scenario } from './scenario.js'
 import { chosen, scaled } from './trial.js'
@@ -25,20 +24,8 @@ async function turnedOn(): Promise<Scenario[]> {
   ]
 }
 
-function turnedOff(): Scenario[] {
-  const beside = besideCommit('3bc13bf', server)
-  const scenarios = [
-    beside('memory', 10, 60_000),
-    beside('sqlite', 10, 8_000),
-    beside('redis', 10, 8_000),
-    beside('redis', 1, 1_500),
-    beside('redis', 100, 10_000, 'enqueueing'),
-  ]
-  return scenarios.map((each) => ({ ...each, rounds: 7 }))
-}
-
 /** `npm run bench -- history kept redis` prepares only the part `kept`, and runs its scenarios on Redis. */
-const PARTS = { on: turnedOn, off: turnedOff, kept: () => keptScenarios(server) }
+const PARTS = { on: turnedOn, kept: () => keptScenarios(server) }
 const wanted = Object.entries(PARTS).filter(([name]) => process.argv.includes(name))
 const scenarios: Scenario[] = []
 for (const [name, make] of wanted.length > 0 ? wanted : Object.entries(PARTS))

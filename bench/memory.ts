@@ -1,5 +1,4 @@
-// Claims, acks and leases of a full queue in memory, beside queues that only call a function.
-import fastq from 'fastq'
+// Claims, acks and leases of a full queue in memory, beside a queue that only calls a function.
 import { drain, mergeMap, pipe, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import PQueue from 'p-queue'
@@ -25,15 +24,6 @@ const CONTENDERS: Readonly<Record<string, Fill>> = {
       await queue.close()
     }
   },
-  async 'fastq.promise'(lanes) {
-    const queue = fastq.promise(work, lanes)
-    queue.pause()
-    const done = PAYLOADS.map((payload) => queue.push(payload))
-    return () => {
-      queue.resume()
-      return Promise.all(done)
-    }
-  },
   async 'p-queue'(lanes) {
     const queue = new PQueue({ concurrency: lanes, autoStart: false })
     for (const _ of PAYLOADS) void queue.add(work)
@@ -45,7 +35,7 @@ await runBench({
   title: 'memory: claim, settle, leases on',
   payload: '200 bytes of JSON',
   durability: 'none',
-  packages: ['millrace', 'fastq', 'p-queue', 'rxjs'],
+  packages: ['millrace', 'p-queue', 'rxjs'],
   scenarios: chosen(
     [1, 10, 100].map((lanes) => ({
       title: `${MESSAGES} messages, no-op async handler, n = ${lanes}`,

@@ -13,12 +13,7 @@ export type Handler<T> = (work: T) => Promise<void>
  * Consumes until the signal aborts. A handler may abort it, and its own message is settled too. Fulfils when the consumer
  * has stopped.
  */
-export type Consume<T, H = Handler<T>> = (size: number, handler: H, signal: AbortSignal) => Promise<unknown>
-
-interface Enqueueing {
-  enqueue(payload: Payload): Promise<unknown>
-  enqueueAll(payloads: readonly Payload[]): Promise<unknown>
-}
+export type Consume<T> = (size: number, handler: Handler<T>, signal: AbortSignal) => Promise<unknown>
 
 /** Enqueues `count` messages, `size` in a call. */
 export async function fill(
@@ -30,16 +25,11 @@ export async function fill(
 }
 
 /** Consumes until `count` messages are settled. */
-export async function consumeAll<T>(
-  consume: Consume<T>,
-  size: number,
-  count: number,
-  sizeOf: (work: T) => number,
-): Promise<void> {
+export async function consumeAll<T>(consume: Consume<T>, size: number, count: number): Promise<void> {
   const stop = new AbortController()
   let left = count
-  const handler = async (work: T) => {
-    left -= sizeOf(work)
+  const handler = async () => {
+    left -= 1
     if (left === 0) stop.abort()
   }
   await consume(size, handler, stop.signal)
@@ -47,7 +37,7 @@ export async function consumeAll<T>(
 
 /** Handles `count` messages. Each handler enqueues another one, so the queue keeps its length. */
 export async function replaceAll(
-  { enqueue, consume }: Pick<Enqueueing, 'enqueue'> & { readonly consume: Consume<Payload> },
+  { enqueue, consume }: { enqueue(payload: Payload): Promise<unknown>; readonly consume: Consume<Payload> },
   lanes: number,
   count: number,
 ): Promise<void> {
@@ -59,22 +49,4 @@ export async function replaceAll(
     if (left === 0) stop.abort()
   }
   await consume(lanes, handler, stop.signal)
-}
-
-/** Makes one call of all messages that are enqueued in one turn. */
-export function grouped<S extends Enqueueing>(store: S): S {
-  let waiting: Payload[] = []
-  let stored: Promise<unknown> | undefined
-  const flush = () => {
-    const payloads = waiting
-    waiting = []
-    stored = undefined
-    return store.enqueueAll(payloads)
-  }
-  const enqueue = (payload: Payload) => {
-    waiting.push(payload)
-    stored ??= Promise.resolve().then(flush)
-    return stored
-  }
-  return { ...store, enqueue }
 }

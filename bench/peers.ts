@@ -15,7 +15,7 @@ type Packages = Readonly<Record<string, { readonly version?: string; readonly op
 /** Installs the locked versions unless they are installed already. */
 export function installPeers(): void {
   if (isInstalled()) return
-  console.log('bench/peers: running npm ci, which compiles and takes a minute or two')
+  console.log('bench/peers: running npm ci')
   // `npm run` names its own npm. Without it, take the npm on the PATH.
   const own = process.env['npm_execpath']
   const [command, ...args] = own?.endsWith('.js') ? [process.execPath, own, 'ci'] : ['npm', 'ci']

@@ -1,15 +1,9 @@
 /** Calls of the Redis backend, beside other queues on Redis and a script by hand. */
 import { installPeers, installServers } from './peers.js'
-import { abortScenarios } from './redis/aborts.js'
-import { blmove } from './redis/blmove.js'
-import { byHandFused } from './redis/by-hand.js'
 import { depthScenarios } from './redis/depth.js'
-import { idleScenarios } from './redis/idle.js'
-import { memoryScenarios } from './redis/memory.js'
-import { processScenarios } from './redis/processes.js'
 import { products } from './redis/products.js'
 import { Server } from './redis/server.js'
-import { bareScenarios, claimScenarios, enqueueScenarios } from './redis/throughput.js'
+import { claimScenarios, enqueueScenarios } from './redis/throughput.js'
 import { runBench } from './runner.js'
 import { chosen, ROUNDS } from './trial.js'
 
@@ -18,22 +12,8 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => 
 installPeers()
 installServers()
 const all = await products()
-// Where waiting is measured, a contender that polls makes no sense.
-const waiting = [...all.filter((product) => product !== byHandFused), blmove]
 const server = await Server.start()
-const scenarios = [
-  ...enqueueScenarios(
-    server,
-    all.filter((product) => product !== byHandFused),
-  ),
-  ...claimScenarios(server, all),
-  ...bareScenarios(server, all),
-  ...processScenarios(server, all),
-  ...abortScenarios(server, waiting),
-  ...idleScenarios(server, waiting),
-  ...memoryScenarios(server, all),
-  ...depthScenarios(server, all),
-]
+const scenarios = [...enqueueScenarios(server, all), ...claimScenarios(server, all), ...depthScenarios(server, all)]
 
 await runBench({
   title: 'Redis: enqueue, claim, settle, leases on',

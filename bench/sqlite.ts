@@ -1,8 +1,8 @@
-/** Transactions of the SQLite backend, beside other queues on SQLite and a loop by hand. `normal: lane` is the short form. */
+/** Transactions of the SQLite backend, beside plainjob and a loop by hand. `normal: lane` is the short form. */
 import { tmpdir } from 'node:os'
 import { installPeers } from './peers.js'
 import { runBench } from './runner.js'
-import { depthScenarios } from './sqlite/depth.js'
+import { depthScenario } from './sqlite/depth.js'
 import { products } from './sqlite/products.js'
 import { POLL_MS } from './sqlite/store.js'
 import { claimScenarios, enqueueScenarios } from './sqlite/throughput.js'
@@ -12,23 +12,22 @@ import { chosen, ROUNDS } from './trial.js'
 process.once('SIGINT', () => process.exit(130))
 installPeers()
 const all = await products()
-const scenarios = (['full', 'normal'] as const).flatMap((durability) => [
-  ...enqueueScenarios(all, durability),
-  ...claimScenarios(all, durability),
-])
-// Only without syncs, because waiting for the disk would hide the cost of a claim.
-scenarios.push(...depthScenarios(all, 'normal'))
+const scenarios = [
+  ...enqueueScenarios(all, 'normal'),
+  ...claimScenarios(all, 'normal'),
+  ...claimScenarios(all, 'full'),
+  depthScenario,
+]
 
 await runBench({
   title: 'SQLite: enqueue, claim, settle, leases on',
   payload: '200 bytes of JSON',
   durability: `WAL; full: synchronous=FULL, survives a power cut; normal: a power cut may lose the last commits; in ${tmpdir()}`,
-  packages: ['millrace', 'rxjs', 'better-sqlite3', 'plainjob', 'liteque'],
+  packages: ['millrace', 'rxjs', 'better-sqlite3', 'plainjob'],
   notes: [
-    `liteque runs on better-sqlite3 11.3.0, because it cannot consume with the one above.`,
     `Contenders without a wake-up poll every ${POLL_MS} ms, which takes a core; the default of plainjob is 1 000.`,
     'The scenarios with lanes measure a warm process, and a file that stays open through all rounds.',
-    `plainjob keeps finished jobs; liteque reads all that is queued for each claim, so it gets short queues.`,
+    'plainjob keeps finished jobs.',
   ],
   rounds: ROUNDS,
   scenarios: chosen(scenarios),

@@ -13,7 +13,7 @@ export function scaled(count: number): number {
   return Math.max(1, Math.round(count * SHARE))
 }
 
-/** `npm run bench -- redis claim: batches` runs the scenarios that have these words in their titles. */
+/** `npm run bench -- redis enqueue: batches` runs the scenarios that have these words in their titles. */
 export function chosen(scenarios: readonly Scenario[], words = process.argv.slice(2)): Scenario[] {
   return scenarios
     .filter(({ title }) => words.every((word) => title.includes(word)))

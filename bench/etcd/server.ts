@@ -20,10 +20,6 @@ export class Server {
     this.url = server.url
   }
 
-  get port(): number {
-    return this.#server.port
-  }
-
   /** Empties the server and its history. */
   async clear(): Promise<void> {
     const { gateway } = this.#server

@@ -1,22 +1,16 @@
 /** Millrace's own script, called bare through ioredis. The gap to Millrace is the cost of the library. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
-import { recordIn } from '../../src/sources/redis/calls/records.js'
-import { hexOf } from '../../src/sources/redis/calls/tokens.js'
 import { keysOf, prefixOf } from '../../src/sources/redis/keys.js'
 import { SOURCE } from '../../src/sources/redis/source.js'
-import type { Payload } from '../messages.js'
 import { millrace } from './millrace.js'
-import { LEASE_MS, type Product, type Store } from './store.js'
+import type { Product, Store } from './store.js'
 
-/** As long as a real session, and a real consumer's name. */
+/** As long as a real session. */
 const SESSION = 's'.repeat(16)
-const LABEL = `-${SESSION}\t${'c'.repeat(16)}\n`
 
 type Step = readonly [verb: string, ...args: (string | number)[]]
-type Claimed = [fence: number, leaseEnd: number, nextDueMs: number | null, ids: Buffer[], records: Buffer[]]
 
-/** Only enqueues single messages, and consumes with one lane. Millrace makes the queue, and fills it. */
+/** Only enqueues single messages. Millrace makes the queue. */
 export const bareScript: Product = {
   name: 'our own script, called bare through ioredis',
   async connect(address) {
@@ -33,7 +27,7 @@ export const bareScript: Product = {
   },
 }
 
-function bareStore(client: Redis, hash: string, queue: string): Pick<Store, 'enqueue' | 'consume'> {
+function bareStore(client: Redis, hash: string, queue: string): Pick<Store, 'enqueue'> {
   const keys = keysOf(prefixOf({ keyPrefix: '', hashTag: undefined }, queue))
   let seq = 0
 
@@ -49,19 +43,5 @@ function bareStore(client: Redis, hash: string, queue: string): Pick<Store, 'enq
 
   return {
     enqueue: (payload) => call(['fast_enqueue', 0, `${SESSION}${seq}`, JSON.stringify(payload)]),
-    async consume(_, handler, signal) {
-      let acks: Step[] = []
-      while (!signal.aborted) {
-        const [fence, , , [id], [record]] = (await call(...acks, ['fast_claim', 1, LEASE_MS, LABEL])).at(-1) as Claimed
-        acks = []
-        if (!record) await sleep(1)
-        else {
-          const { bytes, size } = recordIn(record)
-          await handler(JSON.parse(bytes.toString()) as Payload)
-          acks = [['fast_ack', size, `${hexOf(fence)}${LABEL}${id}`]]
-        }
-      }
-      if (acks.length > 0) await call(...acks)
-    },
   }
 }

@@ -1,5 +1,5 @@
 /** BullMQ: removes finished jobs, and keeps its other defaults. */
-import type { Consume, Payload } from '../messages.js'
+import type { Payload } from '../messages.js'
 import { importPeer } from '../peers.js'
 import { type Address, LEASE_MS, type Product } from './store.js'
 
@@ -8,13 +8,10 @@ interface Bullmq {
   Queue: new (name: string, options: { connection: Address; defaultJobOptions: object }) => BullQueue
   Worker: new (
     name: string,
-    process: Process,
+    process: (job: { data: Payload }) => Promise<void>,
     options: { connection: Address; concurrency: number; autorun: boolean; lockDuration: number },
   ) => BullWorker
 }
-
-/** Gets a signal if it declares three parameters. */
-type Process = (job: { data: Payload }, token: string, signal: AbortSignal) => Promise<void>
 
 interface BullQueue {
   waitUntilReady(): Promise<unknown>
@@ -27,7 +24,6 @@ interface BullWorker {
   on(event: 'error', listener: () => void): void
   waitUntilReady(): Promise<unknown>
   run(): Promise<void>
-  cancelAllJobs(): void
   close(): Promise<void>
 }
 
@@ -43,18 +39,11 @@ export async function bullmq(removeOnComplete = true): Promise<Product | undefin
 function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Product {
   return {
     name: 'BullMQ',
-    signals: true,
     async connect(address) {
       const connection = { ...address, maxRetriesPerRequest: null }
       const queues: BullQueue[] = []
       return {
         async open(name) {
-          const consumeBy =
-            <H>(processOf: (handler: H) => Process): Consume<Payload, H> =>
-            (size, handler, signal) => {
-              const options = { connection, concurrency: size, autorun: false, lockDuration: LEASE_MS }
-              return work(new Worker(name, processOf(handler), options), signal)
-            }
           const queue = new Queue(name, {
             connection,
             defaultJobOptions: { removeOnComplete, removeOnFail: true },
@@ -64,16 +53,10 @@ function productOf({ Queue, Worker }: Bullmq, removeOnComplete: boolean): Produc
           return {
             enqueue: (payload) => queue.add(JOB, payload),
             enqueueAll: (payloads) => queue.addBulk(payloads.map((data) => ({ name: JOB, data }))),
-            consume: consumeBy(
-              (handler) =>
-                ({ data }) =>
-                  handler(data),
-            ),
-            consumeAbortably: consumeBy(
-              (handler) =>
-                ({ data }, _, own) =>
-                  handler(data, own),
-            ),
+            consume(concurrency, handler, signal) {
+              const options = { connection, concurrency, autorun: false, lockDuration: LEASE_MS }
+              return work(new Worker(name, ({ data }) => handler(data), options), signal)
+            },
             delayAll: (payloads) =>
               queue.addBulk(payloads.map((data) => ({ name: JOB, data, opts: { delay: HOUR_MS } }))),
           }
@@ -89,7 +72,6 @@ async function work(worker: BullWorker, signal: AbortSignal): Promise<void> {
   await worker.waitUntilReady()
   const stopped = new Promise<void>((resolve, reject) => {
     const stop = () => {
-      worker.cancelAllJobs()
       worker.close().then(resolve, reject)
     }
     if (signal.aborted) stop()

@@ -1,4 +1,4 @@
-import { type Middleware, mergeMap, pipe, Queue, type QueueOptions, run } from 'millrace'
+import { type Middleware, Queue, type QueueOptions } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import type { Payload } from '../messages.js'
 import { storeOf } from '../millrace.js'
@@ -15,8 +15,6 @@ export function millraceWith(
 ): Product {
   return {
     name,
-    batches: true,
-    signals: true,
     delays: true,
     async connect(address) {
       const backend = redisBackend({ ...address })
@@ -27,14 +25,6 @@ export function millraceWith(
           await queue.size()
           return {
             ...storeOf(queue),
-            consumeAbortably: (size, handler, signal) =>
-              run(
-                pipe(
-                  queue.source(),
-                  mergeMap((delivery) => handler(delivery.payload, delivery.signal), size),
-                ),
-                { signal },
-              ),
             claim: async () => {
               const delivery = await queue.tryReceive()
               if (delivery === undefined) throw new Error('nothing is ready')

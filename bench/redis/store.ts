@@ -10,9 +10,6 @@ export interface Address {
 /** The lease of every contender that has leases or locks. */
 export const LEASE_MS = 30_000
 
-/** A handler whose signal aborts when the consumer stops. */
-export type AbortableHandler<T> = (work: T, signal: AbortSignal) => Promise<void>
-
 /** One queue. */
 export interface Store {
   /** Enqueues one message in its own call. */
@@ -21,10 +18,6 @@ export interface Store {
   enqueueAll(payloads: readonly Payload[]): Promise<unknown>
   /** Up to `size` handlers at once. Each message is acked when its handler ends. */
   readonly consume: Consume<Payload>
-  /** The same with signals for the handlers, where the contender has them. */
-  readonly consumeAbortably?: Consume<Payload, AbortableHandler<Payload>>
-  /** One handler at a time, for up to `size` messages, where the contender has batches. */
-  readonly consumeBatches?: Consume<readonly Payload[]>
   /** Claims one ready message. Returns a function that acks it. */
   readonly claim?: () => Promise<() => Promise<unknown>>
   /** Enqueues messages that are due in an hour. */
@@ -39,10 +32,6 @@ export interface Connection {
 
 export interface Product {
   readonly name: string
-  /** A handler can get several messages. */
-  readonly batches?: boolean
-  /** A handler gets a signal. Without one it runs on when its consumer stops. */
-  readonly signals?: boolean
   /** Messages can have a delay. */
   readonly delays?: boolean
   connect(address: Address): Promise<Connection>

@@ -2,8 +2,6 @@
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
 import type { Sample, Scenario } from '../scenario.js'
 import { scaled, warm, withConnection } from '../trial.js'
-import { bareScript } from './bare-script.js'
-import { byHand, byHandGrouped } from './by-hand.js'
 import { type Server, timedWith } from './server.js'
 import type { Product, Store } from './store.js'
 
@@ -16,40 +14,20 @@ const PEER = 'BullMQ'
 type Run = (store: Store, count: number, measured: Measured) => Promise<Sample>
 type Measured = (work: () => Promise<unknown>) => Promise<Sample>
 
-export function enqueueScenarios(server: Server, peers: readonly Product[]): Scenario[] {
-  const products = [...peers, byHand]
-  const one = (title: string, own: readonly Product[], count: number, run: Run, ratio?: number) =>
-    scenario(server, `enqueue: ${title}`, own, count, run, ratio)
-  return [
-    one('each awaited', products, 5_000, enqueueOneByOne),
-    one(`${AT_ONCE} at once`, [...products, byHandGrouped], 20_000, enqueueAtOnce),
-    one(`batches of ${BATCH}`, products, 50_000, enqueueBatches, 4),
-  ]
+export function enqueueScenarios(server: Server, products: readonly Product[]): Scenario[] {
+  const one = (title: string, count: number, run: Run, ratio?: number) =>
+    scenario(server, `enqueue: ${title}`, products, count, run, ratio)
+  return [one('each awaited', 5_000, enqueueOneByOne), one(`batches of ${BATCH}`, 50_000, enqueueBatches, 4)]
 }
 
 export function claimScenarios(server: Server, products: readonly Product[]): Scenario[] {
-  const all = [...products, byHand]
-  const batching = all.filter(({ batches }) => batches)
-  const one = (title: string, own: readonly Product[], count: number, run: Run, ratio?: number) =>
-    scenario(server, `claim: claim and ack, no-op async handler, ${title}`, own, count, run, ratio)
+  const one = (title: string, count: number, run: Run, ratio?: number) =>
+    scenario(server, `claim: claim and ack, no-op async handler, ${title}`, products, count, run, ratio)
   return [
-    one('n = 1', all, 10_000, consumeFilled(1)),
-    one('n = 10', all, 20_000, consumeFilled(10), 3),
-    one('n = 100', all, 40_000, consumeFilled(100), 6),
-    one('batches of 50', batching, 40_000, consumeFilledInBatches(50)),
-    one('batches of 100', batching, 40_000, consumeFilledInBatches(100)),
+    one('n = 1', 10_000, consumeFilled(1)),
+    one('n = 10', 20_000, consumeFilled(10), 3),
+    one('n = 100', 40_000, consumeFilled(100), 6),
   ]
-}
-
-/** Single calls, where the round trip takes most of the time. So the goal is a share of the bare script's rate. */
-export function bareScenarios(server: Server, products: readonly Product[]): Scenario[] {
-  const all = [...products.filter(({ name }) => name === 'millrace' || name === 'bee-queue'), bareScript]
-  const one = (title: string, run: Run) => ({
-    ...scenario(server, `bare: ${title}`, all, 10_000, run),
-    baseline: bareScript.name,
-    goal: { contender: 'millrace', ratio: 0.9 },
-  })
-  return [one('enqueue, each awaited', enqueueOneByOne), one('one lane, no-op async handler', consumeFilled(1))]
 }
 
 export function scenario(
@@ -106,15 +84,6 @@ export function enqueueAtOnce({ enqueue }: Pick<Store, 'enqueue'>, count: number
 export function consumeFilled(size: number): Run {
   return async (store, count, measured) => {
     await fill(count, store.enqueueAll)
-    return measured(() => consumeAll(store.consume, size, count, () => 1))
-  }
-}
-
-function consumeFilledInBatches(size: number): Run {
-  return async (store, count, measured) => {
-    const { consumeBatches } = store
-    if (consumeBatches === undefined) throw new Error('a store without batches')
-    await fill(count, store.enqueueAll)
-    return measured(() => consumeAll(consumeBatches, size, count, (batch) => batch.length))
+    return measured(() => consumeAll(store.consume, size, count))
   }
 }

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import Database from 'better-sqlite3'
-import { type Consume, grouped, type Payload } from '../messages.js'
+import type { Consume, Payload } from '../messages.js'
 import { type Durability, POLL_MS, type Product, type Store } from './store.js'
 
 const LEASE_MS = 30_000
@@ -27,45 +27,20 @@ interface Claim {
   readonly rows: readonly { readonly seq: number; readonly payload: string }[]
 }
 
-/** Claims up to `size` in one transaction, handles them, and acks them in another. */
-export const byHand: Product = {
-  name: 'by hand',
-  batches: true,
-  open: (path, durability) => open(path, durability, (messages) => messages.consume),
-}
+/** Acks the handled messages and claims the next ones in one transaction. */
+export const byHand: Product = { name: 'by hand', open }
 
-/** Acks and claims the next ones in one transaction: half the commits, as long as there is no pause. */
-export const byHandFused: Product = {
-  name: 'by hand, ack and next claim in one',
-  open: (path, durability) => open(path, durability, (messages) => messages.consumeFused),
-}
-
-/** Messages that are enqueued in one turn share a transaction. */
-export const byHandGrouped: Product = {
-  name: 'by hand, a turn in one transaction',
-  async open(path, durability) {
-    return grouped(await byHand.open(path, durability))
-  },
-}
-
-async function open(
-  path: string,
-  durability: Durability,
-  consumeOf: (messages: Messages) => Consume<readonly Payload[]>,
-): Promise<Store> {
+async function open(path: string, durability: Durability): Promise<Store> {
   const database = new Database(path)
   database.pragma('journal_mode = WAL')
   database.pragma(`synchronous = ${durability}`)
   const isNew = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'messages'").get() === undefined
   if (isNew) database.exec(SCHEMA)
   const messages = new Messages(database)
-  const consumeBatches = consumeOf(messages)
   return {
     enqueue: async (payload) => messages.insert(payload),
     enqueueAll: async (payloads) => messages.insertAll(payloads),
-    consume: (size, handler, signal) =>
-      consumeBatches(size, async (payloads) => void (await Promise.all(payloads.map(handler))), signal),
-    consumeBatches,
+    consume: messages.consume,
     close: async () => database.close(),
   }
 }
@@ -99,24 +74,12 @@ class Messages {
     this.#insert.run(JSON.stringify(payload))
   }
 
-  consume: Consume<readonly Payload[]> = async (size, handler, signal) => {
-    while (!signal.aborted) {
-      const claim = this.#claimUpTo(size)
-      if (claim.rows.length === 0) {
-        await sleep(POLL_MS)
-        continue
-      }
-      await handler(payloadsOf(claim))
-      this.#ackAll(claim)
-    }
-  }
-
-  consumeFused: Consume<readonly Payload[]> = async (size, handler, signal) => {
+  consume: Consume<Payload> = async (size, handler, signal) => {
     let claim: Claim = { token: '', rows: [] }
     while (!signal.aborted) {
       claim = this.#ackAllAndClaim(claim, size)
       if (claim.rows.length === 0) await sleep(POLL_MS)
-      else await handler(payloadsOf(claim))
+      else await Promise.all(payloadsOf(claim).map(handler))
     }
     this.#ackAll(claim)
   }

@@ -6,7 +6,6 @@ import type { Product } from './store.js'
 
 export const millrace: Product = {
   name: 'millrace',
-  batches: true,
   async open(path, durability) {
     const backend = sqliteBackend(path, { durability })
     const queue = new Queue<Payload>('bench', { backend })

@@ -19,8 +19,6 @@ export interface Store {
   enqueueAll(payloads: readonly Payload[]): Promise<unknown>
   /** Runs up to `size` handlers at once, if the contender can. Each message is acked when its handler ends. */
   readonly consume: Consume<Payload>
-  /** One handler at a time, for up to `size` messages, where the contender has batches. */
-  readonly consumeBatches?: Consume<readonly Payload[]>
   close(): Promise<unknown>
 }
 
@@ -28,10 +26,6 @@ export interface Product {
   readonly name: string
   /** The largest number of messages in a run, for slow contenders. */
   readonly most?: number
-  /** The lengths of the queue in the depth scenario, for contenders that slow down with it. */
-  readonly depths?: readonly number[]
-  /** A handler can get several messages. */
-  readonly batches?: boolean
   open(path: string, durability: Durability): Promise<Store>
 }
 

@@ -1,11 +1,9 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
 import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
-import { byHandFused, byHandGrouped } from './by-hand.js'
 import { type Durability, type Product, type Store, temporaryStore, withStore } from './store.js'
 
 const BATCH = 100
-const AT_ONCE = 1_000
 
 /** One run of `count` messages on a new store. */
 type Run = (store: Store, count: number) => Promise<Sample>
@@ -14,26 +12,16 @@ export function enqueueScenarios(products: readonly Product[], durability: Durab
   return [
     scenario(`${durability}: enqueue, each awaited`, products, durability, 2_000, enqueueOneByOne),
     scenario(`${durability}: enqueue, batches of ${BATCH}`, products, durability, 20_000, enqueueBatches),
-    scenario(
-      `${durability}: enqueue, ${AT_ONCE} at once`,
-      [...products, byHandGrouped],
-      durability,
-      10_000,
-      enqueueAtOnce,
-    ),
   ]
 }
 
 export function claimScenarios(products: readonly Product[], durability: Durability): Scenario[] {
-  const batching = products.filter(({ batches }) => batches)
   const title = `${durability}: claim and ack, no-op async handler`
   const inLanes = (lanes: number, count: number, peer: string, ratio: number): Scenario => {
     const hasGoal = durability === 'normal' && products.some(({ name }) => name === peer)
     return {
       title: `${title}, ${lanes} ${lanes === 1 ? 'lane' : 'lanes'}`,
-      contenders: [...products, byHandFused].map((product) =>
-        onOneStore(product, durability, count, consumeFilled(lanes)),
-      ),
+      contenders: products.map((product) => onOneStore(product, durability, count, consumeFilled(lanes))),
       staysWarm: true,
       ...(hasGoal ? { baseline: peer, goal: { contender: 'millrace', ratio } } : { baseline: 'millrace' }),
     }
@@ -42,7 +30,6 @@ export function claimScenarios(products: readonly Product[], durability: Durabil
     inLanes(1, durability === 'full' ? 2_000 : 4_000, 'plainjob', 1),
     inLanes(10, 10_000, 'by hand', 0.5),
     inLanes(100, 20_000, 'by hand', 0.5),
-    scenario(`${title}, batches of ${BATCH}`, batching, durability, 20_000, consumeFilledInBatches),
   ]
 }
 
@@ -80,24 +67,9 @@ function enqueueBatches({ enqueueAll }: Store, count: number): Promise<Sample> {
   })
 }
 
-function enqueueAtOnce({ enqueue }: Store, count: number): Promise<Sample> {
-  return timed(count, async () => {
-    for (let index = 0; index < count; index += AT_ONCE) {
-      await Promise.all(Array.from({ length: Math.min(AT_ONCE, count - index) }, () => enqueue(PAYLOAD)))
-    }
-  })
-}
-
 function consumeFilled(size: number): Run {
   return async (store, count) => {
     await fill(count, store.enqueueAll)
-    return timed(count, () => consumeAll(store.consume, size, count, () => 1))
+    return timed(count, () => consumeAll(store.consume, size, count))
   }
-}
-
-async function consumeFilledInBatches(store: Store, count: number): Promise<Sample> {
-  const { consumeBatches } = store
-  if (consumeBatches === undefined) throw new Error('a store without batches')
-  await fill(count, store.enqueueAll)
-  return timed(count, () => consumeAll(consumeBatches, BATCH, count, (batch) => batch.length))
 }

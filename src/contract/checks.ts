@@ -9,7 +9,7 @@ import { isGroup } from './names.js'
 /** The settings that decide on the order of delivery, as they are stored or as options give them. */
 interface OrderSettings {
   readonly ageing?: object | null | undefined
-  readonly perKey?: object | null | undefined
+  readonly perKey?: { readonly maxLength?: number | null } | null | undefined
   readonly rate?: { readonly perKey?: boolean } | null | undefined
 }
 
@@ -52,6 +52,7 @@ export function checkSupport(
   },
 ): void {
   if (settings.perKey || settings.rate || settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits')
+  if (settings.perKey?.maxLength) requireFeature(backend, 'keyLengths')
   if (settings.history) requireFeature(backend, 'history')
   checkSettings(settings)
 }

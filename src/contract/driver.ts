@@ -195,6 +195,8 @@ export interface QueueDriver {
   trimHistory?(): Promise<boolean>
   /** Answers the bytes that count towards `limits.maxBytes`. */
   usedBytes?(): Promise<number>
+  /** Answers how many messages of a key count towards `perKey.maxLength`. The engine asks only a queue with that setting. */
+  lengthOfKey?(key: string): Promise<number>
   /** Answers how a message ended, or that it has not. Never waits. With `watch`, an `outcome` hint follows its end. */
   outcome(id: string, watch: boolean): Promise<StoredOutcome>
   /** Answers where a message is, and why. Never waits. */

@@ -104,10 +104,12 @@ export class QueueFullError extends MillraceError {
     readonly queue: string,
     readonly limit: 'maxLength' | 'maxBytes',
     readonly maximum: number,
+    /** The key that has reached `perKey.maxLength`. `undefined` if the limit is one of the whole queue. */
+    readonly key?: string,
   ) {
+    const cause = key === undefined ? `is full: ${limit}` : `is full for the key ${describeName(key)}: perKey.${limit}`
     super(
-      `queue ${describeName(queue)} is full: ${limit} is ${maximum}. ` +
-        'Enqueue again later, or raise the limit with queue.configure()',
+      `queue ${describeName(queue)} ${cause} is ${maximum}. Enqueue again later, or raise the limit with queue.configure()`,
     )
   }
 }

@@ -46,6 +46,17 @@ export interface QueueStats {
   readonly expiredTotal: number
   readonly cancelledTotal: number
   readonly droppedTotal: number
+  /**
+   * The ten keys with the most ready messages, the largest first. Only keys that take turns are counted, and one ready message is no
+   * backlog. Absent if no key has a backlog. The cost does not grow with the number of keys.
+   */
+  readonly largestKeys?: readonly KeyBacklog[]
+}
+
+/** A key, and how many of its messages are ready. */
+export interface KeyBacklog {
+  readonly key: string
+  readonly ready: number
 }
 
 /** Which part of a listing to read. */

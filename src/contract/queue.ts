@@ -75,14 +75,31 @@ export interface QueueOptions<T, In = never> {
    * Lets the keys take turns: among messages of one priority, a key with many messages does not hold up the others. Messages
    * without a key take turns as if they had one key together, but no limit of a key applies to them.
    *
-   * At most `concurrency` messages of one key are claimed at once, by all processes together. With 1 they run in order.
-   * Default: no limit. While a failed message waits for its retry it counts as claimed and keeps its place, unless
-   * `whenFailed` is `'pass'`. Excludes `ageing`. Default: keys do not matter. Shared.
+   * Excludes `ageing`. Default: keys do not matter. Shared.
    */
-  readonly perKey?: { readonly concurrency?: number; readonly whenFailed?: PerKey['whenFailed'] }
+  readonly perKey?: {
+    /** The most messages of one key that are claimed at once, by all processes together. With 1 they run in order. Default: no limit. */
+    readonly concurrency?: number
+    /**
+     * With `'wait'`, a failed message keeps its place and counts towards `concurrency` while it waits for its retry. With `'pass'`,
+     * later messages of its key go on. Default `'wait'`.
+     */
+    readonly whenFailed?: PerKey['whenFailed']
+    /**
+     * The most messages of one key that are ready, delayed or claimed. Dead letters do not count. Default: no limit.
+     *
+     * At this limit `limits.whenFull` decides: the call rejects with a `QueueFullError` that has the `key`, or the oldest ready
+     * messages of the same key leave. A message never pushes out one of another key, not even at `limits.maxLength` or
+     * `limits.maxBytes`. If its own key has too few ready messages to drop, the call rejects.
+     */
+    readonly maxLength?: number
+  }
   /**
    * At most `limit` messages start in any `perMs` milliseconds, in all processes together. Retries count too. With `perKey`
    * each key has this rate for itself, and the keys take turns. Default: no limit. Shared.
+   *
+   * The window slides. Each claim is a start, unless the consumer releases the message before your code has seen it. After a change,
+   * recent starts count towards the new limit, but the store may have forgotten those that are older than the old `perMs`.
    *
    * `limit` is 10,000 at most. For a higher rate, divide both numbers.
    */
@@ -131,7 +148,7 @@ export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries'
   readonly limits?: Partial<Limits>
   /** `null` turns ageing off. */
   readonly ageing?: QueueOptions<T>['ageing'] | null
-  /** `null`: keys do not matter any more. That also forgets which keys were paused. `concurrency: null` only lifts the limit. */
+  /** `null`: keys do not matter any more. That also forgets which keys were paused. `null` in a field only lifts that limit. */
   readonly perKey?: Partial<PerKey> | null
   /** `null` turns the rate off. */
   readonly rate?: QueueOptions<T>['rate'] | null

@@ -76,7 +76,11 @@ const ageing = withGiven(
   'stepMs',
 )
 
-const perKeyRules = { concurrency: integer(1), whenFailed: oneOf('wait', 'pass') } satisfies Rules<Options['perKey']>
+const perKeyRules = {
+  concurrency: integer(1),
+  whenFailed: oneOf('wait', 'pass'),
+  maxLength: integer(1),
+} satisfies Rules<Options['perKey']>
 
 const perKey = options(perKeyRules)
 
@@ -161,7 +165,9 @@ export const sharedSettings = {
     maxClaimed: orNull(limitRules.maxClaimed),
   }),
   ageing: orNull(ageing),
-  perKey: orNull(options({ ...perKeyRules, concurrency: orNull(perKeyRules.concurrency) })),
+  perKey: orNull(
+    options({ ...perKeyRules, concurrency: orNull(perKeyRules.concurrency), maxLength: orNull(perKeyRules.maxLength) }),
+  ),
   rate: orNull(rate),
   history: orNull(history),
 } satisfies Rules<SettingChanges<unknown>>

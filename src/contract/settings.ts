@@ -39,12 +39,14 @@ export interface Ageing {
   readonly cap: number
 }
 
-/** Lets the keys take turns, and limits how many messages of one key are worked on at once. */
+/** Lets the keys take turns, and limits how many messages of one key are stored, and worked on at once. */
 export interface PerKey {
   /** The most messages of one key that are claimed at once. `null` means no limit. */
   readonly concurrency: number | null
   /** `'wait'`: a message that waits for its retry counts as claimed. `'pass'`: it lets others of its key go on. */
   readonly whenFailed: 'wait' | 'pass'
+  /** The most messages of one key that are ready, delayed or claimed. Absent or `null` means no limit. */
+  readonly maxLength?: number | null
 }
 
 /** At most `limit` messages start in any `perMs` milliseconds. Each claim is a start. */
@@ -92,7 +94,7 @@ export const SETTINGS = {
   ageing: { stepMs: undefined, cap: MAX_PRIORITY },
   limits: { maxLength: null, maxBytes: null, maxPayloadBytes: 1_048_576, whenFull: 'reject', maxClaimed: null },
   retention: { outcomesMs: 3_600_000, maxOutcomes: 10_000 },
-  perKey: { concurrency: null, whenFailed: 'wait' },
+  perKey: { concurrency: null, whenFailed: 'wait', maxLength: undefined },
   rate: { perKey: false, limit: undefined, perMs: undefined },
   ephemeral: { idleMs: 300_000 },
   history: { keepMs: 7 * 86_400_000, maxMessages: 100_000 },

@@ -5,7 +5,7 @@
  * start, and never meets a letter twice.
  */
 import { sizeOf } from '../contract/ceilings.js'
-import type { Page, Paged, RetryReply, StoredDeadLetter, StoredFinished } from '../contract/driver.js'
+import type { Page, Paged, QueueDriver, RetryReply, StoredDeadLetter, StoredFinished } from '../contract/driver.js'
 import { LimitError, QueueFullError } from '../contract/errors.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { PAGE_SIZE } from './paging.js'
@@ -108,15 +108,31 @@ export async function retryInFreeRoom(
 /** With `whenFull: 'dropOldest'` the store would make room by deleting ready messages. A string is the id of a dead letter. */
 export function refuseToDrop<T>(queue: OpenQueue<T>, coming: readonly (string | StoredFinished)[]): Promise<void> {
   return queue.call(async (driver) => {
-    const { whenFull, maxLength, maxBytes } = (await driver.settings({})).limits
+    const { limits, perKey } = await driver.settings({})
+    const { whenFull, maxLength, maxBytes } = limits
     if (whenFull === 'reject') return
     const { ready, delayed, claimed } = await driver.stats()
     if (maxLength !== null && ready + delayed + claimed + coming.length > maxLength)
       throw new QueueFullError(queue.name, 'maxLength', maxLength)
-    if (maxBytes === null) return
-    const letters = await Promise.all(coming.map((each) => (typeof each === 'string' ? driver.inspect?.(each) : each)))
-    const bytes = letters.reduce((sum, letter) => sum + (letter ? sizeOf(letter) : 0), 0)
-    if (((await driver.usedBytes?.()) ?? 0) + bytes > maxBytes)
-      throw new QueueFullError(queue.name, 'maxBytes', maxBytes)
+    if (maxBytes === null && !perKey?.maxLength) return
+    const found = await Promise.all(coming.map((each) => (typeof each === 'string' ? driver.inspect?.(each) : each)))
+    const messages = found.filter((message) => message !== undefined)
+    if (perKey?.maxLength) await refuseFullKeys(queue.name, driver, messages, perKey.maxLength)
+    if (maxBytes !== null) await refuseBytes(queue.name, driver, messages, maxBytes)
   })
+}
+
+type Coming = readonly Pick<StoredFinished, 'key' | 'bytes' | 'headers'>[]
+
+async function refuseFullKeys(queue: string, driver: QueueDriver, coming: Coming, maxLength: number): Promise<void> {
+  const keys = coming.flatMap(({ key }) => key ?? [])
+  for (const key of new Set(keys)) {
+    const length = ((await driver.lengthOfKey?.(key)) ?? 0) + keys.filter((each) => each === key).length
+    if (length > maxLength) throw new QueueFullError(queue, 'maxLength', maxLength, key)
+  }
+}
+
+async function refuseBytes(queue: string, driver: QueueDriver, coming: Coming, maxBytes: number): Promise<void> {
+  const bytes = coming.reduce((sum, message) => sum + sizeOf(message), 0)
+  if (((await driver.usedBytes?.()) ?? 0) + bytes > maxBytes) throw new QueueFullError(queue, 'maxBytes', maxBytes)
 }

@@ -111,6 +111,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   finished: true,
   trimHistory: true,
   usedBytes: true,
+  lengthOfKey: true,
   outcome: true,
   explain: true,
   read: true,

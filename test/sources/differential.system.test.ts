@@ -17,6 +17,8 @@ import {
   historySteps,
   limitedSettings,
   limitedSteps,
+  roomSettings,
+  roomSteps,
   type Step,
   settings,
   steps,
@@ -37,6 +39,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
   const kinds = [
     [stage, fc.tuple(settings, steps)],
     [having('claimLimits'), fc.tuple(limitedSettings, limitedSteps)],
+    [having('keyLengths'), fc.tuple(roomSettings, roomSteps)],
     [having('topics'), fc.tuple(settings, topicSteps)],
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],
     [having('history'), fc.tuple(historySettings, historySteps)],

@@ -22,6 +22,7 @@ interface ConfigureOptions extends OutputOptions {
   readonly maxClaimed?: Limit
   readonly whenFull?: string
   readonly perKey?: Limit
+  readonly maxKeyLength?: Limit
   readonly history?: Limit
   readonly maxHistory?: number
   readonly rate?: { readonly limit: number; readonly perMs: number } | typeof NONE
@@ -36,6 +37,7 @@ export function addConfigure(program: Command): void {
     .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
     .option('--max-claimed <number|none>', 'the most messages at work, in all processes', limit)
     .option('--per-key <number|none>', 'the most messages of one key at work', limit)
+    .option('--max-key-length <number|none>', 'the most messages of one key that it holds', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
     .option('--history <time|none>', 'how long it keeps finished messages; none deletes them', (text) =>
       text === NONE ? NONE : milliseconds(text),
@@ -78,24 +80,21 @@ async function configure(opened: OpenedQueue, json: string | undefined, options:
   })
 }
 
-function changesOf({
-  maxDeliveries,
-  maxLength,
-  maxBytes,
-  maxClaimed,
-  whenFull,
-  perKey,
-  rate,
-  ...others
-}: ConfigureOptions) {
+function changesOf({ maxDeliveries, maxLength, maxBytes, maxClaimed, whenFull, rate, ...others }: ConfigureOptions) {
   const limits = { maxLength, maxBytes, maxClaimed, whenFull }
   return {
     maxDeliveries,
     limits: Object.values(limits).some((value) => value !== undefined) ? limits : undefined,
-    perKey: typeof perKey === 'number' ? { concurrency: perKey } : perKey,
+    perKey: perKeyOf(others),
     rate,
     history: historyOf(others),
   }
+}
+
+function perKeyOf({ perKey: concurrency, maxKeyLength: maxLength }: ConfigureOptions): Group | typeof NONE | undefined {
+  if (concurrency !== NONE) return (concurrency ?? maxLength) === undefined ? undefined : { concurrency, maxLength }
+  if (typeof maxLength === 'number') throw new Error('--max-key-length needs keys, but --per-key none turns them off')
+  return NONE
 }
 
 function historyOf({ history: keepMs, maxHistory: maxMessages }: ConfigureOptions): Group | typeof NONE | undefined {

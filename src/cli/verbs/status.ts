@@ -29,6 +29,8 @@ const REFRESH_MS = 1_000
 const READS_AT_ONCE = 25
 /** More than a diagnosis looks back. */
 const SAMPLES_KEPT = 30
+/** `--json` has more. */
+const KEYS_SHOWN = 5
 /** Moves the cursor to the top left corner, and clears the screen below it. */
 const CLEAR = '\x1b[H\x1b[J'
 const COLOURS = { alarm: 'red', warning: 'yellow', note: 'dim' } as const
@@ -129,7 +131,7 @@ function textOf(report: Report, { workflows, url }: StatusOptions): string {
   const troubles = troublesOf(report, url)
   if (workflows) return troubles || 'No workflow is in trouble.'
   const counters = report.queues.length === 0 ? 'The store has no queues.' : tableOf(report.queues)
-  return [counters, troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
+  return [counters, backlogsIn(report.queues), troubles, ...othersIn(report.names)].filter(Boolean).join('\n\n')
 }
 
 /** The gravest comes first. No line begins with the name of a queue, because scripts find a row of the table by it. */
@@ -160,6 +162,15 @@ function tableOf(found: readonly Status[]): string {
     return [shellWord(queue), ready, ready > 0 ? duration(oldestReadyAgeMs) : '-', claimed, delayed, dead, held]
   })
   return table(head, rows)
+}
+
+/** No line begins with the name of a queue, as in `troublesOf`. */
+function backlogsIn(found: readonly Status[]): string {
+  const lines = found.flatMap(({ queue, largestKeys }) => {
+    const keys = largestKeys?.slice(0, KEYS_SHOWN).map(({ key, ready }) => `${shellWord(key)} (${ready})`)
+    return keys ? [`Keys with the most ready messages in ${shellWord(queue)}: ${keys.join(', ')}`] : []
+  })
+  return lines.join('\n')
 }
 
 /** The records of workflows and schedules are no messages that wait, so they get no counters. */

@@ -28,6 +28,7 @@ import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { listFinished, trimHistory } from '../lifecycle/history.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
 import { retry } from '../lifecycle/retrying.js'
+import { lengthOfKey } from '../lifecycle/room.js'
 import { settle, settleAll } from '../lifecycle/settling.js'
 import { nextDueOf, runStep, UPKEEP_LIMIT } from '../lifecycle/upkeep.js'
 import { type BaseBackend, BaseDriver } from './base-backend.js'
@@ -136,6 +137,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   usedBytes() {
     return this.#read(({ counters }) => counters.bytes)
+  }
+
+  lengthOfKey(key: string) {
+    return this.#read((queue) => lengthOfKey(queue, key))
   }
 
   list(state: StoredMessage['state'], page: Page) {

@@ -24,13 +24,13 @@ import type {
 import { InvalidOptionError } from '../../contract/errors.js'
 import { isGroup, isRequest, topicOf } from '../../contract/names.js'
 import { TOTALS } from './counters.js'
-import { checkRoom, dropOldest } from './enqueueing.js'
 import { followUpOf, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue } from './gate.js'
-import { changeKeyQueue, holdOnKeyQueue, roleOf } from './key-queues.js'
+import { changeKeyQueue, holdOnKeyQueue, largestKeysOf, roleOf } from './key-queues.js'
 import { type ClaimRecord, type Ending, type Message, NEVER, PAGE_BYTES, sizeOfLog } from './message.js'
 import { type Listed, positionIn } from './order.js'
 import type { QueueStore } from './queue-store.js'
+import { planRoom } from './room.js'
 
 /** No store finds claimed and delayed messages by their key. So the search for one that blocks a key ends after so many. */
 export const MAX_SEARCHED = 1_000
@@ -96,7 +96,9 @@ export function statsOf(queue: QueueStore): QueueStats {
   const limited = holdOnQueue(queue) ? ready : queue.gate.heldBack
   const totals = Object.fromEntries(TOTALS.map((total) => [`${total}Total`, counters[total]]))
   const oldestReadyAgeMs = Math.max(0, now - (queue.oldestReady()?.arrivedAt ?? now))
-  return { ready, delayed, claimed, dead, oldestReadyAgeMs, paused: isPaused, limited, ...totals } as QueueStats
+  const stats = { ready, delayed, claimed, dead, oldestReadyAgeMs, paused: isPaused, limited, ...totals } as QueueStats
+  const largestKeys = largestKeysOf(queue)
+  return largestKeys.length > 0 ? { ...stats, largestKeys } : stats
 }
 
 export function outcomeOf(queue: QueueStore, id: string): StoredOutcome {
@@ -204,10 +206,9 @@ export function purgeDead(queue: QueueStore, ids: readonly string[]): boolean[] 
 export function requeueDead(queue: QueueStore, ids: readonly string[]): boolean[] {
   const letters = [...new Set(ids)].map((id) => queue.read(id)).filter((message) => message?.state === 'dead')
   const dead = letters as Message[]
-  const charge = { length: dead.length, bytes: dead.reduce((sum, { size }) => sum + size, 0) }
-  checkRoom(queue, charge)
+  const dropOldest = planRoom(queue, { coming: dead, replaced: [] })
   for (const message of dead) queue.reviveDeadLetter(message)
-  dropOldest(queue, charge)
+  dropOldest()
   const requeued = new Set(dead.map(({ id }) => id))
   return ids.map((id) => requeued.delete(id))
 }

@@ -8,16 +8,8 @@ import { isTopic } from '../../contract/names.js'
 import { divertIfClaimed, planFollowUpCheck, promoteFollowUp } from './follow-ups.js'
 import { isFollowUp, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
+import { type Exchange, isBounded, maxKeyLengthOf, planRoom } from './room.js'
 import { doWhatIsDue, expireIfDue } from './upkeep.js'
-
-/** What a batch adds to the length and the size of a queue. */
-interface Charge {
-  readonly length: number
-  readonly bytes: number
-}
-
-const NOTHING: Charge = { length: 0, bytes: 0 }
-const FREE = { charge: NOTHING, replaced: NOTHING }
 
 /**
  * Checks whether a batch fits into a queue, and returns the function that stores it. Throws if the batch does not fit.
@@ -46,11 +38,10 @@ function addressed(queue: QueueStore, batch: readonly NewMessage[]): readonly Ne
 
 function planWithinLimits(queue: QueueStore, batch: readonly NewMessage[], leaving?: Message) {
   checkSizes(queue, batch)
-  const { charge, replaced } = isBounded(queue) ? chargeOf(queue, batch, leaving) : FREE
-  checkRoom(queue, charge, leaving, replaced)
+  const dropOldest = isBounded(queue) ? planRoom(queue, exchangeOf(queue, batch, leaving)) : undefined
   return () => {
     const statuses = storeAll(queue, batch)
-    dropOldest(queue, charge)
+    dropOldest?.()
     return statuses
   }
 }
@@ -77,13 +68,21 @@ function publish(topic: QueueStore, batch: readonly NewMessage[]): readonly Enqu
 /** Stores a batch that other queues get too. If it does not fit, only this queue loses it. */
 function storeCopies(queue: QueueStore, copies: readonly NewMessage[]): readonly EnqueueStatus[] {
   const batch = addressed(queue, copies)
+  if (maxKeyLengthOf(queue.settings) === null) return storeOrReject(queue, batch)
+  // One by one. Otherwise a full key would cost the other keys of the batch their messages.
+  const seen = new Set<string>()
+  return batch.flatMap((copy) => (counts(seen, copy) ? storeOrReject(queue, [copy]) : ['duplicate']))
+}
+
+function storeOrReject(queue: QueueStore, batch: readonly NewMessage[]): readonly EnqueueStatus[] {
   try {
     return planWithinLimits(queue, batch)()
   } catch (error) {
     if (!(error instanceof QueueFullError || error instanceof LimitError)) throw error
     const statuses = storeAll(queue, batch)
     const stored = batch.filter((_, index) => statuses[index] !== 'duplicate')
-    for (const id of new Set(stored.map(({ id }) => id))) rejectCopy(queue, queue.read(id) as Message, error.limit)
+    const limit = error instanceof QueueFullError && error.key !== undefined ? 'perKey.maxLength' : error.limit
+    for (const id of new Set(stored.map(({ id }) => id))) rejectCopy(queue, queue.read(id) as Message, limit)
     return statuses
   }
 }
@@ -129,71 +128,23 @@ function isFreedBy({ settings, counters }: QueueStore, leaving: Message, { id, s
   return ending !== undefined && state !== 'dead' && ending.number <= counters.ends + 1 - maxOutcomes
 }
 
-function isBounded({ settings: { limits } }: QueueStore): boolean {
-  return limits.maxLength !== null || limits.maxBytes !== null
-}
-
-/** Computes what a batch adds to the queue. `replaced` is the part of the ready messages that the batch replaces. */
-function chargeOf(queue: QueueStore, batch: readonly NewMessage[], leaving: Message | undefined) {
+/** Finds the messages of a batch that the queue would store, and the waiting messages that they would replace. */
+function exchangeOf(queue: QueueStore, batch: readonly NewMessage[], leaving: Message | undefined): Exchange {
   const seen = new Set<string>()
   const lastById = new Map(batch.filter((message) => counts(seen, message)).map((message) => [message.id, message]))
-  const charge = { ...NOTHING }
-  const replaced = { ...NOTHING }
+  const coming: Exchange['coming'][number][] = []
+  const replaced: Message[] = []
   for (const message of lastById.values()) {
     const stored = queue.read(message.id)
     const present = leaving && stored && isFreedBy(queue, leaving, stored) ? undefined : stored
     const fate = fateOf(queue, message, present)
-    if (fate === 'enqueued') charge.length += 1
-    if (fate !== 'duplicate') charge.bytes += sizeOf(message)
-    if (fate !== 'replaced' || !present) continue
-    charge.bytes -= present.size
-    if (present.state !== 'ready') continue
-    replaced.length += 1
-    replaced.bytes += present.size
+    if (fate !== 'duplicate') coming.push({ key: message.key, size: sizeOf(message) })
+    if (fate === 'replaced' && present) replaced.push(present)
   }
-  return { charge, replaced }
+  return { coming, replaced, leaving }
 }
 
 /** A batch may have an id twice. The second message counts only with `'again'`. */
 function counts(seen: Set<string>, { id, ifExists }: NewMessage): boolean {
   return seen.size < seen.add(id).size || ifExists === 'again'
-}
-
-/**
- * Throws `QueueFullError` if there is no room for a charge.
- *
- * With `dropOldest` there is room if the charge fits after all ready messages are dropped. The messages that the batch
- * replaces do not count, because they leave anyway.
- */
-export function checkRoom(queue: QueueStore, charge: Charge, leaving?: Message, replaced = NOTHING): void {
-  const { limits } = queue.settings
-  const { ready, readyBytes } = queue.counters
-  const droppable =
-    limits.whenFull === 'reject' ? NOTHING : { length: ready - replaced.length, bytes: readyBytes - replaced.bytes }
-  const bound = exceededBound(queue, charge, {
-    length: droppable.length + (leaving ? 1 : 0),
-    bytes: droppable.bytes + (leaving?.size ?? 0),
-  })
-  if (bound) throw new QueueFullError(queue.name, bound, limits[bound] ?? 0)
-}
-
-/** Drops the oldest ready messages until the queue is within its limits. Call it after the charge was stored. */
-export function dropOldest(queue: QueueStore, charge: Charge): void {
-  // The queue already counts the charge, so it is the relief too. It only selects the limits to check: a batch that adds
-  // no bytes drops nothing for `maxBytes`.
-  while (exceededBound(queue, charge, charge)) {
-    const oldest = queue.oldestReady()
-    if (!oldest) return
-    queue.drop(oldest, 'dropped')
-  }
-}
-
-/** The limit that a queue would exceed after it gets the charge and loses the relief. An empty charge exceeds none. */
-function exceededBound(queue: QueueStore, charge: Charge, relief: Charge): 'maxLength' | 'maxBytes' | undefined {
-  const { maxLength, maxBytes } = queue.settings.limits
-  const length = queue.length + charge.length - relief.length
-  const bytes = queue.counters.bytes + charge.bytes - relief.bytes
-  if (maxLength !== null && charge.length > 0 && length > maxLength) return 'maxLength'
-  if (maxBytes !== null && charge.bytes > 0 && bytes > maxBytes) return 'maxBytes'
-  return undefined
 }

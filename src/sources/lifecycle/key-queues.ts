@@ -11,7 +11,7 @@
  * So a claim reads one key queue, however many messages and keys there are. While an open key queue waits, each other key gets two
  * messages of its priority at most. Messages without a key form one key queue together, which is always open.
  */
-import type { Rate } from '../../contract/driver.js'
+import type { KeyBacklog, Rate } from '../../contract/driver.js'
 import { addStart, type Gate, type GatedQueue, type Hold, removeStart, timedHold } from './gate.js'
 import { type Message, NEVER } from './message.js'
 
@@ -21,8 +21,17 @@ export const NO_KEY = ''
 /** Key queues that only remember a cooldown or a start are deleted together, so that consumers do not wake for each of them. */
 const FORGET_EVERY_MS = 10_000
 
+/**
+ * The keys that `stats` names in `largestKeys`.
+ * @limit A queue
+ */
+export const MAX_LARGEST_KEYS = 10
+
 /** How a message counts in its key queue. `waiting` means for a retry. A message that waits for its first try does not count. */
 export type Role = 'ready' | 'claimed' | 'waiting'
+
+/** Where a ready message stands. */
+export type Position = Pick<Message, 'rank' | 'place' | 'arrival'>
 
 /** The record of one key. A key has none if it has no messages, no pause, no cooldown, and no start that counts. */
 export interface KeyQueue extends Gate, Record<Role, number> {
@@ -46,11 +55,17 @@ export interface KeyQueueStore {
   delete(key: string): void
   keys(): readonly string[]
   /** The position of the first ready message of a key. */
-  frontOf(key: string): Pick<Message, 'rank' | 'place' | 'arrival'> | undefined
+  frontOf(key: string): Position | undefined
   /** The first ready message of the first open key queue. */
   next(): Message | undefined
   /** The key queue with the earliest `dueAt`. */
   nextDue(): KeyQueue | undefined
+  /** The first key queues that have a backlog, in the order of `byBacklog`. */
+  largest(limit: number): readonly KeyQueue[]
+  /** The first ready messages of a key by their arrival, whatever their priorities. A store may leave out their payloads. */
+  oldestOf(key: string, limit: number): readonly Message[]
+  /** How many delayed messages of a key wait for their first try. A store need only know that under `perKey.maxLength`. */
+  countUntried(key: string): number
 }
 
 /** The queue, as its key queues see it. */
@@ -154,7 +169,32 @@ export function byTurn(a: KeyQueue, b: KeyQueue): number {
 }
 
 export function byDueAtAndKey(a: KeyQueue, b: KeyQueue): number {
-  return a.dueAt - b.dueAt || Number(a.key > b.key) - Number(a.key < b.key)
+  return a.dueAt - b.dueAt || byKey(a, b)
+}
+
+export function byBacklog(a: KeyQueue, b: KeyQueue): number {
+  return b.ready - a.ready || byKey(a, b)
+}
+
+/** One ready message is no backlog. So a queue whose keys have one message each keeps no order of backlogs. */
+export function hasBacklog({ key, ready }: KeyQueue): boolean {
+  return ready > 1 && key !== NO_KEY
+}
+
+export function largestKeysOf({ keyQueues }: KeyedQueue): KeyBacklog[] {
+  return keyQueues?.largest(MAX_LARGEST_KEYS).map(({ key, ready }) => ({ key, ready })) ?? []
+}
+
+/** Merges the priorities of one key queue by arrival. `firstAbove` returns the first `limit` messages whose rank is higher. */
+export function oldestAmong<P extends Position>(firstAbove: (rank: number) => readonly P[], limit: number): P[] {
+  const found: P[] = []
+  for (let page = firstAbove(-1); page[0]; page = firstAbove(page[0].rank))
+    for (const position of page) if (position.rank === page[0].rank) found.push(position)
+  return found.sort((a, b) => a.place - b.place || a.arrival - b.arrival).slice(0, limit)
+}
+
+function byKey(a: KeyQueue, b: KeyQueue): number {
+  return Number(a.key > b.key) - Number(a.key < b.key)
 }
 
 function newKeyQueue(key: string, turn: number): KeyQueue {

@@ -25,6 +25,7 @@ const FEATURES: DriverFeatures = {
   pipelined: false,
   ownTransactions: false,
   claimLimits: true,
+  keyLengths: true,
   topics: true,
   ephemeral: true,
   followUps: true,

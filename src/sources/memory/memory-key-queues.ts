@@ -1,6 +1,16 @@
 import { type Compare, SortedList } from '../backend/sorted-list.js'
-import { byDueAtAndKey, byTurn, type KeyQueue, type KeyQueueStore, NO_KEY } from '../lifecycle/key-queues.js'
+import {
+  byBacklog,
+  byDueAtAndKey,
+  byTurn,
+  hasBacklog,
+  type KeyQueue,
+  type KeyQueueStore,
+  NO_KEY,
+  oldestAmong,
+} from '../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../lifecycle/message.js'
+import { awaitsFirstTry } from '../lifecycle/room.js'
 
 /** The key queues of a queue in memory: the records, and the ready messages of each key. */
 export class MemoryKeyQueues implements KeyQueueStore {
@@ -8,6 +18,9 @@ export class MemoryKeyQueues implements KeyQueueStore {
   readonly #ready = new Map<string, SortedList<Message>>()
   readonly #open = new SortedList<KeyQueue>(byTurn)
   readonly #due = new SortedList<KeyQueue>(byDueAtAndKey)
+  readonly #backlogs = new SortedList<KeyQueue>(byBacklog)
+  /** For each key, how many of its delayed messages wait for their first try. */
+  readonly #untried = new Map<string | undefined, number>()
 
   constructor(readonly order: Compare<Message>) {}
 
@@ -20,6 +33,7 @@ export class MemoryKeyQueues implements KeyQueueStore {
     this.#keyQueues.set(keyQueue.key, keyQueue)
     if (keyQueue.isOpen) this.#open.insert(keyQueue)
     if (keyQueue.dueAt !== NEVER) this.#due.insert(keyQueue)
+    if (hasBacklog(keyQueue)) this.#backlogs.insert(keyQueue)
   }
 
   delete(key: string): void {
@@ -28,6 +42,7 @@ export class MemoryKeyQueues implements KeyQueueStore {
     this.#keyQueues.delete(key)
     if (keyQueue.isOpen) this.#open.remove(keyQueue)
     if (keyQueue.dueAt !== NEVER) this.#due.remove(keyQueue)
+    if (hasBacklog(keyQueue)) this.#backlogs.remove(keyQueue)
   }
 
   keys(): readonly string[] {
@@ -45,6 +60,26 @@ export class MemoryKeyQueues implements KeyQueueStore {
 
   nextDue(): KeyQueue | undefined {
     return this.#due.head
+  }
+
+  largest(limit: number): readonly KeyQueue[] {
+    return this.#backlogs.first(limit)
+  }
+
+  oldestOf(key: string, limit: number): readonly Message[] {
+    return oldestAmong((above) => this.#ready.get(key)?.first(limit, ({ rank }) => rank > above) ?? [], limit)
+  }
+
+  countUntried(key: string | undefined): number {
+    return this.#untried.get(key) ?? 0
+  }
+
+  /** Counts a message that has begun or has ceased to wait for its first try. Ignores other messages. */
+  changeUntried(message: Message, by: 1 | -1): void {
+    if (!awaitsFirstTry(message)) return
+    const count = this.countUntried(message.key) + by
+    if (count > 0) this.#untried.set(message.key, count)
+    else this.#untried.delete(message.key)
   }
 
   /** How many messages of the same key come before a ready one. */

@@ -16,6 +16,7 @@ import {
   positionIn,
 } from '../lifecycle/order.js'
 import { QueueStore } from '../lifecycle/queue-store.js'
+import { maxKeyLengthOf } from '../lifecycle/room.js'
 import { MemoryHistory } from './memory-history.js'
 import { MemoryKeyQueues } from './memory-key-queues.js'
 
@@ -167,12 +168,15 @@ export class MemoryQueue extends QueueStore {
     const { ageing, perKey, rate } = changes
     const isOrderChanged = ageing !== undefined || perKey !== undefined || rate !== undefined
     const ready = isOrderChanged ? this.list('ready', this.counters.ready) : []
+    const delayed = perKey === undefined ? [] : this.list('delayed', this.counters.delayed)
     for (const message of ready) this.detach(message)
+    for (const message of delayed) this.#changeUntried(message, -1)
     this.useSettings({ ...this.explicitSettings, ...changes })
     for (const message of ready) {
       Object.assign(message, placeOf(message.priority, message.arrivedAt, this.settings.ageing))
       this.attach(message)
     }
+    for (const message of delayed) this.#changeUntried(message, 1)
     this.host.onConfigured(this)
   }
 
@@ -195,7 +199,7 @@ export class MemoryQueue extends QueueStore {
     if (message.state === 'ready') {
       if (message.rank !== 0) this.#arrivals.remove(message)
       this.keyQueues?.remove(message)
-    }
+    } else if (message.state === 'delayed') this.#changeUntried(message, -1)
     if (message.dueAt !== NEVER) this.#due.remove(message)
   }
 
@@ -205,8 +209,12 @@ export class MemoryQueue extends QueueStore {
     if (message.state === 'ready') {
       if (message.rank !== 0) this.#arrivals.insert(message)
       this.keyQueues?.add(message)
-    }
+    } else if (message.state === 'delayed') this.#changeUntried(message, 1)
     if (message.dueAt !== NEVER) this.#due.insert(message)
+  }
+
+  #changeUntried(message: Message, by: 1 | -1): void {
+    if (maxKeyLengthOf(this.settings) !== null) this.#keyQueues.changeUntried(message, by)
   }
 
   #listOf({ state }: Message): SortedList<Message> {

@@ -43,6 +43,7 @@ const FEATURES: DriverFeatures = {
   ownTransactions: false,
   asyncTransactions: true,
   claimLimits: true,
+  keyLengths: true,
   topics: true,
   ephemeral: false,
   followUps: true,

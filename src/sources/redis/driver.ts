@@ -152,6 +152,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...generalStep('used_bytes'), decode: (reply) => numberIn(fieldIn(reply, 'bytes')) })
   }
 
+  lengthOfKey(key: string) {
+    const decode = (reply: Reply) => numberIn(fieldIn(reply, 'length'))
+    return this.#request({ ...generalStep('length_of_key', () => ({ key })), decode })
+  }
+
   async list(state: StoredMessage['state'], page: Page) {
     const decode = (reply: Reply) => listings.pageIn(reply, (item) => listings.storedMessage(item, state))
     return this.#request({ ...requests.list('list_messages', page, state), decode, messages: page.limit })

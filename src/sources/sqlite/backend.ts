@@ -63,6 +63,7 @@ function featuresOf(target: Target): DriverFeatures {
     // No other connection reaches a database in memory that the backend has opened.
     ownTransactions: isDurable || target.shared !== undefined,
     claimLimits: true,
+    keyLengths: true,
     topics: true,
     ephemeral: false,
     followUps: true,

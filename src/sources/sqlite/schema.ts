@@ -143,6 +143,9 @@ CREATE INDEX millrace_history_by_key ON millrace_history (queue, key, number) WH
 CREATE TRIGGER millrace_history_removal AFTER DELETE ON millrace_queues
   BEGIN DELETE FROM millrace_history WHERE queue = old.id; END`,
   'ALTER TABLE millrace_messages ADD COLUMN cursor TEXT',
+  `ALTER TABLE millrace_messages ADD COLUMN countsForKey INTEGER;
+CREATE INDEX millrace_untried ON millrace_messages (queue, key) WHERE countsForKey = 1 AND state = 1 AND deliveryCount = 0;
+CREATE INDEX millrace_backlogs ON millrace_lines (queue, ready DESC, key) WHERE ready > 1 AND key <> ''`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

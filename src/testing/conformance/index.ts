@@ -53,6 +53,7 @@ import { payloads } from './messages/payloads.js'
 import { priorities } from './messages/priorities.js'
 import { replacing } from './messages/replacing.js'
 import { replies } from './messages/replies.js'
+import { roomOfKeys } from './messages/room-of-keys.js'
 import { topics } from './messages/topics.js'
 import { cancelling } from './stopping/cancelling.js'
 import { closing } from './stopping/closing.js'
@@ -90,6 +91,7 @@ const PARTS: Readonly<Record<string, readonly Concern[]>> = {
     priorities,
     payloads,
     limits,
+    roomOfKeys,
     expiry,
     forwarding,
     fanOut,

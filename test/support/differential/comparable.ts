@@ -9,7 +9,10 @@ const OWN = new Set([...INSTANTS, 'token', 'fence', 'leaseMs', 'nextDueMs', 'unt
 /** Returns the parts of an answer that must be equal on all backends. Of instants, only the order must be. */
 export function comparable(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('latin1')
-  if (value instanceof MillraceError) return { error: value.name, limit: (value as { limit?: unknown }).limit }
+  if (value instanceof MillraceError) {
+    const { limit, key } = value as { limit?: unknown; key?: unknown }
+    return { error: value.name, limit, key }
+  }
   if (value instanceof Error) throw value
   if (Array.isArray(value)) return value.map(comparable)
   if (typeof value !== 'object' || value === null) return value

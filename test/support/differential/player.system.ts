@@ -104,6 +104,7 @@ export class Player {
       finishedOfKey: pages((page) => readHistory(driver, { ...page, key: 'k', limit: 1 })),
       kept: readHistory(driver, { limit: 1 }),
       usedBytes: driver.usedBytes?.(),
+      lengthOfKey: lengthOfKey(driver, 'k'),
       payloads: driver.read(IDS),
     }
     const seen = await Promise.all(Object.values<Promise<unknown>>(views))
@@ -116,6 +117,10 @@ async function restOf(driver: QueueDriver): Promise<void> {
     dueMs = (await driver.sweep(1_000)).nextDueMs ?? LONG_MS
     if (dueMs < SOON_MS) await sleep(dueMs + 1)
   }
+}
+
+async function lengthOfKey(driver: QueueDriver, key: string): Promise<unknown> {
+  return (await driver.settings({})).perKey?.maxLength && driver.lengthOfKey?.(key)
 }
 
 async function statsOf(driver: QueueDriver): Promise<unknown> {

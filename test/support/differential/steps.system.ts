@@ -264,6 +264,36 @@ const publish = step('publish', sketch, (player, message) => {
 
 export const topicSteps = ofSteps(...COMMON, { weight: 10, arbitrary: publish })
 
+const keyLimit = fc.record({
+  concurrency: fc.constantFrom(null, 1),
+  whenFailed: fc.constantFrom('wait', 'pass'),
+  maxLength: fc.constantFrom(1, 2, 2, 3),
+})
+/** Often the queue itself has room, so that the limit of a key decides. */
+const roomLimits = fc.oneof(
+  limits,
+  limits.map(({ whenFull }) => ({ ...DEFAULT_SETTINGS.limits, whenFull })),
+)
+const changeRoom = step(
+  'configure',
+  fc.oneof(fc.record({ perKey: keyLimit, limits: roomLimits }), claimLimits),
+  (player, chosen, by) => player.driver(by).configure(chosen),
+)
+const publishMany = step('publish', fc.array(sketch, { minLength: 1, maxLength: 4 }), (player, sketches) => {
+  const batch = messages(player, sketches)
+  return player.change(TOPIC, (driver, token) => driver.enqueue(batch, token))
+})
+
+/** The settings and the steps for backends that limit the length of each key. */
+export const roomSettings = fc.record({ maxDeliveries, retention, limits: roomLimits, perKey: keyLimit })
+
+export const roomSteps = ofSteps(
+  ...COMMON,
+  { weight: 6, arbitrary: enqueue },
+  { weight: 4, arbitrary: publishMany },
+  { weight: 1, arbitrary: changeRoom },
+)
+
 export const ephemeralSettings = settings.map((others) => ({ ...others, ephemeral: { idleMs: HOUR_MS } }))
 
 const historyLimits = fc.record({ keepMs: fc.constant(HOUR_MS), maxMessages: fc.constantFrom(100, 3, 1) })

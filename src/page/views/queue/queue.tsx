@@ -15,6 +15,7 @@ import { queueTitle } from '../../text/names.js'
 import { QueueMessages } from '../messages/messages.js'
 import { Charts } from './charts.js'
 import { Claims } from './claims.js'
+import { LargestKeys } from './keys.js'
 import { Settings } from './settings.js'
 
 export function QueueView({ queue, query }: { queue: string; query: Query }) {
@@ -54,6 +55,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
               <Settings settings={history.settings} />
             </div>
+            <LargestKeys stats={history.stats} />
             <QueueMessages queue={queue} stats={history.stats} hasHistory={!!history.settings.history} query={query} />
           </>
         )}

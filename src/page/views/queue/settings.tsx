@@ -17,10 +17,16 @@ export function Settings({ settings }: { settings: SharedSettings }) {
         facts={[
           ['Max attempts', count(maxDeliveries)],
           ['Max backlog', room.join(', ') || noLimit],
-          ['When full', room.length > 0 ? { reject: 'Rejects', dropOldest: 'Drops the oldest' }[whenFull] : undefined],
+          [
+            'When full',
+            room.length > 0 || perKey?.maxLength
+              ? { reject: 'Rejects', dropOldest: 'Drops the oldest' }[whenFull]
+              : undefined,
+          ],
           ['Max at work', maxClaimed == null ? noLimit : count(maxClaimed)],
           ['Max rate', rate ? describeRate(rate) : noLimit],
           ['Per key', perKey ? describeKeys(perKey) : undefined],
+          ['Max of one key', perKey?.maxLength ? counted(perKey.maxLength, 'message') : undefined],
           ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
           ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
           ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],

@@ -19,7 +19,7 @@ import { MessageLists } from './message-lists.js'
 import { type CopyHost, QueueCopy } from './queue-copy.js'
 import type { Fields, Row } from './rows.js'
 import type { ListName, Snapshot } from './snapshot.js'
-import { NO_STATE, type QueueState, settingsColumns, stateColumns, termsOf } from './state.js'
+import { checkFirstRevision, NO_STATE, type QueueState, settingsColumns, stateColumns, termsOf } from './state.js'
 
 export interface ExactHost extends CopyHost {
   /** The size of the change so far. */
@@ -55,7 +55,7 @@ export class ExactCopy extends QueueCopy {
     Object.assign(this.gate, gate, { starts: [...gate.starts] })
     this.watchedUntil = watchedUntil
     this.#lists = new MessageLists(this)
-    if (hasKeyQueues(this.settings)) this.#keyQueues = new KeyQueueCopy(this, host.claims)
+    if (hasKeyQueues(this.settings)) this.#keyQueues = new KeyQueueCopy(this, this.#lists, host.claims)
   }
 
   /** Whether the server will change all rows of the queue, so that no further step may run on this copy. */
@@ -119,12 +119,13 @@ export class ExactCopy extends QueueCopy {
   }
 
   configure(changes: Partial<SharedSettings>): void {
+    if (this.snapshot.state.hasFirstRevision) checkFirstRevision(changes)
     const before = orderOf(this.settings)
     this.useSettings({ ...this.explicitSettings, ...changes })
     if (isDeepStrictEqual(orderOf(this.settings), before)) return
     this.#hasNewOrder ||= this.length > 0 || this.#keyQueues !== undefined
     if (!hasKeyQueues(this.settings)) this.#keyQueues = undefined
-    else if (!this.#hasNewOrder) this.#keyQueues = new KeyQueueCopy(this, this.host.claims)
+    else if (!this.#hasNewOrder) this.#keyQueues = new KeyQueueCopy(this, this.#lists, this.host.claims)
   }
 
   /** Only an empty queue gets its key queues here. `reorder` in SQL counts the messages of any other. */
@@ -203,13 +204,13 @@ export class ExactCopy extends QueueCopy {
   protected override detach(message: Message): void {
     super.detach(message)
     this.#lists.remove(message)
-    this.#keyQueues?.readyOf(message)?.remove(message)
+    this.#keyQueues?.remove(message)
   }
 
   protected override attach(message: Message): void {
     super.attach(message)
     this.#lists.add(message)
-    this.#keyQueues?.readyOf(message)?.add(message)
+    this.#keyQueues?.add(message)
   }
 
   #changeOfOtherTables(): Fields {

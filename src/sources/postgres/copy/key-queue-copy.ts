@@ -1,16 +1,26 @@
-import { byDueAtAndKey, byTurn, type KeyQueue, type KeyQueueStore, NO_KEY } from '../../lifecycle/key-queues.js'
+import {
+  byBacklog,
+  byDueAtAndKey,
+  byTurn,
+  hasBacklog,
+  type KeyQueue,
+  type KeyQueueStore,
+  NO_KEY,
+  type Position,
+} from '../../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
 import { byPlace } from '../../lifecycle/order.js'
+import { awaitsFirstTry } from '../../lifecycle/room.js'
+import type { MessageLists } from './message-lists.js'
 import type { QueueCopy } from './queue-copy.js'
 import { type Fields, fromText, toText } from './rows.js'
-import type { KeyQueueRow } from './snapshot.js'
+import type { KeyList, KeyQueueRow } from './snapshot.js'
 import { type Order, Window } from './window.js'
-
-type KeyList = 'openKeys' | 'dueKeys'
 
 const ORDERS: Readonly<Record<KeyList, Order<KeyQueue>>> = {
   openKeys: { compare: byTurn, includes: ({ isOpen }) => isOpen },
   dueKeys: { compare: byDueAtAndKey, includes: ({ dueAt }) => dueAt !== NEVER },
+  largestKeys: { compare: byBacklog, includes: hasBacklog },
 }
 const READY: Order<Message> = { compare: byPlace, includes: ({ state }) => state === 'ready' }
 /** A claim takes the first message of a key, and needs the position of the second. */
@@ -22,11 +32,14 @@ export class KeyQueueCopy implements KeyQueueStore {
   readonly #ready = new Map<string, Window<Message>>()
   readonly #windows = new Map<KeyList, Window<KeyQueue>>()
   readonly #changed = new Set<string>()
+  /** For each key, what the steps have added to its messages that wait for their first try. */
+  readonly #addedUntried = new Map<string | undefined, number>()
   #unknownFronts = 0
 
   /** `claims` is how many messages the steps may claim. */
   constructor(
     readonly queue: QueueCopy,
+    readonly messageLists: MessageLists,
     readonly claims: number,
   ) {
     const { keyQueues, lists, rows } = queue.snapshot
@@ -38,7 +51,7 @@ export class KeyQueueCopy implements KeyQueueStore {
       if (loaded) this.#byKey.set(key, parseKeyQueue(loaded[0]))
     }
     for (const { name, items, isComplete } of lists.values()) {
-      if (name.list !== 'openKeys' && name.list !== 'dueKeys') continue
+      if (name.list !== 'openKeys' && name.list !== 'dueKeys' && name.list !== 'largestKeys') continue
       const listed = items.map((key) => this.read(fromText(key as string)) as KeyQueue)
       const end = isComplete ? undefined : listed.at(-1)
       this.#windows.set(
@@ -74,21 +87,43 @@ export class KeyQueueCopy implements KeyQueueStore {
   }
 
   /** After a miss any position will do. The steps go on, so that one try finds all their misses. */
-  frontOf(key: string): Pick<Message, 'rank' | 'place' | 'arrival'> {
+  frontOf(key: string): Position {
     return this.#firstOf(key) ?? { rank: Number.MAX_SAFE_INTEGER, place: 0, arrival: ++this.#unknownFronts }
   }
 
   next(): Message | undefined {
-    const keyQueue = this.#headOf('openKeys', this.claims)
+    const keyQueue = this.#windowOf('openKeys', this.claims)?.first(1)[0]
     return keyQueue && this.#firstOf(keyQueue.key)
   }
 
   nextDue(): KeyQueue | undefined {
-    return this.#headOf('dueKeys', FIRST_READ)
+    return this.#windowOf('dueKeys', FIRST_READ)?.first(1)[0]
   }
 
-  readyOf({ key = NO_KEY }: Message): Window<Message> | undefined {
-    return this.#ready.get(key)
+  largest(limit: number): readonly KeyQueue[] {
+    if (this.queue.snapshot.state.hasFirstRevision) return []
+    return this.#windowOf('largestKeys', limit)?.first(limit) ?? []
+  }
+
+  oldestOf(key: string, limit: number): readonly Message[] {
+    return this.messageLists.first({ list: 'oldestOfKey', key }, limit)
+  }
+
+  countUntried(key: string): number {
+    const stored = this.queue.loadedList<number>({ list: 'untried', key }, 1)?.items[0] ?? 0
+    return stored + (this.#addedUntried.get(key) ?? 0)
+  }
+
+  /** Adds a message in its new state. */
+  add(message: Message): void {
+    this.#ready.get(message.key ?? NO_KEY)?.add(message)
+    this.#changeUntried(message, 1)
+  }
+
+  /** Removes a message that leaves its state. */
+  remove(message: Message): void {
+    this.#ready.get(message.key ?? NO_KEY)?.remove(message)
+    this.#changeUntried(message, -1)
   }
 
   changedRows(): Fields[] {
@@ -115,10 +150,14 @@ export class KeyQueueCopy implements KeyQueueStore {
     return this.#ready.get(key)?.first(1)[0]
   }
 
-  #headOf(list: KeyList, firstRead: number): KeyQueue | undefined {
+  #changeUntried(message: Message, by: 1 | -1): void {
+    if (awaitsFirstTry(message)) this.#addedUntried.set(message.key, (this.#addedUntried.get(message.key) ?? 0) + by)
+  }
+
+  #windowOf(list: KeyList, firstRead: number): Window<KeyQueue> | undefined {
     const window = this.#windows.get(list)
     if (!window) this.queue.miss().addList({ list }, firstRead)
-    return window?.first(1)[0]
+    return window
   }
 }
 

@@ -1,3 +1,4 @@
+import { NO_KEY } from '../../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
 import {
   byArrival,
@@ -22,6 +23,7 @@ const inState = (state: Listed, compare: Order<Message>['compare']): Order<Messa
 const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
   ready: inState('ready', byPlace),
   oldest: inState('ready', byArrival),
+  oldestOfKey: inState('ready', byArrival),
   delayed: inState('delayed', byDueAt),
   claimed: inState('claimed', byFence),
   dead: inState('dead', byEnding),
@@ -65,8 +67,10 @@ export class MessageLists {
   }
 }
 
-function orderOf({ list, position }: ListName): Order<Message> | undefined {
+function orderOf({ list, position, key }: ListName): Order<Message> | undefined {
   const order = ORDERS[list]
+  if (order && key !== undefined)
+    return { ...order, includes: (message) => order.includes(message) && (message.key ?? NO_KEY) === key }
   if (!order || !position) return order
   const isBehind = (message: Message): boolean => isAfter(positionIn(list as Listed, message), position)
   return { ...order, includes: (message) => order.includes(message) && isBehind(message) }

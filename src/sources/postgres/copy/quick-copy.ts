@@ -8,6 +8,7 @@ import { hasKeyQueues } from '../../../contract/checks.js'
 import type { HistoryStore } from '../../lifecycle/history.js'
 import { NO_KEY, type Role, roleOf } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
+import { maxKeyLengthOf } from '../../lifecycle/room.js'
 import { FAR_MS } from '../hints.js'
 import { append, type CopyHost, endsClaim, QueueCopy } from './queue-copy.js'
 import { type Fields, type Row, toText } from './rows.js'
@@ -34,6 +35,8 @@ export class QuickCopy extends QueueCopy {
   /** The key of the message that a step is moving. An ended message has lost its own. */
   #moving: KeyMove | undefined
   readonly #added = { adds_length: 0, adds_bytes: 0 }
+  /** Under `perKey.maxLength`, how many new messages each key gets. The server checks that they fit. */
+  readonly #addedToKeys = new Map<string, number>()
   #hasLookedFurther = false
 
   constructor(name: string, host: CopyHost, snapshot: Snapshot) {
@@ -121,6 +124,7 @@ export class QuickCopy extends QueueCopy {
     for (const move of this.#keyMoves?.values() ?? []) {
       if (move.ready || move.claimed || move.waiting || move.ready_ids.length > 0) append(change, 'key_moves', move)
     }
+    for (const [key, length] of this.#addedToKeys) append(change, 'adds_to_keys', { key: toText(key), length })
     return Object.assign(change, { counters: this.#addedCounters() }, this.#added.adds_length > 0 && this.#added)
   }
 
@@ -147,6 +151,8 @@ export class QuickCopy extends QueueCopy {
   protected override insert(message: Message): void {
     this.#added.adds_length += 1
     this.#added.adds_bytes += message.size
+    if (message.key !== undefined && maxKeyLengthOf(this.settings) !== null)
+      this.#addedToKeys.set(message.key, (this.#addedToKeys.get(message.key) ?? 0) + 1)
     this.#moving = this.#moveOf(message)
     super.insert(message)
   }

@@ -5,11 +5,12 @@ import type { Listed } from '../../lifecycle/order.js'
 import { type Fields, fromText, type MessageRow, parseRow, type Row, toText } from './rows.js'
 import { parseState, type QueueState, type StateRow } from './state.js'
 
-export type MessageList = Listed | 'lastDead' | 'oldest' | 'due'
+export type MessageList = Listed | 'lastDead' | 'oldest' | 'oldestOfKey' | 'due'
+export type KeyList = 'openKeys' | 'dueKeys' | 'largestKeys'
 
 /** Names a list whose first items a step needs. */
 export interface ListName {
-  readonly list: MessageList | 'openKeys' | 'dueKeys' | 'finished' | 'oldestFinished' | 'groups' | 'ahead'
+  readonly list: MessageList | KeyList | 'finished' | 'oldestFinished' | 'groups' | 'ahead' | 'untried'
   readonly position?: readonly number[] | undefined
   readonly id?: string | undefined
   readonly key?: string | undefined

@@ -2,6 +2,7 @@
  * Turns a row of the table `queue_states` into the fields of a queue, and back.
  */
 import { hasKeyQueues } from '../../../contract/checks.js'
+import { BackendError } from '../../../contract/errors.js'
 import type { SharedSettings } from '../../../contract/settings.js'
 import { COUNTERS, type Counters, newCounters } from '../../lifecycle/counters.js'
 import { newGate, type QueueGate } from '../../lifecycle/gate.js'
@@ -22,6 +23,8 @@ export interface QueueState {
   /** The numbers of the newest message in the history, and of the last one that was deleted there. */
   readonly finished: number
   readonly finishedDeleted: number
+  /** The schema has only the tables and functions of 0.4.0. */
+  readonly hasFirstRevision: boolean
 }
 
 type NumberColumn = 'version' | 'terms' | 'cooldown_until' | 'turn' | 'held_back' | 'watched_until'
@@ -47,6 +50,7 @@ export const NO_STATE: QueueState = {
   watchedUntil: 0,
   finished: 0,
   finishedDeleted: 0,
+  hasFirstRevision: false,
 }
 
 export function parseState(row: StateRow, settings: string | null): QueueState {
@@ -63,6 +67,7 @@ export function parseState(row: StateRow, settings: string | null): QueueState {
     watchedUntil: row.watched_until,
     finished: row.finished,
     finishedDeleted: row.finished_deleted,
+    hasFirstRevision: !('key_max_length' in row),
   }
 }
 
@@ -98,6 +103,14 @@ export function settingsColumns(settings: SharedSettings): Fields {
     max_finished: whole(history?.maxMessages ?? 0),
     finished_ms: whole(history?.keepMs ?? 0),
   }
+}
+
+/** Throws if the functions of 0.4.0 cannot keep one of these settings. */
+export function checkFirstRevision({ perKey }: Partial<SharedSettings>): void {
+  if (!perKey?.maxLength) return
+  throw new BackendError(
+    'perKey.maxLength needs a newer PostgreSQL schema. Run the SQL of postgresSchema() in your migrations',
+  )
 }
 
 /** The part of a state that a quick call relies on, as a text to compare. */

@@ -2,6 +2,7 @@
  * Checks and writes a `Change`: the rows that the lifecycle has worked out in a process.
  */
 import { hasId, inboxEntry, NOW, rankAndPlace } from './fragments.js'
+import { keyQueueColumn, maxKeyLengthIn } from './room.js'
 import { ADDED_COUNTERS } from './tables.js'
 
 const LAST_INSTANT = Number.MAX_SAFE_INTEGER
@@ -25,7 +26,7 @@ const COLUMNS = `version, state, key, priority, size, attempt, deliveries, can_e
 
 const VALUES = `s.version, r.state, r.key, r.priority, r.size, r.attempt, r.deliveries, r.can_expire,
         r.token, r.fence, r.consumer, r.claimed_at, r.is_at_most_once, r.details, decode(r.result, 'base64'),
-        CASE WHEN s.has_keys AND r.state = 'ready' THEN coalesce(r.key, '') END,
+        ${keyQueueColumn('r')},
         coalesce(r.arrival, before.arrivals + r.nth_arrival),
         ${ARRIVED_AT},
         ${rankAndPlace('r.priority', ARRIVED_AT)},
@@ -56,6 +57,7 @@ BEGIN
     OR s.ready + s.delayed + s.claimed + (c->>'adds_length')::bigint > s.max_length
     OR s.bytes + (c->>'adds_bytes')::bigint > s.max_bytes
   THEN RETURN '{"conflict":"state"}'; END IF;
+  IF jsonb_exists(c, 'adds_to_keys') AND NOT keys_have_room(s, c->'adds_to_keys') THEN RETURN '{"conflict":"state"}'; END IF;
 
   IF jsonb_exists(c, 'reads') THEN
     PERFORM FROM jsonb_to_recordset(c->'reads') r(id text, version bigint) WHERE r.version IS DISTINCT FROM
@@ -150,6 +152,7 @@ BEGIN
   IF jsonb_exists(c, 'settings') THEN
     INSERT INTO queues (name, settings, is_opened) VALUES (s.queue, c->>'settings', (c->>'is_opened')::boolean)
     ON CONFLICT (name) DO UPDATE SET settings = excluded.settings, is_opened = excluded.is_opened;
+    s.key_max_length := ${maxKeyLengthIn("c->>'settings'")};
   END IF;
   IF jsonb_exists(c, 'has_new_terms') THEN s.terms := s.version; END IF;
   s := write_rows(s, before, c, s.written_at);

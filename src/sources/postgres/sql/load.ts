@@ -16,6 +16,7 @@ import {
   READY_OF_KEY,
   readyFrom,
 } from './fragments.js'
+import { HAS_BACKLOG } from './tables.js'
 
 const MAX_ENTRIES = 1_000
 const MAX_INBOX_BYTES = 8 * 1024 * 1024
@@ -64,6 +65,8 @@ BEGIN
   WHEN 'due' THEN
     n := n + (SELECT count(*) ${firstDue('due_at <= now_ms', UPKEEP_LIMIT)});
     items := ARRAY(SELECT id ${firstDue('true', 'n')} ORDER BY due_at, arrival LIMIT n);
+  WHEN 'largestKeys' THEN
+    items := ARRAY(SELECT key FROM key_queues WHERE queue = s.queue AND ${HAS_BACKLOG} ORDER BY ready DESC, key LIMIT n);
   WHEN 'dueKeys' THEN
     n := n + (SELECT count(*) FROM (SELECT FROM key_queues WHERE queue = s.queue AND due_at BETWEEN s.keys_due_from AND now_ms
       ORDER BY due_at LIMIT ${UPKEEP_LIMIT}) due);
@@ -117,6 +120,11 @@ BEGIN
     CASE ask->>'list'
     WHEN 'groups' THEN answers := answers || json_build_object('items', groups_of(s.queue));
     WHEN 'ahead' THEN answers := answers || json_build_object('items', ARRAY[count_ahead(s, ask->>'key', (ask->>'position')::bigint[], n)]);
+    WHEN 'untried' THEN answers := answers || json_build_object('items', ARRAY[count_untried(s, ask->>'key')]);
+    WHEN 'oldestOfKey' THEN
+      firsts := oldest_of_key(s, ask->>'key', n);
+      answers := answers || json_build_object('n', n, 'items', firsts);
+      ids := ids || firsts;
     WHEN 'finished' THEN answers := answers || read_history(s, ask, n);
     WHEN 'oldestFinished' THEN
       answers := answers || json_build_object('n', n, 'items',

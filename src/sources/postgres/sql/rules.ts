@@ -4,6 +4,7 @@
  * A worker could not apply them without reading the queue first. The differential tests hold them to the same answers as memory.
  */
 import { dueIn, hasId, keyQueueOf, messageRow, openFrom, READY_OF_KEY, rankAndPlace, readyFrom } from './fragments.js'
+import { keyQueueColumn } from './room.js'
 
 /** How many messages a consumer could claim, if the queue has no pause, cooldown or rate. */
 export const CLAIMABLE = 'least(s.ready - s.held_back, s.max_claimed - s.claimed)'
@@ -128,14 +129,15 @@ CREATE OR REPLACE FUNCTION reorder(s queue_states, before queue_states) RETURNS 
 DECLARE k key_queues; r record;
 BEGIN
   IF s.has_keys AND before.has_keys THEN
+    IF s.key_max_length IS NOT NULL THEN PERFORM mark_untried(s); END IF;
     FOR k IN SELECT * FROM key_queues WHERE queue = s.queue AND unused_since IS NULL LOOP
       IF NOT s.has_key_rate THEN k.starts := NULL; END IF;
       s := change_key_queue(s, k, 0, 0, 0, NULL);
     END LOOP;
     RETURN s;
   END IF;
-  UPDATE messages SET (rank, place) = (${rankAndPlace('priority', 'arrived_at')}),
-    key_queue = CASE WHEN s.has_keys AND state = 'ready' THEN coalesce(key, '') END
+  UPDATE messages m SET (rank, place) = (${rankAndPlace('priority', 'arrived_at')}),
+    key_queue = ${keyQueueColumn('m')}
   WHERE ctid = ANY (ARRAY(SELECT ctid ${LIVE} WHERE state <> 'claimed'));
   DELETE FROM key_queues WHERE queue = s.queue;
   s.fronts := '{}'; s.held_back := 0;

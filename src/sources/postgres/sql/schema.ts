@@ -8,6 +8,7 @@
  *   store.ts      the calls that change queues
  *   changes.ts    checks and writes the rows of one change
  *   rules.ts      key queues, plain delays and claims
+ *   room.ts       counts the messages of a key
  *   inbox.ts      enqueues and acks from the transactions of callers
  *   enqueue.ts    the enqueue that users call from SQL
  *   waking.ts     chooses the processes that a call wakes
@@ -20,10 +21,11 @@ import { ENQUEUE_FUNCTIONS } from './enqueue.js'
 import { INBOX_FUNCTIONS } from './inbox.js'
 import { LOAD_FUNCTIONS } from './load.js'
 import { READABLE_VIEW } from './readable.js'
+import { ROOM_FUNCTIONS } from './room.js'
 import { RULE_FUNCTIONS } from './rules.js'
 import { STATE_FUNCTIONS } from './states.js'
 import { storeFunctions } from './store.js'
-import { TABLES, WAITERS } from './tables.js'
+import { KEY_ROOM, TABLES, WAITERS } from './tables.js'
 import { WAKING_FUNCTIONS } from './waking.js'
 
 /** Changes only if the workers of an earlier release cannot use the schema any more. */
@@ -33,13 +35,14 @@ export const FORMAT = 1
  * The changes of the tables. Each revision runs once, beside running workers, so it only adds. Never change a revision after its
  * release. A release that changes only functions appends an empty revision.
  */
-export const REVISIONS: readonly string[] = [TABLES, WAITERS]
+export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}`]
 
 /** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
 function functionsOf(name: string): string {
   return [
     READABLE_VIEW,
     STATE_FUNCTIONS,
+    ROOM_FUNCTIONS,
     RULE_FUNCTIONS,
     CLEAN_UP_FUNCTIONS,
     CHANGE_FUNCTIONS,

@@ -107,5 +107,12 @@ CREATE UNIQUE INDEX inbox_acks ON inbox (token, queue) WHERE token IS NOT NULL;
 CREATE TABLE flushes (pid int) ${VACUUM_EARLY};
 ALTER TABLE flushes REPLICA IDENTITY FULL;`
 
+/** As `hasBacklog` of the lifecycle. An unused row keeps its last counts. */
+export const HAS_BACKLOG = `ready > 1 AND key <> '' AND unused_since IS NULL`
+
+/** For `perKey.maxLength`, and for the keys with the largest backlogs. */
+export const KEY_ROOM = `ALTER TABLE queue_states ADD IF NOT EXISTS key_max_length bigint;
+CREATE INDEX IF NOT EXISTS key_queues_backlog ON key_queues (queue, ready DESC, key) WHERE ${HAS_BACKLOG};`
+
 /** The processes that wait for a message, the longest waiting first. */
 export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[];'

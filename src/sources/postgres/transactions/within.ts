@@ -18,6 +18,7 @@ import { UPKEEP_LIMIT } from '../../lifecycle/upkeep.js'
 import type { Database } from '../connection/database.js'
 import { textFrom } from '../connection/format.js'
 import { toText } from '../copy/rows.js'
+import { checkFirstRevision } from '../copy/state.js'
 import { MAX_TAKEN_MESSAGES } from '../sql/inbox.js'
 import { QuickAttempt } from '../steps/quick-attempt.js'
 import type { Runner } from '../steps/runner.js'
@@ -54,6 +55,7 @@ export class Within implements AsyncTransactions {
     const stored = await textFrom(transaction, query, this.#asTexts(this.runner.queue))
     const settings = { ...DEFAULT_SETTINGS, ...proposed, ...JSON.parse(stored ?? '{}') }
     checkSettings(settings)
+    if (this.database.revision === 1) checkFirstRevision(settings)
     return settings
   }
 

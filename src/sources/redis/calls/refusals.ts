@@ -42,8 +42,10 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
   const text = (name: string) => textIn(refusal[name])
   const number = (name: string) => numberIn(refusal[name])
   switch (text('kind')) {
-    case 'full':
-      return new QueueFullError(queueOf(text('key')), text('limit') as 'maxLength' | 'maxBytes', number('max'))
+    case 'full': {
+      const key = refusal['fullKey'] ? text('fullKey') : undefined
+      return new QueueFullError(queueOf(text('key')), text('limit') as 'maxLength' | 'maxBytes', number('max'), key)
+    }
     case 'limit':
       return new LimitError(text('limit'), number('max'), number('size'))
     case 'format':

@@ -5,6 +5,7 @@ import type {
   Claim,
   ClaimReply,
   EnqueueStatus,
+  KeyBacklog,
   QueueStats,
   Renewal,
   RenewResult,
@@ -139,9 +140,15 @@ const STATS = [
 ]
 
 export function statsIn(reply: Reply): QueueStats {
-  const { paused, ...fields } = fieldsIn(reply)
+  const { paused, largestKeys, ...fields } = fieldsIn(reply)
   const counters = Object.fromEntries(STATS.map((name) => [name, numberIn(fields[name])]))
-  return { ...(counters as Record<(typeof STATS)[number], number>), paused: paused === 1 }
+  const stats = { ...(counters as Record<(typeof STATS)[number], number>), paused: paused === 1 }
+  return largestKeys ? { ...stats, largestKeys: arrayIn(largestKeys).map(backlogIn) } : stats
+}
+
+function backlogIn(reply: Reply): KeyBacklog {
+  const { key, ready } = fieldsIn(reply)
+  return { key: textIn(key), ready: numberIn(ready) }
 }
 
 export function storedOutcome(reply: Reply): StoredOutcome {

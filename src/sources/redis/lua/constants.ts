@@ -8,6 +8,7 @@ import { FOLLOW_UP, REQUEST } from '../../../contract/names.js'
 import { DEFAULT_SETTINGS, SETTING_NAMES } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
+import { MAX_LARGEST_KEYS } from '../../lifecycle/key-queues.js'
 import { FOLLOW_UP_DUE_AT, PAGE_BYTES } from '../../lifecycle/message.js'
 import { AS_USUAL, FENCE_DIGITS, IN_CLUSTER, MAX_PER_STEP, NOT_LISTENING, WAITER_NAME_SIZE } from '../calls/protocol.js'
 import { SUFFIXES, VERSION } from '../keys.js'
@@ -145,7 +146,7 @@ export const CONSTANTS = {
   SETTING_NAMES,
   KEY_SUFFIXES: SUFFIXES,
   /** The keys that only a queue with limits on claims has. */
-  LIMIT_SUFFIXES: ['lines', 'keyed', 'open', 'opening', 'starts'],
+  LIMIT_SUFFIXES: ['lines', 'keyed', 'open', 'opening', 'starts', 'untried', 'backlogs'],
   /** The key in which a long listing of claims keeps their order, and for how long. */
   CLAIM_INDEX_SUFFIX: 'listed',
   CLAIM_INDEX_KEPT_MS: 60_000,
@@ -172,6 +173,9 @@ export const CONSTANTS = {
   MAX_ARRANGED: 20_000,
   MAX_UPKEEP_PASSES: 5,
   MAX_SEARCHED,
+  MAX_LARGEST_KEYS,
+  /** How many key queues one reading of the largest backlogs checks. */
+  CHECKED_BACKLOGS: 100,
   /** Each process that waits on a queue gets all its hints. So they carry only short results. */
   MAX_HINTED_BYTES: 1_024,
   MAX_PAGE_BYTES: PAGE_BYTES,

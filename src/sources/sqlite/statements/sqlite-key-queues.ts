@@ -1,7 +1,7 @@
-import { type KeyQueue, type KeyQueueStore, NO_KEY } from '../../lifecycle/key-queues.js'
+import { type KeyQueue, type KeyQueueStore, NO_KEY, oldestAmong, type Position } from '../../lifecycle/key-queues.js'
 import { type Message, NEVER } from '../../lifecycle/message.js'
 import type { Statements } from '../database.js'
-import { messageOf, READ_WAITING } from './row.js'
+import { messageOf, READ_RECORD, READ_WAITING } from './row.js'
 
 const STORED = [
   ...(['turn', 'ready', 'claimed', 'waiting', 'isPaused', 'restsUntil', 'starts'] as const),
@@ -16,6 +16,7 @@ type Row = Record<Exclude<(typeof STORED)[number], 'starts' | 'dueAt'>, number> 
 const READ = `SELECT key, ${STORED} FROM millrace_lines WHERE queue = ?`
 const READ_ONE = `${READ} AND key = ?`
 const NEXT_DUE = `${READ} AND dueAt IS NOT NULL ORDER BY dueAt LIMIT 1`
+const LARGEST = `${READ} AND ready > 1 AND key <> '${NO_KEY}' ORDER BY ready DESC, key LIMIT +?`
 const KEYS = 'SELECT key FROM millrace_lines WHERE queue = ?'
 const WRITE = `INSERT INTO millrace_lines (queue, key, ${STORED}) VALUES (?, ?, ${STORED.map(() => '?')})
   ON CONFLICT (queue, key) DO UPDATE SET ${STORED.map((name) => `${name} = excluded.${name}`)}`
@@ -35,6 +36,18 @@ const REMOVE_ALL = 'DELETE FROM millrace_places WHERE queue = ?'
 const OF_KEY = 'FROM millrace_places WHERE queue = ? AND key = ?'
 const FRONT = `SELECT rank, place, arrival ${OF_KEY} ORDER BY rank, place, arrival LIMIT 1`
 const COUNT_AHEAD = `SELECT count(*) ${OF_KEY} AND (rank, place, arrival) < (?, ?, ?)`
+const FIRST_ABOVE = `SELECT rank, place, arrival ${OF_KEY} AND rank > ? ORDER BY rank, place, arrival LIMIT +?`
+const AT_POSITION = `${READ_RECORD} WHERE queue = ? AND state = 0 AND rank = ? AND place = ? AND arrival = ?`
+
+/**
+ * Under `perKey.maxLength`, a delayed message with a key is marked, and so enters the index `millrace_untried`. It leaves the index
+ * with its state. So the count stays right when an earlier release ends the delay, or deletes the message.
+ */
+const UNTRIED = 'queue = ? AND state = 1 AND deliveryCount = 0'
+const MARK = 'UPDATE millrace_messages SET countsForKey = 1 WHERE queue = ? AND id = ?'
+const MARK_ALL = `UPDATE millrace_messages SET countsForKey = 1
+  WHERE ${UNTRIED} AND dueAt IS NOT NULL AND key IS NOT NULL AND countsForKey IS NULL`
+const COUNT_UNTRIED = `SELECT count(*) FROM millrace_messages WHERE countsForKey = 1 AND ${UNTRIED} AND key = ?`
 
 /**
  * The key queues of a queue during one transaction.
@@ -47,6 +60,8 @@ export class SqliteKeyQueues implements KeyQueueStore {
   readonly #known = new Map<string, KeyQueue | undefined>()
   /** The keys whose key queues differ from the table. */
   readonly #changed = new Set<string>()
+  /** The answers of `countUntried`, so that a batch counts a key once. */
+  readonly #untried = new Map<string | undefined, number>()
   /** The answer of `nextDue`, until a change of a key queue can make another one right. */
   #nextDue: { readonly keyQueue: KeyQueue | undefined } | undefined
 
@@ -76,8 +91,8 @@ export class SqliteKeyQueues implements KeyQueueStore {
     return this.statements.rows(KEYS, this.queue).map(([key]) => key as string)
   }
 
-  frontOf(key: string): Pick<Message, 'rank' | 'place' | 'arrival'> | undefined {
-    return this.statements.of(FRONT).get(this.queue, key) as Pick<Message, 'rank' | 'place' | 'arrival'> | undefined
+  frontOf(key: string): Position | undefined {
+    return this.statements.of(FRONT).get(this.queue, key) as Position | undefined
   }
 
   next(): Message | undefined {
@@ -95,6 +110,40 @@ export class SqliteKeyQueues implements KeyQueueStore {
     return this.#nextDue.keyQueue
   }
 
+  largest(limit: number): readonly KeyQueue[] {
+    this.save()
+    return (this.statements.of(LARGEST).all(this.queue, limit) as Row[]).map(keyQueueOf)
+  }
+
+  oldestOf(key: string, limit: number): readonly Message[] {
+    const { statements, queue } = this
+    const positions = oldestAmong(
+      (rank) => statements.of(FIRST_ABOVE).all(queue, key, rank, limit) as Position[],
+      limit,
+    )
+    return positions.flatMap(({ rank, place, arrival }) =>
+      statements.rows(AT_POSITION, queue, rank, place, arrival).map(messageOf),
+    )
+  }
+
+  countUntried(key: string): number {
+    const count = this.#untried.get(key) ?? (this.statements.row(COUNT_UNTRIED, this.queue, key)?.[0] as number)
+    this.#untried.set(key, count)
+    return count
+  }
+
+  /** Counts a new message that waits for its first try. */
+  addUntried({ id, key }: Message): void {
+    this.statements.of(MARK).run(this.queue, id)
+    const count = this.#untried.get(key)
+    if (count !== undefined) this.#untried.set(key, count + 1)
+  }
+
+  addAllUntried(): void {
+    this.statements.of(MARK_ALL).run(this.queue)
+    this.#untried.clear()
+  }
+
   /** How many messages of the same key come before a ready one. */
   countAhead(message: Message): number {
     const [[count] = []] = this.statements.rows(COUNT_AHEAD, this.queue, ...placeIn(message))
@@ -106,9 +155,10 @@ export class SqliteKeyQueues implements KeyQueueStore {
     this.statements.of(ADD).run(this.queue, ...placeIn(message))
   }
 
-  /** Removes a message that is ready no more. */
+  /** Removes a message that leaves its state. */
   remove(message: Message): void {
-    this.statements.of(REMOVE).run(this.queue, ...placeIn(message))
+    if (message.state === 'ready') this.statements.of(REMOVE).run(this.queue, ...placeIn(message))
+    else if (message.state === 'delayed') this.#untried.delete(message.key)
   }
 
   addAll(): void {

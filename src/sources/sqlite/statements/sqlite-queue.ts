@@ -8,6 +8,7 @@ import type { Role } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, type Message, NEVER, NO_BYTES } from '../../lifecycle/message.js'
 import { AGEING_RANK, byArrival, type Listed, stepOf } from '../../lifecycle/order.js'
 import { QueueStore } from '../../lifecycle/queue-store.js'
+import { awaitsFirstTry, maxKeyLengthOf } from '../../lifecycle/room.js'
 import type { Statements } from '../database.js'
 import { type QueueRow, SELECT_QUEUE, updateQueueRow } from './queue-row.js'
 import {
@@ -185,6 +186,7 @@ export class SqliteQueue extends QueueStore {
     const { keyQueues } = this
     if (keyQueues && !before) keyQueues.addAll()
     if (before && !keyQueues) before.removeAll()
+    if (changes.perKey?.maxLength) keyQueues?.addAllUntried()
   }
 
   /** A group that this transaction has removed still has its row. */
@@ -326,12 +328,13 @@ export class SqliteQueue extends QueueStore {
   protected insert(message: Message): void {
     this.statements.of(INSERT).run(...insertedValues(this.counters.id, message))
     if (message.state === 'ready') this.keyQueues?.add(message)
+    else if (maxKeyLengthOf(this.settings) !== null && awaitsFirstTry(message)) this.keyQueues?.addUntried(message)
     this.#updateNextDueAt(message)
   }
 
   /** SQLite updates its indexes itself, but not the places of the messages in their key queues. */
   protected detach(message: Message): void {
-    if (message.state === 'ready') this.keyQueues?.remove(message)
+    this.keyQueues?.remove(message)
   }
 
   protected attach(message: Message): void {

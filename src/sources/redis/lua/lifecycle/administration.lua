@@ -29,6 +29,7 @@ function Administration.stats_of(queue)
     oldestReadyAgeMs = oldest and math.max(0, now - math.floor(Message.arrived_at(oldest))) or 0,
     enqueuedTotal = queue[ENQUEUED],
     ackedTotal = queue[ACKED],
+    largestKeys = QueueStore.has(queue, HAS_KEY_QUEUES) and Backlogs.largest_keys(queue),
   }
   local totals = RARE_TOTALS
   for i, count in ipairs(call('HMGET', queue[QUEUE_KEY], unpack(totals))) do stats[totals[i] .. 'Total'] = tonumber(count or 0) end
@@ -126,7 +127,7 @@ end
 -- Makes all of these dead letters ready again, or none.
 function Administration.requeue_dead(queue, args)
   local letters, areDead = dead_letters_of(queue, args.ids)
-  local charge = { length = #letters, bytes = 0, replacedIds = {} }
+  local charge = { length = #letters, bytes = 0, coming = letters, replaced = {} }
   for _, message in ipairs(letters) do charge.bytes = charge.bytes + message.size end
   local oldest, refusal = Enqueueing.make_room(queue, charge)
   if refusal then return nil, refusal end

@@ -1,7 +1,7 @@
 -- Stores new messages, if there is room for them. A topic stores a copy in each of its groups.
 --
 -- A batch is a list of `NewMessage`s as `calls/requests.ts` sends them. A charge is the length and the size that a batch
--- adds to a queue, with the ids of the messages that it replaces.
+-- adds to a queue. It has the messages that it replaces by their ids, and under `perKey.maxLength` the `coming` ones.
 
 local function check_sizes(queue, batch)
   for _, source in ipairs(batch) do
@@ -38,10 +38,24 @@ local function addressed(queue, batch)
   return sources
 end
 
+-- The key and the size of the last message that a batch stores under each id.
+local function coming_of(batch, statuses, sizes)
+  local coming, byId = {}, {}
+  for i, source in ipairs(batch) do
+    local id = source.id
+    if sizes[id] and not byId[id] then
+      byId[id] = { size = sizes[id] }
+      coming[#coming + 1] = byId[id]
+    end
+    if statuses[i] ~= 'duplicate' then byId[id].meta = source.meta or '' end
+  end
+  return coming
+end
+
 -- Returns the status of each message of a batch, and the charge. `leavingId` is a message that leaves in the same step.
 -- A batch may have an id twice. The second message counts only with 'again'.
 local function charge_of(queue, batch, leavingId)
-  local statuses, charge, seen, sizes = {}, { length = 0, bytes = 0, replacedIds = {} }, {}, {}
+  local statuses, charge, seen, sizes = {}, { length = 0, bytes = 0, replaced = {} }, {}, {}
   for i, source in ipairs(batch) do
     local id, fate = source.id, 'duplicate'
     if sizes[id] and source.ifExists == 'again' then
@@ -50,7 +64,7 @@ local function charge_of(queue, batch, leavingId)
       local present = QueueStore.read(queue, id)
       if leavingId and present and is_freed_by(queue, leavingId, present) then present = nil end
       fate = fate_of(queue, source, present)
-      if fate == 'replaced' then sizes[id], charge.replacedIds[id] = present.size, true end
+      if fate == 'replaced' then sizes[id], charge.replaced[id] = present.size, present end
     end
     if fate == 'enqueued' then charge.length = charge.length + 1 end
     if fate ~= 'duplicate' then
@@ -59,30 +73,36 @@ local function charge_of(queue, batch, leavingId)
     end
     statuses[i], seen[id] = fate, true
   end
+  charge.coming = QueueStore.max_key_length(queue) and coming_of(batch, statuses, sizes)
   return statuses, charge
 end
 
 -- The limit that a queue of this length and size exceeds. A charge counts only against the limits that it adds to.
-local function exceeded_bound(limits, charge, length, bytes)
+function Enqueueing.exceeded_bound(limits, charge, length, bytes)
   if limits.maxLength and charge.length > 0 and length > limits.maxLength then return 'maxLength' end
   if limits.maxBytes and charge.bytes > 0 and bytes > limits.maxBytes then return 'maxBytes' end
+end
+
+-- The length of the queue. Also corrects its size, which may still count messages that the server has evicted.
+function Enqueueing.length_for_limits(queue)
+  local length = QueueStore.length(queue)
+  if length == 0 then queue[BYTES] = 0 end
+  return length
 end
 
 -- Detaches the oldest ready messages until a charge fits, if the queue may drop them. Returns them, and the refusal if the
 -- charge does not fit even so. The queue does not count the size of its ready messages, so only a try can tell.
 local function detach_oldest(queue, charge)
-  local limits, length, detached = QueueStore.settings(queue).limits, QueueStore.length(queue), {}
-  -- The size may still count messages that the server has evicted.
-  if length == 0 then queue[BYTES] = 0 end
+  local limits, length, detached = QueueStore.settings(queue).limits, Enqueueing.length_for_limits(queue), {}
   local bytes, mayDrop = queue[BYTES] + charge.bytes, limits.whenFull == 'dropOldest'
   length = length + charge.length
   -- A batch above a limit never fits, so detach nothing. Leave the ready messages out of the length, so that the refusal
   -- names the limit that dropping cannot meet.
-  if mayDrop and not next(charge.replacedIds) and exceeded_bound(limits, charge, charge.length, charge.bytes) then
+  if mayDrop and not next(charge.replaced) and Enqueueing.exceeded_bound(limits, charge, charge.length, charge.bytes) then
     mayDrop, length = false, length - call('ZCARD', queue[READY_KEY])
   end
   while true do
-    local bound = exceeded_bound(limits, charge, length, bytes)
+    local bound = Enqueueing.exceeded_bound(limits, charge, length, bytes)
     local member = bound and mayDrop and QueueStore.oldest_ready(queue)
     if not member then return detached, bound and { kind = 'full', key = queue[QUEUE_KEY], limit = bound, max = limits[bound] } end
     local message = QueueStore.message_of(queue, READY_KEY, member)
@@ -90,18 +110,24 @@ local function detach_oldest(queue, charge)
       QueueStore.detach(queue, message)
       detached[#detached + 1] = message
     end
-    if not (message and charge.replacedIds[message.id]) then length, bytes = length - 1, bytes - (message and message.size or 0) end
+    if not (message and charge.replaced[message.id]) then length, bytes = length - 1, bytes - (message and message.size or 0) end
   end
 end
 
 -- Makes room for a charge. Returns the detached messages for `drop_oldest`, or none and the refusal. With `isChecked` it
 -- refuses nothing. The messages that the batch replaces stay, because they leave anyway.
 function Enqueueing.make_room(queue, charge, isChecked)
+  if QueueStore.max_key_length(queue) then
+    local oldest, refusal = Room.plan_room_of_keys(queue, charge)
+    if refusal and not isChecked then return {}, refusal end
+    for _, message in ipairs(oldest) do QueueStore.detach(queue, message) end
+    return oldest
+  end
   if not QueueStore.has(queue, IS_BOUNDED) then return {} end
   local oldest, detached, refusal = {}, detach_oldest(queue, charge)
   if isChecked then refusal = nil end
   for _, message in ipairs(detached) do
-    if refusal or charge.replacedIds[message.id] then QueueStore.restore(queue, message) else oldest[#oldest + 1] = message end
+    if refusal or charge.replaced[message.id] then QueueStore.restore(queue, message) else oldest[#oldest + 1] = message end
   end
   return oldest, refusal
 end
@@ -146,13 +172,24 @@ local function store_all(queue, batch, statuses, oldest, exceededLimit)
   return isUsual and AS_USUAL or statuses
 end
 
--- Stores a batch that other queues get too. If it does not fit, only this queue loses it.
-local function store_copies(queue, copies)
-  local batch = addressed(queue, copies)
+local function store_or_reject(queue, batch)
   local statuses, charge = charge_of(queue, batch)
   local oldest, refusal = {}, check_sizes(queue, batch)
   if not refusal then oldest, refusal = Enqueueing.make_room(queue, charge) end
-  return store_all(queue, batch, statuses, oldest, refusal and refusal.limit)
+  return store_all(queue, batch, statuses, oldest, refusal and (refusal.fullKey and 'perKey.maxLength' or refusal.limit))
+end
+
+-- Stores a batch that other queues get too. If it does not fit, only this queue loses it.
+local function store_copies(queue, copies)
+  local batch = addressed(queue, copies)
+  if not QueueStore.max_key_length(queue) then return store_or_reject(queue, batch) end
+  -- One by one. Otherwise a full key would cost the other keys of the batch their messages.
+  local statuses, seen = {}, {}
+  for i, copy in ipairs(batch) do
+    local reply = (not seen[copy.id] or copy.ifExists == 'again') and store_or_reject(queue, { copy }) or { 'duplicate' }
+    statuses[i], seen[copy.id] = reply == AS_USUAL and 'enqueued' or reply[1], true
+  end
+  return statuses
 end
 
 -- The refusal if the user may not write to a group. A call does not declare their keys, so Redis has not checked them.
@@ -202,7 +239,12 @@ function Enqueueing.enqueue(queue, args)
 end
 
 local function check_room(queue, batch, leavingId)
+  if not (QueueStore.has(queue, IS_BOUNDED) or QueueStore.max_key_length(queue)) then return nil end
   local _, charge = charge_of(queue, batch, leavingId)
+  if charge.coming then
+    local _, refusal = Room.plan_room_of_keys(queue, charge, leavingId)
+    return refusal
+  end
   local detached, refusal = detach_oldest(queue, charge)
   for _, message in ipairs(detached) do QueueStore.restore(queue, message) end
   return refusal
@@ -216,7 +258,7 @@ function Enqueueing.plan_enqueue(queue, batch, leavingId)
   if QueueStore.has(queue, IS_TOPIC) then refusal = check_sizes(queue, batch) or check_groups(Transient.groups(queue))
   elseif not are_copies(batch) then
     batch = addressed(queue, batch)
-    refusal = check_sizes(queue, batch) or QueueStore.has(queue, IS_BOUNDED) and check_room(queue, batch, leavingId)
+    refusal = check_sizes(queue, batch) or check_room(queue, batch, leavingId)
   end
   if refusal then return nil, refusal end
   return function() Enqueueing.enqueue(queue, { batch = batch, isChecked = true }) end

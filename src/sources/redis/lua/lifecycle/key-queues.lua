@@ -38,6 +38,17 @@ local function write_key_queue(queue, keyQueue)
   call('HSET', key_for(queue, 'lines'), keyQueue.key, head .. keyQueue.front)
 end
 
+function KeyQueues.ready_in(record)
+  local _, ready = unpack_struct(KEY_QUEUE_LAYOUT, record)
+  return ready
+end
+
+-- How many messages of a key count in its key queue.
+function KeyQueues.length_of(queue, key)
+  local keyQueue = read_key_queue(queue, key)
+  return keyQueue.ready + keyQueue.claimed + keyQueue.waiting
+end
+
 local function rate_of_keys(queue)
   local rate = QueueStore.settings(queue).rate
   return rate and rate.perKey and rate
@@ -91,9 +102,10 @@ local function held_back_in(keyQueue) return keyQueue.front == '' and keyQueue.r
 
 -- Changes a key queue, and opens or closes it. `change` sets `front` to '' if another message may be the first now.
 local function change_key_queue(queue, keyQueue, change)
-  local gate, key = Gate.of(queue), keyQueue.key
+  local gate, key, oldReady = Gate.of(queue), keyQueue.key, keyQueue.ready
   local oldFront, oldTurn, oldDueAt, oldHeldBack = keyQueue.front, keyQueue.turn, keyQueue.dueAt, held_back_in(keyQueue)
   if change then change(keyQueue) end
+  if oldReady ~= keyQueue.ready and math.max(oldReady, keyQueue.ready) > 1 then Backlogs.note(queue, key, keyQueue.ready) end
   local isNeeded = arrange(queue, keyQueue)
   gate.heldBack = gate.heldBack + held_back_in(keyQueue) - oldHeldBack
   if oldFront ~= '' and oldFront ~= keyQueue.front then call('ZREM', key_for(queue, 'open'), open_member(key, oldFront)) end
@@ -124,7 +136,10 @@ end
 -- Counts a message that has left `message.leftSet`, and is now in another set or in none.
 function KeyQueues.move_in_key_queue(queue, message, set)
   local from, to = role_of(message, message.leftSet), role_of(message, set)
-  message.leftSet = nil
+  if message.deliveries == 0 and (message.leftSet == DELAYED_KEY or set == DELAYED_KEY) and QueueStore.max_key_length(queue) then
+    Room.move_untried(queue, message, message.leftSet, set)
+  end
+  message.leftSet, message.leftArrival = nil, nil
   -- A ready message that stays ready may have another position.
   if from == to and to ~= 'ready' then return end
   local key, entry = Message.key_of(message), entry_of(message)
@@ -230,7 +245,7 @@ end
 -- Makes the key queues of a queue anew from its messages, or only deletes them if its keys take no turns.
 function KeyQueues.recount(queue)
   local gate = Gate.of(queue)
-  for _, suffix in ipairs({ 'lines', 'keyed', 'open', 'opening' }) do call('UNLINK', key_for(queue, suffix)) end
+  for _, suffix in ipairs({ 'lines', 'keyed', 'open', 'opening', 'untried', 'backlogs' }) do call('UNLINK', key_for(queue, suffix)) end
   gate.turn, gate.heldBack, gate.timedKeyQueues = 0, 0, 0
   for _, set in ipairs(QueueStore.has(queue, HAS_KEY_QUEUES) and { READY_KEY, CLAIMED_KEY, DELAYED_KEY } or {}) do
     for _, member in ipairs(call('ZRANGE', queue[set], 0, -1)) do

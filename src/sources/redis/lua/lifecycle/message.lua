@@ -8,6 +8,7 @@
 --   more                 the fields that few messages have: ttl, errors, returns, log, cursor,
 --                        and of a dead letter reason, stack, attempts, at
 --   leftSet              the set that it has just left; not stored
+--   leftArrival          the arrival that it had there, if it has got a new one; not stored
 --   claim                the name of the claim that has just ended; not stored
 --
 -- The outcome of a message has only its id, its kind, `endedAt`, and the `detail`: a result or a reason.

@@ -63,6 +63,12 @@ function QueueStore.settings(queue)
   return queue.settings
 end
 
+-- The most messages of one key, or false.
+function QueueStore.max_key_length(queue)
+  local perKey = has(queue, HAS_KEY_QUEUES) and QueueStore.settings(queue).perKey
+  return perKey and perKey.maxLength or false
+end
+
 function QueueStore.instant_in(durationMs) return math.min(nowRoundedUp + durationMs, NEVER) end
 
 function QueueStore.update_next_due_at(queue, dueAt)
@@ -198,7 +204,7 @@ function QueueStore.arrive(queue, message, delayMs, isFollowUp)
   queue[LAST_ARRIVAL] = arrivedAt
   -- A clock that was set back must not make delays longer.
   if delayMs > 0 then arrivedAt = math.min(nowRoundedUp + delayMs + math.min(arrivedAt - now, 1000), NEVER) end
-  message.arrival = pack_struct(ARRIVAL_LAYOUT, arrivedAt)
+  message.leftArrival, message.arrival = message.arrival, pack_struct(ARRIVAL_LAYOUT, arrivedAt)
   QueueStore.write(queue, message)
   if isFollowUp then return QueueStore.restore_later(queue, message, FOLLOW_UP_DUE_AT) end
   if delayMs > 0 then return QueueStore.restore_later(queue, message, math.floor(arrivedAt)) end

@@ -27,6 +27,8 @@ local function check_changes(queue, changes)
   if not (changes.perKey or changes.rate) then return nil end
   local hasKeyQueues = QueueStore.has(queue, HAS_KEY_QUEUES)
   local count = hasKeyQueues and call('HLEN', QueueStore.key_for(queue, 'lines')) or QueueStore.length(queue)
+  local getsLimit = wanted.perKey and wanted.perKey.maxLength and not QueueStore.max_key_length(queue)
+  if getsLimit then count = math.max(count, call('ZCARD', queue[DELAYED_KEY])) end
   if count > MAX_ARRANGED then return { kind = 'order', setting = 'perKey', count = count, max = MAX_ARRANGED } end
 end
 
@@ -39,8 +41,10 @@ local function apply_claim_limits(queue, before, changes)
   if before.rate and not (settings.rate and settings.rate.perKey == before.rate.perKey) then
     call('UNLINK', QueueStore.key_for(queue, 'starts'))
   end
-  if hadKeyQueues ~= QueueStore.has(queue, HAS_KEY_QUEUES) then KeyQueues.recount(queue)
-  elseif hadKeyQueues and (changes.perKey or changes.rate) then KeyQueues.rearrange_key_queues(queue) end
+  if hadKeyQueues ~= QueueStore.has(queue, HAS_KEY_QUEUES) then return KeyQueues.recount(queue) end
+  if hadKeyQueues and (changes.perKey or changes.rate) then KeyQueues.rearrange_key_queues(queue) end
+  local hadKeyLimit = before.perKey and before.perKey.maxLength
+  if not hadKeyLimit ~= not QueueStore.max_key_length(queue) then Room.recount(queue) end
 end
 
 -- Stores the settings that the queue does not have yet. With `isReplacing`, stores all. Returns the refusal, if any.

@@ -141,6 +141,8 @@ end
 function Transient.begin_idle(queue)
   if holds_messages(queue) or QueueStore.has(queue, IS_PAUSED) then return end
   FollowUps.drop_check(queue)
+  -- An earlier release may have left entries there.
+  if QueueStore.has(queue, HAS_KEY_QUEUES) then call('UNLINK', QueueStore.key_for(queue, 'untried'), QueueStore.key_for(queue, 'backlogs')) end
   local outcomesMs = math.min(math.ceil(QueueStore.settings(queue).retention.outcomesMs), MAX_EXPIRY_MS) + 1000
   for _, key in ipairs({ queue[MESSAGES_KEY], queue[ENDED_KEY] }) do call('PEXPIRE', key, outcomesMs) end
   local historyMs = queue[HISTORY] and math.min(QueueStore.settings(queue).history.keepMs, MAX_EXPIRY_MS) or 0

@@ -8,6 +8,7 @@ local function module_of(verb)
   if verb == 'retry' then return Retrying end
   if verb == 'sweep' then return Upkeep end
   if verb == 'leave' then return Waiters end
+  if verb == 'length_of_key' then return Room end
   if verb == 'groups' or verb == 'remove_group' or verb == 'remove' or verb == 'begin_idle' then return Transient end
   if verb == 'read_settings' or verb == 'propose_settings' or verb == 'configure' then return Settings end
   if verb == 'explain' or verb == 'inspect' or verb == 'find_heads' then return Listings end

@@ -1,0 +1,135 @@
+-- Keeps each key within `perKey.maxLength`. `lifecycle/room.ts` explains the rules; the limits of the whole queue are in
+-- `enqueueing.lua`.
+--
+-- A key queue does not count the delayed messages that wait for their first try. `:untried` has them, by key and arrival. An
+-- earlier release leaves their entries behind. So a key that seems full checks its entries against `:delayed` first.
+
+local function untried_key(queue) return QueueStore.key_for(queue, 'untried') end
+
+local function range_of(key)
+  local prefix = Gate.prefix_of(key)
+  return '[' .. prefix, '(' .. prefix .. '\255\255\255', #prefix
+end
+
+-- Notes that a message has left `:delayed`, or has entered it, before its first try.
+function Room.move_untried(queue, message, from, to)
+  local key = Message.key_of(message)
+  if key == NO_KEY then return end
+  local prefix = Gate.prefix_of(key)
+  if from == DELAYED_KEY then call('ZREM', untried_key(queue), prefix .. (message.leftArrival or message.arrival) .. message.id) end
+  if to == DELAYED_KEY then call('ZADD', untried_key(queue), 0, prefix .. Message.member_of(message)) end
+end
+
+-- Makes `:untried` anew for a queue that has just got its limit, or only deletes it.
+function Room.recount(queue)
+  call('UNLINK', untried_key(queue))
+  for _, member in ipairs(QueueStore.max_key_length(queue) and call('ZRANGE', queue[DELAYED_KEY], 0, -1) or {}) do
+    local message = QueueStore.message_of(queue, DELAYED_KEY, member)
+    if message and message.deliveries == 0 then Room.move_untried(queue, message, nil, DELAYED_KEY) end
+  end
+end
+
+-- Deletes stale entries of a key, page by page, until a page has none. Those whose delay has ended come first.
+local function forget_stale(queue, key)
+  local from, to, prefixSize = range_of(key)
+  repeat
+    local entries, members, stale = call('ZRANGEBYLEX', untried_key(queue), from, to, 'LIMIT', 0, MAX_SEARCHED), {}, {}
+    for i, entry in ipairs(entries) do members[i] = sub(entry, prefixSize + 1) end
+    for i, dueAt in ipairs(members[1] and call('ZMSCORE', queue[DELAYED_KEY], unpack(members)) or {}) do
+      if not dueAt then stale[#stale + 1] = entries[i] end
+    end
+    if stale[1] then call('ZREM', untried_key(queue), unpack(stale)) end
+    from = entries[1] and '(' .. entries[#entries]
+  until not stale[1]
+end
+
+-- The length of a key. Up to `harmless`, it may include stale entries.
+local function length_of(queue, key, harmless)
+  local from, to = range_of(key)
+  local counted = KeyQueues.length_of(queue, key)
+  local untried = call('ZLEXCOUNT', untried_key(queue), from, to)
+  if untried == 0 or counted + untried <= harmless then return counted + untried end
+  forget_stale(queue, key)
+  return counted + call('ZLEXCOUNT', untried_key(queue), from, to)
+end
+
+function Room.length_of_key(queue, args) return { length = length_of(queue, args.key, 0) } end
+
+-- Returns a function that returns the ready messages of a key one by one, the oldest first. It merges the priorities.
+local function oldest_first(queue, key)
+  local start, to, prefixSize = range_of(key)
+  local function first(from, before)
+    return call('ZRANGEBYLEX', QueueStore.key_for(queue, 'keyed'), from, before, 'LIMIT', 0, 1)[1]
+  end
+  local function end_of_priority(entry) return '(' .. sub(entry, 1, prefixSize + 2) .. '\255' end
+  local function member_in(entry) return sub(entry, prefixSize + 3) end
+  local heads, entry = {}, first(start, to)
+  while entry do heads[#heads + 1], entry = entry, first(end_of_priority(entry), to) end
+  return function()
+    while heads[1] do
+      local at = 1
+      for i = 2, #heads do
+        if Message.arrived_at(member_in(heads[i])) < Message.arrived_at(member_in(heads[at])) then at = i end
+      end
+      local oldest = table.remove(heads, at)
+      heads[#heads + 1] = first('(' .. oldest, end_of_priority(oldest))
+      local message = QueueStore.message_of(queue, READY_KEY, member_in(oldest))
+      if message then return message end
+    end
+  end
+end
+
+-- The parts of a charge that belong to each key, in the order of the batch.
+local function shares_of(charge)
+  local shares, byKey = {}, {}
+  for _, message in ipairs(charge.coming) do
+    local key = Message.key_of(message)
+    local share = byKey[key] or { key = key, length = 0, bytes = 0 }
+    if not byKey[key] then shares[#shares + 1], byKey[key] = share, share end
+    share.length, share.bytes = share.length + 1, share.bytes + message.size
+  end
+  for _, message in pairs(charge.replaced) do
+    local share = byKey[Message.key_of(message)]
+    if share then share.length, share.bytes = share.length - 1, share.bytes - message.size end
+  end
+  return shares
+end
+
+-- Returns the messages that must leave for a charge, and the refusal if it does not fit. Moves no message.
+--
+-- `leavingId` is a claim that has left the sets and the size of the queue, but still counts in its key queue.
+function Room.plan_room_of_keys(queue, charge, leavingId)
+  local limits, max, shares = QueueStore.settings(queue).limits, QueueStore.max_key_length(queue), shares_of(charge)
+  local dropped, net, leavingKey = {}, { length = charge.length, bytes = charge.bytes }, nil
+  if leavingId then leavingKey = Message.key_in(call('HGET', queue[MESSAGES_KEY], leavingId)) end
+  local function drop_oldest_of(share)
+    if limits.whenFull ~= 'dropOldest' then return false end
+    share.next_oldest = share.next_oldest or oldest_first(queue, share.key)
+    local oldest
+    repeat oldest = share.next_oldest() until not (oldest and charge.replaced[oldest.id])
+    if not oldest then return false end
+    for _, each in ipairs({ share, net }) do each.length, each.bytes = each.length - 1, each.bytes - oldest.size end
+    dropped[#dropped + 1] = oldest
+    return true
+  end
+  local function refusal(limit, limitMax, key)
+    return { kind = 'full', key = queue[QUEUE_KEY], limit = limit, max = limitMax, fullKey = key }
+  end
+  for _, share in ipairs(shares) do
+    if share.key ~= NO_KEY and share.length > 0 then
+      local room = max + (leavingKey == share.key and 1 or 0)
+      local length = length_of(queue, share.key, room - share.length)
+      while length + share.length > room do
+        if not drop_oldest_of(share) then return dropped, refusal('maxLength', max, share.key) end
+      end
+    end
+  end
+  if not QueueStore.has(queue, IS_BOUNDED) then return dropped end
+  local length = Enqueueing.length_for_limits(queue)
+  local function exceeded_by(part) return Enqueueing.exceeded_bound(limits, part, length + net.length, queue[BYTES] + net.bytes) end
+  for _, share in ipairs(shares) do
+    while exceeded_by(share) and drop_oldest_of(share) do end
+  end
+  local bound = exceeded_by(net)
+  return dropped, bound and refusal(bound, limits[bound])
+end

@@ -2,7 +2,7 @@
  * What a queue shows of its messages: counters, listings, ends, and why a message is where it is.
  */
 
-/** How many reasons of failures a message keeps. */
+/** The stored errors. One more drops the oldest. @limit A message */
 export const ERRORS_KEPT = 10
 
 /** One call of `delivery.log()`. */

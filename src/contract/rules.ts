@@ -84,7 +84,10 @@ const perKeyRules = {
 
 const perKey = options(perKeyRules)
 
-/** The store remembers this many starts, for the queue or for each key. */
+/**
+ * The `limit` of a `rate`, because the store remembers each start. A larger one causes an `InvalidOptionError`.
+ * @limit A queue
+ */
 const MAX_STARTS = 10_000
 
 const rate = withGiven(

@@ -78,7 +78,10 @@ export interface Retention {
   readonly maxOutcomes: number
 }
 
-/** The largest number, and so the last in the order of delivery. */
+/**
+ * The largest `priority`, and so the last in the order of delivery. A larger one causes an `InvalidOptionError`.
+ * @limit A message
+ */
 export const MAX_PRIORITY = 65_535
 
 /** A setting as the table has it. A group names each of its fields, also an optional one. */

@@ -90,7 +90,7 @@ function chooseSchema(option: string | undefined, url = ''): string {
 
 /**
  * Returns one SQL statement that makes Millrace's schema, or brings it up to date. Put it into your own migrations if your
- * service's role cannot create tables. The statement may run any number of times, and beside running workers.
+ * service's role cannot create tables. The statement may run in a transaction, any number of times, and beside running workers.
  */
 export function postgresSchema(schema: string = DEFAULT_SCHEMA): string {
   schemaName(schema, 'schema')

@@ -15,8 +15,8 @@ export type FindingCode =
    */
   | 'stuck'
   /**
-   * A message has become a dead letter in the last hour, or three attempts have failed whose messages wait for a retry. A warning
-   * while the trouble is fresh, and an alarm if at least half of the ending messages die.
+   * A message has become a dead letter in the last hour. Or three messages wait for a retry, or one waits after three failures. A
+   * warning while the trouble is fresh, and an alarm if at least half of the ending messages die.
    */
   | 'failing'
   /** The queue or one of its keys is paused. A warning if messages wait, and otherwise a note. */

@@ -14,6 +14,7 @@
  *   store.ts       opens a backend and its queues, and closes them whatever happens
  *   confirm.ts     asks before a change
  *   output.ts      text for people, plain text for pipes, JSON
+ *   progress.ts    shows how far a long verb is
  *   remedy.ts      makes a line to copy of a remedy
  */
 import { isUtf8 } from 'node:buffer'

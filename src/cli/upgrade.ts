@@ -2,7 +2,8 @@ import { shellWord } from '../contract/safe-text.js'
 import type { Backend } from '../index.js'
 import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
 import { isConfirmed } from './confirm.js'
-import { CLEAR_LINE, type OutputOptions, print, table } from './output.js'
+import { type OutputOptions, print, table } from './output.js'
+import { ProgressLine } from './progress.js'
 import { URLS } from './store.js'
 
 const INTERRUPTED = '\nInterrupted. Nothing is lost. Run the upgrade again: it counts and converts what is left.\n'
@@ -25,9 +26,10 @@ export async function upgradeStore(backend: Backend, options: Options): Promise<
   }
   if (!options.yes) await checkNoOtherQueue(backend, plan)
   options.signal.addEventListener('abort', () => process.stderr.write(INTERRUPTED))
-  const upgraded = await upgrade(backend, { onProgress: progressLines() }).finally(() => {
-    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE)
-  })
+  const line = new ProgressLine()
+  const onProgress = ({ queue, done, total }: UpgradeProgress): void =>
+    line.show(`${done} of ${total} converted (${shellWord(queue)})`, done, total)
+  const upgraded = await upgrade(backend, { onProgress }).finally(() => line.clear())
   // Another process may have upgraded the store in the meantime.
   const result = upgraded ?? { ...plan, renamed: 0 }
   print(result, options, () => resultOf(result))
@@ -62,16 +64,4 @@ function resultOf({ to, renamed }: Upgraded): string {
   const ids =
     renamed > 0 ? ` Old messages with ~old behind their id, because a newer one had taken it: ${renamed}.` : ''
   return `The store has format ${to} now.${ids}`
-}
-
-/** Rewrites one line at a terminal. Writes a line for each tenth into a log. */
-function progressLines(): (progress: UpgradeProgress) => void {
-  let shownTenths = -1
-  return ({ queue, done, total }) => {
-    const line = `${done} of ${total} converted (${shellWord(queue)})`
-    const tenths = total === 0 ? 10 : Math.floor((10 * done) / total)
-    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + line)
-    else if (tenths > shownTenths) process.stderr.write(`${line}\n`)
-    shownTenths = tenths
-  }
 }

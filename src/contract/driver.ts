@@ -18,6 +18,7 @@
  * Instants are epoch milliseconds by the store's clock. Durations are milliseconds.
  */
 import type { Observable, SchedulerLike } from 'rxjs'
+import type { ExportedMessage, ExportedQueue, ExportSelection, ImportBatch } from './copying.js'
 import type { DriverFeatures } from './features.js'
 import type { Hint } from './hints.js'
 import type {
@@ -52,6 +53,7 @@ import type {
 } from './requests.js'
 import type { SharedSettings } from './settings.js'
 
+export * from './copying.js'
 export * from './features.js'
 export type * from './hints.js'
 export * from './listings.js'
@@ -214,6 +216,11 @@ export interface QueueDriver {
    * delayed, claimed or dead, so a repeat needs no token. Consumers that wait must still get the hints of later messages.
    */
   remove?(): Promise<boolean>
+  /** `millrace copy` needs this verb and the next two. An export changes nothing in the store, not even what is due. */
+  exportQueue?(): Promise<ExportedQueue>
+  exportMessages?(selection: ExportSelection): Promise<Paged<ExportedMessage>>
+  /** Stores messages as they are, past all limits and without upkeep. Skips those that the queue has, so a repeat needs no token. */
+  importMessages?(batch: ImportBatch): Promise<void>
   /** Present if `features.ownTransactions` is true. */
   readonly ownTransaction?: OwnTransaction
   /** Present if `features.asyncTransactions` is true. */

@@ -119,6 +119,9 @@ const VERBS: Readonly<Record<Verb, true>> = {
   groups: true,
   removeGroup: true,
   remove: true,
+  exportQueue: true,
+  exportMessages: true,
+  importMessages: true,
   close: true,
 }
 

@@ -129,6 +129,11 @@ export abstract class BaseDriver {
     return bytes
   }
 
+  protected checkOpen(): void {
+    const error = this.closedError()
+    if (error) throw error
+  }
+
   /** The error for a request after the close. `undefined` while the driver is open. */
   protected closedError(): ClosedError | undefined {
     if (!this.backend.isOpen) return this.backend.closedError()

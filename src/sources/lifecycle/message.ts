@@ -162,7 +162,10 @@ export function newMessage(source: AllFields<NewMessage, Kept | Used>, now: numb
 }
 
 /** When a ready message expires. The first claim ends a time to live, but not the timeout of a request. */
-export function expiryOf({ id, enqueuedAt, arrivedAt, deliveryCount, ttlMs = NEVER }: Message): number {
+export function expiryOf(
+  message: Pick<Message, 'id' | 'enqueuedAt' | 'arrivedAt' | 'deliveryCount'> & Partial<Pick<Message, 'ttlMs'>>,
+): number {
+  const { id, enqueuedAt, arrivedAt, deliveryCount, ttlMs = NEVER } = message
   if (isRequest(id)) return enqueuedAt + timeoutOf(id)
   return deliveryCount > 0 ? NEVER : arrivedAt + ttlMs
 }

@@ -119,6 +119,14 @@ export abstract class QueueStore extends QueueStorage {
     this.#updateKeyQueue(message)
   }
 
+  /** Stores a message of another store, in its state. Its id must be free. */
+  adopt(message: Message): void {
+    if (message.state === 'ready') this.#makeReady(message)
+    countMessage(this.counters, message, 1)
+    this.insert(message)
+    this.#updateKeyQueue(message)
+  }
+
   /** Hands a ready message to a consumer. */
   claim(message: Message, claim: ClaimRecord, leaseMs: number): void {
     const { rate } = this.settings

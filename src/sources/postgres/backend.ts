@@ -7,6 +7,7 @@
  *   transactions/  enqueues and acks inside the transactions of callers
  *   connection/    the pool, the listener, errors, and the check of the format
  *   find-heads.ts  searches for the runs that are not in the index
+ *   copying.ts     reads a queue for `millrace copy`
  *   url.ts         checks the caller's URL, and url-warnings.ts its parameters
  *   hints.ts       wakes the consumers of all processes
  */
@@ -14,9 +15,14 @@ import type { Observable } from 'rxjs'
 import { REAL_CLOCK } from '../../contract/clock.js'
 import type {
   DriverFeatures,
+  ExportedMessage,
+  ExportedQueue,
+  ExportSelection,
   FoundHeads,
   HeadSearch,
   Hint,
+  ImportBatch,
+  Paged,
   QueueDriver,
   ServerAddress,
   StoredMessage,
@@ -24,9 +30,11 @@ import type {
 import { BaseBackend } from '../backend/base-backend.js'
 import { waitInClose } from '../backend/store-clock.js'
 import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
+import { importMessages } from '../lifecycle/copying.js'
 import { Database } from './connection/database.js'
 import type { Target } from './connection/target.js'
 import { fromText } from './copy/rows.js'
+import { checkImport, exportMessages, exportQueue } from './copying.js'
 import { findHeads } from './find-heads.js'
 import { PostgresHints } from './hints.js'
 import { Runner } from './steps/runner.js'
@@ -76,8 +84,7 @@ class PostgresDriver extends StoreDriver {
   ) {
     super(runner.queue, backend)
     this.asyncTransactions = new Within(runner, database, (batch) => {
-      const error = this.closedError()
-      if (error) throw error
+      this.checkOpen()
       this.checkBatch(batch)
     })
   }
@@ -86,6 +93,22 @@ class PostgresDriver extends StoreDriver {
     // A step waits for the earlier calls, and takes over the inbox.
     if (search.after === undefined) await this.usedBytes()
     return findHeads(this.database, this.queue, state, search)
+  }
+
+  async exportQueue(): Promise<ExportedQueue> {
+    this.checkOpen()
+    return exportQueue(this.database, this.queue)
+  }
+
+  async exportMessages(selection: ExportSelection): Promise<Paged<ExportedMessage>> {
+    this.checkOpen()
+    return exportMessages(this.database, this.queue, selection)
+  }
+
+  async importMessages(batch: ImportBatch): Promise<void> {
+    this.checkOpen()
+    await checkImport(this.database)
+    return this.runner.run(this.queue, (queue) => importMessages(queue, batch))
   }
 }
 

@@ -9,7 +9,7 @@ import type { Database } from './connection/database.js'
 import { fromText, toText } from './copy/rows.js'
 
 /** The columns of `positionIn`, and a condition that lets the search use an index. */
-const LISTS = {
+export const LISTS = {
   ready: { columns: ['rank', 'place', 'arrival'], condition: 'true' },
   delayed: { columns: ['due_at', 'arrival'], condition: 'due_at IS NOT NULL' },
   claimed: { columns: ['fence'], condition: 'due_at IS NOT NULL' },

@@ -5,12 +5,17 @@ import type {
   CancelReply,
   ClaimRequest,
   EnqueueStatus,
+  ExportedMessage,
+  ExportedQueue,
+  ExportSelection,
   FoundHeads,
   HeadSearch,
   Hint,
   HistoryPage,
+  ImportBatch,
   NewMessage,
   Page,
+  Paged,
   PagedHistory,
   PurgeState,
   QueueDriver,
@@ -29,6 +34,7 @@ import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import { type BaseBackend, BaseDriver } from '../backend/base-backend.js'
 import { warnOfOldFormat } from '../backend/old-format.js'
 import { Batcher, type Call, type ScriptStep } from './calls/batcher.js'
+import * as copying from './calls/copying.js'
 import * as listings from './calls/listings.js'
 import { refusalIn } from './calls/refusals.js'
 import * as replies from './calls/replies.js'
@@ -248,6 +254,18 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...generalStep('remove'), decode: (reply) => fieldIn(reply, 'isRemoved') === 1 })
   }
 
+  exportQueue(): Promise<ExportedQueue> {
+    return copying.exportQueue(this.#requestAlone)
+  }
+
+  exportMessages(selection: ExportSelection): Promise<Paged<ExportedMessage>> {
+    return copying.exportMessages(this.#requestAlone, selection)
+  }
+
+  importMessages(batch: ImportBatch): Promise<void> {
+    return copying.importMessages(this.#requestAlone, batch)
+  }
+
   /** Lets the server delete the queue later if it has no messages. Waits a moment for the replies that are on their way. */
   override async close(): Promise<void> {
     const mayExpire = this.#isUser && this.#batcher.isOpened && !this.#batcher.isTransient
@@ -325,6 +343,11 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
       queues.find((queue) => key.startsWith(`${this.#host.prefixOf(queue)}:`)) ?? this.queue
     const error = refusalIn(reply, queueOf)
     return error ? { state: 'refused', error } : { state: textIn(reply) as SettleState }
+  }
+
+  readonly #requestAlone = async <T>(step: ScriptStep<T>): Promise<T> => {
+    this.checkOpen()
+    return new Batcher(this.#batcher.queue, this.#host.call).run(step)
   }
 
   #request<T>(step: ScriptStep<T>): Promise<T> {

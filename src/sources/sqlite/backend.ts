@@ -1,10 +1,39 @@
-import type { DriverFeatures, QueueDriver } from '../../contract/driver.js'
+import type {
+  DriverFeatures,
+  ExportedMessage,
+  ExportedQueue,
+  ExportSelection,
+  ImportBatch,
+  Paged,
+  QueueDriver,
+} from '../../contract/driver.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
+import { importMessages } from '../lifecycle/copying.js'
 import { Connection, type Durability, isInMemory, type Target } from './connection.js'
+import { exportMessages, exportQueue } from './copying.js'
 import { GroupCommit } from './group-commit.js'
 import { SqliteHints } from './hints.js'
 import { ownTransactionOf } from './own-transaction.js'
+
+class SqliteDriver extends StoreDriver {
+  declare readonly runner: SqliteBackend
+
+  async exportQueue(): Promise<ExportedQueue> {
+    this.checkOpen()
+    return exportQueue(this.runner.connection, this.queue)
+  }
+
+  async exportMessages(selection: ExportSelection): Promise<Paged<ExportedMessage>> {
+    this.checkOpen()
+    return exportMessages(this.runner.connection, this.queue, selection)
+  }
+
+  async importMessages(batch: ImportBatch): Promise<void> {
+    this.checkOpen()
+    return this.runner.run(this.queue, (queue) => importMessages(queue, batch))
+  }
+}
 
 /** The queues in one file. Opens the file at first use, and closes it with the last queue. */
 export class SqliteBackend extends BaseBackend implements StepRunner {
@@ -35,7 +64,7 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
   }
 
   protected createDriver(queue: string): QueueDriver {
-    const driver = new StoreDriver(queue, this)
+    const driver = new SqliteDriver(queue, this)
     if (!this.features.ownTransactions) return driver
     return Object.assign(driver, { ownTransaction: ownTransactionOf(queue, this.connection) })
   }

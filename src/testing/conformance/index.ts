@@ -24,6 +24,7 @@ import { logs } from './consumers/logs.js'
 import { settling } from './consumers/settling.js'
 import { waiting } from './consumers/waiting.js'
 import { claimLimits } from './driver/claim-limits.js'
+import { copying } from './driver/copying.js'
 import { featureFlags } from './driver/feature-flags.js'
 import { lifecycle } from './driver/lifecycle.js'
 import { lifecycleRules } from './driver/lifecycle-rules.js'
@@ -81,7 +82,7 @@ export function conformance(options: ConformanceOptions): void {
 
 /** The concerns, by their folder. */
 const PARTS: Readonly<Record<string, readonly Concern[]>> = {
-  driver: [lifecycle, lifecycleRules, requests, claimLimits, featureFlags],
+  driver: [lifecycle, lifecycleRules, requests, claimLimits, copying, featureFlags],
   messages: [
     basics,
     enqueueing,

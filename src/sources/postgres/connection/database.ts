@@ -24,6 +24,8 @@ import { TimeLimit } from './time-limit.js'
 /** The server ends a client that is silent for so long in a transaction, because the client may hold the lock of a queue. */
 const FROZEN_MS = 2_000
 const MAX_FROZEN_MS = 32_000
+/** A table that was just filled has no statistics. The planner would sort the whole queue for each page. */
+const BEGIN_READ = 'BEGIN READ ONLY; SET LOCAL enable_sort = off; SET LOCAL enable_seqscan = off; SET LOCAL jit = off'
 
 export class Database {
   /** The quoted name. */
@@ -60,6 +62,17 @@ export class Database {
     return this.#sessions.use(async (session) =>
       (await inspect(session, this.schemaName)) > 0 ? session.select(call, []) : [],
     )
+  }
+
+  /** As `selectIfPresent`, for a statement that the server lets write nothing. */
+  readIfPresent(statement: string, values: readonly string[]): Promise<string[]> {
+    return this.#sessions.use(async (session) => {
+      if ((await inspect(session, this.schemaName)) === 0) return []
+      await session.query(BEGIN_READ)
+      const rows = await session.query(statement, values)
+      await session.query('COMMIT')
+      return rows
+    })
   }
 
   /** As the procedure `store`, the transaction frees its locks first, and then waits for the disk. */

@@ -201,6 +201,12 @@ export class ExactCopy extends QueueCopy {
     return { ...super.conditionOf(id, before), token: before?.message.claim?.token }
   }
 
+  /** A message from another store is older than this call. */
+  protected override columnsOf(message: Message, before: Row | undefined): Fields {
+    const instants = before ? undefined : { enqueued_at: message.enqueuedAt, ended_at: message.ending?.at }
+    return Object.assign(super.columnsOf(message, before), instants)
+  }
+
   protected override detach(message: Message): void {
     super.detach(message)
     this.#lists.remove(message)

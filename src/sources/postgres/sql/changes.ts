@@ -14,7 +14,7 @@ function rowsOf(list: string): string {
   return `jsonb_to_recordset(c->'${list}') r(id text, state text, key text, priority int, size int, attempt int, deliveries int,
         can_expire boolean, token text, fence bigint, consumer text, claimed_at bigint, is_at_most_once boolean,
         arrived_at bigint, arrives_in bigint, arrival bigint, nth_arrival int, due_at bigint, due_in bigint, nth_end int,
-        details text, payload text, result text)`
+        enqueued_at bigint, ended_at bigint, details text, payload text, result text)`
 }
 
 const ARRIVED_AT = `CASE WHEN r.arrives_in IS NULL THEN r.arrived_at WHEN r.arrives_in = 0 THEN s.latest_arrival_at
@@ -32,7 +32,7 @@ const VALUES = `s.version, r.state, r.key, r.priority, r.size, r.attempt, r.deli
         ${rankAndPlace('r.priority', ARRIVED_AT)},
         CASE WHEN r.due_in IS NULL THEN r.due_at ELSE least(called_at + r.due_in, ${LAST_INSTANT}) END,
         r.nth_end + CASE WHEN r.state = 'dead' THEN before.deaths ELSE before.ends END,
-        CASE WHEN r.nth_end > 0 THEN s.written_at END`
+        CASE WHEN r.nth_end > 0 THEN coalesce(r.ended_at, s.written_at) END`
 
 /** Ends a statement that writes rows, and makes sure that later searches find each row. */
 const KEEP_FINDABLE = `RETURNING m.state, m.due_at, ARRAY[m.rank, m.place, m.arrival] AS pos
@@ -102,7 +102,7 @@ BEGIN
   IF jsonb_exists(c, 'inserts') THEN
     FOR written IN
       INSERT INTO messages AS m (queue, id, enqueued_at, payload, ${COLUMNS})
-      SELECT s.queue, r.id, called_at, decode(r.payload, 'base64'), ${VALUES}
+      SELECT s.queue, r.id, coalesce(r.enqueued_at, called_at), decode(r.payload, 'base64'), ${VALUES}
       FROM ${rowsOf('inserts')} ${KEEP_FINDABLE}
   END IF;
   IF jsonb_exists(c, 'finished') THEN

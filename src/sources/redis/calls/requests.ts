@@ -113,7 +113,7 @@ type Sent =
   | 'isCopy'
 
 /** A message for the script. */
-function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object {
+export function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object {
   const { bytes, key: _, headers, delayMs, ttlMs, ...others } = message
   return Object.assign(others, {
     payload: attach(bytes),
@@ -203,7 +203,7 @@ function commandOf(command: SettleCommand, keysAt: (queue: string) => number, at
 }
 
 /** Each line as JSON. The escape keeps `countLostLeases`, also that of earlier releases, from taking a line for a reason. */
-function logOf({ lines, written }: NewLines): object {
+export function logOf({ lines, written }: NewLines): object {
   return { written, lines: lines.map((line) => JSON.stringify(line).replaceAll('the lease', 'the\\u0020lease')) }
 }
 

@@ -3,7 +3,7 @@
  * nothing at run time, and each use of a list or an object makes a new table.
  */
 import { CEILINGS, LOG_LINES_KEPT } from '../../../contract/ceilings.js'
-import { ERRORS_KEPT } from '../../../contract/driver.js'
+import { ERRORS_KEPT, EXPORT_PAGE_BYTES, EXPORTED_STATES } from '../../../contract/driver.js'
 import { FOLLOW_UP, REQUEST } from '../../../contract/names.js'
 import { DEFAULT_SETTINGS, SETTING_NAMES } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
@@ -179,6 +179,8 @@ export const CONSTANTS = {
   /** Each process that waits on a queue gets all its hints. So they carry only short results. */
   MAX_HINTED_BYTES: 1_024,
   MAX_PAGE_BYTES: PAGE_BYTES,
+  EXPORT_PAGE_BYTES,
+  EXPORTED_STATES,
   /** Redis accepts no expiry that is much longer. */
   MAX_EXPIRY_MS: 1e13,
   ANSWERS_KEPT_MS: 7_200_000,

@@ -15,10 +15,13 @@
 local queue, session = ownQueue, ARGV[1]
 local firstStep = ARGV[4] == 'verify' and 6 or 4
 local firstVerb = ARGV[firstStep]
-local isEnqueue = firstVerb == 'fast_enqueue' or firstVerb == 'enqueue'
+local isEnqueue = firstVerb == 'fast_enqueue' or firstVerb == 'enqueue' or firstVerb == 'import_messages'
 
 local refusal = queue[VERSION] ~= FORMAT and Format.check(queue) or firstStep > 4 and Access.verify(queue, ARGV[5])
 if refusal then return Wire.refuse(refusal) end
+
+-- An export has a call of its own, which writes nothing.
+if firstVerb == 'export_queue' or firstVerb == 'export_messages' then return { (Verbs.run(queue, firstVerb, firstStep + 3)) } end
 
 local storedFloor, storedSeq = 0, -1
 if storedAnswers then storedFloor, storedSeq = unpack_struct(ANSWERS_LAYOUT, storedAnswers) end
@@ -39,7 +42,7 @@ if queue[VERSION] == 0 and not isShowing then
   if refusal then return Wire.refuse(refusal) end
 end
 
-if queue[NEXT_DUE_AT] <= now and firstVerb ~= 'sweep' then
+if queue[NEXT_DUE_AT] <= now and firstVerb ~= 'sweep' and firstVerb ~= 'import_messages' then
   Upkeep.catch_up(queue, isEnqueue and tonumber(ARGV[firstStep + 1]) > storedSeq)
 end
 
@@ -82,7 +85,7 @@ if isShowing or queue.isRemoved then return replies end
 
 -- An enqueue that has made no message ready may not have written yet. After this delete, a full server stores its answer.
 if isEnqueue and not queue[MADE_READY] then call('HDEL', queue[QUEUE_KEY], '') end
-if queue[TIDY_AT] <= now then Upkeep.tidy(queue) end
+if queue[TIDY_AT] <= now and firstVerb ~= 'import_messages' then Upkeep.tidy(queue) end
 if queue.others then
   for _, other in pairs(queue.others) do save_queue(other) end
 end

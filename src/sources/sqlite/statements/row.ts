@@ -31,6 +31,7 @@ const INSERTED = [
 ]
 export const INSERT = `INSERT INTO millrace_messages (${INSERTED}) VALUES (${INSERTED.map(() => '?')})`
 
+const SELECT_SEQ = 'SELECT seq FROM millrace_messages WHERE queue = ? AND id = ?'
 /** Makes a message ready or delayed. */
 const WAIT = `UPDATE millrace_messages SET state = ?, dueAt = ?, arrivedAt = ?, arrival = ?, rank = ?, place = ?,
   ttlMs = ?, attempt = ?, deliveryCount = ?, returns = ?, errors = ?, progress = NULL, stack = NULL WHERE seq = ?`
@@ -77,6 +78,16 @@ export function insertedValues(queue: number, message: KnownMessage): Value[] {
   const { id, priority, enqueuedAt, size, whenExpired, key = null, headers, bytes } = message
   const text = headers ? JSON.stringify(headers) : null
   return [queue, id, priority, enqueuedAt, size, whenExpired, key, text, bytes, ...waitingValues(message)]
+}
+
+/** `INSERT` writes the columns of a waiting message. A message from another store may have more. */
+export function completeRow(statements: Statements, queue: number, message: Message): void {
+  const { id, claim, ending, log, cursor } = message
+  if (!(claim || ending || log || cursor)) return
+  const seq = statements.row(SELECT_SEQ, queue, id)?.[0] as number
+  update(statements, { ...message, seq })
+  if (log) statements.of(SET_LOG).run(JSON.stringify(log), seq)
+  if (cursor) statements.of(SET_CURSOR).run(JSON.stringify(cursor), seq)
 }
 
 function waitingValues(message: Message): Value[] {

@@ -10,15 +10,15 @@ import { AGEING_RANK, byArrival, type Listed, stepOf } from '../../lifecycle/ord
 import { QueueStore } from '../../lifecycle/queue-store.js'
 import { awaitsFirstTry, maxKeyLengthOf } from '../../lifecycle/room.js'
 import type { Statements } from '../database.js'
+import { LISTINGS, RECORD_LISTINGS } from './listings.js'
 import { type QueueRow, SELECT_QUEUE, updateQueueRow } from './queue-row.js'
 import {
+  completeRow,
   END_LIVE_CLAIM,
   INSERT,
   insertedValues,
   messageOf,
-  READ_ANY,
   READ_RECORD,
-  READ_WAITING,
   STATES,
   type StoredRow,
   update,
@@ -79,32 +79,6 @@ const RECLAIMS_KEPT = 1_000
 const FORGET_SLACK = 1 / 100
 
 type OldestOutcome = readonly [id: string, endNumber: number, endedAt: number]
-
-interface Listing {
-  readonly first: string
-  readonly behind: string
-}
-
-const LISTINGS = listings(READ_WAITING, READ_ANY)
-/** Without the payloads. */
-const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
-
-/** The statements that read the messages of each state in order. */
-function listings(readWaiting: string, readAny: string): Readonly<Record<Listed, Listing>> {
-  return {
-    ready: listing('state = 0', ['rank', 'place', 'arrival'], readWaiting),
-    delayed: listing('state = 1 AND dueAt IS NOT NULL', ['dueAt', 'arrival'], readWaiting),
-    claimed: listing('state = 2 AND dueAt IS NOT NULL', ['fence'], readAny),
-    dead: listing('state = 3', ['endNumber'], readAny),
-  }
-}
-
-function listing(condition: string, order: readonly string[], read: string): Listing {
-  const select = `${read} WHERE queue = ? AND ${condition}`
-  // With `LIMIT ?` SQLite would plan the statement again for each value. It does not for an expression.
-  const rest = `ORDER BY ${order} LIMIT +?`
-  return { first: `${select} ${rest}`, behind: `${select} AND (${order}) > (${order.map(() => '?')}) ${rest}` }
-}
 
 /** One queue during one transaction. Reads the row of the queue at the start, and writes it at the end. */
 export class SqliteQueue extends QueueStore {
@@ -323,6 +297,11 @@ export class SqliteQueue extends QueueStore {
       (this.#isNew && !isChanged) ||
       (!this.exists && counters.enqueued === 0 && (this.#isRemoved || isGroup(this.name)))
     if (this.#isBlank) statements.of(DELETE_QUEUE).run(counters.id)
+  }
+
+  override adopt(message: Message): void {
+    super.adopt(message)
+    completeRow(this.statements, this.counters.id, message)
   }
 
   protected insert(message: Message): void {

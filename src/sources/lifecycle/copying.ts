@@ -1,0 +1,105 @@
+/**
+ * Converts messages for another store, and takes in those of another store.
+ *
+ * An import passes no limit and does no upkeep, so the queue holds exactly what the source holds.
+ */
+import { sizeOf } from '../../contract/ceilings.js'
+import type { ExportedMessage, ExportedQueue, ExportedState, ImportBatch, Paged } from '../../contract/driver.js'
+import type { AllFields } from '../../contract/options.js'
+import { newSecret } from '../../contract/secret.js'
+import type { Counters } from './counters.js'
+import { planFollowUpCheck } from './follow-ups.js'
+import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER } from './message.js'
+import { positionIn } from './order.js'
+import type { QueueStore } from './queue-store.js'
+
+type Content = 'id' | 'state' | 'bytes' | 'priority' | 'key' | 'headers' | 'ttlMs' | 'whenExpired' | 'log' | 'cursor'
+type Life =
+  | 'enqueuedAt'
+  | 'arrivedAt'
+  | 'dueAt'
+  | 'attempt'
+  | 'deliveryCount'
+  | 'returns'
+  | 'errors'
+  | 'claim'
+  | 'ending'
+/** The import works these out. */
+type Derived = 'size' | 'arrival' | 'rank' | 'place'
+
+export function exportCounters(counters: Readonly<Counters>): Pick<ExportedQueue, 'fence' | 'counts' | 'handled'> {
+  const { fence, claimed, delayed, ready, dead, acked, forwarded } = counters
+  return { fence, counts: { claimed, delayed, ready, dead }, handled: acked + forwarded }
+}
+
+/** Leaves out outcomes. Only an empty page of a state is its last. */
+export function exportPage(messages: readonly Message[], state?: ExportedState): Paged<ExportedMessage> {
+  const last = messages.at(-1)
+  const items = messages.filter((message) => !isOutcome(message)).map(exportMessage)
+  return { items, ...(state && last && { next: positionIn(state, last).join(':') }) }
+}
+
+function exportMessage(message: AllFields<Message, Content | Life | Derived>): ExportedMessage {
+  const { id, bytes, priority, key, headers, ttlMs, whenExpired, enqueuedAt, arrivedAt } = message
+  const { attempt, deliveryCount, returns, errors, log, cursor, claim, ending } = message
+  const state = message.state as ExportedState
+  return {
+    ...{ id, state, bytes, priority, key, headers, ttlMs, whenExpired, enqueuedAt, arrivedAt },
+    ...{ attempt, deliveryCount, returns, errors },
+    dueAt: state === 'delayed' || state === 'claimed' ? message.dueAt : undefined,
+    log: log?.lines,
+    cursor: cursor && Buffer.from(cursor.json),
+    claim: claim && { isAtMostOnce: claim.isAtMostOnce, isCancelRequested: claim.isCancelRequested },
+    death: ending && {
+      at: ending.at,
+      reason: ending.reason ?? '',
+      attempts: ending.attempts ?? 0,
+      stack: ending.stack,
+    },
+  }
+}
+
+/** Stores each message that the queue does not have yet. */
+export function importMessages(queue: QueueStore, { messages, fence }: ImportBatch): void {
+  const { counters } = queue
+  counters.fence = Math.max(counters.fence, fence)
+  for (const exported of messages) {
+    const present = queue.read(exported.id)
+    if (present && !isOutcome(present)) continue
+    if (present) queue.forget(present)
+    counters.enqueued += 1
+    // New messages must come behind this one, also if the clock of its store was ahead.
+    if (exported.state === 'ready') counters.latestArrivalAt = Math.max(counters.latestArrivalAt, exported.arrivedAt)
+    if (exported.dueAt === FOLLOW_UP_DUE_AT) planFollowUpCheck(queue)
+    queue.adopt(messageOf(queue, exported))
+    queue.changes.isReady = true
+  }
+}
+
+function messageOf(queue: QueueStore, exported: ExportedMessage): Message {
+  const { counters, now } = queue
+  const { key, headers, ttlMs, dueAt = NEVER, log, cursor, claim, death, ...fields } = exported
+  const message: Message = {
+    ...{ ...fields, key, headers, ttlMs },
+    ...{ size: sizeOf({ bytes: fields.bytes, ...(headers && { headers }) }), rank: 0, place: 0 },
+    arrival: ++counters.arrivals,
+    // No consumer of this store holds the claim. So the next upkeep ends it, by the usual rules.
+    dueAt: claim ? Math.min(dueAt, now) : dueAt,
+    claim: undefined,
+    ending: death && { ...death, number: ++counters.deaths },
+    log: log && { lines: log, fence: 0, written: 0 },
+    cursor: cursor && { json: Buffer.from(cursor).toString(), fence: 0, written: 0 },
+  }
+  message.claim = claim && { ...claim, ...newHolder(queue, message) }
+  return message
+}
+
+function newHolder(queue: QueueStore, message: Message): Omit<ClaimRecord, 'isAtMostOnce' | 'isCancelRequested'> {
+  const fence = ++queue.counters.fence
+  const token = queue.newToken(newSecret(), message)
+  return { token, fence, claimedAt: queue.now, consumer: 'copy', progress: undefined }
+}
+
+function isOutcome({ state, ending }: Message): boolean {
+  return ending !== undefined && state !== 'dead'
+}

@@ -1,0 +1,78 @@
+/**
+ * Reads a queue for `millrace copy`.
+ *
+ * A step would migrate the schema and take the inbox over. These statements run in a read-only transaction, and are no functions of
+ * the schema. So they also work on a schema of an earlier release.
+ */
+import {
+  EXPORT_PAGE_BYTES,
+  type ExportedMessage,
+  type ExportedQueue,
+  type ExportSelection,
+  type Paged,
+} from '../../contract/driver.js'
+import { BackendError } from '../../contract/errors.js'
+import { startOf } from '../lifecycle/administration.js'
+import { exportCounters, exportPage } from '../lifecycle/copying.js'
+import type { Database } from './connection/database.js'
+import { fromText, parseRow, toText } from './copy/rows.js'
+import { NO_STATE, parseState, type StateRow } from './copy/state.js'
+import { LISTS } from './find-heads.js'
+import { messageRow, NOW } from './sql/fragments.js'
+
+type Answer = [now: number, state: StateRow | null, settings: string | null, pausedKeys: string[], hasInbox: boolean]
+
+const ORDERS = { ...LISTS, dead: { columns: ['ended'], condition: 'true' } } as const
+/** The name of the queue. As JSON it passes any encoding of the database. */
+const QUEUE = `($1::jsonb->>'queue')`
+
+export async function exportQueue(database: Database, queue: string): Promise<ExportedQueue> {
+  const { schema } = database
+  const statement = `SELECT json_build_array(${NOW},
+    (SELECT s FROM ${schema}.queue_states s WHERE queue = ${QUEUE} ORDER BY version DESC LIMIT 1),
+    (SELECT settings FROM ${schema}.queues WHERE name = ${QUEUE}),
+    ARRAY(SELECT key FROM ${schema}.key_queues WHERE queue = ${QUEUE} AND is_paused AND unused_since IS NULL),
+    EXISTS (SELECT FROM ${schema}.inbox WHERE queue = ${QUEUE}))`
+  const [answer = '[]'] = await database.readIfPresent(statement, [JSON.stringify({ queue: toText(queue) })])
+  const [now = Date.now(), row, settings = null, pausedKeys = [], hasInbox = false]: Answer = JSON.parse(answer)
+  const { counters, explicitSettings = {}, isPaused } = row ? parseState(row, settings) : NO_STATE
+  return {
+    ...exportCounters(counters),
+    ...{ now, settings: explicitSettings, paused: isPaused, pausedKeys: pausedKeys.map(fromText), hasInbox },
+  }
+}
+
+export async function exportMessages(
+  database: Database,
+  queue: string,
+  selection: ExportSelection,
+): Promise<Paged<ExportedMessage>> {
+  const { schema } = database
+  const isPage = 'state' in selection
+  const sent = { queue: toText(queue), ...(isPage ? {} : { ids: selection.ids.map(toText) }) }
+  const statement = isPage
+    ? selectPage(schema, selection)
+    : `SELECT ${messageRow()} FROM jsonb_array_elements_text($1::jsonb->'ids') r(id),
+        LATERAL (SELECT * FROM ${schema}.messages WHERE (id, queue) = (r.id, ${QUEUE}) LIMIT 1) m`
+  const rows = await database.readIfPresent(statement, [JSON.stringify(sent)])
+  const messages = rows.map((row) => parseRow(JSON.parse(row)).message)
+  return exportPage(messages, isPage ? selection.state : undefined)
+}
+
+function selectPage(schema: string, page: Exclude<ExportSelection, { ids: unknown }>): string {
+  const { state, limit } = page
+  const { columns, condition } = ORDERS[state]
+  const start = startOf(state, page)?.map(BigInt)
+  return `SELECT ${messageRow()} FROM (
+      SELECT *, sum(size) OVER (ORDER BY ${columns} ROWS UNBOUNDED PRECEDING) - size AS bytes_before FROM (
+        SELECT * FROM ${schema}.messages WHERE queue = ${QUEUE} AND state = '${state}' AND ${condition}
+        ${start ? `AND (${columns}) > (${start})` : ''} ORDER BY ${columns} LIMIT ${BigInt(limit)}) listed) m
+    WHERE bytes_before < ${EXPORT_PAGE_BYTES} ORDER BY ${columns}`
+}
+
+/** The functions of revision 1 would give each message the present time as that of its enqueue. */
+export async function checkImport(database: Database): Promise<void> {
+  if ((await database.use(async () => database.revision)) > 1) return
+  const advice = 'Run the SQL of postgresSchema() in your migrations'
+  throw new BackendError(`the schema ${database.schemaName} is that of version 0.4.0, and takes no copy. ${advice}`)
+}

@@ -1,0 +1,109 @@
+/**
+ * The steps of `lua/lifecycle/copying.lua`, and their replies.
+ */
+import type {
+  ClaimRequest,
+  ExportedMessage,
+  ExportedQueue,
+  ExportedState,
+  ExportSelection,
+  ImportBatch,
+  LogLine,
+  NewMessage,
+  Paged,
+} from '../../../contract/driver.js'
+import { newSecret } from '../../../contract/secret.js'
+import type { ScriptStep } from './batcher.js'
+import { markCursor, recordIn } from './records.js'
+import { settingsIn } from './replies.js'
+import { generalStep, logOf, sourceOf } from './requests.js'
+import { labelOf } from './tokens.js'
+import { arrayIn, bytesIn, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
+
+/** Sends a step in a call of its own. The script skips the upkeep only if the first step of a call is one of these. */
+type Run = <T>(step: ScriptStep<T>) => Promise<T>
+
+/** Takes a call for each thousand keys, because no set has only the paused ones. */
+export async function exportQueue(run: Run): Promise<ExportedQueue> {
+  const pausedKeys = new Set<string>()
+  for (let cursor = '0'; ; ) {
+    const { next, queue } = await run({ ...generalStep('export_queue', { cursor }), decode: queueIn })
+    for (const key of queue.pausedKeys) pausedKeys.add(key)
+    if (next === '0') return { ...queue, pausedKeys: [...pausedKeys] }
+    cursor = next
+  }
+}
+
+function queueIn(reply: Reply): { readonly next: string; readonly queue: ExportedQueue } {
+  const { now, paused, pausedKeys, cursor, fence, counts, handled } = fieldsIn(reply)
+  const count = (state: ExportedState): number => numberIn(fieldIn(counts, state))
+  const queue = {
+    now: numberIn(now),
+    settings: settingsIn(reply).explicit,
+    paused: paused === 1,
+    pausedKeys: arrayIn(pausedKeys).map(textIn),
+    fence: numberIn(fence),
+    counts: { claimed: count('claimed'), delayed: count('delayed'), ready: count('ready'), dead: count('dead') },
+    handled: numberIn(handled),
+  }
+  return { next: textIn(cursor), queue }
+}
+
+export async function exportMessages(run: Run, selection: ExportSelection): Promise<Paged<ExportedMessage>> {
+  const decode = (reply: Reply): ExportedMessage[] => arrayIn(fieldIn(reply, 'items')).map(messageIn)
+  const items = await run({ ...generalStep('export_messages', selection), decode })
+  const last = 'state' in selection && items.at(-1)
+  return { items, ...(last && { next: last.id }) }
+}
+
+function messageIn(reply: Reply): ExportedMessage {
+  const { id, state, record, deadLettersOnExpiry, arrivedAt, dueAt, ttlMs, returns, errors, log, claim, death } =
+    fieldsIn(reply)
+  const { size: _, deliveries, ...fields } = recordIn(bytesIn(record))
+  return {
+    ...fields,
+    id: textIn(id),
+    state: textIn(state) as ExportedState,
+    whenExpired: deadLettersOnExpiry ? 'dead-letter' : 'drop',
+    arrivedAt: numberIn(arrivedAt),
+    dueAt: dueAt as number | undefined,
+    ttlMs: ttlMs as number | undefined,
+    deliveryCount: deliveries + (claim ? 1 : 0),
+    returns: numberIn(returns),
+    errors: arrayIn(errors).map(textIn),
+    log: log ? arrayIn(log).map((line): LogLine => JSON.parse(textIn(line))) : undefined,
+    claim: claim ? claimIn(claim) : undefined,
+    death: death ? deathIn(death) : undefined,
+  }
+}
+
+function claimIn(reply: Reply): ExportedMessage['claim'] {
+  const { isAtMostOnce, isCancelRequested } = fieldsIn(reply)
+  return { isAtMostOnce: isAtMostOnce === 1, isCancelRequested: isCancelRequested === 1 }
+}
+
+function deathIn(reply: Reply): ExportedMessage['death'] {
+  const { at, reason, attempts, stack } = fieldsIn(reply)
+  return {
+    at: numberIn(at),
+    reason: textIn(reason),
+    attempts: numberIn(attempts),
+    stack: stack ? textIn(stack) : undefined,
+  }
+}
+
+export function importMessages(run: Run, { messages, ...batch }: ImportBatch): Promise<void> {
+  const step = generalStep('import_messages', (attach) => ({
+    ...batch,
+    messages: messages.map(({ log, cursor, claim, ...message }) => ({
+      ...sourceOf({ ...message, delayMs: 0 } as NewMessage, attach),
+      log: log && logOf({ lines: log, written: 0 }),
+      cursor: cursor && attach(markCursor(cursor)),
+      claim: claim && {
+        label: labelOf({ take: claim.isAtMostOnce, consumer: 'copy', max: 1 } as ClaimRequest, newSecret()),
+        isCancelRequested: claim.isCancelRequested,
+      },
+    })),
+  }))
+  return run({ ...step, decode: () => {} })
+}

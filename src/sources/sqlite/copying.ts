@@ -1,0 +1,97 @@
+/**
+ * Reads a queue for `millrace copy`.
+ *
+ * A step would take the lock, and apply the additions that the file of an earlier release lacks. These statements only read.
+ */
+import {
+  EXPORT_PAGE_BYTES,
+  type ExportedMessage,
+  type ExportedQueue,
+  type ExportSelection,
+  type Paged,
+} from '../../contract/driver.js'
+import { startOf } from '../lifecycle/administration.js'
+import { exportCounters, exportPage } from '../lifecycle/copying.js'
+import { newCounters } from '../lifecycle/counters.js'
+import type { Connection } from './connection.js'
+import { Statements } from './database.js'
+import { checkVersion, usableVersionOf } from './schema.js'
+import { LISTS } from './statements/listings.js'
+import type { QueueRow } from './statements/queue-row.js'
+import { messageOf, READ_ANY } from './statements/row.js'
+import { SELECT_NOW } from './transaction.js'
+
+/** The columns of `READ_ANY` that came with additions. */
+const ADDED_COLUMNS = ['stack', 'log', 'cursor']
+const PAUSED_KEYS = 'SELECT key FROM millrace_lines WHERE queue = ? AND isPaused = 1'
+const BY_SEQ = 'seq IN (SELECT value FROM json_each(?))'
+
+export function exportQueue(connection: Connection, name: string): ExportedQueue {
+  const found = readQueue(connection, name, (statements, row) => ({
+    ...exportCounters(row),
+    now: statements.row(SELECT_NOW)?.[0] as number,
+    settings: JSON.parse(row.settings),
+    paused: row.isPaused === 1,
+    pausedKeys: statements.rows(PAUSED_KEYS, row.id).map(([key]) => key as string),
+  }))
+  return found ?? { ...exportCounters(newCounters()), now: Date.now(), settings: {}, paused: false, pausedKeys: [] }
+}
+
+export function exportMessages(
+  connection: Connection,
+  name: string,
+  selection: ExportSelection,
+): Paged<ExportedMessage> {
+  const messages = readQueue(connection, name, (statements, { id: queue }) => {
+    const read = readAnyIn(statements)
+    const rows =
+      'ids' in selection
+        ? selection.ids.flatMap((id) => statements.rows(`${read} WHERE queue = ? AND id = ?`, queue, id))
+        : readPage(statements, read, queue, selection)
+    return rows.map(messageOf)
+  })
+  return exportPage(messages ?? [], 'state' in selection ? selection.state : undefined)
+}
+
+/** Finds the end of the page first, so that no payload behind that end is read. */
+function readPage(
+  statements: Statements,
+  read: string,
+  queue: number,
+  page: Exclude<ExportSelection, { ids: unknown }>,
+) {
+  const { condition, order } = LISTS[page.state]
+  const start = startOf(page.state, page) ?? order.map(() => Number.MIN_SAFE_INTEGER)
+  const sizes = `SELECT seq, size FROM millrace_messages
+    WHERE queue = ? AND ${condition} AND (${order}) > (${order.map(() => '?')}) ORDER BY ${order} LIMIT ?`
+  const seqs: unknown[] = []
+  let bytes = 0
+  for (const [seq, size] of statements.rows(sizes, queue, ...start, page.limit)) {
+    if (bytes < EXPORT_PAGE_BYTES) seqs.push(seq)
+    bytes += size as number
+  }
+  return statements.rows(`${read} WHERE ${BY_SEQ} ORDER BY ${order}`, JSON.stringify(seqs))
+}
+
+/** `READ_ANY`, with null for each column that this file lacks. */
+function readAnyIn(statements: Statements): string {
+  const columns = statements.rows(`SELECT name FROM pragma_table_info('millrace_messages')`).flat()
+  const missing = ADDED_COLUMNS.filter((name) => !columns.includes(name)).map((name) => `NULL AS ${name}`)
+  return READ_ANY.replace('millrace_messages', `(SELECT ${['*', ...missing]} FROM millrace_messages)`)
+}
+
+/** Returns `undefined` if there is no such queue. */
+function readQueue<T>(
+  connection: Connection,
+  name: string,
+  work: (statements: Statements, row: QueueRow) => T,
+): T | undefined {
+  return connection.read((database) => {
+    const version = usableVersionOf(database)
+    if (version === undefined) return undefined
+    checkVersion(database, version)
+    const statements = new Statements(database)
+    const row = statements.of('SELECT * FROM millrace_queues WHERE name = ?').get(name) as QueueRow | undefined
+    return row && work(statements, row)
+  })
+}

@@ -1,0 +1,39 @@
+/**
+ * The statements that read the messages of each state in their order.
+ */
+import type { Listed } from '../../lifecycle/order.js'
+import { READ_ANY, READ_RECORD, READ_WAITING } from './row.js'
+
+interface Listing {
+  readonly first: string
+  readonly behind: string
+}
+
+/** The columns of `positionIn`, and a condition that lets a statement use an index. */
+export const LISTS = {
+  ready: { condition: 'state = 0', order: ['rank', 'place', 'arrival'] },
+  delayed: { condition: 'state = 1 AND dueAt IS NOT NULL', order: ['dueAt', 'arrival'] },
+  claimed: { condition: 'state = 2 AND dueAt IS NOT NULL', order: ['fence'] },
+  dead: { condition: 'state = 3', order: ['endNumber'] },
+} as const
+
+export const LISTINGS = listings(READ_WAITING, READ_ANY)
+/** Without the payloads. */
+export const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
+
+function listings(readWaiting: string, readAny: string): Readonly<Record<Listed, Listing>> {
+  return {
+    ready: listing('ready', readWaiting),
+    delayed: listing('delayed', readWaiting),
+    claimed: listing('claimed', readAny),
+    dead: listing('dead', readAny),
+  }
+}
+
+function listing(state: Listed, read: string): Listing {
+  const { condition, order } = LISTS[state]
+  const select = `${read} WHERE queue = ? AND ${condition}`
+  // With `LIMIT ?` SQLite would plan the statement again for each value. It does not for an expression.
+  const rest = `ORDER BY ${order} LIMIT +?`
+  return { first: `${select} ${rest}`, behind: `${select} AND (${order}) > (${order.map(() => '?')}) ${rest}` }
+}

@@ -169,7 +169,11 @@ export const CONSTANTS = {
   /** Greater than any turn. A priority times this, plus a turn, is an exact number. */
   MAX_TURN: 2 ** 37,
   MAX_PER_STEP,
-  /** A change of the ageing or of the turns moves at most this many messages. It blocks the server for 0.2 s. */
+  /**
+   * The messages or keys that a change of `ageing`, `perKey` or a `rate` for each key reorders. That blocks the server for 0.2 s.
+   * A longer queue refuses the change with an `UnsupportedError`.
+   * @limit Redis
+   */
   MAX_ARRANGED: 20_000,
   MAX_UPKEEP_PASSES: 5,
   MAX_SEARCHED,

@@ -148,6 +148,7 @@ interface BareDeadLetter {
 }
 
 // The order of the types matters: the compiler takes the first form that fits, and only the second is deprecated.
+/** @function */
 export const deadLetter: typeof deadLetterByRule & BareDeadLetter = <T>(options: DeadLetterOptions<T> = {}) => {
   checkOptions(options, 'deadLetter', deadLetterOptions)
   if (options.to !== undefined || options.when !== undefined) return deadLetterByRule(options)

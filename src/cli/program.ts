@@ -43,6 +43,12 @@ const VERBS = [
 
 /** Runs the verb that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
 export async function runCommand(words: readonly string[]): Promise<void> {
+  const program = programFor(words)
+  await program.parseAsync(sorted(program, words), { from: 'user' })
+}
+
+/** The parser, with all verbs. It needs the words to keep their secrets out of its errors. */
+export function programFor(words: readonly string[]): Command {
   const program = new Command('millrace')
     .description('Shows the queues of a store, and acts on them.')
     .configureOutput({ outputError: (text, write) => write(safeError(text, words)) })
@@ -55,7 +61,7 @@ export async function runCommand(words: readonly string[]): Promise<void> {
     })
   for (const add of VERBS) add(program)
   addNotes(program)
-  await program.parseAsync(sorted(program, words), { from: 'user' })
+  return program
 }
 
 function addUpgrade(program: Command): void {

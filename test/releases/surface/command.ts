@@ -1,18 +1,13 @@
 /**
  * Reads the verbs, arguments and flags of the command from its parser.
  */
-import { Command } from 'commander'
-import { runCommand } from '../../../src/cli/program.js'
+import type { Command } from 'commander'
+import { programFor } from '../../../src/cli/program.js'
 import type { Surface } from './entries.js'
 
-export async function readCommand(): Promise<Surface> {
+export function readCommand(): Surface {
   const surface: Surface = new Map()
-  const { parseAsync } = Command.prototype
-  Command.prototype.parseAsync = async function () {
-    addCommand(surface, 'command:millrace', this)
-    return this
-  }
-  await runCommand([]).finally(() => Object.assign(Command.prototype, { parseAsync }))
+  addCommand(surface, 'command:millrace', programFor([]))
   return surface
 }
 

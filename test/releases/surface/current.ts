@@ -7,5 +7,5 @@ import { readTypes } from './types.js'
 /** Reads the public surface of this checkout. */
 export async function readSurface(): Promise<Surface> {
   const root = fileURLToPath(new URL('../../..', import.meta.url))
-  return new Map([...readTypes(root), ...(await readCommand()), ...(await readRoutes())])
+  return new Map([...readTypes(root), ...readCommand(), ...(await readRoutes())])
 }

@@ -23,17 +23,21 @@ const loadClient = () => clientPackage('http', 'prom-client', requirePromClient)
 
 /** Fulfils also while the store is down: then with `millrace_store_up` 0, and with no other series. */
 export async function metricsOf(monitor: Monitor): Promise<{ contentType: string; text: string }> {
-  const { Gauge, Registry } = loadClient()
+  const { Registry } = loadClient()
   const registry = new Registry()
   const scrape = await monitor.scrape().catch(() => undefined)
-  const help = 'Whether the store has answered. While it is down, there are no other series.'
-  const up = new Gauge({ name: 'millrace_store_up', help, labelNames: ['store'], registers: [registry] })
-  up.set({ store: monitor.store }, scrape ? 1 : 0)
+  declareStoreUp(registry).set({ store: monitor.store }, scrape ? 1 : 0)
   if (scrape) record(declareMetrics(registry), scrape)
   return { contentType: registry.contentType, text: await registry.metrics() }
 }
 
-function declareMetrics(registry: Registry) {
+export function declareStoreUp(registry: Registry) {
+  const { Gauge } = loadClient()
+  const help = 'Whether the store has answered. While it is down, there are no other series.'
+  return new Gauge({ name: 'millrace_store_up', help, labelNames: ['store'], registers: [registry] })
+}
+
+export function declareMetrics(registry: Registry) {
   const { Counter, Gauge } = loadClient()
   const optionsOf = (name: string, help: string, labelNames = ['queue']) => {
     return { name: `millrace_${name}`, help, labelNames, registers: [registry] }

@@ -132,7 +132,7 @@ export interface StoredDeadLetter {
   readonly deadAt: number
   /** The last stored value of `delivery.advance()`, as JSON. */
   readonly cursor?: Uint8Array
-  /** Why its attempts failed, oldest first. The last {@link ERRORS_KEPT} are kept. */
+  /** Why its attempts failed, oldest first. The last 10 are kept. */
   readonly errors: readonly string[]
   /** The last lines of `delivery.log()`, oldest first. Absent if there are none. */
   readonly log?: readonly LogLine[]
@@ -243,12 +243,12 @@ export type Explanation<Progress = unknown> =
 /** What holds ready messages back. `'retryAfter'`: a handler has thrown a `RetryAfter`. */
 export type ClaimLimit = 'maxClaimed' | 'perKey' | 'rate' | 'retryAfter'
 
-interface Resumed<Cursor> {
+type Resumed<Cursor> = {
   /** The last stored value of `delivery.advance()`. Absent if there is none. */
   readonly cursor?: Cursor
 }
 
-interface Tried<Cursor> extends Resumed<Cursor> {
+type Tried<Cursor> = Resumed<Cursor> & {
   /** The attempt that is under way, or comes next. From 1. */
   readonly attempt: number
   readonly lastError?: string

@@ -26,9 +26,9 @@ const RULES = { weight: integer(1, 1_000), reserve: integer(0) }
 const ROUNDING = 1e-9
 
 /** A source and its options. */
-type Entry = readonly [source: Observable<Delivery<unknown>>, options?: MergeOptions]
+type WeightedSource = readonly [source: Observable<Delivery<unknown>>, options?: MergeOptions]
 
-type DeliveryOf<E extends Entry> = E extends readonly [Observable<infer D>, ...unknown[]] ? D : never
+type DeliveryOf<E extends WeightedSource> = E extends readonly [Observable<infer D>, ...unknown[]] ? D : never
 
 /**
  * Sends the deliveries of several sources through one set of lanes. The queues may be on different backends.
@@ -52,10 +52,10 @@ type DeliveryOf<E extends Entry> = E extends readonly [Observable<infer D>, ...u
  * await run(pipe(jobs, mergeMap(work, 8)), { signal: shutdown })
  * ```
  */
-export function merge<E extends Entry>(sources: readonly E[]): Flow<DeliveryOf<E>> {
+export function merge<E extends WeightedSource>(sources: readonly E[]): Flow<DeliveryOf<E>> {
   if (!Array.isArray(sources) || sources.length === 0)
     throw new InvalidOptionError('merge.sources', sources, 'an array of [source, options]')
-  const entries = sources.map((entry: Entry, index) => {
+  const entries = sources.map((entry: WeightedSource, index) => {
     const field = `merge.sources[${index}]`
     if (!Array.isArray(entry)) throw new InvalidOptionError(field, entry, 'an array of a source and its options')
     has('an Observable', 'subscribe')(entry[0], `${field}[0]`)

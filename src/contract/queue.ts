@@ -61,9 +61,9 @@ export interface QueueOptions<T, In = never> {
    */
   readonly maxDeliveries?: number
   /**
-   * Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority, for priorities up to `cap`.
-   * With `stepMs` 1,000, a message of priority 5 comes before those of priority 0 that arrive more than 5 s later. Default:
-   * strict priority. Shared.
+   * Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority. With `stepMs` 1,000, a message
+   * of priority 5 comes before those of priority 0 that arrive more than 5 s later. Messages whose priority number is above
+   * `cap` do not age, and come after all that do. Default: strict priority. Shared.
    */
   readonly ageing?: { readonly stepMs: number; readonly cap?: number }
   /**

@@ -33,6 +33,9 @@ handler works on them. The delay of a run.do stays.`,
 digits. An import stops at a bad line or a full queue, and prints the
 --from-line to go on with. After an outage it also prints the --id that keeps
 lines from being stored twice.`,
+  copy: `Stop all processes of the service first. The copy never changes the source, and
+compares both stores at its end. After a kill or an error, run the same command
+again. The exit code 0 says that the target is complete.`,
   purge: 'Messages that arrive while you read the question are deleted too.',
   configure: `The value none removes a limit. If your code passes the same setting to
 new Queue(), the next process that starts overwrites your change.`,

@@ -5,6 +5,7 @@ import { addRerun } from './history.js'
 import { addNotes } from './notes.js'
 import { onBackend } from './store.js'
 import { addConfigure } from './verbs/configure.js'
+import { addCopy } from './verbs/copy.js'
 import { addDead } from './verbs/dead.js'
 import { addEnqueue } from './verbs/enqueue.js'
 import { addPeek } from './verbs/peek.js'
@@ -38,6 +39,7 @@ const VERBS = [
   addFailed,
   addSendAndPost,
   addSchedules,
+  addCopy,
   addUpgrade,
 ]
 

@@ -1,0 +1,194 @@
+/**
+ * Copies all queues of a stopped service to another store. Topics, schedules and runs are queues and messages too.
+ *
+ *   check ──▶ copy ──▶ compare
+ *
+ * A copy keeps no state of its own. A second start checks that the target has only messages of the source, and the import skips
+ * those. So a kill at any instant does no harm.
+ *
+ *   side.ts       one queue in one store
+ *   comparing.ts  compares the messages of both sides
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { type Backend, DEFAULT_SETTINGS, type ExportedQueue, type SharedSettings } from '../contract/driver.js'
+import { topicOf } from '../contract/names.js'
+import { shellWord } from '../contract/safe-text.js'
+import { Comparison, type Difference } from './comparing.js'
+import { Side } from './side.js'
+
+export interface CopyProgress {
+  readonly phase: 'checked' | 'copied' | 'compared'
+  /** Messages of all queues. The comparison reads each on both sides. */
+  readonly done: number
+  readonly total: number
+}
+
+export interface CopyReport {
+  readonly queues: readonly ({ readonly name: string } & ExportedQueue['counts'])[]
+  /** The names of the queues that had something which a copy does not take. */
+  readonly leftBehind: Readonly<Record<'ephemeral' | 'outcomes' | 'history' | 'rates', readonly string[]>>
+}
+
+/** The queues of a store as they were at the start, by their names. A topic stands before its groups. */
+type Queues = ReadonlyMap<string, ExportedQueue>
+type OnPage = (messages: number) => void
+
+const USE_EMPTY_TARGET = 'Copy to an empty store'
+const START_AGAIN = 'Stop all processes of both stores, and copy to an empty store'
+
+/** Rejects before the first write if the source is in use, or the target has other messages. Never changes the source. */
+export async function copyStore(
+  source: Backend,
+  target: Backend,
+  onProgress: (progress: CopyProgress) => void,
+): Promise<CopyReport> {
+  /** Runs `work` for one queue after the other. */
+  async function runPhase(
+    phase: CopyProgress['phase'],
+    queues: Queues,
+    work: (from: Side, to: Side, queue: ExportedQueue, onPage: OnPage) => Promise<void>,
+  ): Promise<void> {
+    const total = [...queues.values()].reduce((sum, queue) => sum + lengthOf(queue), 0)
+    let done = 0
+    const onPage = (messages: number): void => {
+      done += messages
+      onProgress({ phase, done: Math.min(Math.floor(done), total), total })
+    }
+    for (const [name, queue] of queues)
+      await onSide(source, name, (from) => onSide(target, name, (to) => work(from, to, queue, onPage)))
+  }
+
+  // These drivers keep both stores connected, and refuse a backend that cannot copy.
+  return onSide(source, '', () =>
+    onSide(target, '', async () => {
+      const all = await readQueues(source)
+      if (all.size === 0) throw new Error('the source has no queues. Check its URL')
+      for (const [name, queue] of all) await onSide(source, name, (from) => checkSource(from, queue))
+      const queues = new Map([...all].filter(([, { settings }]) => !settings.ephemeral))
+      await runPhase('checked', await readQueues(target), checkTarget)
+      await runPhase('copied', queues, copyQueue)
+      await runPhase('compared', queues, compareQueue)
+      const late = [...(await readQueues(source)).keys()].find((name) => !all.has(name))
+      if (late) throw new Error(`the source has got the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
+      return reportOf(all, queues)
+    }),
+  )
+}
+
+async function onSide<T>(backend: Backend, name: string, work: (side: Side) => Promise<T>): Promise<T> {
+  const side = new Side(backend, name)
+  try {
+    return await work(side)
+  } finally {
+    await side.close()
+  }
+}
+
+async function readQueues(backend: Backend): Promise<Queues> {
+  const names = (await backend.queues()).flatMap((name) => [topicOf(name) ?? name, name])
+  const queues = new Map<string, ExportedQueue>()
+  for (const name of new Set(names)) queues.set(name, await onSide(backend, name, (side) => side.read()))
+  return queues
+}
+
+async function checkSource(from: Side, { now, hasInbox }: ExportedQueue): Promise<void> {
+  const queue = `the queue ${shellWord(from.name)} of the source`
+  for await (const claims of from.pages(['claimed'])) {
+    const leftMs = Math.max(...claims.map(({ dueAt = 0 }) => dueAt - now))
+    const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
+    if (leftMs > 0) throw new Error(`${queue} has a live claim. ${advice}`)
+  }
+  if (!hasInbox) return
+  const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'
+  throw new Error(`${queue} has not yet taken over what callers have committed in their transactions. ${advice}`)
+}
+
+/** Accepts what an earlier start of this copy has stored. */
+async function checkTarget(from: Side, to: Side, present: ExportedQueue, onPage: OnPage): Promise<void> {
+  const queue = `the queue ${shellWord(to.name)} of the target`
+  // A second copy would bring back the messages that workers have handled since the first.
+  if (present.handled > 0) throw new Error(`workers have handled messages in ${queue}. ${USE_EMPTY_TARGET}`)
+  if (present.hasInbox) throw new Error(`${queue} has other messages. ${USE_EMPTY_TARGET}`)
+  if (present.settings.ephemeral) throw new Error(`${queue} is ephemeral. ${USE_EMPTY_TARGET}`)
+  const { difference } = await (await comparisonOf(from, to, onPage)).survey(to, from)
+  if (difference) throw new Error(`${queue} has other messages: ${describe(difference, 'source')}. ${USE_EMPTY_TARGET}`)
+}
+
+/** The settings come first. Otherwise the store would have to put all messages into a new order. */
+async function copyQueue(from: Side, to: Side, queue: ExportedQueue, onPage: OnPage): Promise<void> {
+  const { settings, fence } = queue
+  const present = await to.read()
+  if (Object.keys(present.settings).length === 0) await to.call((driver) => driver.settings(settings))
+  else if (!haveSameSettings(queue, present)) await to.call((driver) => driver.configure(settingsFor(queue, present)))
+  if (queue.paused !== present.paused) await to.call((driver) => (queue.paused ? driver.pause() : driver.resume()))
+  for (const key of without(queue.pausedKeys, present.pausedKeys)) await to.call((driver) => driver.pause(key))
+  for (const key of without((await to.read()).pausedKeys, queue.pausedKeys))
+    await to.call((driver) => driver.resume(key))
+  await to.call((driver) => driver.importMessages({ messages: [], fence }))
+  let previous: { readonly id: string; readonly state: string } | undefined
+  for await (const messages of from.pages()) {
+    const previousId = previous?.state === messages[0]?.state ? previous?.id : undefined
+    await to.call((driver) => driver.importMessages({ messages, previousId, fence }))
+    previous = messages.at(-1)
+    onPage(messages.length)
+  }
+}
+
+async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage: OnPage): Promise<void> {
+  const fail = (problem: string): never => {
+    throw new Error(`the queue ${shellWord(from.name)} differs after the copy: ${problem}. ${START_AGAIN}`)
+  }
+  const comparison = await comparisonOf(from, to, (messages) => onPage(messages / 2))
+  const there = await comparison.survey(from, to)
+  if (there.difference) fail(describe(there.difference, 'target'))
+  const back = await comparison.survey(to, from)
+  if (back.difference) fail(describe(back.difference, 'source'))
+  if (there.order !== back.order) fail('its messages have another order')
+  const [source, target] = await Promise.all([from.read(), to.read()])
+  if (source.fence !== before.fence || source.hasInbox) fail('a process has used the source meanwhile')
+  if (!haveSameSettings(source, target)) fail('it has other settings')
+  const pausesOf = ({ paused, pausedKeys }: ExportedQueue): unknown => [paused, new Set(pausedKeys)]
+  if (!isDeepStrictEqual(pausesOf(source), pausesOf(target))) fail('it has other pauses')
+}
+
+async function comparisonOf(from: Side, to: Side, onPage: OnPage): Promise<Comparison> {
+  const [source, target] = await Promise.all([from.read(), to.read()])
+  return new Comparison(Math.max(source.now, target.now), onPage)
+}
+
+function describe({ id, field }: Difference, otherSide: 'source' | 'target'): string {
+  return field ? `message ${shellWord(id)} differs in ${field}` : `the ${otherSide} lacks message ${shellWord(id)}`
+}
+
+/** The settings of the source, and the default for each setting that only the target has. */
+function settingsFor(source: ExportedQueue, target: ExportedQueue): Partial<SharedSettings> {
+  const names = Object.keys(target.settings) as (keyof SharedSettings)[]
+  return { ...Object.fromEntries(names.map((name) => [name, DEFAULT_SETTINGS[name] ?? null])), ...source.settings }
+}
+
+function haveSameSettings(source: ExportedQueue, target: ExportedQueue): boolean {
+  return isDeepStrictEqual(settingsFor(source, target), target.settings)
+}
+
+function without(keys: readonly string[], others: readonly string[]): string[] {
+  const left = new Set(others)
+  return keys.filter((key) => !left.has(key))
+}
+
+function lengthOf({ counts }: ExportedQueue): number {
+  return counts.claimed + counts.delayed + counts.ready + counts.dead
+}
+
+function reportOf(all: Queues, copied: Queues): CopyReport {
+  const namesOf = (has: (queue: ExportedQueue) => unknown): string[] =>
+    [...copied].filter(([, queue]) => has(queue)).map(([name]) => name)
+  return {
+    queues: [...copied].filter(([name]) => topicOf(name) !== name).map(([name, { counts }]) => ({ name, ...counts })),
+    leftBehind: {
+      ephemeral: without([...all.keys()], [...copied.keys()]),
+      outcomes: namesOf(({ handled, settings }) => handled > 0 && settings.retention?.maxOutcomes !== 0),
+      history: namesOf(({ settings }) => settings.history),
+      rates: namesOf(({ settings }) => settings.rate),
+    },
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * One queue in one of the two stores of a copy.
+ */
+import { setTimeout } from 'node:timers/promises'
+import {
+  type Backend,
+  EXPORTED_STATES,
+  type ExportedMessage,
+  type ExportedQueue,
+  type ExportedState,
+  type QueueDriver,
+} from '../contract/driver.js'
+import { BackendUnavailableError, UnsupportedError } from '../contract/errors.js'
+
+type CopyingDriver = QueueDriver & Required<Pick<QueueDriver, 'exportQueue' | 'exportMessages' | 'importMessages'>>
+
+/** Redis serves no other client while it stores a page. */
+const PAGE_SIZE = 500
+/** The pauses before the repeats of a call that the store has not answered. */
+const RETRY_MS = [200, 1_000, 3_000, 6_000]
+
+export class Side {
+  readonly #driver: CopyingDriver
+
+  /** Throws `UnsupportedError` if the driver cannot copy. The backend closes the driver, unless `close` comes first. */
+  constructor(
+    backend: Backend,
+    readonly name: string,
+  ) {
+    const driver: QueueDriver = backend.open(name, { close: () => driver.close() })
+    if (!(driver.exportQueue && driver.exportMessages && driver.importMessages))
+      throw new UnsupportedError(
+        backend.name,
+        'copy',
+        `a copy works between SQLite, PostgreSQL and Redis, and not with ${backend.name}`,
+      )
+    this.#driver = driver as CopyingDriver
+  }
+
+  /** Each call of a copy can be repeated, because a repeat changes nothing. */
+  async call<T>(verb: (driver: CopyingDriver) => Promise<T>): Promise<T> {
+    for (const pauseMs of RETRY_MS) {
+      try {
+        return await verb(this.#driver)
+      } catch (error) {
+        if (!(error instanceof BackendUnavailableError)) throw error
+        await setTimeout(pauseMs)
+      }
+    }
+    return verb(this.#driver)
+  }
+
+  read(): Promise<ExportedQueue> {
+    return this.call((driver) => driver.exportQueue())
+  }
+
+  async find(ids: readonly string[]): Promise<Map<string, ExportedMessage>> {
+    const { items } = await this.call((driver) => driver.exportMessages({ ids }))
+    return new Map(items.map((message) => [message.id, message]))
+  }
+
+  /** Yields no empty page. Each page has one state. */
+  async *pages(states: readonly ExportedState[] = EXPORTED_STATES): AsyncGenerator<readonly ExportedMessage[]> {
+    for (const state of states) {
+      let after: string | undefined
+      do {
+        const selection = { state, limit: PAGE_SIZE, ...(after !== undefined && { after }) }
+        const { items, next } = await this.call((driver) => driver.exportMessages(selection))
+        if (items.length > 0) yield items
+        after = next
+      } while (after !== undefined)
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#driver.close()
+  }
+}

@@ -200,9 +200,12 @@ export class BrokerDriver implements ConsumerVerbs {
     if (command.kind === 'release') return resultOf('ready', await broker.release(receipt, 0))
     if (command.kind === 'requeue' && !(command.countAttempt && isLastAttempt))
       return resultOf('delayed', await broker.release(receipt, Math.max(0, Math.ceil(command.delayMs))))
-    if (broker.deadLetter)
-      return resultOf('dead', await broker.deadLetter(receipt, command.reason ?? 'no attempt left'))
-    const warning = `The adapter keeps no dead letters, so message ${describeValue(command.id)} is none after all, and comes back in ${leaseMs} ms. Set the broker's own limit of deliveries, or the adapter's option deadLetters.`
+    const { reason = 'no attempt left' } = command
+    if (broker.deadLetter) return resultOf('dead', await broker.deadLetter(receipt, reason))
+    const warning =
+      `message ${describeValue(command.id)} has failed for good: ${reason}. ` +
+      `The adapter keeps no dead letters, so the message comes back in ${leaseMs} ms. ` +
+      "Set the broker's own limit of deliveries, or the adapter's option deadLetters."
     this.owner.warn?.('MILLRACE_NO_DEAD_LETTERS', warning)
     return resultOf('delayed', await broker.release(receipt, leaseMs))
   }

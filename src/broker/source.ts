@@ -89,7 +89,7 @@ function backendOf(broker: Broker): Backend {
   const scheduler = defaultScheduler()
   return {
     name: 'broker',
-    features: FEATURES,
+    features: { ...FEATURES, returnsDeadLetters: !broker.deadLetter },
     ...(scheduler && { scheduler }),
     // Only a `Queue` calls the other verbs.
     open: (name, owner) => new BrokerDriver(name, broker, clockOf(scheduler), owner) as ConsumerVerbs as QueueDriver,

@@ -131,12 +131,26 @@ describe('a broker source', () => {
     }
   })
 
-  inFakeTime('warns and keeps a message that does not decode, if the adapter has no dead letters', async () => {
-    const broker = brokerOf(message('a', { bytes: Buffer.from('{') }))
-    const onWarning = vi.fn()
-    await consume(brokerSource('old', broker, { ...untilEmpty, onWarning }), fails)
-    expect(broker.release.mock.calls).toEqual([['a', 30_000]])
-    expect(onWarning).toHaveBeenCalledWith(expect.objectContaining({ code: 'MILLRACE_NO_DEAD_LETTERS' }))
+  for (const [cause, more] of [
+    ['cannot be decoded', { bytes: Buffer.from('{') }],
+    ['Error: no', { deliveryCount: 3 }],
+  ] as const) {
+    inFakeTime(`warns once and keeps the message, if the adapter has no dead letters: ${cause}`, async () => {
+      const broker = brokerOf(message('a', more))
+      const onWarning = vi.fn()
+      await consume(brokerSource('old', broker, { ...untilEmpty, maxDeliveries: 3, onWarning }), fails)
+      expect(broker.release.mock.calls).toEqual([['a', 30_000]])
+      expect(onWarning.mock.calls).toMatchObject([
+        [{ code: 'MILLRACE_NO_DEAD_LETTERS', message: expect.stringContaining(cause) }],
+      ])
+    })
+  }
+
+  inFakeTime('tells onFailure that a message comes back, if the adapter has no dead letters', async () => {
+    const onFailure = vi.fn()
+    const options = { ...untilEmpty, maxDeliveries: 1, onWarning: () => {} }
+    await consume(brokerSource('old', brokerOf(message('a')), options), fails, { onFailure })
+    expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry', delayMs: 30_000 }]])
   })
 
   inFakeTime('repeats only the calls that have failed', async () => {

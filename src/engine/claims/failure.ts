@@ -143,7 +143,10 @@ export function report(delivery: FailedDelivery, error: unknown, decision: Decis
   const next = held.isHeld ? nextAfter(delivery, decision) : 'none'
   const delayMs = next === 'retry' && 'delayMs' in decision ? decision.delayMs : 0
   for (const watcher of held.queue.hooks.watchers ?? []) watcher.onFailed(delivery, error)
-  held.reporter.onFailed({ id, attempt, error, next, delayMs })
+  const isMoved = decision.kind === 'dead-letter' && decision.to !== undefined
+  if (next === 'dead-letter' && !isMoved && held.queue.backend.features.returnsDeadLetters)
+    held.reporter.onFailedSilently({ id, attempt, error, next: 'retry', delayMs: held.claim.leaseMs })
+  else held.reporter.onFailed({ id, attempt, error, next, delayMs })
 }
 
 function nextAfter(delivery: FailedDelivery, decision: Decision): Failure['next'] {

@@ -144,7 +144,10 @@ export class Inbox<T> {
   #onPoison(held: HeldClaim, cause: unknown): void {
     const { id } = held.claim
     const error = new DecodeError(`message ${shellWord(id)} cannot be decoded: ${describeReason(cause)}`, { cause })
-    this.context.reporter.emit({ type: 'decode-failed', id, error })
+    const { reporter } = this.context
+    // A driver that keeps no dead letters gives the warning itself.
+    const listeners = this.queue.backend.features.returnsDeadLetters ? reporter.events : reporter
+    listeners.emit({ type: 'decode-failed', id, error })
     held.revoke({ kind: 'dead-letter', reason: describeReason(error) })
   }
 }

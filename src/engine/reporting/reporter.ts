@@ -53,11 +53,16 @@ export class Reporter {
   }
 
   onFailed(failure: Omit<Failure, 'queue'>): void {
+    this.onFailedSilently(failure)
+    if (!this.onFailure) this.warnings.warn({ type: 'failed', queue: this.warnings.queue, ...failure })
+  }
+
+  /** For a failure of which the driver warns. */
+  onFailedSilently(failure: Omit<Failure, 'queue'>): void {
     const full = { queue: this.warnings.queue, ...failure }
     const { onFailure } = this
     if (onFailure) callObserver(() => onFailure(full))
     this.events.emit({ type: 'failed', ...full })
-    if (!onFailure) this.warnings.warn({ type: 'failed', ...full })
   }
 
   /** Code without `afterAbort` has read its signal, and returned after the abort. Only the first call warns. */

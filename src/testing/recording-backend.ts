@@ -13,6 +13,7 @@ import type {
   SettleResult,
 } from '../contract/driver.js'
 import { BackendUnavailableError } from '../contract/errors.js'
+import { endOf } from '../engine/claims/commands.js'
 import type { MemoryBackend } from '../sources/memory/backend.js'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.js'
 import { type CallTiming, type Latencies, timingOf } from './latency.js'
@@ -99,8 +100,10 @@ export class ClaimRecord {
     // A repeated settlement gets its first answer again, but its claim has ended before.
     if (this.#live.get(command.id)?.token !== command.token) return
     this.#end(command.id)
-    if (state === 'acked' || state === 'forwarded') this.acks.next(command.id)
-    else if (state === 'dead') this.dead.next(command.id)
+    // A move to another backend reaches the store as an ack.
+    const end = endOf(state, command)
+    if (end === 'acked') this.acks.next(command.id)
+    else if (end === 'dead-lettered') this.dead.next(command.id)
     else if (command.kind === 'release') this.released.next(command.id)
     else this.requeues.next(command.id)
     this.changed()

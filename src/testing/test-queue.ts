@@ -30,7 +30,7 @@ export class TestQueue<T> extends Queue<T> {
   readonly acks: Observable<string>
   /** Emits the id of each message that was requeued. */
   readonly requeues: Observable<string>
-  /** Emits the id of each message that a settlement made a dead letter. */
+  /** Emits the id of each message that a settlement made a dead letter, or that `deadLetter({ to })` moved to another queue. */
   readonly dead: Observable<string>
   /** Emits the id of each message that was released. */
   readonly released: Observable<string>

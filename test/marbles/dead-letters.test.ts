@@ -1,4 +1,4 @@
-import { BackendError, deadLetter, mergeMap, pipe, run } from 'millrace'
+import { BackendError, deadLetter, mergeMap, pipe, Queue, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
 import { frames } from './handlers.js'
@@ -32,3 +32,18 @@ it('a dead-letter queue on another backend gets a message once, and the outcome 
     const outcome = await queue.outcome('a')
     expect(outcome).toMatchObject({ state: 'done', resultError: expect.stringContaining(refused.name) })
   }))
+
+it.each(['another test queue', 'a queue of the same backend'])(
+  'a message that moves to %s is dead, and not acked',
+  (target) =>
+    marbles(({ testQueue, expectObservable }) => {
+      const queue = testQueue('-a|')
+      const to =
+        target === 'another test queue' ? testQueue('') : new Queue<string>('refused', { backend: queue.backend })
+      const fail = () => Promise.reject(new RangeError('no stock'))
+
+      expectObservable(pipe(queue.source(), deadLetter({ to, when: () => true }), mergeMap(fail, 1))).toBe('--|')
+      expectObservable(queue.dead).toBe('-a')
+      expectObservable(queue.acks).toBe('')
+    }),
+)

@@ -9,12 +9,18 @@ import { handlerOperator } from '../engine/lanes/lanes.js'
 export interface Settled<T, R> {
   readonly outcome: SettledAs
   readonly delivery: Delivery<T>
-  /** The handler's last value. */
+  /** The handler's last value. Of a `resumable` generator, the value that it returns. */
   readonly value?: R
   /** Why the attempt failed. */
   readonly error?: unknown
 }
 
+/** With `resumable`, a generator yields cursors, and `value` is what the generator returns. */
+export function mergeMapSettled<T, R>(
+  handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
+  n: Concurrency,
+  options: MergeMapOptions & { readonly resumable: true },
+): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
  * As `mergeMap`, but emits how each delivery ended, as soon as the backend has confirmed it.
  *
@@ -25,6 +31,11 @@ export interface Settled<T, R> {
  * )
  * ```
  */
+export function mergeMapSettled<T, R>(
+  handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
+  n: Concurrency,
+  options?: MergeMapOptions,
+): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
   n: Concurrency,

@@ -43,7 +43,7 @@ const VIEWS = Object.entries({
   'queues/orders/dead': 'no stock for item #',
   'queues/orders/dead?error=Error%3A+no+stock+for+item+%23': 'dead-0',
   schedules: 'sales',
-  workflows: 'Show runs',
+  workflows: 'Last run',
   'workflows/order': 'working',
   'workflows/order/runs/working': 'charge',
   'workflows/order/runs/waiting': 'approval',
@@ -242,7 +242,7 @@ describe("users' text", () => {
       await orders.start(1, { id: text })
       await (await claim(payments)).ack()
       await tab.follow('Workflows')
-      await tab.follow('Show runs')
+      await tab.follow(shown, tab.get('table', 'Workflows'))
       await tab.follow(shown, tab.get('table', 'Runs'))
       await tab.sees(shown, tab.get('region', 'Steps'))
       await tab.press('Send value')

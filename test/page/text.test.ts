@@ -8,6 +8,7 @@ import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/
 import { layOut } from '../../src/page/text/json.js'
 import { queueTitle } from '../../src/page/text/names.js'
 import { entriesOf } from '../../src/page/views/overview/order.js'
+import { summaryOf } from '../../src/page/views/overview/summary.js'
 import { latestRate } from '../../src/page/views/queue/rates.js'
 import { stagesOf } from '../../src/page/views/workflows/stages.js'
 
@@ -113,6 +114,28 @@ describe('the overview', () => {
 
   it('filters by a part of a name or of a topic, in any case', () => {
     expect(namesOf(' NEW')).toEqual(['news/sms', 'news/mail', 'news/app'])
+  })
+})
+
+describe('the sentence of the overview', () => {
+  const healthy = { name: 'a', findings: [], isDiagnosed: true }
+  const waiting = { name: 'b', findings: [{ code: 'waiting', severity: 'note' }] }
+  const failing = { name: 'c', findings: [{ code: 'failing', severity: 'warning' }] }
+
+  it.each([
+    ['The store is reachable, and empty.', [], [], { all: 0, troubled: 0 }],
+    ['1 workflow, and nothing is wrong.', [], [waiting], { all: 0, troubled: 0 }],
+    [
+      '1 queue, 2 workflows and 3 schedules, and nothing is wrong.',
+      [healthy],
+      [healthy, waiting],
+      { all: 3, troubled: 0 },
+    ],
+    ['Checking 1 queue…', [healthy], [], undefined],
+    ['1 of 3 schedules needs attention.', [healthy], [], { all: 3, troubled: 1 }],
+    ['1 of 2 queues and 1 workflow need attention.', [healthy, failing], [failing], undefined],
+  ])('says: %s', (sentence, queues, workflows, schedules) => {
+    expect(summaryOf({ queues, workflows }, schedules)).toBe(sentence)
   })
 })
 

@@ -37,6 +37,24 @@ export type QueueSummary = { readonly name: string; readonly topic?: string; rea
 export interface WorkflowSummary {
   readonly name: string
   readonly findings: readonly WorkflowFinding[]
+  /** Absent until the server has counted the runs, and while it cannot read them. */
+  readonly runs?: RunTally
+}
+
+/** The runs that the store keeps. The numbers of a large workflow may be some seconds old. */
+export interface RunTally {
+  /** `running` has all open runs that are not queued, also those that sleep, wait, stop or undo. */
+  readonly counts: {
+    readonly queued: number
+    readonly running: number
+    readonly done: number
+    readonly failed: number
+    readonly cancelled: number
+  }
+  /** The states that may have more runs, because each count stops at 1,000. */
+  readonly atLeast: readonly ('queued' | 'running' | 'done' | 'failed' | 'cancelled')[]
+  /** The last start or end of a run. */
+  readonly lastAt?: number
 }
 
 /** `GET /queues/NAME/history` */

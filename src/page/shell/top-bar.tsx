@@ -9,7 +9,7 @@ import { links } from '../text/address.js'
 import { timeOfDay } from '../text/format.js'
 
 const SECTIONS = {
-  queues: ['Queues', links.queues()],
+  queues: ['Overview', links.queues()],
   dead: ['Dead letters', links.deadQueues()],
   workflows: ['Workflows', links.workflows()],
   schedules: ['Schedules', links.schedules()],

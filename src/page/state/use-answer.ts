@@ -9,6 +9,8 @@ import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
 import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals } from './live.js'
 import { key } from './navigation.js'
 
+const SLOW_POLL_MS = 10_000
+
 export interface Answer<T> {
   /** After an outage this is the last good answer, from the instant `at`. */
   readonly data?: T
@@ -25,8 +27,11 @@ interface Reading<T> extends Omit<Answer<T>, 'steady'> {
   readonly change?: number
 }
 
-/** `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or when `reloads` rises. */
-export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', reloads = 0): Answer<T> {
+/**
+ * `'live'` polls. `'once'` is for scans: it reads again only after a change, after an outage, or when `reloads` rises. `'slow'` is for
+ * a scan in a live view: it polls rarely, and not after a refusal.
+ */
+export function useAnswer<T>(url: string, mode: 'live' | 'slow' | 'once' = 'live', reloads = 0): Answer<T> {
   const source = `${key.value} ${url}`
   const [last, setLast] = useState<Reading<T>>({ source })
   const change = changes.value
@@ -38,7 +43,8 @@ export function useAnswer<T>(url: string, mode: 'live' | 'once' = 'live', reload
       if (left.signal.aborted) return
       const isOutage = reading.error?.isOutage
       setLast((before) => (isOutage && before.source === source ? { ...before, ...reading } : reading))
-      if (mode === 'live' || isOutage) afterInterval(() => void read(), left.signal)
+      if (mode === 'live' || isOutage) afterInterval(() => void read(), POLL_MS, left.signal)
+      else if (mode === 'slow' && !reading.error?.isRefusal) afterInterval(() => void read(), SLOW_POLL_MS, left.signal)
     }
     void read()
     return () => left.abort()
@@ -63,7 +69,7 @@ async function load<T>(url: string, signal: AbortSignal, timeoutMs: number): Pro
 }
 
 /** Calls back after the interval, and not while updates are paused or the tab is hidden. */
-function afterInterval(callback: () => void, signal: AbortSignal): void {
+function afterInterval(callback: () => void, ms: number, signal: AbortSignal): void {
   let isDue = false
   const check = () => {
     if (!isDue || isPaused.value || isHidden.value) return
@@ -73,7 +79,7 @@ function afterInterval(callback: () => void, signal: AbortSignal): void {
   const timer = setTimeout(() => {
     isDue = true
     check()
-  }, POLL_MS)
+  }, ms)
   const subscriptions = [isPaused.subscribe(check), isHidden.subscribe(check)]
   const stop = () => {
     clearTimeout(timer)

@@ -27,7 +27,7 @@ export const links = {
 /** The breadcrumbs of a view below a queue. */
 export function trailTo(queue: string): [title: string, href: string][] {
   return [
-    ['Queues', links.queues()],
+    ['Overview', links.queues()],
     [queueTitle(queue), links.queue(queue)],
   ]
 }

@@ -17,11 +17,11 @@ import { queueTitle } from '../text/names.js'
 /** A slot that is later than this has met no worker. */
 const OVERDUE_MS = 10_000
 
-type Schedule = ScheduleList['schedules'][number]
+export type Schedule = ScheduleList['schedules'][number]
 
 export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
   const answer = useAnswer<ScheduleList>('schedules', 'once')
-  const matches = ({ name, owner }: Schedule) => `${owner} ${name}`.toLowerCase().includes(filter.toLowerCase())
+  const matches = (schedule: Schedule) => isMatch(schedule, filter)
   return (
     <>
       <Heading title="Schedules" summary="Messages and runs that begin by the clock.">
@@ -46,8 +46,25 @@ export function SchedulesView({ query: { filter = '' } }: { query: Query }) {
   )
 }
 
-/** The list is not polled. So its times count from `now`, when it was read: otherwise each next run would soon look overdue. */
-function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
+export function isMatch({ name, owner }: Schedule, filter: string): boolean {
+  return `${owner} ${name}`.toLowerCase().includes(filter.trim().toLowerCase())
+}
+
+export function troubleOf({ nextAt, lastError, pausedAt }: Schedule, now: number): string | undefined {
+  const isOverdue = pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS
+  return lastError ?? (isOverdue ? 'No worker has sent it. Start a worker of these schedules.' : undefined)
+}
+
+interface SchedulesProps {
+  rows: readonly Schedule[]
+  /** The times count from this instant, when the list was read. Otherwise each next run would soon look overdue. */
+  now: number
+  /** Without buttons. */
+  isBrief?: boolean
+}
+
+export function Schedules({ rows, now, isBrief }: SchedulesProps) {
+  const { isReadOnly } = useAbout()
   return (
     <Table
       label="Schedules"
@@ -59,12 +76,13 @@ function Schedules({ rows, now }: { rows: readonly Schedule[]; now: number }) {
         { title: 'Sends to', width: 'wide', cell: ({ queue }) => <Target queue={queue} /> },
         { title: 'Last run', width: 'wide', cell: (schedule) => <LastRun schedule={schedule} now={now} /> },
         { title: 'Next run', width: 'wide', cell: (schedule) => <NextRun schedule={schedule} now={now} /> },
-        !useAbout().isReadOnly && {
-          title: 'Actions',
-          width: 'wide',
-          look: 'actions',
-          cell: (schedule) => <Actions {...schedule} />,
-        },
+        !isReadOnly &&
+          !isBrief && {
+            title: 'Actions',
+            width: 'wide',
+            look: 'actions',
+            cell: (schedule) => <Actions {...schedule} />,
+          },
       ]}
     />
   )
@@ -97,9 +115,9 @@ function NextRun({ schedule: { nextAt, pausedAt }, now }: { schedule: Schedule; 
   )
 }
 
-function Name({ schedule: { name, owner, nextAt, lastError, pausedAt }, now }: { schedule: Schedule; now: number }) {
-  const isOverdue = pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS
-  const trouble = lastError ?? (isOverdue ? 'No worker has sent it. Start a worker of these schedules.' : undefined)
+function Name({ schedule, now }: { schedule: Schedule; now: number }) {
+  const { name, owner, lastError } = schedule
+  const trouble = troubleOf(schedule, now)
   return (
     <span class="wraps">
       <Text>{name}</Text> {trouble && <Badge label={lastError ? ['Failing', 'alarm'] : ['Overdue', 'warning']} />}

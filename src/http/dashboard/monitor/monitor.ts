@@ -5,7 +5,7 @@
  *   monitor.ts           decides when to read, and makes the answers
  *   sampler.ts           one poll over all queues and workflows
  *   watched-queue.ts     the sample and the findings of one queue
- *   watched-workflow.ts  the findings of one workflow
+ *   watched-workflow.ts  the findings and the numbers of one workflow
  *   run-counts.ts        the number of its runs in each state
  *   history.ts           the last hour of one queue
  *   totals.ts            the counters that only rise

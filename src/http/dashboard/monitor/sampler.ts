@@ -96,6 +96,7 @@ export class Sampler {
       await workflow.update(watchdog, this.now(), scope.changed.has(workflow.name))
       if (scope.isThorough) await workflow.count(watchdog, this.now())
     })
+    await this.#tally(scope)
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
     this.store.expire()
@@ -110,6 +111,21 @@ export class Sampler {
     const endsAt = isThorough ? Infinity : this.#clock.now() + DETAILS_BUDGET_MS
     await this.#forEach([...urgent, ...others], async (queue, watchdog, index) => {
       if (index < Math.max(READS_AT_ONCE, urgent.length) || this.#clock.now() < endsAt) await queue.check(watchdog)
+    })
+  }
+
+  /** Counts the runs of the changed workflows, and then those with the oldest numbers while there is time. */
+  async #tally({ changed, isWhole }: Scope): Promise<void> {
+    const workflows = [...this.workflows.values()]
+    const urgent = workflows.filter(({ name }) => changed.has(name))
+    const others = workflows.filter((each) => isWhole && each.needsTally(this.now()) && !changed.has(each.name))
+    others.sort((one, other) => one.talliedAt - other.talliedAt)
+    const endsAt = this.#clock.now() + DETAILS_BUDGET_MS
+    await withWatchdog(this.#clock, async (watchdog) => {
+      for (const [index, workflow] of [...urgent, ...others].entries()) {
+        if (index > urgent.length && this.#clock.now() >= endsAt) return
+        await workflow.tally(watchdog, this.now())
+      }
     })
   }
 

@@ -6,19 +6,26 @@ import type { WorkflowFinding } from '../../../contract/finding.js'
 import { WORKFLOW } from '../../../contract/names.js'
 import { onRecords } from '../../../diagnosis/open.js'
 import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'
+import type { Records } from '../../../workflow/records.js'
 import { describeSafely } from '../../errors.js'
-import type { WorkflowSummary } from '../answers.js'
-import { countRuns, type RunCount } from './run-counts.js'
+import type { RunTally, WorkflowSummary } from '../answers.js'
+import { countRuns, type RunCount, tallyRuns } from './run-counts.js'
 import type { Watchdog } from './watchdog.js'
 
 const FINDINGS_MS = 10_000
 const COUNTS_MS = 30_000
+/** A tally serves so long for each run in it. So a small workflow is live, and a large one costs the store little. */
+const TALLY_MS_PER_RUN = 3
 
 export class WatchedWorkflow {
-  summary: WorkflowSummary | undefined
+  talliedAt = 0
   /** Empty until a scrape wants them, and while they cannot be read. */
   counts: readonly RunCount[] = []
   readonly #backend: Backend
+  #findings: readonly WorkflowFinding[] | undefined
+  #tally: RunTally | undefined
+  /** The counters of the workflow's queue before the tally. Each change of a run changes them. */
+  #talliedCounters: string | undefined
   #readAt = -Infinity
   #countedAt = -Infinity
 
@@ -28,6 +35,30 @@ export class WatchedWorkflow {
     backend: Backend,
   ) {
     this.#backend = backend
+  }
+
+  get summary(): WorkflowSummary | undefined {
+    const name = this.name.slice(WORKFLOW.length)
+    return this.#findings && { name, findings: this.#findings, ...(this.#tally && { runs: this.#tally }) }
+  }
+
+  needsTally(now: number): boolean {
+    const runs = Object.values(this.#tally?.counts ?? {}).reduce((sum, count) => sum + count, 0)
+    return Math.abs(now - this.talliedAt) >= runs * TALLY_MS_PER_RUN
+  }
+
+  /** Never rejects. After a failure the workflow has no numbers, because old ones would look live. */
+  async tally(watchdog: Watchdog, now: number): Promise<void> {
+    const read = async (records: Records) => {
+      const { ready, delayed, claimed, enqueuedTotal, ackedTotal, forwardedTotal } = await records.queue.driver.stats()
+      const counters = [ready, delayed, claimed, enqueuedTotal, ackedTotal, forwardedTotal].join()
+      return { counters, tally: counters === this.#talliedCounters ? this.#tally : await tallyRuns(records) }
+    }
+    const name = this.name.slice(WORKFLOW.length)
+    const reading = await watchdog.guard(() => onRecords(this.#backend, name, read)).catch(() => undefined)
+    this.#tally = reading?.tally
+    this.#talliedCounters = reading?.counters
+    this.talliedAt = now
   }
 
   needsCounts(now: number): boolean {
@@ -47,10 +78,10 @@ export class WatchedWorkflow {
     if (!isChanged && Math.abs(now - this.#readAt) < FINDINGS_MS) return
     const name = this.name.slice(WORKFLOW.length)
     try {
-      this.summary = { name, findings: await watchdog.guard(() => diagnoseWorkflow(this.#backend, name)) }
+      this.#findings = await watchdog.guard(() => diagnoseWorkflow(this.#backend, name))
       this.#readAt = now
     } catch (error) {
-      this.summary = { name, findings: [unreadable(error)] }
+      this.#findings = [unreadable(error)]
       this.#readAt = -Infinity
     }
   }

@@ -1,55 +1,56 @@
-/** All queues, the troubled ones first. */
+/** The first screen: the troubles, and then the workflows, the schedules and the other queues. */
 import { useMemo } from 'preact/hooks'
-import type { Overview } from '../../../http/dashboard/answers.js'
+import type { Overview, ScheduleList } from '../../../http/dashboard/answers.js'
 import { Button, SearchField } from '../../parts/controls.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
 import { setFilters } from '../../state/navigation.js'
-import { useAnswer } from '../../state/use-answer.js'
+import { type Answer, useAnswer } from '../../state/use-answer.js'
 import type { Query } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
+import { count } from '../../text/format.js'
 import { quoted } from '../../text/names.js'
-import { entriesOf, isTroubled, troubledWorkflows } from './order.js'
+import { isMatch, troubleOf } from '../schedules.js'
+import { SchedulesCard, WorkflowsCard } from './cards.js'
+import { entriesOf, isTroubled } from './order.js'
 import { QueueTable } from './rows.js'
+import { type ScheduleCounts, summaryOf } from './summary.js'
 
 /** The page draws so many rows, until the user asks for more. So a refresh costs the same with 1,000 queues. */
 const ROWS = 100
 
 export function OverviewView({ query }: { query: Query }) {
   const answer = useAnswer<Overview>('queues')
+  // A request of its own, because `authorize` may allow the queues and refuse the schedules.
+  const schedules = useAnswer<ScheduleList>('schedules', 'slow')
+  const summary = answer.data ? summaryOf(answer.data, countsOf(schedules)) : 'Reading the store…'
   return (
     <>
-      <Heading title="Queues" summary={answer.error ? 'The state of the queues is unknown.' : summaryOf(answer.data)}>
+      <Heading title="Overview" summary={answer.error ? 'The state of the store is unknown.' : summary}>
         <SearchField
           label="Filter by name"
           value={query['filter']}
           onSearch={(filter) => setFilters({ filter, rows: '' })}
         />
       </Heading>
-      <Loaded answer={answer}>{(overview, steady) => <Lists {...{ overview, steady, query }} />}</Loaded>
+      <Loaded answer={answer}>{(overview, steady) => <Lists {...{ overview, steady, schedules, query }} />}</Loaded>
     </>
   )
 }
 
-function summaryOf(overview: Overview | undefined): string {
-  if (!overview) return 'Reading the store…'
-  const { queues, workflows } = overview
-  const troubled = queues.filter((queue) => 'error' in queue || queue.findings.length > 0).length
-  const troubledFlows = troubledWorkflows(workflows).length
-  const parts = [
-    troubled > 0 && `${count(troubled)} of ${counted(queues.length, 'queue')}`,
-    troubledFlows > 0 && counted(troubledFlows, 'workflow'),
-  ].filter(Boolean)
-  if (parts.length > 0) return `${parts.join(' and ')} ${troubled + troubledFlows === 1 ? 'needs' : 'need'} attention.`
-  if (queues.length === 0) return 'The store is reachable, and empty.'
-  const isDiagnosed = queues.every((queue) => 'error' in queue || queue.isDiagnosed)
-  return isDiagnosed
-    ? `${counted(queues.length, 'queue')}, and nothing is wrong.`
-    : `Checking ${counted(queues.length, 'queue')}…`
+function countsOf({ data, error, at = 0 }: Answer<ScheduleList>): ScheduleCounts | undefined {
+  if (error) return error.isRefusal ? { all: 0, troubled: 0 } : undefined
+  return data && { all: data.schedules.length, troubled: data.schedules.filter((each) => troubleOf(each, at)).length }
 }
 
-function Lists({ overview, steady, query }: { overview: Overview; steady: Overview; query: Query }) {
+interface ListsProps {
+  overview: Overview
+  steady: Overview
+  schedules: Answer<ScheduleList>
+  query: Query
+}
+
+function Lists({ overview, steady, schedules, query }: ListsProps) {
   const { filter = '' } = query
   const entries = useMemo(() => entriesOf(steady, filter), [steady, filter])
   const summaries = useMemo(() => new Map(overview.queues.map((queue) => [queue.name, queue])), [overview])
@@ -58,7 +59,11 @@ function Lists({ overview, steady, query }: { overview: Overview; steady: Overvi
   const troubled = shown.filter(isTroubled)
   const others = shown.slice(troubled.length)
   const troubledCount = entries.filter(isTroubled).length
-  if (entries.length === 0) return <NoQueues filter={filter} />
+  const workflows = steady.workflows.filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()))
+  const scheduled = schedules.data?.schedules.filter((schedule) => isMatch(schedule, filter)) ?? []
+  const hasSchedules = scheduled.length > 0 || (!schedules.data && schedules.error?.isRefusal === false)
+  const isRead = schedules.data || schedules.error
+  if (entries.length + workflows.length === 0 && !hasSchedules) return isRead ? <Nothing filter={filter} /> : null
   return (
     <>
       {troubled.length > 0 && (
@@ -66,10 +71,12 @@ function Lists({ overview, steady, query }: { overview: Overview; steady: Overvi
           <QueueTable label="Queues that need attention" entries={troubled} summaries={summaries} />
         </Card>
       )}
+      {workflows.length > 0 && <WorkflowsCard key="workflows" rows={workflows} newest={overview.workflows} />}
+      {hasSchedules && <SchedulesCard key="schedules" rows={scheduled} answer={schedules} />}
       {others.length > 0 && (
         <Card
           key="others"
-          title={troubled.length > 0 ? 'Other queues' : 'All queues'}
+          title={troubled.length > 0 ? 'Other queues' : 'Queues'}
           hint={count(entries.length - troubledCount)}
         >
           <QueueTable label="Queues without findings" entries={others} summaries={summaries} />
@@ -87,20 +94,21 @@ function Lists({ overview, steady, query }: { overview: Overview; steady: Overvi
   )
 }
 
-function NoQueues({ filter }: { filter: string }) {
+function Nothing({ filter }: { filter: string }) {
   return (
     <div class="card">
       {filter ? (
         <Empty
           icon="search"
-          title="No queue matches"
+          title="Nothing matches"
           action={<Button onClick={() => setFilters({ filter: '' })}>Clear the filter</Button>}
         >
           <Text>{`No name contains ${quoted(filter)}.`}</Text>
         </Empty>
       ) : (
         <Empty icon="queue" title="No queues yet">
-          A queue appears here when a program first uses it. If you expect some, check the URL of the store.
+          A queue, a workflow or a schedule appears here when a program first uses it. If you expect some, check the URL
+          of the store.
         </Empty>
       )}
     </div>

@@ -28,7 +28,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
     <>
       <Heading
         title={queueTitle(queue)}
-        trail={[['Queues', links.queues()]]}
+        trail={[['Overview', links.queues()]]}
         badge={gravest && <Badge label={labelOf(gravest)} />}
       >
         {answer.data && (

@@ -1,0 +1,40 @@
+/** The sentence below the heading of the overview. */
+import type { Overview } from '../../../http/dashboard/answers.js'
+import { count, counted } from '../../text/format.js'
+import { troubledWorkflows } from './order.js'
+
+const LIST = new Intl.ListFormat('en-GB')
+
+export interface ScheduleCounts {
+  readonly all: number
+  readonly troubled: number
+}
+
+/** `schedules` is `undefined` until the page has read them. */
+export function summaryOf(
+  { queues, workflows }: Pick<Overview, 'queues' | 'workflows'>,
+  schedules: ScheduleCounts | undefined,
+): string {
+  const kinds = [
+    {
+      noun: 'queue',
+      all: queues.length,
+      troubled: queues.filter((queue) => 'error' in queue || queue.findings.length > 0).length,
+    },
+    { noun: 'workflow', all: workflows.length, troubled: troubledWorkflows(workflows).length },
+    { noun: 'schedule', all: 0, troubled: 0, ...schedules },
+  ].filter(({ all }) => all > 0)
+
+  const troubles = kinds.filter(({ troubled }) => troubled > 0)
+  if (troubles.length > 0) {
+    const parts = troubles.map(({ noun, all, troubled }) =>
+      troubled < all ? `${count(troubled)} of ${counted(all, noun)}` : counted(all, noun),
+    )
+    const isOne = troubles.length === 1 && troubles[0]?.troubled === 1
+    return `${LIST.format(parts)} ${isOne ? 'needs' : 'need'} attention.`
+  }
+  if (kinds.length === 0) return schedules ? 'The store is reachable, and empty.' : 'Reading the store…'
+  const everything = LIST.format(kinds.map(({ noun, all }) => counted(all, noun)))
+  const isChecked = schedules && queues.every((queue) => 'error' in queue || queue.isDiagnosed)
+  return isChecked ? `${everything}, and nothing is wrong.` : `Checking ${everything}…`
+}

@@ -1,0 +1,95 @@
+/** Workflows with the numbers of their runs. The table has the grid of the queues, so the numbers of both stand in line. */
+import type { RunTally, WorkflowSummary } from '../../../http/dashboard/answers.js'
+import { labelOf, Statements } from '../../parts/findings.js'
+import { Icon } from '../../parts/icon.js'
+import { Count, NameLink, None, When } from '../../parts/text.js'
+import { links } from '../../text/address.js'
+import { count } from '../../text/format.js'
+
+type Column = keyof RunTally['counts']
+
+const TITLES: Readonly<Record<Column, string>> = {
+  queued: 'Queued',
+  running: 'Running',
+  done: 'Done',
+  failed: 'Failed',
+  cancelled: 'Cancelled',
+}
+const COLUMNS = Object.keys(TITLES) as Column[]
+
+interface TableProps {
+  /** Their order and their findings stay while the user aims at a row. */
+  rows: readonly WorkflowSummary[]
+  /** These have the newest numbers. */
+  newest: readonly WorkflowSummary[]
+  /** A finding has only its badge, because its sentence stands elsewhere. */
+  isBrief?: boolean
+}
+
+export function troubledFirst(workflows: readonly WorkflowSummary[]): WorkflowSummary[] {
+  const rankOf = ({ findings }: WorkflowSummary) => Number(findings.every(({ severity }) => severity === 'note'))
+  return workflows.toSorted((one, other) => rankOf(one) - rankOf(other))
+}
+
+export function WorkflowTable({ rows, newest, isBrief }: TableProps) {
+  const tallies = new Map(newest.map(({ name, runs }) => [name, runs]))
+  return (
+    <table class="queues" aria-label="Workflows">
+      <thead>
+        <tr>
+          <th scope="col">Name</th>
+          {COLUMNS.map((column) => (
+            <th key={column} scope="col" class="number">
+              {TITLES[column]}
+            </th>
+          ))}
+          <th scope="col" class="traffic" title="The last start or end of a run.">
+            Last run
+          </th>
+          <th scope="col" class="unseen">
+            Findings
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ name, findings }) => {
+          const [word, tone] = findings[0] ? labelOf(findings[0]) : (['Healthy', 'good'] as const)
+          const runs = tallies.get(name)
+          const shown = isBrief ? [] : findings
+          return (
+            <tr key={name} class={`${tone} ${shown.length > 0 ? 'troubled' : ''}`}>
+              <th scope="row" class="name">
+                <Icon name={tone} />
+                <NameLink href={links.workflow(name)} name={name} />
+                <span class={findings[0] ? 'badge' : 'unseen'}>{word}</span>
+              </th>
+              {COLUMNS.map((column) => (
+                <td key={column} class="number" data-title={TITLES[column]}>
+                  {runs ? <Runs workflow={name} column={column} tally={runs} /> : <None />}
+                </td>
+              ))}
+              <td class="traffic last-run">
+                <When at={runs?.lastAt} />
+              </td>
+              <td class="statements">
+                <Statements findings={shown} />
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}
+
+function Runs({ workflow, column, tally }: { workflow: string; column: Column; tally: RunTally }) {
+  const value = tally.counts[column]
+  const isCut = tally.atLeast.includes(column)
+  if (value === 0 && !isCut) return <Count value={0} />
+  return (
+    <a class={column === 'failed' ? undefined : 'plain'} href={links.workflow(workflow, { state: column })}>
+      {count(value)}
+      {isCut && '+'}
+    </a>
+  )
+}

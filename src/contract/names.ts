@@ -7,6 +7,7 @@
  *   @again/page-7        the id of the follow-up of message page-7, while that is claimed
  *   @schedules/shop      the records of a `Schedules`
  *   @workflow/order      the records of a `Workflow`
+ *   @turns/order         the tickets of its runs, if they take turns
  *   @step/order/7/…      the id of a step of run 7 of that workflow, and of its report
  *   @run/…               in the queue of a workflow, the ids of all other messages that are no runs
  */
@@ -16,6 +17,7 @@ export const REQUEST = '@request/'
 export const FOLLOW_UP = '@again/'
 export const SCHEDULES = '@schedules/'
 export const WORKFLOW = '@workflow/'
+export const TURNS = '@turns/'
 export const STEP = '@step/'
 export const RUN = '@run/'
 /** The header of a step. Its value is the id of the run. */
@@ -63,9 +65,9 @@ export function partsOfGroup(queue: string): { readonly topic: string; readonly 
   return { topic: unescapePart(queue.slice(TOPIC.length, end)), group: queue.slice(end + 1) }
 }
 
-/** Whether the messages of a queue are the records of schedules or of a workflow. No `Queue` may open it. */
+/** Whether the messages of a queue are the records of schedules, or the records or tickets of a workflow. No `Queue` may open it. */
 export function holdsRecords(queue: string): boolean {
-  return queue.startsWith(SCHEDULES) || queue.startsWith(WORKFLOW)
+  return queue.startsWith(SCHEDULES) || queue.startsWith(WORKFLOW) || queue.startsWith(TURNS)
 }
 
 /** Whether a queue of this name belongs to a topic, to schedules or to a workflow. */

@@ -5,7 +5,7 @@ import type { AfterAbortOption, Backoff, RetryDelay } from '../contract/handler.
 import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
 import type { End } from '../engine/claims/report.js'
 
-/** As for `enqueue`. A step into a workflow takes only `delayMs`. */
+/** As for `enqueue`. A step into a workflow takes `key`, `priority` and `delayMs`, as `workflow.start` does. */
 export type StepOptions = Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'delayMs' | 'ttlMs'>
 
 /**

@@ -5,6 +5,7 @@ import type { Backend, Delivery, Failure, QueueOptions, QueueStats } from 'millr
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import {
+  type Queued,
   type Run,
   type RunOutcome,
   type StepStatus,
@@ -144,6 +145,13 @@ export class World {
     return driver.stats().finally(() => driver.close())
   }
 
+  /** How many runs are queued, and how many have a place. */
+  ticketsOf = async ({ name }: { readonly name: string }) => {
+    const driver = this.backend.open(`@turns/${name}`, { close: async () => {} })
+    const { ready, delayed, claimed, dead } = await driver.stats().finally(() => driver.close())
+    return { queued: ready + delayed + dead, placed: claimed }
+  }
+
   async stop(): Promise<void> {
     this.#stopped.abort()
     await Promise.all(this.#workers)
@@ -178,6 +186,14 @@ export function counted(store: Backend): { readonly backend: Backend; readonly c
     return call()
   })
   return { backend, calls }
+}
+
+/** Waits until a run is queued for this reason. */
+export function untilQueued(flow: Pick<Workflow, 'status'>, id: string, reason: Queued['reason']) {
+  return until(async () => {
+    const status = await flow.status(id)
+    return status?.queued?.reason === reason ? status : undefined
+  })
 }
 
 /** Waits until a step of the run `r` has begun and fits. */

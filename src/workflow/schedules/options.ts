@@ -90,7 +90,6 @@ const instant: Rule = (value, field) => {
 }
 
 const { priority, key, headers, ttlMs } = enqueueOptions
-const MESSAGE_RULES = { priority, key, headers, ttlMs }
 
 const RULES = {
   cron: name,
@@ -101,7 +100,10 @@ const RULES = {
   missed: oneOf('once', 'skip', 'all'),
   lateMs: duration(0),
   overlap: oneOf('allow', 'skip'),
-  ...MESSAGE_RULES,
+  priority,
+  key,
+  headers,
+  ttlMs,
 } satisfies Rules<ScheduleOptions>
 
 export function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: ScheduleOptions): Timing {
@@ -121,7 +123,7 @@ export function checkScheduleOptions(given: ScheduleOptions, queue: string, now:
 
   if (isGroup(queue)) throw new InvalidOptionError('set.to', queue, 'the topic, and not one of its groups')
   if (isTopic(queue) && given.overlap === 'skip') refuse('overlap', "'allow' for a topic, whose copies end one by one")
-  if (queue.startsWith(WORKFLOW)) for (const option in MESSAGE_RULES) refuse(option, 'left out for a workflow')
+  if (queue.startsWith(WORKFLOW)) for (const option of ['headers', 'ttlMs']) refuse(option, 'left out for a workflow')
   return withInherited(given, RULES)
 }
 

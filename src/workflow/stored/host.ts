@@ -5,6 +5,7 @@ import type { Codec } from '../../contract/codec.js'
 import { DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 import type { Records } from '../records.js'
+import type { Turns } from '../turns.js'
 
 /** The parts of a workflow that all its activations share. */
 export interface Host {
@@ -12,6 +13,8 @@ export interface Host {
   readonly codec: Codec<unknown> | undefined
   readonly checkMs: number
   readonly keepMs: number
+  readonly turns: Turns
+  readonly whenWaiting: 'keep' | 'free'
   /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
   queueNamed(name: string): OpenQueue<unknown>
 }

@@ -13,7 +13,7 @@ import type { Report } from '../../engine/claims/report.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
 import { type HistoryEvent, sizeOf } from './events.js'
 import { MAX_INLINE_BYTES } from './limits.js'
-import type { Canceller, Restart, RunRecord, RunState, RunTimer, TimerName } from './record.js'
+import type { Canceller, Restart, RunRecord, RunState, RunTimer, TimerName, Turn } from './record.js'
 import type { Step } from './step.js'
 import { eventsOfOldRecord, type OldRecord } from './upgrade-record.js'
 
@@ -40,6 +40,35 @@ export class RecordEditor {
   begin(at: number): void {
     this.#record.startedAt = at
     this.#startTimeout(at)
+    this.#clear('beginsAt')
+    this.clearTimer('replay')
+  }
+
+  /** Lets a run take values and cancels before it begins. The index sorts it by `at` until then. */
+  holdBack(at: number, { beginsAt, headers }: Pick<RunRecord, 'beginsAt'> & Partial<Pick<RunRecord, 'headers'>>): void {
+    this.#set({ tag: newSecret(), startedAt: at, beginsAt, ...(headers && { headers }) })
+    this.#clear('delayMs')
+    this.waitToBegin(at, true)
+  }
+
+  waitToBegin(wakeAt: number, isDelayed: boolean): void {
+    this.setTimer('replay', { at: wakeAt, pauseMs: 0, isBeforeBegin: true })
+    if (!isDelayed) this.#clear('beginsAt')
+  }
+
+  /** Gives a run that has not begun the input and the options of a later start. */
+  replaceStart(first: RunRecord): void {
+    const { input, isInputEncoded, digest, timeoutMs, key, priority, beginsAt, headers, turn } = first
+    this.#set({ input, isInputEncoded, digest, timeoutMs, key, priority, beginsAt, turn, ...(headers && { headers }) })
+  }
+
+  setHasNext(hasNext: boolean): void {
+    if (hasNext) this.#record.hasNext = true
+    else this.#clear('hasNext')
+  }
+
+  setTurn(turn: Turn): void {
+    this.#record.turn = turn
   }
 
   /** Also gives the run a new tag for the ids of its steps. If the input stands apart afterwards, the caller must store it. */

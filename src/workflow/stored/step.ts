@@ -70,11 +70,11 @@ export function isOver({ end, ended, sent, total, stopped }: Step): boolean {
   return end !== undefined || ended === (stopped === undefined ? total : sent)
 }
 
-export function hasMessages({ kind }: Step): boolean {
+export function hasMessages({ kind }: Pick<Step, 'kind'>): boolean {
   return kind === 'queue' || kind === 'workflow'
 }
 
-export function hasEffects(step: Step): boolean {
+export function hasEffects(step: Pick<Step, 'kind'>): boolean {
   return step.kind === 'do' || hasMessages(step)
 }
 

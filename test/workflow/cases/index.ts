@@ -1,3 +1,4 @@
+import { again } from './again.js'
 import { closures } from './closures.js'
 import { deploys } from './deploys.js'
 import { errors } from './errors.js'
@@ -5,6 +6,7 @@ import { retries } from './retries.js'
 import { steps } from './steps.js'
 import { stopping } from './stopping.js'
 import { streams } from './streams.js'
+import { turns } from './turns.js'
 import { values } from './values.js'
 import { workers } from './workers.js'
 
@@ -19,4 +21,6 @@ export const CASES = Object.entries({
   ...errors,
   ...retries,
   ...streams,
+  ...turns,
+  ...again,
 })

@@ -114,7 +114,8 @@ local function renew(queue, renewal)
   local id, leaseEnd = ClaimName.id_of(claim), QueueStore.instant_in(renewal.leaseMs)
   call('ZADD', queue[CLAIMED_KEY], leaseEnd, claim)
   QueueStore.update_next_due_at(queue, leaseEnd)
-  queue[MAX_LEASE_MS] = math.max(queue[MAX_LEASE_MS], renewal.leaseMs)
+  -- The place of a run has a lease of years. The queue must not keep the answers of each session for so long.
+  queue[MAX_LEASE_MS] = math.max(queue[MAX_LEASE_MS], math.min(renewal.leaseMs, 24 * 3600 * 1000))
   local message = (renewal.log or renewal.cursor) and QueueStore.message_of(queue, CLAIMED_KEY, claim)
   if message and renewal.cursor then Claiming.set_cursor(queue, message, claim, renewal.cursor) end
   if message and renewal.log then Claiming.append_log(queue, message, claim, renewal.log) end

@@ -1,0 +1,144 @@
+/**
+ * The part of a worker that offers places to queued runs. The store decides which ticket is next: see `turns.ts`.
+ *
+ * A worker offers only as many places as it has room for. Otherwise the backlog of one key would move from the tickets, where keys
+ * take turns, to the activations, where they do not.
+ */
+import { abortable } from 'abort-controller-x'
+import { sleep, waitAtMost } from '../contract/clock.js'
+import { json } from '../contract/codec.js'
+import type { Paged, StoredMessage } from '../contract/driver.js'
+import { ClosedError } from '../contract/errors.js'
+import { NOTHING_RELEASED, type Released } from '../contract/events.js'
+import { receiveOne } from '../engine/consumer/receive.js'
+import { describeReason } from '../engine/reporting/describe.js'
+import type { Member } from '../engine/store/hints.js'
+import { SETTLE_BOUND_MS } from '../engine/store/settlements.js'
+import { outcomeOf } from '../queue/outcome.js'
+import { OutcomeWatch } from '../queue/outcome-watch.js'
+import type { ClosureLanes } from './closures/lanes.js'
+import { commit } from './records.js'
+import type { Host } from './stored/host.js'
+import type { RunRecord } from './stored/record.js'
+import { offerMessage, PLACE_LEASE_MS } from './turns.js'
+
+const MAX_OPEN_OFFERS = 4
+/** Each offer that lapses counts as an attempt. A ticket begins anew long before it would become a dead letter. */
+const MAX_LAPSES = 100
+const RETRY_MS = 1_000
+const MAX_CHECK_MS = 300_000
+/** A record may have a megabyte. */
+const PLACES_PER_PAGE = 25
+
+export class Admission implements Member {
+  readonly #stopping = new AbortController()
+  /** Ends the storing of an offer. It goes on during a stop, because the place would otherwise stay taken for a lease. */
+  readonly #calls = new AbortController()
+  readonly #offers = new Set<Promise<unknown>>()
+  readonly #watch: OutcomeWatch<unknown>
+  readonly #ended: Promise<unknown>
+
+  constructor(
+    readonly host: Host,
+    readonly lanes: ClosureLanes,
+  ) {
+    this.#watch = new OutcomeWatch(host.records.queue)
+    this.#ended = this.#run().catch((error) => this.#warn(error))
+  }
+
+  async stop(): Promise<Released> {
+    this.#stopping.abort()
+    const ended = this.#ended.then(() => Promise.all(this.#offers))
+    await waitAtMost(this.host.records.queue.clock, SETTLE_BOUND_MS, ended)
+    this.#calls.abort()
+    return NOTHING_RELEASED
+  }
+
+  async #run(): Promise<void> {
+    const { records, turns, checkMs } = this.host
+    const { signal } = this.#stopping
+    // The consumer of the activations makes the same call, and reports its errors.
+    while (!records.queue.isReady)
+      await records.queue.ready(signal).catch(() => sleep(records.queue.clock, RETRY_MS, { signal }))
+    if (!turns.isOn) await abortable(signal, turns.whenWanted)
+    let pauseMs = checkMs / 2
+    const check = async () => {
+      pauseMs = (await this.#checkPlaces()) ? checkMs : Math.min(2 * pauseMs, Math.max(checkMs, MAX_CHECK_MS))
+      await sleep(records.queue.clock, pauseMs, { signal })
+    }
+    await Promise.allSettled([this.#repeat(() => this.#offerNext()), this.#repeat(check)])
+  }
+
+  /** Rejects when the worker stops. */
+  async #repeat(work: () => Promise<void>): Promise<never> {
+    const { records, turns } = this.host
+    const { signal } = this.#stopping
+    for (;;) {
+      try {
+        await turns.open(signal)
+        await work()
+      } catch (error) {
+        this.#warn(error)
+        await sleep(records.queue.clock, RETRY_MS, { signal })
+      }
+    }
+  }
+
+  async #offerNext(): Promise<void> {
+    const { records, turns } = this.host
+    const { signal } = this.#stopping
+    if (this.#offers.size >= MAX_OPEN_OFFERS) await Promise.race(this.#offers)
+    while (this.lanes.isFull) await abortable(signal, this.lanes.whenChanged())
+    const delivery = await receiveOne(turns.queue, { signal, take: false, leavesProcess: true })
+    if (!delivery) return
+    const { id, bytes, priority, key, token, fence, leaseMs } = delivery.held.claim
+    if (delivery.attempt > MAX_LAPSES) {
+      const message = { id, bytes, priority, delayMs: 0, ...(key !== undefined && { key }) }
+      await commit(delivery, async () => [{ queue: turns.queue.name, message }])
+      return
+    }
+    // From here on, a renewal or a release by this worker could take the place away from a run that has begun.
+    delivery.held.handOver()
+    const message = offerMessage(delivery.payload as string, { ticket: id, token }, fence)
+    const offer: Promise<unknown> = records
+      .insert(message, { signal: this.#calls.signal })
+      .then(() => outcomeOf(this.#watch, message.id, { signal, timeoutMs: leaseMs }))
+      .catch((error) => this.#warn(error))
+      .finally(() => this.#offers.delete(offer))
+    this.#offers.add(offer)
+  }
+
+  /** A worker of version 0.4.0 ends a run without freeing its place. Fulfils with whether a place may have been left so. */
+  async #checkPlaces(): Promise<boolean> {
+    const { records, turns } = this.host
+    const { signal } = this.#stopping
+    let isAnyLeft = false
+    let after: string | undefined
+    do {
+      const page = { limit: PLACES_PER_PAGE, ...(after !== undefined && { after }) }
+      const found: Paged<StoredMessage> = await turns.queue.request((driver) => driver.list('claimed', page), {
+        signal,
+      })
+      const places = found.items.filter(isHeld)
+      const runs = places.map(({ bytes }) => json<string>().decode(bytes))
+      for (const [at, record] of (await records.read<RunRecord>(runs, signal)).entries()) {
+        const { id: ticket } = places[at] as StoredMessage
+        if (record?.turn?.ticket === ticket && record.turn.hasPlace && !record.end) continue
+        await records.insert(offerMessage(runs[at] as string, { ticket }), { signal })
+        isAnyLeft = true
+      }
+      after = found.next
+    } while (after !== undefined)
+    return isAnyLeft
+  }
+
+  #warn(error: unknown): void {
+    if (this.#stopping.signal.aborted || error instanceof ClosedError) return
+    const message = `the worker cannot offer places to queued runs, and tries again: ${describeReason(error)}`
+    this.host.records.queue.warnings.warn({ type: 'backend-warning', code: 'MILLRACE_TURNS_FAILED', message })
+  }
+}
+
+function isHeld({ claimedAt = 0, leaseExpiresAt = 0 }: StoredMessage): boolean {
+  return leaseExpiresAt - claimedAt > PLACE_LEASE_MS / 2
+}

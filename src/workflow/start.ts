@@ -1,0 +1,144 @@
+/**
+ * Stores a new run.
+ *
+ * A run that takes turns gets its ticket in a second call, so it need not wait until workers have seen all earlier runs. If that
+ * call fails, the first activation of the run stores the ticket.
+ */
+import type { EnqueueStatus, NewMessage, SqlTransaction } from '../contract/driver.js'
+import { duration, oneOf, type Rules } from '../contract/options.js'
+import { enqueueOptions } from '../contract/rules.js'
+import { newSecret } from '../contract/secret.js'
+import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
+import type { OpenQueue } from '../engine/store/open-queue.js'
+import { enqueueWithin } from '../queue/enqueue-within.js'
+import { updateEntry } from './listing/run-index.js'
+import { readRecord } from './reading/read-record.js'
+import type { Host } from './stored/host.js'
+import { runId } from './stored/limits.js'
+import { againMessage, firstRecord, hasBegun, messageForRun, type RunRecord, recordPriority } from './stored/record.js'
+import { ticketMessage } from './turns.js'
+import { storeValue } from './values.js'
+
+export interface StartOptions {
+  /** An id starts once, until `keepMs` after the end of its run. Default: a new unique id. */
+  readonly id?: string
+  /** A run that has not ended after so many milliseconds is cancelled. Its delay and the wait for its first turn do not count. */
+  readonly timeoutMs?: number
+  /** A text such as a customer's number. The keys take turns, and `perKey` limits each. Child runs inherit the key. */
+  readonly key?: string
+  /** From 0 to 65 535. Queued runs with lower numbers begin first, whatever their key. Child runs inherit it. Default 0. */
+  readonly priority?: number
+  /** Milliseconds until the run may begin. Default 0. */
+  readonly delayMs?: number
+  /**
+   * Decides between this run and one that has its id. Default `'keep'`: the old one stays.
+   *
+   * With `'again'` the new run replaces one that has not begun, with its own input and delay, which debounces. It follows one that
+   * is open, and deletes one that has ended. So the last input is always handled, and never beside an earlier one.
+   */
+  readonly ifExists?: 'keep' | 'again'
+}
+
+/** `'duplicate'`: a run with this id and this input runs or is kept. `'conflict'`: that run has another input. */
+export interface Started {
+  readonly id: string
+  readonly status: 'enqueued' | 'duplicate' | 'conflict'
+}
+
+/** The answer to `ifExists: 'again'` if the run of this id had not begun. */
+export interface Replaced {
+  readonly id: string
+  readonly status: 'replaced'
+}
+
+const { key, priority, delayMs } = enqueueOptions
+export const START_RULES = {
+  id: runId,
+  timeoutMs: duration(1),
+  key,
+  priority,
+  delayMs,
+  ifExists: oneOf('keep', 'again'),
+} satisfies Rules<StartOptions>
+
+export async function startRun(host: Host, input: unknown, options: StartOptions): Promise<Started | Replaced> {
+  const { records, turns } = host
+  const { id = records.queue.session.nextId() } = options
+  const given = firstRecord(storeValue(input, 'input', host.codec), options)
+  const first = withTicket(host, given)
+  const store = async (passed: (messages: NewMessage[]) => NewMessage[]): Promise<EnqueueStatus> => {
+    // The record follows in the order of the calls, so no worker sees the run before the limits.
+    const opened = first.turn && !turns.isOpen && records.queue.calls.alone(() => turns.open())
+    const messages = [...passed([recordMessage(id, first)]), ...entryOfDelayed(host, id, first)]
+    const [, [status = 'enqueued']] = await Promise.all([opened, records.store(messages)])
+    if (status === 'enqueued' && first.turn) {
+      const ticket = ticketMessage(id, first, first.delayMs)
+      await turns.queue.calls.change((driver, token) => driver.enqueue([ticket], token)).catch(() => {})
+    }
+    if (status === 'enqueued' || options.ifExists !== 'again') return status
+    const present = await readRecord(records, id)
+    const [again] = await records.store(passed([againMessage(id, given)]))
+    return again === 'replaced' || (present && !hasBegun(present)) ? 'replaced' : 'enqueued'
+  }
+  for (;;) {
+    const status = records.hooks.enqueue ? await storeInHooks(host, id, first, store) : await store((each) => each)
+    if (status === 'enqueued' || status === 'replaced') return { id, status }
+    // The run may have been forgotten just now. Then the id is free.
+    await records.queue.calls.whenStarted()
+    const present = await readRecord(records, id)
+    if (present) return { id, status: present.digest === first.digest ? 'duplicate' : 'conflict' }
+  }
+}
+
+/** Makes no call outside the transaction, because the caller may hold the last connection. */
+export async function startRunWithin(
+  host: Host,
+  transaction: SqlTransaction,
+  input: unknown,
+  options: StartOptions,
+): Promise<Pick<Started, 'id'>> {
+  const { records, turns } = host
+  const { id = records.queue.session.nextId() } = options
+  const given = firstRecord(storeValue(input, 'input', host.codec), options)
+  const isAgain = options.ifExists === 'again'
+  const first = isAgain ? given : withTicket(host, given)
+  const entries = [{ id, payload: first.input }]
+  const store = (queue: OpenQueue<unknown>, message: NewMessage) =>
+    enqueueWithin(queue, transaction, entries, { hooked: queue, messages: [message] })
+  const messages = [isAgain ? againMessage(id, first) : recordMessage(id, first)]
+  await enqueueWithin(records.queue, transaction, entries, { hooked: records, messages })
+  if (isAgain) return { id }
+  for (const entry of entryOfDelayed(host, id, first)) await store(records.queue, entry)
+  if (first.turn) await store(turns.queue, ticketMessage(id, first, first.delayMs))
+  return { id }
+}
+
+function withTicket({ turns }: Host, first: RunRecord): RunRecord {
+  return first.turn || turns.isOn ? { ...first, turn: { ticket: newSecret() } } : first
+}
+
+function recordMessage(id: string, first: RunRecord): NewMessage {
+  return { ...messageForRun(id, id, first), priority: recordPriority(first), delayMs: first.delayMs ?? 0 }
+}
+
+/** No activation puts a run into the index before its delay is over. */
+function entryOfDelayed({ records }: Host, id: string, first: RunRecord): NewMessage[] {
+  if (!first.delayMs) return []
+  const now = records.queue.clock.now()
+  return updateEntry(records, id, { ...first, startedAt: now }, now).map(({ message }) => ({
+    ...message,
+    ifExists: 'keep',
+  }))
+}
+
+async function storeInHooks(
+  { records }: Host,
+  id: string,
+  { input: payload }: RunRecord,
+  store: (passed: (messages: NewMessage[]) => NewMessage[]) => Promise<EnqueueStatus>,
+): Promise<EnqueueStatus | undefined> {
+  const [stored] = await passEnqueue(records, { entries: [{ id, payload }] }, async (entries) => [
+    { id, status: await store((messages) => withHeaders(messages, entries)) },
+  ])
+  return stored?.status
+}

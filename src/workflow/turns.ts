@@ -1,0 +1,202 @@
+/**
+ * The limits of a workflow. They are those of a second queue, `@turns/<workflow>`, in which each queued run has a *ticket*.
+ *
+ *     ready ──a worker claims it──▶ offered ──the run renews the claim for 25 years──▶ held ──the run frees it──▶ deleted
+ *       ▲                             │
+ *       └──────the lease ends─────────┘
+ *
+ * So a claimed ticket is the *place* of a run, and the store counts places as it counts any claims. `admission.ts` offers the
+ * places, and `runs/places.ts` takes and leaves them.
+ */
+import type { NewMessage, Rate, SharedSettings } from '../contract/driver.js'
+import { UnsupportedError } from '../contract/errors.js'
+import { RUN, TURNS, WORKFLOW } from '../contract/names.js'
+import { integer, options, type Rule, type Rules } from '../contract/options.js'
+import { queueRules } from '../contract/rules.js'
+import { MAX_PRIORITY } from '../contract/settings.js'
+import { deferred } from '../engine/async/deferred.js'
+import { OpenQueue } from '../engine/store/open-queue.js'
+import { SharedTask } from '../engine/store/shared-task.js'
+import { callWhileHeld, type Records, type WorkerCallOptions } from './records.js'
+import { MAX_RECORD_DELAY_MS, messageForRun, OFFERS, type RunRecord } from './stored/record.js'
+
+/** The limits hold for all processes together. They are stored with the workflow, as the shared options of a queue are. */
+export interface RunLimits {
+  /** At most `concurrency` runs of one key have a place at once. It does not apply to runs without a key. Default: no limit. */
+  readonly perKey?: { readonly concurrency?: number }
+  /**
+   * At most `limit` runs get a place in any `perMs` milliseconds. A run that needs a place again counts again. With `perKey`
+   * each key has this rate for itself. `limit` is 10 000 at most. Default: no limit.
+   */
+  readonly rate?: Pick<Rate, 'limit' | 'perMs'> & Partial<Rate>
+  /** At most `maxRunning` runs of all keys have a place at once. Default: no limit. */
+  readonly limits?: { readonly maxRunning?: number }
+}
+
+/** The limits as `workflow.configure()` changes them. `null` lifts a limit. */
+export interface RunLimitChanges {
+  readonly perKey?: { readonly concurrency?: number | null } | null
+  readonly rate?: RunLimits['rate'] | null
+  readonly limits?: { readonly maxRunning?: number | null }
+}
+
+export const LIMIT_RULES = {
+  perKey: options({ concurrency: integer(1) }),
+  rate: queueRules.rate,
+  limits: options({ maxRunning: integer(1) }),
+} satisfies Rules<RunLimits>
+
+const orNull =
+  (rule: Rule): Rule =>
+  (value, field) =>
+    value === null || rule(value, field)
+
+export const CHANGE_RULES = {
+  perKey: orNull(options({ concurrency: orNull(integer(1)) })),
+  rate: orNull(queueRules.rate),
+  limits: options({ maxRunning: orNull(integer(1)) }),
+} satisfies Rules<RunLimitChanges>
+
+/** A message that asks a run whether it wants a ticket. With the `token` of a claim, the run can take the place. */
+export interface Offer {
+  readonly ticket: string
+  readonly token?: string
+}
+
+export const PLACE_LEASE_MS = MAX_RECORD_DELAY_MS
+
+/** Tells the workers that were started before a workflow got its first limit. It goes from worker to worker. */
+export const NOTICE = `${RUN}notice`
+const NOTICE_ROUNDS = 50
+const NOTICE_DELAY_MS = 100
+
+/** The mark stands in the settings of the workflow's own queue. Each process reads those anyway, so the mark costs no call. */
+type MarkedLimits = SharedSettings['limits'] & { readonly hasTurns?: true }
+
+/** The constructor opens nothing, so a workflow whose runs take no turns has no second queue. */
+export class Turns {
+  readonly #opening = new SharedTask((signal) => this.#open(signal))
+  readonly #wanted = deferred()
+  #isWanted = false
+  #isOpen = false
+  #queue: OpenQueue<unknown> | undefined
+
+  constructor(
+    readonly records: Records,
+    readonly given: RunLimits,
+  ) {
+    if (given.perKey || given.rate || given.limits?.maxRunning) this.want()
+  }
+
+  /** Whether new runs take turns, as far as this process knows. Once true, it stays true. */
+  get isOn(): boolean {
+    return this.#isWanted || isMarked(this.records.queue.settings)
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen
+  }
+
+  /** Fulfils when this process has met a limit, a key or a priority. */
+  get whenWanted(): Promise<void> {
+    return this.#wanted.promise
+  }
+
+  get queue(): OpenQueue<unknown> {
+    if (this.#queue) return this.#queue
+    const { name, backend, options: own, isClosed } = this.records.queue
+    if (isClosed) this.records.queue.assertOpen()
+    const { leaseMs, onWarning, retention, maxDeliveries } = own
+    const { perKey = {}, rate, limits } = this.given
+    const settings = { leaseMs, onWarning, retention, maxDeliveries, perKey, rate, ...limitsOf(limits) }
+    const defined = Object.entries(settings).filter(([, value]) => value !== undefined)
+    this.#queue = new OpenQueue(turnsQueueOf(name), { backend, ...Object.fromEntries(defined) }, this)
+    return this.#queue
+  }
+
+  want(): void {
+    const { backend, driver } = this.records.queue
+    if (!driver.retry || !driver.inspect) {
+      const message = `runs cannot take turns on the ${backend.name} backend, because its driver lacks retry() or inspect()`
+      throw new UnsupportedError(backend.name, 'retry', message)
+    }
+    this.#isWanted = true
+    this.#wanted.resolve()
+  }
+
+  /** Stores the limits of this process and the mark, once. Call it before the first ticket is stored. */
+  open(signal?: AbortSignal): Promise<void> {
+    this.want()
+    return this.#opening.join(this.#isOpen ? undefined : signal)
+  }
+
+  async configure({ perKey, rate, limits }: RunLimitChanges): Promise<void> {
+    const { records } = this
+    await records.queue.ready()
+    const wasMarked = isMarked(records.queue.settings)
+    // Keys always take turns, so `null` only lifts their limit.
+    const ofKeys = perKey !== undefined && { perKey: perKey ?? { concurrency: null } }
+    await this.queue.configure({ ...ofKeys, ...(rate !== undefined && { rate }), ...limitsOf(limits) })
+    await this.open()
+    if (!wasMarked) await records.store([noticeMessage(NOTICE_ROUNDS, 0)])
+  }
+
+  /** Makes an offered place last until it is freed. Fulfils with false if the offer has lapsed. */
+  async hold(ticket: string, token: string, context: WorkerCallOptions): Promise<boolean> {
+    const renewals = [{ id: ticket, token, leaseMs: PLACE_LEASE_MS }]
+    const [result] = await callWhileHeld(this.queue, (driver) => driver.renew(renewals), context)
+    return result?.state === 'renewed'
+  }
+
+  /** Deletes a ticket in any state. A repeat does no harm, because no run uses the id of a ticket twice. */
+  async free(ticket: string, context: WorkerCallOptions): Promise<void> {
+    const reply = await callWhileHeld(this.queue, (driver, token) => driver.cancel(ticket, token), context)
+    // A retry ends a cancelled claim, and needs no token of that claim.
+    if (reply === 'cancelling')
+      await callWhileHeld(this.queue, async (driver, token) => driver.retry?.(ticket, token), context)
+  }
+
+  async close(): Promise<void> {
+    await this.#queue?.close()
+  }
+
+  async #open(signal: AbortSignal): Promise<void> {
+    const { queue } = this.records
+    await Promise.all([queue.ready(signal), this.queue.ready(signal)])
+    const limits: MarkedLimits = { ...(queue.settings as SharedSettings).limits, hasTurns: true }
+    if (!isMarked(queue.settings)) await queue.request((driver) => driver.configure({ limits }), { signal })
+    this.#isOpen = true
+  }
+}
+
+export function turnsQueueOf(workflowQueue: string): string {
+  return TURNS + workflowQueue.slice(WORKFLOW.length)
+}
+
+/** The priority 0 is for the runs that have had a place before, so the other priorities move by one. */
+export function ticketMessage(run: string, { turn, key, priority = 0 }: RunRecord, delayMs = 0): NewMessage {
+  return {
+    id: turn?.ticket as string,
+    bytes: Buffer.from(JSON.stringify(run)),
+    priority: turn?.isUnderWay ? 0 : Math.min(priority + 1, MAX_PRIORITY),
+    delayMs,
+    ...(key !== undefined && { key }),
+  }
+}
+
+/** Each claim has an offer of its own. Otherwise the store would take a new offer for a duplicate of one that has lapsed. */
+export function offerMessage(run: string, offer: Offer, fence = 0): NewMessage {
+  return messageForRun(run, `${OFFERS}${offer.ticket}/${fence}`, offer)
+}
+
+export function noticeMessage(rounds: number, delayMs = NOTICE_DELAY_MS): NewMessage {
+  return { ...messageForRun(RUN, NOTICE, rounds), priority: 0, delayMs }
+}
+
+function isMarked(settings: SharedSettings | undefined): boolean {
+  return (settings?.limits as MarkedLimits | undefined)?.hasTurns === true
+}
+
+function limitsOf(limits: RunLimitChanges['limits']): { readonly limits?: { readonly maxClaimed: number | null } } {
+  return limits?.maxRunning === undefined ? {} : { limits: { maxClaimed: limits.maxRunning } }
+}

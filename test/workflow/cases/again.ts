@@ -1,0 +1,58 @@
+/** Starts with `delayMs`, and with `ifExists: 'again'`. */
+import { expect } from 'vitest'
+import { all, type Case, DAY, until, untilQueued, untilStep } from '../world.js'
+
+const AGAIN = { id: 'r', ifExists: 'again' } as const
+
+function casesWith(suffix: string, options: { readonly perKey?: { readonly concurrency: number } }) {
+  const cases: Record<string, Case> = {
+    async 'a delayed run is listed, takes a value without beginning, and a later start replaces it'(world) {
+      const { flow, statsOf, ticketsOf, forgetRuns } = world
+      const order = flow<number, unknown>(async (run, input) => [input, await run.waitFor('go')], options)
+      expect(await order.start(1, { ...AGAIN, delayMs: DAY })).toEqual({ id: 'r', status: 'enqueued' })
+      expect(await all(order.list({ queued: true }))).toMatchObject([{ id: 'r', queued: { reason: 'delay' } }])
+      const first = await untilQueued(order, 'r', 'delay')
+      await order.send('r', 'go', 'early')
+      await until(async () => (await order.status('r'))?.unusedValues.length)
+      expect((await order.start(2, { ...AGAIN, delayMs: 2 * DAY })).status).toBe('replaced')
+      await until(async () => Number((await order.status('r'))?.queued?.until) >= Number(first.queued?.until) + DAY / 2)
+      expect(await order.status('r')).toMatchObject({ input: 2, startedAt: undefined, steps: [] })
+      await order.start(3, AGAIN)
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: [3, 'early'] })
+      await until(async () => (await statsOf(order)).ready === 0)
+      await forgetRuns(order)
+      expect(await ticketsOf(order)).toEqual({ queued: 0, placed: 0 })
+    },
+
+    async 'the last start follows an open run, and a further one replaces the ended run'(world) {
+      const { flow, note, log, forgetRuns } = world
+      const order = flow<string, unknown>(async (run, input) => {
+        if (input === 'first') await run.waitFor('go')
+        return run.do('work', note(input))
+      }, options)
+      await order.start('first', AGAIN)
+      await untilStep(order, 'go')
+      for (const input of ['second', 'third']) await order.start(input, AGAIN)
+      await order.send('r', 'go')
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: 'third' })
+      expect((await order.start('fourth', AGAIN)).status).toBe('enqueued')
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: 'fourth' })
+      expect(log).toEqual(['first', 'third', 'fourth'])
+      await forgetRuns(order)
+    },
+
+    async 'a cancel ends an open run and the start that follows it'({ flow, forgetRuns }) {
+      const order = flow<number, unknown>((run) => run.waitFor('go'), options)
+      await order.start(1, AGAIN)
+      await untilStep(order, 'go')
+      await order.start(2, AGAIN)
+      await order.cancel('r')
+      expect((await order.outcome('r')).state).toBe('cancelled')
+      expect((await order.status('r'))?.input).toBe(1)
+      await forgetRuns(order)
+    },
+  }
+  return Object.fromEntries(Object.entries(cases).map(([title, test]) => [title + suffix, test]))
+}
+
+export const again = { ...casesWith('', {}), ...casesWith(', also under a limit', { perKey: { concurrency: 1 } }) }

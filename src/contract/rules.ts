@@ -5,7 +5,7 @@ import { checkRetention } from './checks.js'
 import { describeValue, InvalidOptionError } from './errors.js'
 import type { SinkOptions } from './flow.js'
 import type { AfterAbortOption, Backoff, HandlerOptions } from './handler.js'
-import { FOLLOW_UP, holdsRecords, REQUEST, SCHEDULES, STEP, WORKFLOW } from './names.js'
+import { FOLLOW_UP, holdsRecords, REQUEST, SCHEDULES, STEP, TURNS, WORKFLOW } from './names.js'
 import {
   abortSignal,
   boolean,
@@ -110,7 +110,7 @@ const id: Rule = (value, field) => {
 export const queueName: Rule = (value, field) => {
   name(value, field)
   if (holdsRecords(value as string))
-    throw new InvalidOptionError(field, value, `a name that begins with neither ${SCHEDULES} nor ${WORKFLOW}`)
+    throw new InvalidOptionError(field, value, `a name that begins with none of ${SCHEDULES}, ${WORKFLOW} and ${TURNS}`)
 }
 
 export const middleware: Rule = (value, field) => {
@@ -298,7 +298,7 @@ function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly 
   }
 }
 
-function orNull(rule: Rule): Rule {
+export function orNull(rule: Rule): Rule {
   return (value, field) => {
     if (value !== null) rule(value, field)
   }

@@ -26,7 +26,7 @@ const MAX_OPEN_OFFERS = 4
 /** Each offer that lapses counts as an attempt. A ticket begins anew long before it would become a dead letter. */
 const MAX_LAPSES = 100
 const RETRY_MS = 1_000
-const MAX_CHECK_MS = 300_000
+const MAX_CHECK_MS = 3_600_000
 /** A record may have a megabyte. */
 const PLACES_PER_PAGE = 25
 
@@ -87,8 +87,8 @@ export class Admission implements Member {
   async #offerNext(): Promise<void> {
     const { records, turns } = this.host
     const { signal } = this.#stopping
-    if (this.#offers.size >= MAX_OPEN_OFFERS) await Promise.race(this.#offers)
-    while (this.lanes.isFull) await abortable(signal, this.lanes.whenChanged())
+    while (this.#offers.size >= Math.min(MAX_OPEN_OFFERS, this.lanes.spare))
+      await abortable(signal, Promise.race([this.lanes.whenChanged(), ...this.#offers]))
     const delivery = await receiveOne(turns.queue, { signal, take: false, leavesProcess: true })
     if (!delivery) return
     const { id, bytes, priority, key, token, fence, leaseMs } = delivery.held.claim

@@ -11,8 +11,8 @@
 import type { NewMessage, Rate, SharedSettings } from '../contract/driver.js'
 import { UnsupportedError } from '../contract/errors.js'
 import { RUN, TURNS, WORKFLOW } from '../contract/names.js'
-import { integer, options, type Rule, type Rules } from '../contract/options.js'
-import { queueRules } from '../contract/rules.js'
+import { integer, options, type Rules } from '../contract/options.js'
+import { orNull, queueRules } from '../contract/rules.js'
 import { MAX_PRIORITY } from '../contract/settings.js'
 import { deferred } from '../engine/async/deferred.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
@@ -45,11 +45,6 @@ export const LIMIT_RULES = {
   rate: queueRules.rate,
   limits: options({ maxRunning: integer(1) }),
 } satisfies Rules<RunLimits>
-
-const orNull =
-  (rule: Rule): Rule =>
-  (value, field) =>
-    value === null || rule(value, field)
 
 export const CHANGE_RULES = {
   perKey: orNull(options({ concurrency: orNull(integer(1)) })),

@@ -2,24 +2,37 @@
  * Takes a run from its first record to its begin. In between it may wait for its delay and its turn: see `places.ts`.
  */
 import type { Delivery } from '../../contract/delivery.js'
+import type { Claim } from '../../contract/driver.js'
 import type { Activation } from '../activation/activation.js'
 import { markEndOfWait } from '../steps/waits.js'
-import { isQueued, openMarker } from '../stored/record.js'
+import type { Host } from '../stored/host.js'
+import { isQueued, openMarker, type RunRecord } from '../stored/record.js'
 import { isStartAgain } from './again.js'
 import { setInput } from './ending.js'
 
+/** Adds what only the message of a first record knows: its headers, and the end of its delay. */
+export async function completeFirstRecord(
+  { records }: Host,
+  record: RunRecord,
+  { id, key: run = '', headers }: Claim,
+  signal: AbortSignal,
+): Promise<RunRecord> {
+  if (id === run || !isQueued(record)) return id === run && headers ? { ...record, headers } : record
+  const own = await records.queue.request(async (driver) => driver.inspect?.(run), { signal })
+  return {
+    ...record,
+    ...(own?.headers && { headers: own.headers }),
+    ...(own?.state === 'delayed' && { beginsAt: own.dueAt }),
+  }
+}
+
 /** The first activation. It begins a run that has nothing to wait for. */
-export async function takeIn(activation: Activation, { id, enqueuedAt }: Delivery<unknown>): Promise<void> {
-  const { record, editor, host, run, now, context } = activation
-  const { signal } = context
+export function takeIn(activation: Activation, { id, enqueuedAt }: Delivery<unknown>): void {
+  const { record, editor, host, run, now } = activation
+  const startedAt = id === run ? enqueuedAt : now
+  if (isQueued(record) || host.turns.isOn || isStartAgain(id)) editor.holdBack(startedAt)
+  else beginRun(activation, startedAt)
   activation.carry(openMarker(host.records, run))
-  if (!isQueued(record) && !host.turns.isOn && !isStartAgain(id))
-    return beginRun(activation, id === run ? enqueuedAt : now)
-  // This message has overtaken the record, whose own message has the headers and the end of the delay.
-  const own =
-    id === run ? undefined : await host.records.queue.request(async (driver) => driver.inspect?.(run), { signal })
-  const beginsAt = own?.state === 'delayed' ? own.dueAt : record.beginsAt
-  editor.holdBack(own?.enqueuedAt ?? enqueuedAt, { beginsAt, ...(own?.headers && { headers: own.headers }) })
 }
 
 export function beginRun(activation: Activation, startedAt: number): void {

@@ -57,6 +57,8 @@ export async function onOffer(activation: Activation, { ticket, token }: Offer):
   else if (token === undefined) leavePlace(activation, record.turn?.isUnderWay)
   else return
   activation.mustReplay = true
+  // The closures take their lane in this activation, so the worker knows its room before it makes the next offer.
+  activation.closureMode = 'background'
 }
 
 /** Gives up the ticket of the run. The offer finds the ticket unwanted, and frees it. */

@@ -45,8 +45,8 @@ export class RecordEditor {
   }
 
   /** Lets a run take values and cancels before it begins. The index sorts it by `at` until then. */
-  holdBack(at: number, { beginsAt, headers }: Pick<RunRecord, 'beginsAt'> & Partial<Pick<RunRecord, 'headers'>>): void {
-    this.#set({ tag: newSecret(), startedAt: at, beginsAt, ...(headers && { headers }) })
+  holdBack(at: number): void {
+    this.#set({ tag: newSecret(), startedAt: at })
     this.#clear('delayMs')
     this.waitToBegin(at, true)
   }

@@ -1,0 +1,101 @@
+/** Fairness, time and cost of the turns of runs. `cases/turns.ts` has the rules that each backend must keep. */
+import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
+import { expect, it } from 'vitest'
+import { counted, DAY, inVirtualTime, range, until, untilQueued, untilStep, viewOf, wait } from './world.js'
+
+/** `turns.system.test.ts` has 10,000. */
+const BACKLOG = 200
+const LANES = 4
+const HOUR = 3_600_000
+
+it.each<[string, Partial<WorkflowOptions>, number]>([
+  ['no limit', {}, 2],
+  ['maxRunning', { limits: { maxRunning: 3 } }, 2],
+])('with %s, the run of another key begins among the next few of a backlog', (_, options, most) =>
+  inVirtualTime(async ({ flow, deploy, log }) => {
+    const order = flow(undefined, options)
+    await Promise.all(range(BACKLOG).map(() => order.start(null, { key: 'large' })))
+    deploy(order, (run) => run.do('work', () => log.push(run.id) && wait(1_000)), { concurrency: LANES })
+    await wait(2_500)
+    const before = log.length
+    await order.start(null, { id: 'r', key: 'small' })
+    await order.outcome('r')
+    expect(before).toBeGreaterThan(3)
+    expect(log.indexOf('r') - before).toBeLessThanOrEqual(most)
+  }),
+)
+
+it('a workflow that sets no limit, key or priority has one queue, and makes no call for turns', () =>
+  inVirtualTime(async ({ backend: store, deploy }) => {
+    const { backend, calls } = counted(store)
+    const order = new Workflow('plain', { backend })
+    const stop = deploy(order, (run) => run.do('work', () => 1))
+    for (const id of ['a', 'b']) await wait(60_000).then(() => order.start(null, { id }))
+    await wait(60_000).then(stop)
+    const ofRun = 'enqueue claim settle claim enqueue settle claim cancel settle claim'
+    expect(calls.join(' ')).toBe(`settings claim ${ofRun} ${ofRun}`)
+    expect(await store.queues()).toEqual(['@workflow/plain'])
+  }))
+
+it('a delay and the wait for a turn do not count for timeoutMs, and run.now() begins at the turn', () =>
+  inVirtualTime(async ({ flow }) => {
+    const work = (run: Run) => Promise.all([run.now(), run.sleep('nap', 2 * HOUR)]).then(([now]) => now)
+    const order = flow(work, { limits: { maxRunning: 1 } })
+    for (const id of ['a', 'b']) await order.start(null, { id, delayMs: DAY, timeoutMs: 3 * HOUR })
+    const until = Number((await untilQueued(order, 'a', 'delay')).queued?.until)
+    expect(await order.outcome('a')).toMatchObject({ result: until })
+    expect(await order.outcome('b')).toMatchObject({ result: until + 2 * HOUR })
+  }))
+
+it('a run begins although the call for its ticket has failed', () =>
+  inVirtualTime(async ({ backend: store, flow }) => {
+    const order = flow(async () => 'ran')
+    let enqueues = 0
+    const backend = viewOf(store, (verb, call) =>
+      verb === 'enqueue' && ++enqueues === 2 ? Promise.reject(new Error('refused')) : call(),
+    )
+    expect((await new Workflow(order.name, { backend }).start(null, { id: 'r', key: 'k' })).status).toBe('enqueued')
+    expect([enqueues, await order.outcome('r')]).toEqual([2, { state: 'done', result: 'ran' }])
+  }))
+
+it('a cancelled run that has stepped aside runs its undo only in a place', () =>
+  inVirtualTime(async ({ flow, note, log }) => {
+    const work = async (run: Run) => {
+      if (run.id !== 'r') return run.do('slow', () => wait(HOUR).then(note('slow')))
+      run.undo('undo', note('undo'))
+      return run.waitFor('go')
+    }
+    const order = flow(work, { limits: { maxRunning: 1 }, whenWaiting: 'free' })
+    for (const id of ['r', 'other']) await order.start(null, { id })
+    await until(async () => (await order.status('other'))?.steps.length)
+    await order.cancel('r')
+    expect(await untilQueued(order, 'r', 'maxRunning')).toMatchObject({ state: 'stopping' })
+    expect([(await order.outcome('r')).state, log]).toEqual(['cancelled', ['slow', 'undo']])
+  }))
+
+it('a parent keeps its place while its child waits for the limit of another workflow', () =>
+  inVirtualTime(async ({ flow }) => {
+    const child = flow((run) => run.sleep('nap', HOUR), { limits: { maxRunning: 1 } })
+    const parent = flow((run) => run.map('children', child, [1, 2]), { limits: { maxRunning: 1 }, checkMs: 60_000 })
+    for (const id of ['r', 'next']) await parent.start(null, { id })
+    await untilStep(parent, 'children')
+    await parent.outcome('next')
+    expect((await parent.status('next'))?.startedAt).toBe((await parent.status('r'))?.endedAt)
+  }))
+
+it('middleware sees the headers of a run whose turn comes before its record', () =>
+  inVirtualTime(async ({ flow, deploy }) => {
+    const seen = new Set<unknown>()
+    const order = flow(undefined, {
+      middleware: [
+        {
+          enqueue: ({ entries }, next) => next(entries.map((entry) => ({ ...entry, headers: { trace: 'abc' } }))),
+          work: ({ deliveries }, next) => next().finally(() => seen.add(deliveries[0]?.headers['trace'])),
+        },
+      ],
+    })
+    const started = await Promise.all(range(50).map((n) => order.start(null, { key: `k${n % 2}`, priority: 50 - n })))
+    deploy(order, async () => null, { concurrency: 1 })
+    for (const { id } of started) await order.outcome(id)
+    expect([...seen]).toEqual(['abc'])
+  }))

@@ -39,9 +39,15 @@ export interface SlotPolicy {
 /** Give either `cron` or `everyMs`. A schedule of a workflow takes none of the options of a message. */
 export type ScheduleOptions = Timing & SlotPolicy & Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'ttlMs'>
 
-/** Two names and an instant make the id of a slot, which may have 512 bytes. */
+// Two names and an instant make the id of a slot, which may have 512 bytes.
+/**
+ * The name of a `Schedules` object or of one schedule, in which each `/`, `%` and `@` counts as three bytes. A longer one
+ * causes an `InvalidOptionError`.
+ * @limit A schedule
+ */
 const MAX_NAME_BYTES = 200
-/** The id of a run may have 200 bytes. The rest is for the instant, and for the suffix of `runNow`. */
+// The id of a run may have 200 bytes. The rest is for the instant, and for the suffix of `runNow`.
+/** Both names together, if the schedule starts a workflow. @limit A schedule */
 const MAX_BYTES_IN_RUN = 140
 
 /** A name as a part of an id. Otherwise `a/b` and `c` would meet `a` and `b/c`, and `@request` would make a request. */

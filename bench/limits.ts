@@ -21,6 +21,7 @@ const SETTINGS: Readonly<Record<string, Partial<QueueOptions<Payload>>>> = {
   'no limit': {},
   'keys take turns': { perKey: {} },
   'one message a key': { perKey: { concurrency: 1 } },
+  'a limit for each key': { perKey: { maxLength: MESSAGES } },
   maxClaimed: { limits: { maxClaimed: LANES } },
   rate: { rate: { limit: 1_000, perMs: 1 } },
   'rate of each key': { rate: { limit: 1_000, perMs: 1, perKey: true } },

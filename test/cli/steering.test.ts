@@ -76,13 +76,24 @@ describe('configure', () => {
     expect(await configure()).toMatch(/\nmaxDeliveries +7\n.*\nlimits\.maxLength +none\n/s)
     const json = '{"limits":{"maxLength":1,"maxBytes":99},"retention":{"maxOutcomes":3}}'
     const { settings } = JSON.parse(
-      await configure(json, '--max-length', '5', '--per-key', '2', '--rate', '9/min', '--json'),
+      await configure(
+        json,
+        '--max-length',
+        '5',
+        '--per-key',
+        '2',
+        '--max-key-length',
+        '4',
+        '--rate',
+        '9/min',
+        '--json',
+      ),
     )
     expect(settings).toMatchObject({
       maxDeliveries: 7,
       limits: { maxLength: 5, maxBytes: 99 },
       retention: { maxOutcomes: 3 },
-      perKey: { concurrency: 2 },
+      perKey: { concurrency: 2, maxLength: 4 },
       rate: { limit: 9, perMs: 60_000 },
     })
     const lifted = await configure('--max-length', 'none', '--rate', 'none')
@@ -90,6 +101,7 @@ describe('configure', () => {
   })
 
   it.each([
+    [['--per-key', 'none', '--max-key-length', '1'], /needs keys/],
     [['--max-length', '0'], /from 1, or none/],
     [['--rate', '100'], /100\/s/],
     [['[]'], /JSON object/],

@@ -99,6 +99,21 @@ describe('on sqlite', () => {
     },
   )
 
+  it('requeues no letter into a full key, and status names that key', async () => {
+    const { url, queue } = await openOrders({ perKey: { maxLength: 2 }, limits: { whenFull: 'dropOldest' } })
+    const key = 'anna\x1b[2J'
+    await queue.enqueue('x', { id: 'x', key })
+    await (await queue.receive())?.deadLetter('broken')
+    await queue.enqueueAll(['a', 'b'].map((payload) => ({ payload, key })))
+    const full = { code: 1, err: expect.stringContaining('perKey.maxLength is 2') }
+    expect(await millrace('dead', url, 'orders', '--requeue', '--yes')).toMatchObject(full)
+    expect(await millrace('retry', url, 'orders', 'x')).toMatchObject(full)
+    expect(await queue.stats()).toMatchObject({ ready: 2, dead: 1, droppedTotal: 0 })
+    const { out } = await millrace('status', url)
+    expect(out).toMatch(/\nKeys with the most ready messages in orders: .*anna.* \(2\)\n/)
+    expect(out).not.toContain(key)
+  })
+
   it('shows the payload and every error of one dead letter', async () => {
     const { url, queue } = await openOrders({ maxDeliveries: 2 })
     await queue.enqueue('brush', { id: 'a' })

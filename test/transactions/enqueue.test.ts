@@ -38,6 +38,23 @@ it.each([
   expect(await drain(queue)).toEqual(left)
 })
 
+it.each([
+  ['reject', ['a1', 'a2', 'b1', 'b2'], 2],
+  ['dropOldest', ['a3', 'a4', 'b1', 'b2'], 0],
+] as const)(
+  'after the commit a full key costs the other keys of its batch nothing, by %s',
+  async (whenFull, left, dead) => {
+    const [queue, tx] = [open({ perKey: { maxLength: 2 }, limits: { whenFull } }), await begin()]
+    const entries = (...payloads: string[]) => payloads.map((payload) => ({ payload, key: payload[0] }))
+    await queue.enqueueAll(entries('b1', 'a1'))
+    await queue.enqueueAllWithin(tx, entries('a2', 'a3', 'b2'))
+    await queue.enqueueAllWithin(tx, entries('a4'))
+    await tx.query('COMMIT')
+    await expectStats(queue, { dead })
+    expect((await drain(queue)).sort()).toEqual(left)
+  },
+)
+
 it('1,200 messages of one commit come whole and in order, also from calls that overlap', async () => {
   const [queue, tx] = [open(), await begin()]
   const entries = range(1_150).map((payload) => ({ payload }))

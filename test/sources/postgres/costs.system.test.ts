@@ -68,6 +68,7 @@ describe.for([
   ['priorities', {}, (number) => ({ priority: number % 3 })],
   ['a rate', { rate }, () => ({})],
   ['few keys', { perKey }, (number) => ({ key: `k${number % 2}` })],
+  ['a limit for each key', { perKey: { ...perKey, maxLength: 100 } }, (number) => ({ key: `k${number >> 2}` })],
   ['a key for each message', { perKey }, (number) => ({ key: `k${number}` })],
 ] as const)('a queue with %s', ([, settings, fieldsOf]) => {
   it('does each piece of work at the same cost when it is long', async () => {

@@ -51,6 +51,22 @@ it('a role that cannot migrate works with the schema of 0.4.0, and goes on after
   expect(await queue.receive()).toMatchObject({ payload: 'a' })
 })
 
+it('the schema of 0.4.0 lets keys take turns, but refuses perKey.maxLength and names the migration', async () => {
+  const rig = new Rig(onTestFinished)
+  const url = await withOldSchema(rig, server)
+  const queue = rig.client(url, { perKey: {} })
+  await queue.enqueueAll([1, 2].map((payload) => ({ payload, key: 'a' })))
+  expect(await queue.stats()).toMatchObject({ ready: 2 })
+  const limit = { perKey: { maxLength: 1 } }
+  await expect(queue.configure(limit)).rejects.toThrow(/perKey\.maxLength needs .* postgresSchema\(\)/)
+  const other = rig.queue(rig.backend(url), limit, 'other')
+  await expect(other.enqueueWithin(await rig.session(url), 1)).rejects.toThrow(/postgresSchema/)
+
+  expect(await rig.client(server.url).stats()).toMatchObject({ largestKeys: [{ key: 'a', ready: 2 }] })
+  await queue.configure(limit)
+  await expect(queue.enqueue(3, { key: 'a' })).rejects.toMatchObject({ key: 'a' })
+})
+
 it('works with the schema of 0.4.0 while a dump holds the tables', async () => {
   const rig = new Rig(onTestFinished)
   await withOldSchema(rig, server)

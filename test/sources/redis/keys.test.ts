@@ -88,7 +88,7 @@ describe('the script', () => {
     for (const key of await allKeys(redis)) expect(key).toMatch(/^millrace:\{(one|two)\}:/)
   })
 
-  it('uses five more keys for limits on claims, in the slot of the queue', async () => {
+  it('uses more keys for limits on claims, in the slot of the queue', async () => {
     const server = await freshServer()
     const redis = inspect(server)
     const seen = await monitor(redis)
@@ -99,7 +99,7 @@ describe('the script', () => {
     for (const { name } of touched) expect(COMMANDS).toContain(name)
     const others = touched.filter(({ name, isDeclared }) => name !== 'publish' && !isDeclared)
     expect([...new Set(others.map(({ key }) => key))].toSorted()).toEqual(
-      ['keyed', 'lines', 'open', 'opening', 'starts'].map((name) => `millrace:{one}:${name}`),
+      ['backlogs', 'keyed', 'lines', 'open', 'opening', 'starts', 'untried'].map((name) => `millrace:{one}:${name}`),
     )
   })
 

@@ -5,7 +5,7 @@ import { backendOn, Client, freshServer, inspect } from './harness.js'
 
 const HOUR_MS = 3_600_000
 const LIMITS = {
-  perKey: { concurrency: 2, whenFailed: 'wait' },
+  perKey: { concurrency: 2, whenFailed: 'wait', maxLength: 20 },
   rate: { limit: 100, perMs: HOUR_MS, perKey: true },
 } as const
 
@@ -30,7 +30,25 @@ it('claims with as few commands from many keys and messages as from few', async 
   expect(counts[1]).toBe(counts[0])
 })
 
-it.each(['lines', 'keyed', 'open', 'opening', 'starts', 'messages'])(
+it('names the largest keys with a bounded number of commands, and corrects the stale scores of an earlier release', async () => {
+  const server = await freshServer()
+  const redis = inspect(server)
+  const client = new Client(backendOn(server.url), 'q')
+  await client.driver.settings(LIMITS)
+  await client.enqueue(...Array.from({ length: 2_001 }, (_, n) => ({ id: `m${n}`, key: `k${n % 1_000}` })))
+  const { largestKeys } = await client.stats()
+  expect(largestKeys?.slice(0, 2)).toEqual([
+    { key: 'k0', ready: 3 },
+    { key: 'k1', ready: 2 },
+  ])
+  expect(await commandsOf(redis, () => client.stats())).toBeLessThan(50)
+  await redis.zadd('millrace:{q}:backlogs', ...Array.from({ length: 30 }, (_, n) => [-9, `gone${n}`]).flat(), -7, 'k5')
+  expect(await client.stats()).toMatchObject({ largestKeys })
+  await redis.del('millrace:{q}:backlogs')
+  await expect.poll(() => client.stats(), { interval: 1 }).toMatchObject({ largestKeys })
+})
+
+it.each(['lines', 'keyed', 'open', 'opening', 'starts', 'untried', 'backlogs', 'messages'])(
   'goes on when the server has evicted the %s of a queue',
   async (name) => {
     const server = await freshServer()

@@ -28,6 +28,7 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   lastDeadLetters: async ({ driver }) => driver.lastDeadLetters?.(1),
   finished: async ({ driver }) => driver.finished?.({ limit: 1 }),
   usedBytes: async ({ driver }) => driver.usedBytes?.(),
+  lengthOfKey: async ({ driver }) => driver.lengthOfKey?.('k'),
   outcome: ({ driver }) => driver.outcome('new', true),
 }
 
@@ -87,7 +88,7 @@ export async function tour(client: Client, other: Client): Promise<void> {
 /** Uses each limit on claims, and switches them all off. */
 export async function tourOfLimits(client: Client): Promise<void> {
   const { driver } = client
-  const perKey = { concurrency: 2, whenFailed: 'wait' } as const
+  const perKey = { concurrency: 2, whenFailed: 'wait', maxLength: 9 } as const
   await driver.settings({ perKey, rate: { limit: 2, perMs: HOUR_MS, perKey: true } })
   await client.enqueue(...['a', 'b', 'c', 'd'].map((id) => ({ id, key: 'k' })), { id: 'e', key: 'l' }, 'f')
   await driver.pause('l')

@@ -72,6 +72,10 @@ async function useKeyQueues(client: Client): Promise<void> {
   await driver.inspect?.('k2')
   await driver.retry?.('k1', client.token())
   for (const claim of await client.claim(9)) await client.ack(claim)
+  await driver.configure({ perKey: { concurrency: 1, whenFailed: 'wait', maxLength: 2 } })
+  await client.enqueue({ id: 'k3', key: 'k', delayMs: 60_000 }, { id: 'k4', key: 'k' })
+  await client.enqueue({ id: 'k5', key: 'k' })
+  await client.stats()
   await driver.configure({ perKey: null })
 }
 
@@ -106,7 +110,9 @@ describe('the statements', () => {
 
   it.each([
     ['millrace_ready', /state = 0 ORDER BY rank,place,arrival LIMIT/],
-    ['millrace_ready', /SELECT count\(\*\) FROM millrace_messages/],
+    ['millrace_ready', /SELECT count\(\*\) FROM millrace_messages\s+WHERE queue/],
+    ['millrace_untried', /WHERE countsForKey = 1/],
+    ['millrace_backlogs', /ORDER BY ready DESC/],
     ['millrace_oldest', /ORDER BY arrivedAt, arrival LIMIT 1/],
     ['millrace_due', /min\(dueAt\)/],
     ['millrace_due', /state = 1 AND dueAt IS NOT NULL ORDER BY/],

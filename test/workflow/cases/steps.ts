@@ -119,6 +119,12 @@ export const steps: Record<string, Case> = {
     expect(result).toEqual([range(50), range(25)])
   },
 
+  async 'a map waits for room in a bounded key'({ task, play }) {
+    const small = task<number, number>(({ payload }) => payload, { perKey: { maxLength: 4 } })
+    const { result } = await play((run) => run.map('m', small, range(10), { key: 'anna' }))
+    expect(result).toEqual(range(10))
+  },
+
   async 'a race keeps its winner in each replay'({ hanging, noting, play }) {
     const [hang, note] = [hanging(), noting()]
     const { result } = await play(

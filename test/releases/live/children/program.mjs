@@ -249,7 +249,10 @@ const tasks = {
   log: async (line) => held[0].log(line),
 
   /** Calls a method of a topic, and returns nothing. */
-  callTopic: async (name, method, ...args) => void (await new millrace.Topic(name, { backend })[method](...args)),
+  callTopic: (...args) => tasks.callTopicWith({}, ...args),
+
+  callTopicWith: async (options, name, method, ...args) =>
+    void (await new millrace.Topic(name, { backend, ...options })[method](...args)),
 
   settle: (method) => held.shift()[method](),
 

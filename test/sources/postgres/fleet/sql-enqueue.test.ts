@@ -40,6 +40,13 @@ it('takes an id, a delay, a priority and a key, and drops a duplicate', async ()
   expect([row.id, delivery.id, delivery.key, delivery.payload]).toEqual(['a\\b', 'a\\b', 'k', null])
 })
 
+it('makes a dead letter of each message whose key is full', async () => {
+  const queue = open('keyed', { perKey: { maxLength: 2 } })
+  await queue.enqueue(0, { key: 'a\\', delayMs: 600_000 })
+  await server.query(`SELECT millrace.enqueue('keyed', '1', key => key) FROM unnest(ARRAY['a\\', 'a\\', 'b']) key`)
+  await expectStats(queue, { ready: 2, delayed: 1, dead: 1 })
+})
+
 it.each([
   [`NULL, '1'`, /queue must be a text of 1 to 512 bytes, but is NULL/],
   [`'@workflow/a', '1'`, /queue must .* not begin with @workflow/],

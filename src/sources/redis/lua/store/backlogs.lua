@@ -21,20 +21,22 @@ local function correct(queue, key, score, record)
   return true
 end
 
--- Finds the scores that are missing or too low. Of many key queues it reads some, from a place that the clock chooses.
-local function correct_some(queue, lines)
-  local cursor = call('HLEN', lines) <= CHECKED_BACKLOGS and 0 or nowMicros % 2 ^ 30
-  local fields, keys = call('HSCAN', lines, format('%d', cursor), 'COUNT', CHECKED_BACKLOGS + 1)[2], {}
+-- Finds the scores that are missing or too low, among some key queues from a cursor on. Returns whether it has read the last one.
+local function correct_from(queue, lines, cursor)
+  local scan, keys = call('HSCAN', lines, format('%d', cursor), 'COUNT', CHECKED_BACKLOGS), {}
+  local fields = scan[2]
   for i = 1, math.min(#fields / 2, MAX_PER_STEP) do keys[i] = fields[2 * i - 1] end
   for i, score in ipairs(keys[1] and call('ZMSCORE', backlogs_key(queue), unpack(keys)) or {}) do
     correct(queue, keys[i], score, fields[2 * i])
   end
+  return scan[1] == '0'
 end
 
 -- The keys with the most ready messages. Each has its true number, even if the passes end before all scores are right.
 function Backlogs.largest_keys(queue)
   local lines, largest = QueueStore.key_for(queue, 'lines'), nil
-  correct_some(queue, lines)
+  -- The clock chooses where to begin, because a stored cursor would make each reading a write.
+  if call('HLEN', lines) < CHECKED_BACKLOGS or correct_from(queue, lines, nowMicros % 2 ^ 30) then correct_from(queue, lines, 0) end
   for _ = 1, MAX_PER_STEP / MAX_LARGEST_KEYS do
     local first = call('ZRANGE', backlogs_key(queue), 0, MAX_LARGEST_KEYS - 1, 'WITHSCORES')
     largest = {}

@@ -1,0 +1,41 @@
+/** What `perKey` does beyond the conformance suite. */
+import fc from 'fast-check'
+import { Queue, UnsupportedError } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { expect, it } from 'vitest'
+import { drainPayloads } from '../../src/testing/conformance/steps.js'
+import { onFakeClock, pass } from '../support/fake-clock.js'
+
+const STEP_MS = 1_000
+
+it('a delay for each step of priority gives a key the order that ageing gives a queue', () =>
+  onFakeClock(async () => {
+    const arrivals = fc.array(fc.record({ priority: fc.nat({ max: 5 }), pauseMs: fc.nat({ max: 1_500 }) }), {
+      minLength: 8,
+    })
+    for (const sequence of fc.sample(arrivals, { seed: 1, numRuns: 10 })) {
+      await using aged = new Queue<number>('q', { backend: memoryBackend(), ageing: { stepMs: STEP_MS } })
+      await using keyed = new Queue<number | string>('q', { backend: memoryBackend(), perKey: {} })
+      for (const [index, { priority, pauseMs }] of sequence.entries()) {
+        await aged.enqueue(index, { priority })
+        await keyed.enqueue(index, { key: 'anna', delayMs: priority * STEP_MS })
+        await pass(pauseMs)
+      }
+      await pass(5 * STEP_MS)
+      await keyed.enqueue('ben', { key: 'ben' })
+      const [first, ...others] = await drainPayloads(aged)
+      expect(await drainPayloads(keyed)).toEqual([first, 'ben', ...others])
+    }
+  }))
+
+it('a backend that keeps no lengths of keys refuses the limit', () => {
+  const backend = memoryBackend()
+  Object.assign(backend, { features: { ...backend.features, keyLengths: undefined } })
+  expect(() => new Queue('q', { backend, perKey: { maxLength: 1 } })).toThrow(
+    new UnsupportedError('memory', 'keyLengths'),
+  )
+})
+
+it.each([0, 1.5, null, '3'])('refuses %j as perKey.maxLength', (maxLength) => {
+  expect(() => new Queue('q', { backend: memoryBackend(), perKey: { maxLength } })).toThrow(/perKey\.maxLength/)
+})

@@ -31,7 +31,10 @@ export interface NamedValue<V = unknown> {
 
 /** The argument of a closure. */
 export interface DoContext {
-  /** The same in each attempt, also after `workflow.retry`, and in no other step. Make effects idempotent by it. */
+  /**
+   * The same in each attempt, also after `workflow.retry`, and in no other step. Make effects idempotent by it. The id contains
+   * the names of the workflow, the run and the step, so hash it if a service needs a short key.
+   */
   readonly id: string
   /** From 1. An attempt whose worker was lost counts. */
   readonly attempt: number

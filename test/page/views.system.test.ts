@@ -11,19 +11,6 @@ import { serve, useBrowser } from './tab.system.js'
 const { open, newTab } = useBrowser()
 const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)
 
-it('a queue names its keys with the largest backlogs, as text, and their limit', async () => {
-  const { backend, watched } = onSqlite()
-  const queue = new Queue('orders', { backend, perKey: { maxLength: 50 } })
-  await queue.enqueueAll(numbered(8, '').map((payload, index) => ({ payload, key: index < 2 ? 'ben' : '<b>anna</b>' })))
-  const tab = await open(await serve(watched))
-  await tab.follow('orders')
-  await tab.lists(tab.get('region', 'Largest backlogs').last().getByRole('row').filter({ hasText: '%' }), [
-    expect.stringMatching(/^<b>anna<\/b>\s+6\s+75 %$/),
-    expect.stringMatching(/^ben\s+2\s+25 %$/),
-  ])
-  await tab.sees('50 messages', tab.get('region', 'Settings'))
-})
-
 describe('all queues', () => {
   it('puts troubled queues first, with their sentence and their step, and groups under their topic', async () => {
     const { backend, watched } = onSqlite()

@@ -32,6 +32,15 @@ groups:
           summary: The store of job {{ $labels.job }} cannot be read.
           description: The page and millrace status show the error.
 
+      - alert: MillraceStoreNearlyFull
+        expr: max by (job) (max_over_time(millrace_store_findings{code="nearly-full"}[2m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The store of job {{ $labels.job }} has a fifth of its space left, or less.
+          description: The page and millrace status name the queues that fill it.
+
       - alert: MillraceQueueUnreadable
         expr: max by (job, queue) (millrace_queue_up) == 0
         for: 5m

@@ -16,12 +16,16 @@ export function loadDiagnosis(): NonNullable<typeof loading> {
 
 export async function diagnose<T>(queue: OpenQueue<T>, signal: AbortSignal | undefined): Promise<Finding[]> {
   queue.assertUsable()
-  const { promise, resolve, reject } = deferred<{ readonly findings: Finding[] }>()
+  const { promise, resolve, reject } = deferred<Finding[]>()
   const forgetSignal = onAbort(signal, () => reject(cancelled(signal)))
   loadDiagnosis()
-    .then(({ diagnoseQueue }) =>
-      diagnoseQueue(queue.name, (read) => queue.call(read, signal), { clock: queue.clock, signal }),
-    )
+    .then(async ({ diagnoseQueue, withStoreFindings }) => {
+      const { findings } = await diagnoseQueue(queue.name, (read) => queue.call(read, signal), {
+        clock: queue.clock,
+        signal,
+      })
+      return withStoreFindings(queue.backend, findings)
+    })
     .then(resolve, reject)
-  return (await promise.finally(forgetSignal)).findings
+  return promise.finally(forgetSignal)
 }

@@ -5,6 +5,7 @@ import { codecOutageMsOf } from './codec-calls.js'
 import { InvalidOptionError, RetryAfter, UnsupportedError } from './errors.js'
 import type { DriverFeatures } from './features.js'
 import { isGroup } from './names.js'
+import type { HistoryLimits, Retention } from './settings.js'
 
 /** The settings that decide on the order of delivery, as they are stored or as options give them. */
 interface OrderSettings {
@@ -16,6 +17,21 @@ interface OrderSettings {
 /** Whether the messages of each key form a key queue of their own. */
 export function hasKeyQueues({ perKey, rate }: OrderSettings): boolean {
   return Boolean(perKey || rate?.perKey)
+}
+
+/** The settings that bound what a queue keeps of ended messages, as they are stored or as options give them. */
+interface KeptSettings {
+  readonly retention?: Partial<Retention> | undefined
+  readonly history?: Partial<HistoryLimits> | null | undefined
+}
+
+export function limitsDeadLetters(retention: KeptSettings['retention']): boolean {
+  return (retention?.deadMs ?? retention?.maxDead ?? null) !== null
+}
+
+/** Whether the settings need the feature `storageLimits`. */
+export function hasStorageLimits({ retention, history }: KeptSettings): boolean {
+  return limitsDeadLetters(retention) || Boolean(history?.maxBytes)
 }
 
 /** Throws if two of the settings exclude each other: with ageing the order is fixed, so keys cannot take turns. */
@@ -46,14 +62,15 @@ interface NamedBackend {
 /** Throws if the backend cannot keep one of these settings, or if two of them exclude each other. */
 export function checkSupport(
   backend: NamedBackend,
-  settings: Partial<OrderSettings> & {
-    readonly limits?: { readonly maxClaimed?: number | null }
-    readonly history?: object | null
-  },
+  settings: Partial<OrderSettings> &
+    KeptSettings & {
+      readonly limits?: { readonly maxClaimed?: number | null }
+    },
 ): void {
   if (settings.perKey || settings.rate || settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits')
   if (settings.perKey?.maxLength) requireFeature(backend, 'keyLengths')
   if (settings.history) requireFeature(backend, 'history')
+  if (hasStorageLimits(settings)) requireFeature(backend, 'storageLimits')
   checkSettings(settings)
 }
 

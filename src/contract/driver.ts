@@ -52,6 +52,7 @@ import type {
   SweepReply,
 } from './requests.js'
 import type { SharedSettings } from './settings.js'
+import type { StoreSpace } from './space.js'
 
 export * from './copying.js'
 export * from './features.js'
@@ -60,6 +61,7 @@ export * from './listings.js'
 export * from './requests.js'
 export type { Ageing, Ephemeral, HistoryLimits, Limits, PerKey, Rate, Retention, SharedSettings } from './settings.js'
 export { DEFAULT_SETTINGS, EPHEMERAL_SETTINGS, MAX_PRIORITY } from './settings.js'
+export type { StoreSpace } from './space.js'
 
 /** The place of a store in the network, without a user or a password. */
 export interface ServerAddress {
@@ -86,6 +88,8 @@ export interface Backend {
    * takes one request for each queue. Redis walks all keys of the database.
    */
   queues(): Promise<readonly string[]>
+  /** Fulfils with the free space of the store, or with `undefined` if the store knows no limit. Changes nothing there. */
+  space?(): Promise<StoreSpace | undefined>
   /** Whether a settlement in one queue can carry a message to the other. Default: it can. */
   canReach?(from: string, to: string): boolean
   /** Calls `close()` of every owner, then disconnects from the store. A second call is harmless. */
@@ -195,6 +199,8 @@ export interface QueueDriver {
   finished?(page: HistoryPage): Promise<PagedHistory>
   /** Deletes a bounded number of finished messages that the setting `history` keeps no longer. Answers whether more may be left. */
   trimHistory?(): Promise<boolean>
+  /** The same for the dead letters that the setting `retention` keeps no longer. Each other request deletes such letters too. */
+  trimDeadLetters?(): Promise<boolean>
   /** Answers the bytes that count towards `limits.maxBytes`. */
   usedBytes?(): Promise<number>
   /** Answers how many messages of a key count towards `perKey.maxLength`. The engine asks only a queue with that setting. */

@@ -51,6 +51,11 @@ export interface DriverFeatures {
    * this flag the engine refuses the setting, and sends no log.
    */
   readonly history?: boolean
+  /**
+   * The store obeys `retention.deadMs` and `retention.maxDead`, and the driver has `trimDeadLetters`. A store with `history` also obeys
+   * `history.maxBytes`. Without this flag the engine refuses these settings.
+   */
+  readonly storageLimits?: boolean
   /** A message keeps its cursor until it has ended. Without this flag the engine refuses `resumable` and `delivery.advance`. */
   readonly cursors?: boolean
   /**

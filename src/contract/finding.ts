@@ -23,7 +23,12 @@ export type FindingCode =
   | 'paused'
   /** `maxClaimed`, `perKey` or a cooldown holds messages back. A note. A `rate` gives no finding. */
   | 'limited'
-  /** The queue has reached 90 % of its `maxLength` or `maxBytes`. A warning, and an alarm at 100 %. */
+  /**
+   * The queue has reached 90 % of its `maxLength` or `maxBytes`. A warning, and an alarm at 100 %.
+   *
+   * Or the whole store has only a fifth of its space left. A warning, and an alarm at a twentieth. The sentence names the queues that
+   * take the most space.
+   */
   | 'nearly-full'
 
 export type Severity = 'note' | 'warning' | 'alarm'
@@ -35,6 +40,8 @@ export interface Finding {
   /** Says what is wrong. It may quote ids, keys and errors, so escape it for a terminal or a page. */
   readonly sentence: string
   readonly remedy: Remedy
+  /** The trouble is one of the whole store, so the sentence may name other queues. Absent otherwise. */
+  readonly isOfStore?: true
 }
 
 export interface Remedy {
@@ -80,7 +87,7 @@ export interface Advice {
 }
 
 /** One trouble of a workflow. */
-export interface WorkflowFinding extends Omit<Finding, 'code' | 'remedy'> {
+export interface WorkflowFinding extends Omit<Finding, 'code' | 'remedy' | 'isOfStore'> {
   readonly code: /** No worker serves the workflow. An alarm. */
     | 'no-consumer'
     /** A run is blocked. An alarm. */

@@ -114,12 +114,20 @@ export interface QueueOptions<T, In = never> {
   readonly whenExpired?: 'drop' | 'dead-letter'
   /**
    * How long the queue remembers how a message ended, and so recognises its id as a duplicate. Default: for an hour
-   * (`outcomesMs`), and for the last 10,000 messages (`maxOutcomes`), whichever is less. Shared.
+   * (`outcomesMs`), and for the last 10,000 messages (`maxOutcomes`), whichever is less. `deadMs` and `maxDead` bound the
+   * dead letters, which by default stay. Shared.
    */
   readonly retention?: Partial<Retention>
   /**
-   * Keeps finished messages whole, for `peek({ state: 'finished' })` and `rerun`: for `keepMs` (default 7 days), and the last
-   * `maxMessages` (default 100,000), whichever is less. Default: a finished message leaves only its outcome. Shared.
+   * Keeps finished messages whole, for `peek({ state: 'finished' })` and `rerun`. `{}` takes the default limits. Default: a finished
+   * message leaves only its outcome. Shared.
+   *
+   * The history has the messages that are done, cancelled, expired or `'dead-elsewhere'`. It has no dead letters and no requests, and
+   * no message that was purged, dropped or replaced. It counts towards no `limits`, and makes no id a duplicate. Each group of a
+   * topic has its own. Redis deletes the history of an unused queue a minute after its newest message has passed `keepMs`.
+   *
+   * With a history, workers store the results of their handlers. A running worker does so only after its restart. The messages that
+   * a worker of 0.3.0 or earlier finishes are missing.
    */
   readonly history?: Partial<HistoryLimits>
   /**
@@ -152,7 +160,7 @@ export interface SettingChanges<T> extends Pick<QueueOptions<T>, 'maxDeliveries'
   readonly perKey?: Partial<PerKey> | null
   /** `null` turns the rate off. */
   readonly rate?: QueueOptions<T>['rate'] | null
-  /** `null` turns the history off, and deletes it. */
+  /** `null` turns the history off, and deletes it. After a change of this or of `retention`, `configure` fulfils when the surplus is deleted. */
   readonly history?: Partial<HistoryLimits> | null
 }
 

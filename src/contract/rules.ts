@@ -67,9 +67,16 @@ const limitRules = {
 
 const limits = options(limitRules)
 
-const retention = options({ outcomesMs: duration(0), maxOutcomes: integer(0) } satisfies Rules<Options['retention']>)
+const retention = options({
+  outcomesMs: duration(0),
+  maxOutcomes: integer(0),
+  deadMs: orNull(integer(1)),
+  maxDead: orNull(integer(0)),
+} satisfies Rules<Options['retention']>)
 
-const history = options({ keepMs: integer(1), maxMessages: integer(1) } satisfies Rules<Options['history']>)
+const history = options({ keepMs: integer(1), maxMessages: integer(1), maxBytes: orNull(integer(1)) } satisfies Rules<
+  Options['history']
+>)
 
 const ageing = withGiven(
   { stepMs: duration(1), cap: integer(0, MAX_PRIORITY) } satisfies Rules<Options['ageing']>,

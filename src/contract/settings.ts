@@ -19,11 +19,17 @@ export interface SharedSettings {
   readonly history?: HistoryLimits | null
 }
 
-/** How long a queue keeps its finished messages, and how many. The limit that comes first deletes the oldest message. */
+/** How many finished messages a queue keeps, and for how long. The limit that comes first deletes the oldest message. */
 export interface HistoryLimits {
-  /** Milliseconds from the end of a message. */
+  /** How long a message is kept after its end, in milliseconds. Default 7 days. */
   readonly keepMs: number
+  /** How many messages are kept. Default 100,000. */
   readonly maxMessages: number
+  /**
+   * How many bytes the kept messages may have together. A message counts with its payload, headers, result, errors and log, and
+   * about 300 bytes more. The newest message always stays, even if it is larger. Default, or `null`: no limit.
+   */
+  readonly maxBytes?: number | null
 }
 
 /** A queue that keeps no dead letters, and that the store deletes when it is not used. */
@@ -70,12 +76,20 @@ export interface Limits {
   readonly maxClaimed?: number | null
 }
 
-/** How long a queue remembers how its messages ended. Meanwhile the id of a message that is done is a duplicate. */
+/**
+ * How long a queue keeps the outcomes of its messages, and its dead letters. Meanwhile their ids are duplicates.
+ *
+ * A dead letter past `deadMs` or `maxDead` is deleted for good, as by `deadLetters.purge`, and counts in `trimmedTotal` of `stats()`.
+ */
 export interface Retention {
   /** How long an outcome is kept, in milliseconds. */
   readonly outcomesMs: number
   /** How many outcomes are kept. The oldest is forgotten first. */
   readonly maxOutcomes: number
+  /** How long a dead letter is kept after its death, in milliseconds. Default, or `null`: until you requeue or purge it. */
+  readonly deadMs?: number | null
+  /** How many dead letters are kept. The oldest is deleted first. Default, or `null`: no limit. */
+  readonly maxDead?: number | null
 }
 
 /**
@@ -96,11 +110,11 @@ export const SETTINGS = {
   maxDeliveries: 5,
   ageing: { stepMs: undefined, cap: MAX_PRIORITY },
   limits: { maxLength: null, maxBytes: null, maxPayloadBytes: 1_048_576, whenFull: 'reject', maxClaimed: null },
-  retention: { outcomesMs: 3_600_000, maxOutcomes: 10_000 },
+  retention: { outcomesMs: 3_600_000, maxOutcomes: 10_000, deadMs: undefined, maxDead: undefined },
   perKey: { concurrency: null, whenFailed: 'wait', maxLength: undefined },
   rate: { perKey: false, limit: undefined, perMs: undefined },
   ephemeral: { idleMs: 300_000 },
-  history: { keepMs: 7 * 86_400_000, maxMessages: 100_000 },
+  history: { keepMs: 7 * 86_400_000, maxMessages: 100_000, maxBytes: undefined },
 } as const satisfies { readonly [N in keyof SharedSettings]-?: Defaults<NonNullable<SharedSettings[N]>> }
 
 export const SETTING_NAMES = Object.keys(SETTINGS) as readonly (keyof SharedSettings)[]
@@ -111,7 +125,7 @@ export const DEFAULT_SETTINGS: SharedSettings = {
   maxDeliveries: SETTINGS.maxDeliveries,
   ageing: null,
   limits: SETTINGS.limits,
-  retention: SETTINGS.retention,
+  retention: { outcomesMs: SETTINGS.retention.outcomesMs, maxOutcomes: SETTINGS.retention.maxOutcomes },
   perKey: null,
   rate: null,
   ephemeral: null,

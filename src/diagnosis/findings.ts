@@ -6,6 +6,7 @@
  *   trend.ts      makes rates of samples
  *   rules/        makes findings of both
  *   sampling.ts   takes the samples for one call of `queue.diagnose()`
+ *   store/        reads all queues of a store, and its free space
  */
 import type { Finding, Severity } from '../contract/finding.js'
 import type { Details, Sample } from './evidence.js'

@@ -3,10 +3,11 @@
  */
 
 import { type Clock, clockOf } from '../contract/clock.js'
-import type { QueueDriver, QueueStats, SharedSettings } from '../contract/driver.js'
+import type { Backend, QueueDriver, QueueStats, SharedSettings } from '../contract/driver.js'
 import type { Finding } from '../contract/finding.js'
 import { readDetails, type Sample } from './evidence.js'
-import { findingsOf } from './findings.js'
+import { bySeverity, findingsOf } from './findings.js'
+import { diagnoseStore } from './store/findings.js'
 import { trafficBetween } from './trend.js'
 
 const SAMPLES = 5
@@ -48,6 +49,11 @@ export async function diagnoseQueue(queue: string, read: ReadQueue, options: Sam
     }
     await new Promise<void>((resolve) => clock.after(STEP_MS, resolve))
   }
+}
+
+/** A full store is the trouble of each of its queues. */
+export async function withStoreFindings(backend: Backend, findings: readonly Finding[]): Promise<Finding[]> {
+  return [...(await diagnoseStore(backend)), ...findings].sort(bySeverity)
 }
 
 /** Among many queues, each read waits for its turn. Only arrivals need all samples then, to tell a burst from a trend. */

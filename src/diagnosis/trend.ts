@@ -28,13 +28,22 @@ export interface Trend extends Traffic {
 /** A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. */
 export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
   const done = to.ackedTotal + to.forwardedTotal - from.ackedTotal - from.forwardedTotal
-  const removed = to.purgedTotal + to.cancelledTotal - from.purgedTotal - from.cancelledTotal
+  const removed = to.purgedTotal + to.cancelledTotal - from.purgedTotal - from.cancelledTotal - trimmedBetween(from, to)
   // The totals do not say in which state a message was removed. So this takes it for delayed, as far as there were any.
   const neverDue = Math.min(Math.max(0, removed), from.delayed)
   return {
     arrived: Math.max(0, to.enqueuedTotal - from.enqueuedTotal - (to.delayed - from.delayed) - neverDue),
-    finished: Math.max(0, done) + Math.max(0, to.dead - from.dead),
+    finished: Math.max(0, done) + Math.max(0, deathsBetween(from, to)),
   }
+}
+
+/** At `retention.maxDead`, messages die although the number of dead letters stays the same. */
+export function deathsBetween(from: QueueStats, to: QueueStats): number {
+  return to.dead - from.dead + trimmedBetween(from, to)
+}
+
+function trimmedBetween(from: QueueStats, to: QueueStats): number {
+  return (to.trimmedTotal ?? 0) - (from.trimmedTotal ?? 0)
 }
 
 /** The trend of the last samples, which come oldest first. `undefined` if they are too few. */
@@ -46,7 +55,7 @@ export function trendOf(all: readonly Sample[]): Trend | undefined {
     ...trafficBetween(first.stats, last.stats),
     samples,
     seconds: (last.at - first.at) / 1_000,
-    died: last.stats.dead - first.stats.dead,
+    died: deathsBetween(first.stats, last.stats),
     lanes: samples.reduce((sum, { stats }) => sum + stats.claimed, 0) / samples.length,
   }
 }

@@ -33,6 +33,12 @@ export function count(value: number, noun: string): string {
   return `${amount(value)} ${noun}${amount(value) === '1' ? '' : 's'}`
 }
 
+/** `300 bytes`, `2.5 MiB` */
+export function size(bytes: number): string {
+  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
+  return power === 0 ? count(bytes, 'byte') : `${+(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1]}iB`
+}
+
 /** `1 message is`, `3 messages are` */
 export function countIs(value: number, noun: string): string {
   return `${count(value, noun)} ${value === 1 ? 'is' : 'are'}`

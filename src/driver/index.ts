@@ -48,5 +48,6 @@ export {
   type StoredFinished,
   type StoredMessage,
   type StoredOutcome,
+  type StoreSpace,
   type SweepReply,
 } from '../contract/driver.js'

@@ -20,7 +20,7 @@ const DEPTHS = {
   dead: 'The dead letters',
   limited: 'The ready messages that a limit, a cooldown or the pause of a key holds back',
 } as const
-const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
+const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped', 'trimmed'] as const
 
 export interface QueueObserver extends Disposable {
   /** Ends the reports. A second call is harmless. */
@@ -78,7 +78,7 @@ function register(meter: Meter, reader: Readings): () => void {
     for (const [instrument, numberOf] of gauges) result.observe(instrument, numberOf(queue.stats), labels)
     // The sum of their totals would fall whenever the store deletes one of them.
     if (queue.isEphemeral) return
-    for (const [instrument, total] of counters) result.observe(instrument, queue.stats[`${total}Total`], labels)
+    for (const [instrument, total] of counters) result.observe(instrument, queue.stats[`${total}Total`] ?? 0, labels)
   }
   const collect = async (result: BatchObservableResult) => {
     const { queues, errors } = await reader.read()

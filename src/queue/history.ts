@@ -71,7 +71,7 @@ export async function rerun<T>(queue: OpenQueue<T>, id: string, number?: number)
 }
 
 /** Deletes the messages that a changed setting keeps no longer. Small steps let claims and other processes pass in between. */
-export async function trimHistory<T>(queue: OpenQueue<T>): Promise<void> {
+export async function trim<T>(queue: OpenQueue<T>, verb: 'trimHistory' | 'trimDeadLetters'): Promise<void> {
   let hasMore: boolean | undefined = true
-  while (hasMore) hasMore = await queue.call(async (driver) => driver.trimHistory?.())
+  while (hasMore) hasMore = await queue.call(async (driver) => driver[verb]?.())
 }

@@ -81,6 +81,7 @@ export function faultyBackend(backend: Backend, faults: readonly Fault[] = []): 
     inject,
     open: (queue: string, owner: BackendOwner) => wrappedDriver(backend.open(queue, owner), call),
     queues: () => backend.queues(),
+    space: async () => backend.space?.(),
     close: () => backend.close(),
   }
 }
@@ -110,6 +111,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   lastDeadLetters: true,
   finished: true,
   trimHistory: true,
+  trimDeadLetters: true,
   usedBytes: true,
   lengthOfKey: true,
   outcome: true,

@@ -135,7 +135,7 @@ describe('the sentence of the overview', () => {
     ['1 of 3 schedules needs attention.', [healthy], [], { all: 3, troubled: 1 }],
     ['1 of 2 queues and 1 workflow need attention.', [healthy, failing], [failing], undefined],
   ])('says: %s', (sentence, queues, workflows, schedules) => {
-    expect(summaryOf({ queues, workflows }, schedules)).toBe(sentence)
+    expect(summaryOf({ findings: [], queues, workflows }, schedules)).toBe(sentence)
   })
 })
 

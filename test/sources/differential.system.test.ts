@@ -12,6 +12,8 @@ import type { SharedSettings } from '../../src/contract/driver.js'
 import { comparable, firstDifference } from '../support/differential/comparable.js'
 import { Player } from '../support/differential/player.system.js'
 import {
+  deadSettings,
+  deadSteps,
   ephemeralSettings,
   historySettings,
   historySteps,
@@ -43,6 +45,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
     [having('topics'), fc.tuple(settings, topicSteps)],
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],
     [having('history'), fc.tuple(historySettings, historySteps)],
+    [having('storageLimits'), fc.tuple(deadSettings, deadSteps)],
   ] as const
   for (const [players, kind] of kinds) {
     for (const [chosen, sequence] of fc.sample(kind, { seed: 1, numRuns: SEQUENCES })) {

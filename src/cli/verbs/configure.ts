@@ -25,6 +25,9 @@ interface ConfigureOptions extends OutputOptions {
   readonly maxKeyLength?: Limit
   readonly history?: Limit
   readonly maxHistory?: number
+  readonly maxHistoryBytes?: Limit
+  readonly keepDead?: Limit
+  readonly maxDead?: Limit
   readonly rate?: { readonly limit: number; readonly perMs: number } | typeof NONE
 }
 
@@ -39,10 +42,13 @@ export function addConfigure(program: Command): void {
     .option('--per-key <number|none>', 'the most messages of one key at work', limit)
     .option('--max-key-length <number|none>', 'the most messages of one key that it holds', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
-    .option('--history <time|none>', 'how long it keeps finished messages; none deletes them', (text) =>
-      text === NONE ? NONE : milliseconds(text),
-    )
+    .option('--history <time|none>', 'how long it keeps finished messages; none deletes them', time)
     .option('--max-history <number>', 'the most finished messages that it keeps', wholeNumber(1))
+    .option('--max-history-bytes <number|none>', 'the most bytes of finished messages that it keeps', limit)
+    .option('--keep-dead <time|none>', 'how long it keeps dead letters; none keeps them for ever', time)
+    .option('--max-dead <number|none>', 'the most dead letters that it keeps', (text) =>
+      text === '0' ? 0 : limit(text),
+    )
     .action((url, name, json, options) => onQueue(url, name, (opened) => configure(opened, json, options)))
 }
 
@@ -52,11 +58,15 @@ function limit(text: string): Limit {
   return Number(text)
 }
 
+function time(text: string): Limit {
+  return text === NONE ? NONE : milliseconds(text)
+}
+
 function rate(text: string): ConfigureOptions['rate'] {
   if (text === NONE) return NONE
-  const [, starts, time] = /^(\d+)\/(.+)$/.exec(text) ?? []
-  if (!time) throw new InvalidArgumentError('Write 100/s, 5/10min, or none.')
-  return { limit: Number(starts), perMs: milliseconds(/^\d/.test(time) ? time : `1${time}`) }
+  const [, starts, span] = /^(\d+)\/(.+)$/.exec(text) ?? []
+  if (!span) throw new InvalidArgumentError('Write 100/s, 5/10min, or none.')
+  return { limit: Number(starts), perMs: milliseconds(/^\d/.test(span) ? span : `1${span}`) }
 }
 
 async function configure(opened: OpenedQueue, json: string | undefined, options: ConfigureOptions): Promise<void> {
@@ -81,10 +91,10 @@ async function configure(opened: OpenedQueue, json: string | undefined, options:
 }
 
 function changesOf({ maxDeliveries, maxLength, maxBytes, maxClaimed, whenFull, rate, ...others }: ConfigureOptions) {
-  const limits = { maxLength, maxBytes, maxClaimed, whenFull }
   return {
     maxDeliveries,
-    limits: Object.values(limits).some((value) => value !== undefined) ? limits : undefined,
+    limits: ifGiven({ maxLength, maxBytes, maxClaimed, whenFull }),
+    retention: ifGiven({ deadMs: others.keepDead, maxDead: others.maxDead }),
     perKey: perKeyOf(others),
     rate,
     history: historyOf(others),
@@ -97,10 +107,16 @@ function perKeyOf({ perKey: concurrency, maxKeyLength: maxLength }: ConfigureOpt
   return NONE
 }
 
-function historyOf({ history: keepMs, maxHistory: maxMessages }: ConfigureOptions): Group | typeof NONE | undefined {
-  if (keepMs !== NONE) return (keepMs ?? maxMessages) === undefined ? undefined : { keepMs, maxMessages }
-  if (maxMessages !== undefined) throw new Error('--max-history needs a history, but --history none turns it off')
+function historyOf(options: ConfigureOptions): Group | typeof NONE | undefined {
+  const { history: keepMs, maxHistory: maxMessages, maxHistoryBytes: maxBytes } = options
+  if (keepMs !== NONE) return ifGiven({ keepMs, maxMessages, maxBytes })
+  const flag = maxMessages !== undefined ? '--max-history' : typeof maxBytes === 'number' && '--max-history-bytes'
+  if (flag) throw new Error(`${flag} needs a history, but --history none turns it off`)
   return NONE
+}
+
+function ifGiven(group: Group): Group | undefined {
+  return Object.values(group).some((value) => value !== undefined) ? group : undefined
 }
 
 type Group = Readonly<Record<string, unknown>>

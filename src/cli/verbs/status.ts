@@ -9,8 +9,9 @@ import { printable, shellWord } from '../../contract/safe-text.js'
 import { type Details, readDetails, type Sample } from '../../diagnosis/evidence.js'
 import { bySeverity, findingsOf } from '../../diagnosis/findings.js'
 import { diagnoseQueue } from '../../diagnosis/sampling.js'
+import { diagnoseStore } from '../../diagnosis/store/findings.js'
 import { onDriver, StoreReader } from '../../diagnosis/store/reader.js'
-import { duration } from '../../diagnosis/words.js'
+import { count, duration } from '../../diagnosis/words.js'
 import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
 import {
   type Backend,
@@ -50,6 +51,8 @@ interface Status extends QueueStats {
 interface Report {
   /** All names of the store, also those of workflows and schedules. */
   readonly names: readonly string[]
+  /** The troubles of the whole store. */
+  readonly findings: readonly Finding[]
   readonly queues: readonly Status[]
   readonly workflows: readonly { readonly workflow: string; readonly findings: readonly WorkflowFinding[] }[]
 }
@@ -82,7 +85,7 @@ async function status(backend: Backend, options: StatusOptions): Promise<void> {
     hasAnswered = true
     if (options.watch && process.stdout.isTTY) process.stdout.write(CLEAR)
     if (report instanceof Error) process.stderr.write(`millrace: ${printable(report.message)}\n`)
-    else print(options.workflows ? report.workflows : report.queues, options, () => textOf(report, options))
+    else print(jsonOf(report, options), options, () => textOf(report, options))
     if (options.watch) await sleep(REFRESH_MS)
   } while (options.watch)
 }
@@ -101,7 +104,13 @@ async function readStore(store: StoreReader<History>, options: StatusOptions): P
     Promise.all(options.workflows ? [] : [...store.queues.values()].map(read)),
     Promise.all(options.json && !options.workflows ? [] : namesWith(WORKFLOW, names).map(readWorkflow)),
   ])
-  return { names, queues, workflows }
+  return { names, findings: await diagnoseStore(backend), queues, workflows }
+}
+
+/** Each queue has the findings of the store too, as in `queue.diagnose()`. */
+function jsonOf({ findings, queues, workflows }: Report, options: StatusOptions): readonly object[] {
+  if (options.workflows) return workflows
+  return queues.map((queue) => ({ ...queue, findings: [...findings, ...queue.findings].sort(bySeverity) }))
 }
 
 /** Reads from the driver, because a `Queue` would need the codec. */
@@ -135,8 +144,9 @@ function textOf(report: Report, { workflows, url }: StatusOptions): string {
 }
 
 /** The gravest comes first. No line begins with the name of a queue, because scripts find a row of the table by it. */
-function troublesOf({ names, queues, workflows }: Report, url: string): string {
+function troublesOf({ names, findings, queues, workflows }: Report, url: string): string {
   const all = [
+    ...findings.map((each) => ({ ...each, name: 'the store' })),
     ...queues.flatMap(({ queue, findings }) => findings.map((each) => ({ ...each, name: shellWord(queue) }))),
     ...workflows.flatMap(({ workflow, findings }) =>
       findings.map((each) => ({ ...each, name: `workflow ${shellWord(workflow)}` })),
@@ -157,10 +167,15 @@ function namesWith(prefix: string, names: readonly string[]): string[] {
 
 function tableOf(found: readonly Status[]): string {
   const head = ['QUEUE', 'READY', 'OLDEST', 'CLAIMED', 'DELAYED', 'DEAD', '']
-  const rows = found.map(({ queue, ready, oldestReadyAgeMs, claimed, delayed, dead, paused, limited }) => {
-    const held = paused ? 'paused' : limited > 0 ? `limits hold ${limited} back` : ''
-    return [shellWord(queue), ready, ready > 0 ? duration(oldestReadyAgeMs) : '-', claimed, delayed, dead, held]
-  })
+  const rows = found.map(
+    ({ queue, ready, oldestReadyAgeMs, claimed, delayed, dead, paused, limited, trimmedTotal }) => {
+      const held = paused ? 'paused' : limited > 0 ? `limits hold ${limited} back` : ''
+      const notes = [held, trimmedTotal && `retention has deleted ${count(trimmedTotal, 'dead letter')}`]
+        .filter(Boolean)
+        .join(', ')
+      return [shellWord(queue), ready, ready > 0 ? duration(oldestReadyAgeMs) : '-', claimed, delayed, dead, notes]
+    },
+  )
   return table(head, rows)
 }
 

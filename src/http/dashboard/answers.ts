@@ -15,6 +15,8 @@ export interface Overview {
   /** The kind of store: `'sqlite'`, `'redis'`, … */
   readonly store: string
   readonly at: number
+  /** The troubles of the whole store. */
+  readonly findings: readonly Finding[]
   readonly queues: readonly QueueSummary[]
   readonly workflows: readonly WorkflowSummary[]
 }

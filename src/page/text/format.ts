@@ -45,10 +45,7 @@ export function relative(at: number, now: number): string {
   return Math.abs(at - now) < 1000 ? 'just now' : words.ago(at, now)
 }
 
-export function size(bytes: number): string {
-  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
-  return power === 0 ? counted(bytes, 'byte') : `${+(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1]}iB`
-}
+export const { size } = words
 
 function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)

@@ -18,6 +18,7 @@ import type { Backend, BackendOwner, DriverFeatures, Hint, NewMessage, QueueDriv
 import { ClosedError, describeValue, LimitError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
 import { printable } from '../../contract/safe-text.js'
+import type { StoreSpace } from '../../contract/space.js'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string
@@ -33,6 +34,7 @@ export abstract class BaseBackend implements Backend {
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
   protected abstract queueNames(): Promise<Iterable<string>>
+  protected readSpace?(): Promise<StoreSpace | undefined>
   /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */
   protected abstract disconnect(): Promise<void>
 
@@ -44,11 +46,20 @@ export abstract class BaseBackend implements Backend {
   }
 
   async queues(): Promise<readonly string[]> {
+    const names = await this.#whileConnected(() => this.queueNames())
+    return [...names].filter((name) => !isTopic(name)).sort()
+  }
+
+  space(): Promise<StoreSpace | undefined> {
+    return this.#whileConnected(async () => this.readSpace?.())
+  }
+
+  /** An open driver keeps the store connected until the read has ended. */
+  async #whileConnected<T>(read: () => Promise<T>): Promise<T> {
     if (this.#closed !== undefined) throw this.closedError()
-    // An open driver keeps the store connected until the names are read.
     const driver = this.open('', { close: () => driver.close() })
     try {
-      return [...(await this.queueNames())].filter((name) => !isTopic(name)).sort()
+      return await read()
     } finally {
       await driver.close()
     }

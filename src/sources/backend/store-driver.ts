@@ -24,6 +24,7 @@ import { BackendError, LimitError } from '../../contract/errors.js'
 import { isRequest } from '../../contract/names.js'
 import * as administration from '../lifecycle/administration.js'
 import { claim, renew } from '../lifecycle/claiming.js'
+import { trimDeadLetters } from '../lifecycle/dead-retention.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { listFinished, trimHistory } from '../lifecycle/history.js'
 import type { QueueStore } from '../lifecycle/queue-store.js'
@@ -165,6 +166,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
 
   trimHistory(): Promise<boolean> {
     return this.#step((queue) => trimHistory(queue, UPKEEP_LIMIT))
+  }
+
+  trimDeadLetters(): Promise<boolean> {
+    return this.#step((queue) => trimDeadLetters(queue, UPKEEP_LIMIT))
   }
 
   requeueDead(ids: readonly string[], token: RequestToken) {

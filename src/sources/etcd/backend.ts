@@ -1,10 +1,12 @@
 import { type Clock, REAL_CLOCK } from '../../contract/clock.js'
 import type { DriverFeatures, QueueDriver, ServerAddress } from '../../contract/driver.js'
 import { BackendError } from '../../contract/errors.js'
+import type { StoreSpace } from '../../contract/space.js'
 import { BaseBackend, type BaseDriver } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import type { EtcdClient } from './client/client.js'
 import { isDenied } from './client/errors.js'
+import { spaceOf } from './client/space.js'
 import { EtcdHints } from './hints.js'
 import { endOf, ROOT } from './records.js'
 import { Store } from './store.js'
@@ -24,6 +26,7 @@ const FEATURES: DriverFeatures = {
   topics: false,
   ephemeral: false,
   followUps: true,
+  storageLimits: true,
   // The smallest lease is two seconds.
   leaseStepMs: 1_000,
   /** The messages of one `enqueueAll` on etcd. More cause a `LimitError`. @limit A queue */
@@ -104,6 +107,10 @@ export class EtcdBackend extends BaseBackend implements StepRunner {
     const driver = new StoreDriver(queue, this)
     this.#queueOf(queue).drivers.add(driver)
     return driver
+  }
+
+  protected override readSpace(): Promise<StoreSpace | undefined> {
+    return spaceOf(this.openClient().options)
   }
 
   protected async disconnect(): Promise<void> {

@@ -95,6 +95,7 @@ export function statsOf(queue: QueueStore): QueueStats {
   const { ready, delayed, claimed, dead } = counters
   const limited = holdOnQueue(queue) ? ready : queue.gate.heldBack
   const totals = Object.fromEntries(TOTALS.map((total) => [`${total}Total`, counters[total]]))
+  if (counters.trimmed > 0) totals['trimmedTotal'] = counters.trimmed
   const oldestReadyAgeMs = Math.max(0, now - (queue.oldestReady()?.arrivedAt ?? now))
   const stats = { ready, delayed, claimed, dead, oldestReadyAgeMs, paused: isPaused, limited, ...totals } as QueueStats
   const largestKeys = largestKeysOf(queue)

@@ -22,13 +22,15 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   forgottenBefore: number
   /** When the queue next checks its follow-ups. 0 if it has none. */
   followUpsDueAt: number
+  /** The part of `purged` that `retention` has deleted. */
+  trimmed: number
 }
 
 export const COUNTERS: readonly (keyof Counters)[] = [
   ...TOTALS,
   ...(['ready', 'delayed', 'claimed', 'dead', 'bytes', 'readyBytes'] as const),
   ...(['arrivals', 'fence', 'deaths', 'ends', 'latestArrivalAt', 'forgotten', 'forgottenBefore'] as const),
-  ...(['missed', 'generation', 'followUpsDueAt'] as const),
+  ...(['missed', 'generation', 'followUpsDueAt', 'trimmed'] as const),
 ]
 
 export function newCounters(): Counters {

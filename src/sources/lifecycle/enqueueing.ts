@@ -5,6 +5,7 @@ import { sizeOf } from '../../contract/ceilings.js'
 import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
 import { LimitError, QueueFullError } from '../../contract/errors.js'
 import { isTopic } from '../../contract/names.js'
+import { onDeaths } from './dead-retention.js'
 import { divertIfClaimed, planFollowUpCheck, promoteFollowUp } from './follow-ups.js'
 import { isFollowUp, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
@@ -83,6 +84,7 @@ function storeOrReject(queue: QueueStore, batch: readonly NewMessage[]): readonl
     const stored = batch.filter((_, index) => statuses[index] !== 'duplicate')
     const limit = error instanceof QueueFullError && error.key !== undefined ? 'perKey.maxLength' : error.limit
     for (const id of new Set(stored.map(({ id }) => id))) rejectCopy(queue, queue.read(id) as Message, limit)
+    onDeaths(queue, stored.length)
     return statuses
   }
 }

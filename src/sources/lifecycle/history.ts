@@ -27,6 +27,8 @@ export interface HistoryStore {
   /** The messages that fit the filter, from the newest or from the one with a number. The caller stops when its page is full. */
   list(filter: HistoryFilter, from?: number): Iterable<StoredFinished>
   deleteOldest(): void
+  /** Counts or deletes about `limit` messages at most, to bring the history within `maxBytes`. Returns whether more work is left. */
+  trimToBytes(maxBytes: number, limit: number): boolean
 }
 
 export type Stamp = Pick<StoredFinished, 'number' | 'endedAt'>
@@ -59,7 +61,8 @@ export function keepFinished(queue: Queue, message: Message, state: EndState, { 
     ...(result && { result }),
     ...(log && { log: log.lines }),
   })
-  trimHistory(queue, 1)
+  // Enough to count the new message, and to delete more than it has added.
+  trimHistory(queue, 3)
 }
 
 /** Deletes up to `limit` messages that are past the setting. Returns whether more are left. */
@@ -70,7 +73,8 @@ export function trimHistory(queue: Queue, limit: number): boolean {
     if (left <= 0) return true
     history.deleteOldest()
   }
-  return false
+  const maxBytes = queue.settings.history?.maxBytes
+  return maxBytes && history ? history.trimToBytes(maxBytes, limit) : false
 }
 
 export function listFinished(queue: Queue, page: HistoryPage): PagedHistory {

@@ -100,6 +100,11 @@ export abstract class QueueStorage {
     return Math.ceil(leaseMs)
   }
 
+  /** The first dead letters, for `retention`. A store that deletes them in another way answers with none. */
+  oldestDead(limit: number): readonly Message[] {
+    return this.list('dead', limit, undefined, 0)
+  }
+
   /** The payload of a message that `read` has returned. A store may keep a payload apart from its message. */
   payloadOf(message: Message): Uint8Array {
     return message.bytes

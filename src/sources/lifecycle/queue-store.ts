@@ -16,6 +16,8 @@
  *   settling.ts        acks, requeues, dead-letters and releases claimed messages
  *   upkeep.ts          ends delays, leases and times to live
  *   history.ts         keeps finished messages
+ *   measured-history.ts  counts their bytes
+ *   dead-retention.ts  deletes old dead letters
  *   administration.ts  answers questions about a queue, cancels, purges, and handles dead letters
  *   retrying.ts        makes a delayed, claimed or dead message ready now
  */

@@ -1,7 +1,8 @@
 /**
- * Ends delays, leases and times to live when their time has come, and forgets old outcomes.
+ * Ends delays, leases and times to live when their time has come, and deletes what the queue keeps no longer.
  */
 import { ERRORS_KEPT, type SettleState } from '../../contract/driver.js'
+import { nextTrimAt, onDeaths, trimDeadLetters } from './dead-retention.js'
 import { checkFollowUps, promoteFollowUp } from './follow-ups.js'
 import { holdOnQueue, isHeldBack } from './gate.js'
 import { trimHistory } from './history.js'
@@ -25,7 +26,9 @@ const MAX_BACKOFF_MS = 1_000
 export function runStep<T>(queue: QueueStore, work: (queue: QueueStore, moved: number) => T, limit?: number): T {
   const moved = doWhatIsDue(queue, limit)
   const wasHeldBack = isHeldBack(queue)
+  const { deaths } = queue.counters
   const reply = work(queue, moved)
+  if (queue.counters.deaths > deaths) onDeaths(queue, queue.counters.deaths - deaths)
   const { changes } = queue
   if (!isHeldBack(queue)) changes.isReady ||= wasHeldBack && queue.counters.ready > 0
   else if (changes.isReady) {
@@ -49,6 +52,7 @@ export function doWhatIsDue(queue: QueueStore, limit = UPKEEP_LIMIT): number {
   moved += sweepKeyQueues(queue, limit - moved)
   queue.forgetOutcomes(limit)
   trimHistory(queue, limit)
+  trimDeadLetters(queue, limit)
   return moved
 }
 
@@ -58,11 +62,12 @@ export function nextDueOf(queue: QueueStore): { readonly nextDueMs?: number } {
   return dueAt === NEVER ? {} : { nextDueMs: Math.max(0, dueAt - queue.now) }
 }
 
-/** The earliest `dueAt` of a message or a key queue, the check of follow-ups, or the end of a hold on all ready messages. */
+/** The earliest `dueAt` of a message or a key queue, the check of follow-ups, the next deletion of a dead letter, or the end of a hold. */
 function nextDueAtOf(queue: QueueStore): number {
   const opensAt = queue.counters.ready > 0 ? holdOnQueue(queue)?.until : undefined
   const checkAt = queue.counters.followUpsDueAt || NEVER
-  return Math.min(queue.nextDueAt, queue.keyQueues?.nextDue()?.dueAt ?? NEVER, opensAt ?? NEVER, checkAt)
+  const keyDueAt = queue.keyQueues?.nextDue()?.dueAt ?? NEVER
+  return Math.min(queue.nextDueAt, keyDueAt, opensAt ?? NEVER, checkAt, nextTrimAt(queue))
 }
 
 /** Upkeep stops at its limit. So a message may still hold its id, although its time to live is over. */

@@ -1,8 +1,11 @@
 /**
  * The history of one queue in memory. Each message links to the one before it with the same id, and with the same key.
  */
+import { sizeOf } from '../../contract/ceilings.js'
 import type { StoredFinished } from '../../contract/driver.js'
 import type { HistoryFilter, HistoryStore } from '../lifecycle/history.js'
+import { type CountedRange, type Measure, MeasuredHistory } from '../lifecycle/measured-history.js'
+import { sizeOfLog } from '../lifecycle/message.js'
 
 interface Entry {
   readonly message: StoredFinished
@@ -11,8 +14,9 @@ interface Entry {
   readonly previousOfKey: number | undefined
 }
 
-export class MemoryHistory implements HistoryStore {
+export class MemoryHistory extends MeasuredHistory implements HistoryStore {
   lastNumber = 0
+  protected counted: CountedRange | undefined
   readonly #entries = new Map<number | undefined, Entry>()
   readonly #lastOfId = new Map<string, number>()
   readonly #lastOfKey = new Map<string | undefined, number>()
@@ -39,7 +43,14 @@ export class MemoryHistory implements HistoryStore {
     else yield* this.#follow(from ?? this.lastNumber, ({ message }) => message.number - 1)
   }
 
-  deleteOldest(): void {
+  protected measure(number: number): Measure {
+    const { message } = this.#entries.get(number) as Entry
+    const { id, key = '', errors, result, log, endedAt } = message
+    const texts = Buffer.byteLength([id, key, ...errors].join(''))
+    return { endedAt, bytes: sizeOf(message) + (result?.byteLength ?? 0) + sizeOfLog(log) + texts }
+  }
+
+  protected removeOldest(): void {
     const { number, id, key } = this.oldest as StoredFinished
     this.#entries.delete(number)
     if (this.#lastOfId.get(id) === number) this.#lastOfId.delete(id)

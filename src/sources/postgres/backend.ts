@@ -27,11 +27,13 @@ import type {
   ServerAddress,
   StoredMessage,
 } from '../../contract/driver.js'
+import type { StoreSpace } from '../../contract/space.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { waitInClose } from '../backend/store-clock.js'
 import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { importMessages } from '../lifecycle/copying.js'
 import { Database } from './connection/database.js'
+import { spaceOf } from './connection/space.js'
 import type { Target } from './connection/target.js'
 import { fromText } from './copy/rows.js'
 import { checkImport, exportMessages, exportQueue } from './copying.js'
@@ -55,6 +57,7 @@ const FEATURES: DriverFeatures = {
   topics: true,
   ephemeral: false,
   followUps: true,
+  storageLimits: true,
   history: true,
   cursors: true,
   upgradesOnUse: true,
@@ -169,6 +172,10 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
   protected async queueNames(): Promise<readonly string[]> {
     const [names = '[]'] = await this.#connect().database.selectIfPresent('queue_names()')
     return (JSON.parse(names) as string[]).map(fromText)
+  }
+
+  protected override readSpace(): Promise<StoreSpace | undefined> {
+    return spaceOf(this.#connect().database)
   }
 
   protected async disconnect(): Promise<void> {

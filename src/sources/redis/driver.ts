@@ -194,6 +194,10 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ ...generalStep('trim_history'), decode: (reply) => fieldIn(reply, 'hasMore') === 1 })
   }
 
+  trimDeadLetters(): Promise<boolean> {
+    return this.#request({ ...generalStep('trim_dead_letters'), decode: (reply) => fieldIn(reply, 'hasMore') === 1 })
+  }
+
   requeueDead(ids: readonly string[], token: RequestToken) {
     return this.#changeDead('requeue_dead', ids, token)
   }

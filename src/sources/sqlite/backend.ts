@@ -7,11 +7,13 @@ import type {
   Paged,
   QueueDriver,
 } from '../../contract/driver.js'
+import type { StoreSpace } from '../../contract/space.js'
 import { BaseBackend } from '../backend/base-backend.js'
 import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { importMessages } from '../lifecycle/copying.js'
 import { Connection, type Durability, isInMemory, type Target } from './connection.js'
 import { exportMessages, exportQueue } from './copying.js'
+import { spaceOf } from './file/space.js'
 import { GroupCommit } from './group-commit.js'
 import { SqliteHints } from './hints.js'
 import { ownTransactionOf } from './own-transaction.js'
@@ -73,6 +75,11 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
     return this.connection.queueNames()
   }
 
+  protected override async readSpace(): Promise<StoreSpace | undefined> {
+    const { target } = this.connection
+    return this.connection.read((database) => spaceOf(database, isInMemory(target) ? undefined : target.path))
+  }
+
   protected async disconnect(): Promise<void> {
     await this.#commits.idle()
     // A database in memory lives as long as the backend.
@@ -96,6 +103,7 @@ function featuresOf(target: Target): DriverFeatures {
     topics: true,
     ephemeral: false,
     followUps: true,
+    storageLimits: true,
     upgradesOnUse: true,
     history: true,
     cursors: true,

@@ -146,6 +146,8 @@ CREATE TRIGGER millrace_history_removal AFTER DELETE ON millrace_queues
   `ALTER TABLE millrace_messages ADD COLUMN countsForKey INTEGER;
 CREATE INDEX millrace_untried ON millrace_messages (queue, key) WHERE countsForKey = 1 AND state = 1 AND deliveryCount = 0;
 CREATE INDEX millrace_backlogs ON millrace_lines (queue, ready DESC, key) WHERE ready > 1 AND key <> ''`,
+  `ALTER TABLE millrace_queues ADD COLUMN trimmed INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE millrace_queues ADD COLUMN counted TEXT`,
 ]
 const COUNT_ADDITION = `CREATE TABLE IF NOT EXISTS millrace_additions (number INTEGER PRIMARY KEY) STRICT;
 INSERT INTO millrace_additions DEFAULT VALUES`

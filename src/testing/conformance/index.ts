@@ -13,6 +13,7 @@ import { purging } from './administration/purging.js'
 import { removing } from './administration/removing.js'
 import { retrying } from './administration/retrying.js'
 import { settings } from './administration/settings.js'
+import { deadRetention, historyBytes } from './administration/storage-limits.js'
 import { atMostOnce } from './consumers/at-most-once.js'
 import { batches } from './consumers/batches.js'
 import { composedFlows } from './consumers/composed-flows.js'
@@ -142,5 +143,7 @@ const PARTS: Readonly<Record<string, readonly Concern[]>> = {
     explaining,
     inspecting,
     history,
+    historyBytes,
+    deadRetention,
   ],
 }

@@ -56,6 +56,12 @@ const STORE_UP = 'millrace_store_up{store="redis"}'
 const TROUBLES: readonly [alert: string, minutes: number, bad: [string, string], good: [string, string]][] = [
   ['MillraceMetricsMissing', 5, [STORE_UP, '_'], [STORE_UP, '1']],
   ['MillraceStoreDown', 1, [STORE_UP, '0'], [STORE_UP, '1']],
+  [
+    'MillraceStoreNearlyFull',
+    5,
+    ['millrace_store_findings{code="nearly-full", severity="warning"}', '1'],
+    [STORE_UP, '1'],
+  ],
   ['MillraceQueueUnreadable', 5, ['millrace_queue_up{queue="q"}', '0'], ['millrace_queue_up{queue="q"}', '1']],
   ['MillraceQueueAlarm', 5, [finding('failing', 'alarm'), '1'], [finding('failing', 'warning'), '1']],
   ['MillraceNoConsumer', 5, [finding('no-consumer', 'alarm'), '1'], [finding('stuck', 'alarm'), '1']],

@@ -296,7 +296,35 @@ export const roomSteps = ofSteps(
 
 export const ephemeralSettings = settings.map((others) => ({ ...others, ephemeral: { idleMs: HOUR_MS } }))
 
-const historyLimits = fc.record({ keepMs: fc.constant(HOUR_MS), maxMessages: fc.constantFrom(100, 3, 1) })
+/** A `deadMs` that ended during a sequence would end at another step in each store. */
+const deadLimits = fc
+  .record({ maxDead: fc.constantFrom(null, 0, 1, 2), deadMs: fc.constantFrom(null, HOUR_MS) })
+  .map((bounds) => ({ retention: { ...DEFAULT_SETTINGS.retention, ...bounds } }))
+
+export const deadSettings = fc
+  .tuple(settings, deadLimits)
+  .map(([others, chosen]) => ({ ...others, ...chosen, maxDeliveries: 1 }))
+
+export const deadSteps = ofSteps(
+  ...COMMON,
+  { weight: 6, arbitrary: claim },
+  { weight: 8, arbitrary: settleBy(end.filter(({ kind }) => kind === 'dead-letter')) },
+  { weight: 2, arbitrary: step('configure', deadLimits, (player, chosen, by) => player.driver(by).configure(chosen)) },
+)
+
+/** Stores differ in what they add to the size of a finished message. Half of this is more than they add to a whole history. */
+const LARGE = 100_000
+const enqueueLarge = step('enqueue and cancel', fc.constantFrom(LARGE, 2 * LARGE), async (player, size, by) => {
+  const [message] = messages(player, [{ size }])
+  await player.change(by, (driver, token) => driver.enqueue([message], token))
+  return player.change(by, (driver, token) => driver.cancel(message.id, token))
+})
+
+const historyLimits = fc.record({
+  keepMs: fc.constant(HOUR_MS),
+  maxMessages: fc.constantFrom(100, 3, 1),
+  maxBytes: fc.constantFrom(null, 1.5 * LARGE, 3.5 * LARGE),
+})
 /** The numbers repeat and go back, as those of late renewals do. */
 const newLines = fc.integer({ min: 2, max: 5 }).map((written) => ({
   written,
@@ -315,5 +343,6 @@ export const historySteps = ofSteps(
   ...COMMON,
   { weight: 3, arbitrary: renewWithLog },
   { weight: 6, arbitrary: settleBy(fc.tuple(end, newLines).map(([chosen, log]) => ({ ...chosen, log }))) },
-  { weight: 1, arbitrary: changeHistory },
+  { weight: 6, arbitrary: enqueueLarge },
+  { weight: 2, arbitrary: changeHistory },
 )

@@ -55,6 +55,8 @@ export function declareMetrics(registry: Registry) {
       'queue',
       'outcome',
     ]),
+    trimmed: counter('queue_trimmed_total', 'Dead letters that the retention has deleted. They also count as purged.'),
+    storeFindings: gauge('store_findings', 'The present findings of the whole store.', ['code', 'severity']),
     findings: gauge('queue_findings', 'The present findings of the diagnosis.', ['queue', 'code', 'severity']),
     runs: gauge('workflow_runs', 'Runs in the store, by state. Each count stops at 10000.', ['workflow', 'state']),
     runEnds: gauge(
@@ -70,7 +72,8 @@ export function declareMetrics(registry: Registry) {
   }
 }
 
-function record(metrics: Metrics, { queues, workflows, ephemeralTotals }: Scrape): void {
+function record(metrics: Metrics, { findings, queues, workflows, ephemeralTotals }: Scrape): void {
+  for (const { code, severity } of findings) metrics.storeFindings.inc({ code, severity })
   const byLabel = new Map<string, Scrape['queues'][number][]>()
   for (const queue of queues) {
     const label = queue.isEphemeral ? EPHEMERAL : escaped(queue.name)
@@ -104,6 +107,8 @@ function recordQueues(metrics: Metrics, queue: string, members: Scrape['queues']
   for (const { stats, findings, isEphemeral } of readings) {
     for (const state of STATES) metrics.messages.inc({ queue, state }, stats[state])
     metrics.limited.inc({ queue }, stats.limited)
+    // A series that began with the first deletion would hide that one from `increase()`.
+    if (!isEphemeral) metrics.trimmed.inc({ queue }, stats.trimmedTotal ?? 0)
     for (const { code, severity } of findings) metrics.findings.inc({ queue, code, severity })
     // A sum of the living ephemeral queues would fall when one goes.
     if (!isEphemeral) recordTotals(metrics, queue, stats)

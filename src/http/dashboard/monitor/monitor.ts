@@ -6,6 +6,7 @@
  *   sampler.ts           one poll over all queues and workflows
  *   watched-queue.ts     the sample and the findings of one queue
  *   watched-workflow.ts  the findings and the numbers of one workflow
+ *   watched-space.ts     the findings of the whole store
  *   run-counts.ts        the number of its runs in each state
  *   history.ts           the last hour of one queue
  *   totals.ts            the counters that only rise
@@ -17,6 +18,7 @@
 import { type Clock, clockOf } from '../../../contract/clock.js'
 import type { Backend } from '../../../contract/driver.js'
 import { ClosedError } from '../../../contract/errors.js'
+import type { Finding } from '../../../contract/finding.js'
 import { isGroup, partsOfGroup } from '../../../contract/names.js'
 import { describeName } from '../../../contract/safe-text.js'
 import { describeSafely, Refusal } from '../../errors.js'
@@ -36,6 +38,7 @@ const MAX_CHANGED = 1_000
 
 /** The input of the metrics. */
 export interface Scrape {
+  readonly findings: readonly Finding[]
   /** A queue that cannot be read has no `reading`. */
   readonly queues: readonly { readonly name: string; readonly isEphemeral: boolean; readonly reading?: Reading }[]
   readonly workflows: readonly (WorkflowSummary & { readonly counts: readonly RunCount[] })[]
@@ -65,7 +68,13 @@ export class Monitor {
   async overview(): Promise<Overview> {
     await this.#refresh()
     const queues = this.#queues.map(summaryOf)
-    return { store: this.store, at: this.#sampledAt, queues, workflows: this.#workflows }
+    return {
+      store: this.store,
+      at: this.#sampledAt,
+      findings: this.#sampler.space.findings,
+      queues,
+      workflows: this.#workflows,
+    }
   }
 
   /** Rejects with the code `NOT_FOUND` if the store has no such queue, and with the queue's error if it cannot be read. */
@@ -100,7 +109,7 @@ export class Monitor {
     const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
       summary ? { ...summary, counts } : [],
     )
-    return { queues, workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
+    return { findings: this.#sampler.space.findings, queues, workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
   }
 
   /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */

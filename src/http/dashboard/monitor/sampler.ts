@@ -13,6 +13,7 @@ import { StoreReader } from '../../../diagnosis/store/reader.js'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
 import { type Watchdog, withWatchdog } from './watchdog.js'
 import { WatchedQueue } from './watched-queue.js'
+import { WatchedSpace } from './watched-space.js'
 import { WatchedWorkflow } from './watched-workflow.js'
 
 const LIST_AGE_MS = 5_000
@@ -38,6 +39,7 @@ export class Sampler {
   readonly #backend: Backend
   readonly #clock: Clock
   readonly store: StoreReader<WatchedQueue>
+  readonly space: WatchedSpace
   /** Without an open driver, the backend would disconnect after each list of an empty store. */
   #connection: QueueDriver | undefined
   #hasSampled = false
@@ -45,6 +47,7 @@ export class Sampler {
   constructor(backend: Backend, clock: Clock) {
     this.#backend = backend
     this.#clock = clock
+    this.space = new WatchedSpace(backend, clock)
     this.store = new StoreReader(backend, {
       readsAtOnce: READS_AT_ONCE,
       listAgeMs: LIST_AGE_MS,
@@ -68,6 +71,7 @@ export class Sampler {
       if (hasUnknown) this.store.expire()
       await this.#follow()
       await this.#read(scope)
+      if (scope.isWhole) await this.space.update()
       this.#hasSampled = true
     } catch (error) {
       this.store.expire()

@@ -11,7 +11,7 @@ import type { Finding, FindingCode } from '../../../contract/finding.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
 import type { StoreReader } from '../../../diagnosis/store/reader.js'
-import { trendOf } from '../../../diagnosis/trend.js'
+import { deathsBetween, trendOf } from '../../../diagnosis/trend.js'
 import { History } from './history.js'
 import { hasRestarted, isSameTotals, type Totals } from './totals.js'
 import type { Watchdog } from './watchdog.js'
@@ -112,7 +112,7 @@ export class WatchedQueue {
     const isConfirmed =
       findings.length === all.length &&
       isDeepStrictEqual(codesOf(all), checked.codes) &&
-      sample.stats.dead === checked.stats.dead
+      deathsBetween(checked.stats, sample.stats) === 0
     const maxAgeMs = isSame && sample.stats.claimed === 0 ? QUIET_DETAILS_MS : DETAILS_MS
     this.reading = { ...sample, findings, isDiagnosed: isConfirmed && this.#hasTrend(sample) }
     this.needsDetails ||= !isConfirmed || sample.at - checked.at >= maxAgeMs

@@ -2,6 +2,7 @@
 import { useMemo } from 'preact/hooks'
 import type { Overview, ScheduleList } from '../../../http/dashboard/answers.js'
 import { Button, SearchField } from '../../parts/controls.js'
+import { Findings } from '../../parts/findings.js'
 import { Card, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
 import { Text } from '../../parts/text.js'
@@ -33,7 +34,14 @@ export function OverviewView({ query }: { query: Query }) {
           onSearch={(filter) => setFilters({ filter, rows: '' })}
         />
       </Heading>
-      <Loaded answer={answer}>{(overview, steady) => <Lists {...{ overview, steady, schedules, query }} />}</Loaded>
+      <Loaded answer={answer}>
+        {(overview, steady) => (
+          <>
+            {steady.findings.length > 0 && <Findings findings={steady.findings} />}
+            <Lists {...{ overview, steady, schedules, query }} />
+          </>
+        )}
+      </Loaded>
     </>
   )
 }

@@ -12,9 +12,10 @@ export interface ScheduleCounts {
 
 /** `schedules` is `undefined` until the page has read them. */
 export function summaryOf(
-  { queues, workflows }: Pick<Overview, 'queues' | 'workflows'>,
+  { findings, queues, workflows }: Pick<Overview, 'findings' | 'queues' | 'workflows'>,
   schedules: ScheduleCounts | undefined,
 ): string {
+  if (findings.length > 0) return 'The store is nearly full.'
   const kinds = [
     {
       noun: 'queue',

@@ -84,6 +84,7 @@ function Counters({ queue, stats }: { queue: string; stats: QueueHistory['stats'
     'At work': <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
     Dead: <DeadCount queue={queue} value={stats.dead} />,
+    ...(stats.trimmedTotal && { 'Dead, deleted': <Count value={stats.trimmedTotal} /> }),
     Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
   })
   return (

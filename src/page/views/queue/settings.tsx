@@ -30,7 +30,8 @@ export function Settings({ settings }: { settings: SharedSettings }) {
           ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
           ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
           ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
-          ['History', history ? `${count(history.maxMessages)}, for ${exactDuration(history.keepMs)}` : undefined],
+          ['Dead kept', describeDead(retention)],
+          ['History', history ? describeHistory(history) : undefined],
           ['Ephemeral', ephemeral ? `Deleted after ${exactDuration(ephemeral.idleMs)} without use` : undefined],
         ]}
       />
@@ -41,6 +42,16 @@ export function Settings({ settings }: { settings: SharedSettings }) {
 function describeKeys({ concurrency, whenFailed }: NonNullable<SharedSettings['perKey']>): string {
   if (concurrency === null) return 'Take turns'
   return `${count(concurrency)} at once; others ${whenFailed === 'wait' ? 'wait for' : 'pass'} a retry`
+}
+
+function describeDead({ maxDead, deadMs }: SharedSettings['retention']): string | undefined {
+  const most = maxDead == null ? 'All' : count(maxDead)
+  if (deadMs) return `${most}, for ${exactDuration(deadMs)}`
+  return maxDead == null ? undefined : most
+}
+
+function describeHistory({ maxMessages, maxBytes, keepMs }: NonNullable<SharedSettings['history']>): string {
+  return `${count(maxMessages)}${maxBytes ? ` or ${size(maxBytes)}` : ''}, for ${exactDuration(keepMs)}`
 }
 
 function describeRate({ limit, perMs, perKey }: NonNullable<SharedSettings['rate']>): string {

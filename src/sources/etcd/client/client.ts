@@ -79,7 +79,7 @@ export class EtcdClient {
 
   constructor(
     connect: (options: IOptions) => Etcd3,
-    options: IOptions,
+    readonly options: IOptions,
     prefix: string,
     readonly clock: Clock,
   ) {

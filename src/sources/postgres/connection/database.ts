@@ -75,6 +75,11 @@ export class Database {
     })
   }
 
+  /** Runs a query that needs no schema. */
+  queryServer(text: string): Promise<string[]> {
+    return this.#sessions.use((session) => session.query(text))
+  }
+
   /** As the procedure `store`, the transaction frees its locks first, and then waits for the disk. */
   transaction<T>(work: (session: Session) => Promise<T>): Promise<T> {
     return this.use(async (session) => {

@@ -101,6 +101,10 @@ export class ExactCopy extends QueueCopy {
     return this.#lists.first({ list: 'lastDead' }, limit)
   }
 
+  override oldestDead(limit: number): readonly Message[] {
+    return this.host.skipsUpkeep ? [] : super.oldestDead(limit)
+  }
+
   oldestReady(): Message | undefined {
     return this.#lists.first({ list: 'oldest' }, Math.min(this.counters.ready, 1))[0]
   }
@@ -226,6 +230,7 @@ export class ExactCopy extends QueueCopy {
       ...(key_queues.length > 0 && { key_queues }),
       ...(this.taken.length > 0 && { taken: this.taken }),
       ...(this.finished.deleted > before.finishedDeleted && { finished_deleted: this.finished.deleted }),
+      ...(this.finished.needsTrim && { needs_trim: true }),
       ...(this.#hasNewOrder && { has_new_order: true }),
       ...(this.#isRemoved && { is_removed: true }),
     }

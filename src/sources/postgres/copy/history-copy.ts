@@ -24,6 +24,8 @@ const FIRST_READ = 101
 export class HistoryCopy implements HistoryStore {
   /** The number of the last deleted message. */
   deleted: number
+  /** The server must count or delete messages, to bring the history within `maxBytes`. */
+  needsTrim = false
   readonly #added: StoredFinished[] = []
 
   constructor(
@@ -65,6 +67,12 @@ export class HistoryCopy implements HistoryStore {
 
   deleteOldest(): void {
     this.deleted += 1
+  }
+
+  /** Only the server knows the sizes. It trims with each change that adds a message or sets `needsTrim`. */
+  trimToBytes(): boolean {
+    this.needsTrim = this.state.mayExceedMaxBytes
+    return this.needsTrim
   }
 
   /** The server gives these rows their numbers and the time of their end. */

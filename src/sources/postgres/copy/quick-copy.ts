@@ -4,7 +4,7 @@
  * The steps run on the rows that the process remembers, as if the queue had no others. The server checks that these rows and the
  * terms of the queue are unchanged. It then adds to the counters, gives the rows their numbers and times, and updates the key queues.
  */
-import { hasKeyQueues } from '../../../contract/checks.js'
+import { hasKeyQueues, limitsDeadLetters } from '../../../contract/checks.js'
 import type { HistoryStore } from '../../lifecycle/history.js'
 import { NO_KEY, type Role, roleOf } from '../../lifecycle/key-queues.js'
 import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
@@ -67,7 +67,14 @@ export class QuickCopy extends QueueCopy {
   /** The server deletes what is past the limits of the history. */
   override get history(): HistoryStore {
     const add: HistoryStore['add'] = (message) => this.finished.add(message)
-    return { add, lastNumber: 0, oldest: undefined, list: () => this.#lookFurther([]), deleteOldest: () => {} }
+    return {
+      add,
+      lastNumber: 0,
+      oldest: undefined,
+      list: () => this.#lookFurther([]),
+      deleteOldest: () => {},
+      trimToBytes: () => false,
+    }
   }
 
   /** The server refuses a quick call while the lifecycle has upkeep to do. */
@@ -79,6 +86,11 @@ export class QuickCopy extends QueueCopy {
 
   lastDead(): readonly Message[] {
     return this.#lookFurther([])
+  }
+
+  /** The server deletes those that are past their retention. */
+  override oldestDead(): readonly Message[] {
+    return []
   }
 
   countAhead(): number {
@@ -131,6 +143,7 @@ export class QuickCopy extends QueueCopy {
   /** Only the server can say whether the time of a row is up. So such a row counts as unknown, which the server refuses. */
   protected rowOf(id: string): Row | undefined {
     const row = this.snapshot.rows.get(id)
+    if (row?.message.state === 'dead' && limitsDeadLetters(this.settings.retention)) this.#lookFurther(undefined)
     return row && row.message.dueAt > this.now ? row : undefined
   }
 

@@ -1,7 +1,7 @@
 /**
  * Turns a row of the table `queue_states` into the fields of a queue, and back.
  */
-import { hasKeyQueues } from '../../../contract/checks.js'
+import { hasKeyQueues, hasStorageLimits } from '../../../contract/checks.js'
 import { BackendError } from '../../../contract/errors.js'
 import type { SharedSettings } from '../../../contract/settings.js'
 import { COUNTERS, type Counters, newCounters } from '../../lifecycle/counters.js'
@@ -23,6 +23,8 @@ export interface QueueState {
   /** The numbers of the newest message in the history, and of the last one that was deleted there. */
   readonly finished: number
   readonly finishedDeleted: number
+  /** The history has `maxBytes`, and is not fully counted, or has messages to delete. */
+  readonly mayExceedMaxBytes: boolean
   /** The schema has only the tables and functions of 0.4.0. */
   readonly hasFirstRevision: boolean
 }
@@ -33,6 +35,10 @@ export interface StateRow extends Fields, Record<NumberColumn | 'finished' | 'fi
   readonly is_paused: boolean
   readonly waiters?: number[] | null
   readonly starts: number[] | null
+  readonly max_finished_bytes?: number | null
+  readonly counted_from: number | null
+  readonly counted_to: number | null
+  readonly counted_bytes: number | null
 }
 
 export const COUNTER_COLUMNS: ReadonlyMap<keyof Counters, string> = new Map(
@@ -50,12 +56,13 @@ export const NO_STATE: QueueState = {
   watchedUntil: 0,
   finished: 0,
   finishedDeleted: 0,
+  mayExceedMaxBytes: false,
   hasFirstRevision: false,
 }
 
 export function parseState(row: StateRow, settings: string | null): QueueState {
   const counters = newCounters()
-  for (const [name, column] of COUNTER_COLUMNS) counters[name] = row[column] as number
+  for (const [name, column] of COUNTER_COLUMNS) counters[name] = (row[column] ?? 0) as number
   return {
     version: row.version,
     terms: row.terms,
@@ -67,8 +74,18 @@ export function parseState(row: StateRow, settings: string | null): QueueState {
     watchedUntil: row.watched_until,
     finished: row.finished,
     finishedDeleted: row.finished_deleted,
+    mayExceedMaxBytes: mayExceedMaxBytes(row),
     hasFirstRevision: !('key_max_length' in row),
   }
+}
+
+/** Whether `trim_to_bytes` in `sql/bounds.ts` has work to do. */
+function mayExceedMaxBytes(row: StateRow): boolean {
+  const { max_finished_bytes, finished, finished_deleted, counted_from, counted_to, counted_bytes } = row
+  if (!max_finished_bytes || finished === 0) return false
+  if (counted_to !== finished) return true
+  const oldest = finished_deleted + 1
+  return Number(counted_bytes) > max_finished_bytes ? oldest < finished : counted_from !== oldest
 }
 
 /** The columns that the lifecycle changes. */
@@ -106,11 +123,12 @@ export function settingsColumns(settings: SharedSettings): Fields {
 }
 
 /** Throws if the functions of 0.4.0 cannot keep one of these settings. */
-export function checkFirstRevision({ perKey }: Partial<SharedSettings>): void {
-  if (!perKey?.maxLength) return
-  throw new BackendError(
-    'perKey.maxLength needs a newer PostgreSQL schema. Run the SQL of postgresSchema() in your migrations',
-  )
+export function checkFirstRevision(settings: Partial<SharedSettings>): void {
+  if (!settings.perKey?.maxLength && !hasStorageLimits(settings)) return
+  const names = settings.perKey?.maxLength
+    ? 'perKey.maxLength'
+    : 'retention.deadMs, retention.maxDead or history.maxBytes'
+  throw new BackendError(`${names} needs a newer PostgreSQL schema. Run the SQL of postgresSchema() in your migrations`)
 }
 
 /** The part of a state that a quick call relies on, as a text to compare. */

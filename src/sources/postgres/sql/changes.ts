@@ -111,6 +111,7 @@ BEGIN
     FROM jsonb_to_recordset(c->'finished') r(nth int, id text, key text, state text, details text, payload text, result text);
     s.finished := s.finished + jsonb_array_length(c->'finished');
     s := delete_finished(s, least(s.finished - s.max_finished, s.finished_deleted + jsonb_array_length(c->'finished')));
+    IF s.max_finished_bytes IS NOT NULL THEN s := trim_to_bytes(s, jsonb_array_length(c->'finished')); END IF;
   END IF;
   RETURN s;
 END $$;
@@ -124,6 +125,7 @@ BEGIN
       ${ADDED_COUNTERS.map((name) => `WHEN '${name}' THEN s.${name} := s.${name} + added;`).join('\n      ')}
     END CASE;
   END LOOP;
+  IF s.dead > s.max_dead THEN s := trim_dead(s, coalesce((c->'counters'->>'deaths')::bigint, 0)); END IF;
   FOR i IN 0 .. coalesce(jsonb_array_length(moves), 0) - 1 LOOP
     moved := moves->i;
     k := key_queue_of(s, moved->>'key');
@@ -152,11 +154,13 @@ BEGIN
   IF jsonb_exists(c, 'settings') THEN
     INSERT INTO queues (name, settings, is_opened) VALUES (s.queue, c->>'settings', (c->>'is_opened')::boolean)
     ON CONFLICT (name) DO UPDATE SET settings = excluded.settings, is_opened = excluded.is_opened;
+    s := with_bounds(s, c->>'settings');
     s.key_max_length := ${maxKeyLengthIn("c->>'settings'")};
   END IF;
   IF jsonb_exists(c, 'has_new_terms') THEN s.terms := s.version; END IF;
   s := write_rows(s, before, c, s.written_at);
   IF jsonb_exists(c, 'finished_deleted') THEN s := delete_finished(s, (c->>'finished_deleted')::bigint); END IF;
+  IF jsonb_exists(c, 'needs_trim') AND s.max_finished_bytes IS NOT NULL THEN s := trim_to_bytes(s, 0); END IF;
   FOR fields IN SELECT jsonb_array_elements(c->'key_queues') LOOP
     s := save_key_queue(s, jsonb_populate_record(key_queue_of(s, fields->>'key'), fields));
   END LOOP;

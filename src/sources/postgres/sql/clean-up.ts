@@ -16,6 +16,7 @@ export function isCleanUpDue(afterMs: string): string {
 export const CLEAN_UP_FUNCTIONS = `
 CREATE OR REPLACE FUNCTION delete_finished(s queue_states, up_to bigint) RETURNS queue_states LANGUAGE plpgsql AS $$ BEGIN
   IF up_to <= s.finished_deleted THEN RETURN s; END IF;
+  IF up_to >= s.counted_from THEN s := uncount_finished(s, up_to); END IF;
   DELETE FROM history WHERE ctid = ANY (ARRAY(
     SELECT ctid FROM history WHERE queue = s.queue AND number > s.finished_deleted AND number <= up_to ORDER BY number));
   s.finished_deleted := up_to;
@@ -41,6 +42,8 @@ BEGIN
       AND number > greatest(s.finished_deleted, s.finished - s.max_finished) AND number <= up_to
       AND ended_at > now_ms - s.finished_ms ORDER BY number LIMIT 1)));
   END IF;
+  IF s.max_finished_bytes IS NOT NULL THEN s := trim_to_bytes(s, 0); END IF;
+  IF s.dead > s.max_dead OR s.dead > 0 AND s.dead_ms IS NOT NULL THEN s := trim_dead(s, 0); END IF;
 
   FOREACH reply_state IN ARRAY ARRAY['done', 'dead-elsewhere'] LOOP
     DELETE FROM messages WHERE ctid = ANY (ARRAY(SELECT ctid FROM messages WHERE (queue, state) = (s.queue, reply_state)

@@ -13,8 +13,10 @@
  *   enqueue.ts    the enqueue that users call from SQL
  *   waking.ts     chooses the processes that a call wakes
  *   clean-up.ts   deletes old outcomes, replies and receipts
+ *   bounds.ts     deletes the dead letters and finished messages that are past their bounds
  *   load.ts       reads a snapshot
  */
+import { BOUND_COLUMNS, BOUND_FUNCTIONS } from './bounds.js'
 import { CHANGE_FUNCTIONS } from './changes.js'
 import { CLEAN_UP_FUNCTIONS } from './clean-up.js'
 import { ENQUEUE_FUNCTIONS } from './enqueue.js'
@@ -35,7 +37,7 @@ export const FORMAT = 1
  * The changes of the tables. Each revision runs once, beside running workers, so it only adds. Never change a revision after its
  * release. A release that changes only functions appends an empty revision.
  */
-export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}`]
+export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}\n${BOUND_COLUMNS}`]
 
 /** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
 function functionsOf(name: string): string {
@@ -44,6 +46,7 @@ function functionsOf(name: string): string {
     STATE_FUNCTIONS,
     ROOM_FUNCTIONS,
     RULE_FUNCTIONS,
+    BOUND_FUNCTIONS,
     CLEAN_UP_FUNCTIONS,
     CHANGE_FUNCTIONS,
     INBOX_FUNCTIONS,

@@ -1,7 +1,9 @@
 /**
  * Plans an exact call: takes the inboxes over, and runs the steps.
  */
+import { limitsDeadLetters } from '../../../contract/checks.js'
 import { ExactCopy, type ExactHost } from '../copy/exact-copy.js'
+import type { Row } from '../copy/rows.js'
 import type { Snapshot, Snapshots, Wants } from '../copy/snapshot.js'
 import { takeOver } from '../transactions/entries.js'
 import { Attempt, type Pending } from './attempt.js'
@@ -67,5 +69,9 @@ export class ExactAttempt extends Attempt<ExactCopy> implements ExactHost {
 
 /** Whether the rows of a snapshot stay as they are, whatever the upkeep of their queue does. */
 function isAtRest(snapshot: Snapshot | undefined, now: number): boolean {
-  return snapshot?.inbox.length === 0 && ![...snapshot.rows.values()].some((row) => row && row.message.dueAt <= now)
+  if (snapshot?.inbox.length !== 0) return false
+  const trims = limitsDeadLetters(snapshot.state.explicitSettings?.retention)
+  const mayChange = (row: Row | undefined): boolean =>
+    row !== undefined && (row.message.dueAt <= now || (trims && row.message.state === 'dead'))
+  return ![...snapshot.rows.values()].some(mayChange)
 }

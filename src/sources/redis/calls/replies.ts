@@ -140,8 +140,9 @@ const STATS = [
 ]
 
 export function statsIn(reply: Reply): QueueStats {
-  const { paused, largestKeys, ...fields } = fieldsIn(reply)
+  const { paused, largestKeys, trimmedTotal, ...fields } = fieldsIn(reply)
   const counters = Object.fromEntries(STATS.map((name) => [name, numberIn(fields[name])]))
+  if (numberIn(trimmedTotal) > 0) counters['trimmedTotal'] = numberIn(trimmedTotal)
   const stats = { ...(counters as Record<(typeof STATS)[number], number>), paused: paused === 1 }
   return largestKeys ? { ...stats, largestKeys: arrayIn(largestKeys).map(backlogIn) } : stats
 }

@@ -9,6 +9,7 @@ import { DEFAULT_SETTINGS, SETTING_NAMES } from '../../../contract/settings.js'
 import { MAX_SEARCHED } from '../../lifecycle/administration.js'
 import { FOLLOW_UP_CHECK_MS } from '../../lifecycle/follow-ups.js'
 import { MAX_LARGEST_KEYS } from '../../lifecycle/key-queues.js'
+import { ENTRY_BYTES } from '../../lifecycle/measured-history.js'
 import { FOLLOW_UP_DUE_AT, PAGE_BYTES } from '../../lifecycle/message.js'
 import { AS_USUAL, FENCE_DIGITS, IN_CLUSTER, MAX_PER_STEP, NOT_LISTENING, WAITER_NAME_SIZE } from '../calls/protocol.js'
 import { SUFFIXES, VERSION } from '../keys.js'
@@ -141,7 +142,7 @@ export const CONSTANTS = {
   FORMAT: VERSION,
   NEW_COUNTERS: Object.values(COUNTERS),
   /** The totals that have fields of their own, because few messages count in them. */
-  RARE_TOTALS: ['forwarded', 'purged', 'expired', 'cancelled', 'dropped'],
+  RARE_TOTALS: ['forwarded', 'purged', 'expired', 'cancelled', 'dropped', 'trimmed'],
   DEFAULT_SETTINGS,
   SETTING_NAMES,
   KEY_SUFFIXES: SUFFIXES,
@@ -193,6 +194,7 @@ export const CONSTANTS = {
   FORGET_KEY_QUEUES_EVERY_MS: 10_000,
   ERRORS_KEPT,
   LOG_LINES_KEPT,
+  ENTRY_BYTES,
   /**
    * Redis deletes a history so long after the time of its newest message. A live worker comes first, and does not block the
    * server.

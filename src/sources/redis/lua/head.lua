@@ -50,6 +50,7 @@ end
 -- when a message is ready, or is due earlier than they know.
 local function save_queue(queue, session, answers)
   local flags = queue[FLAGS]
+  if queue.deaths then DeadRetention.trim_dead_letters(queue) end
   if flags ~= 0 and bit.band(flags, CLAIM_LIMITS) ~= 0 then Gate.save(queue) end
   if queue[HISTORY] and queue.history then History.save(queue) end
   local waiting, wakesAll = queue[WAITING], queue[WAKES_ALL]

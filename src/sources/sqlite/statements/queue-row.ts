@@ -14,9 +14,11 @@ export interface QueueRow extends Counters {
   nextDueAt: number
   /** The gate of the queue as JSON. Null if it is a new one. */
   gate: string | null
+  /** The `CountedRange` of the history as JSON. Null unless the queue has had `history.maxBytes`. */
+  counted: string | null
 }
 
-const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', ...COUNTERS] as const
+const STORED = ['settings', 'isPaused', 'wakes', 'cancels', 'nextDueAt', 'gate', 'counted', ...COUNTERS] as const
 export const SELECT_QUEUE = `SELECT ${STORED}, id FROM millrace_queues WHERE name = ?`
 
 /** The statement for each set of columns. A set has one bit for each of `STORED`. */

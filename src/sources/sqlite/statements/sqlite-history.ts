@@ -3,13 +3,18 @@
  */
 import type { StoredFinished } from '../../../contract/driver.js'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
+import { type CountedRange, type Measure, MeasuredHistory } from '../../lifecycle/measured-history.js'
 import { NO_BYTES } from '../../lifecycle/message.js'
 import type { Statements } from '../database.js'
+import type { QueueRow } from './queue-row.js'
 
 const COLUMNS = 'number, endedAt, id, key, details, result, bytes'
 const INSERT = `INSERT INTO millrace_history (queue, ${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`
 const LAST_NUMBER = 'SELECT coalesce(max(number), 0) FROM millrace_history WHERE queue = ?'
 const OLDEST = 'SELECT number, endedAt FROM millrace_history WHERE queue = ? ORDER BY number LIMIT 1'
+/** `length` does not read a blob. */
+const MEASURE = `SELECT endedAt, length(CAST(id || coalesce(key, '') || details AS BLOB))
+  + coalesce(length(result), 0) + coalesce(length(bytes), 0) AS bytes FROM millrace_history WHERE queue = ? AND number = ?`
 const DELETE = 'DELETE FROM millrace_history WHERE queue = ? AND number = ?'
 
 type Bytes = Uint8Array | null
@@ -29,16 +34,27 @@ function newestBy(column?: 'id' | 'key'): string {
   return `SELECT ${COLUMNS} FROM millrace_history ${filter} queue = ? AND number <= ? ORDER BY number DESC LIMIT 1`
 }
 
-export class SqliteHistory implements HistoryStore {
+export class SqliteHistory extends MeasuredHistory implements HistoryStore {
+  readonly queue: number
   lastNumber: number
   oldest: Stamp | undefined
 
   constructor(
     readonly statements: Statements,
-    readonly queue: number,
+    readonly row: QueueRow,
   ) {
-    this.lastNumber = statements.row(LAST_NUMBER, queue)?.[0] as number
+    super()
+    this.queue = row.id
+    this.lastNumber = statements.row(LAST_NUMBER, row.id)?.[0] as number
     this.#readOldest()
+  }
+
+  protected get counted(): CountedRange | undefined {
+    return this.row.counted === null ? undefined : JSON.parse(this.row.counted)
+  }
+
+  protected set counted(range: CountedRange | undefined) {
+    this.row.counted = range ? JSON.stringify(range) : null
   }
 
   add({ endedAt, id, key, result, bytes, ...details }: Omit<StoredFinished, 'number'>): void {
@@ -56,7 +72,11 @@ export class SqliteHistory implements HistoryStore {
     for (let row = read(from); row; row = read(row[0] - 1)) yield finishedOf(row)
   }
 
-  deleteOldest(): void {
+  protected measure(number: number): Measure {
+    return this.statements.of(MEASURE).get(this.queue, number) as Measure
+  }
+
+  protected removeOldest(): void {
     this.statements.of(DELETE).run(this.queue, this.oldest?.number)
     this.#readOldest()
     if (!this.oldest) this.lastNumber = 0

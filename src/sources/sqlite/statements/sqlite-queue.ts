@@ -144,7 +144,7 @@ export class SqliteQueue extends QueueStore {
   }
 
   override get history(): SqliteHistory {
-    this.#history ??= new SqliteHistory(this.#statements, this.counters.id)
+    this.#history ??= new SqliteHistory(this.#statements, this.counters)
     return this.#history
   }
 

@@ -86,6 +86,11 @@ export const featureFlags: Concern = {
     ),
     scenario('a backend without a history refuses the setting, and warns of a log', noHistory, lacking('history')),
     scenario(
+      'a backend without limits on storage refuses them with an error that names the feature',
+      async (bench) => assert.throws(() => bench.queue({ retention: { maxDead: 0 } }), unsupported('storageLimits')),
+      lacking('storageLimits'),
+    ),
+    scenario(
       'a backend without own transactions refuses them with an error that names the feature',
       noOwnTransactions,
       lacking('ownTransactions'),

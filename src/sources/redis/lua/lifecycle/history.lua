@@ -3,12 +3,22 @@
 -- The history is one hash, so that Redis deletes or evicts it as a whole. Its values are MessagePack, or plain numbers:
 --
 --   range      the first number, the last number, and the end of the newest message
+--   counted    with `maxBytes`: the first and the last number of the counted messages, and their size. See `lifecycle/measured-history.ts`
 --   <number>   a message, as `keep_finished` packs it. It has the numbers of the previous messages of its id and of its key
 --   i<id>      the number of the newest message with this id
 --   k<key>     the same for a key. The messages without a key have the key ''
 
 -- Numbers go to commands as text, because Redis would print them as fractions, which is slow.
 local function field_of(number) return format('%d', number) end
+
+-- The count begins anew if an earlier release has deleted a counted message.
+local function read_counted(history)
+  local stored = call('HGET', history.key, 'counted')
+  local first, last, bytes = 0, 0, 0
+  if stored then first, last, bytes = cmsgpack.unpack(stored) end
+  if first < history.first then first, last, bytes = history.last + 1, history.last, 0 end
+  return { first = first, last = last, bytes = bytes }
+end
 
 -- The limits and the range of a queue's history. A call reads them once, and `History.save` stores the range at its end.
 local function history_of(queue)
@@ -18,6 +28,7 @@ local function history_of(queue)
   history.key, history.first, history.last = sub(queue[QUEUE_KEY], 1, -6) .. 'history', 1, 0
   local range = call('HGET', history.key, 'range')
   if range then history.first, history.last, history.lastEndedAt = cmsgpack.unpack(range) end
+  history.counted = tonumber(history.maxBytes) and read_counted(history)
   queue.history = history
   return history
 end
@@ -26,6 +37,8 @@ function History.save(queue)
   local history = queue.history
   if not history.isChanged or history.last == 0 then return end
   call('HSET', history.key, 'range', cmsgpack.pack(history.first, history.last, history.lastEndedAt))
+  local counted = history.counted
+  if counted then call('HSET', history.key, 'counted', cmsgpack.pack(counted.first, counted.last, counted.bytes)) end
   call('PEXPIREAT', history.key, field_of(math.min(history.lastEndedAt + history.keepMs + HISTORY_EXPIRY_MARGIN_MS, MAX_EXPIRY_MS)))
 end
 
@@ -33,17 +46,41 @@ local function is_kept(history, number, endedAt)
   return number > history.last - history.maxMessages and endedAt > now - history.keepMs
 end
 
--- Deletes the oldest message if it is past the setting. Returns its size, or nil.
-local function delete_oldest(history)
+-- Deletes the oldest message if it is past the setting, or in any case. Returns its size, or nil.
+local function delete_oldest(history, isForced)
   local field = field_of(history.first)
   local entry = call('HGET', history.key, field)
   if not entry then return nil end
   local endedAt, id, key = cmsgpack.unpack(entry)
-  if is_kept(history, history.first, endedAt) then return nil end
+  if not isForced and is_kept(history, history.first, endedAt) then return nil end
+  local counted = history.counted
+  if counted and counted.first == history.first then
+    local isCounted = counted.first <= counted.last
+    counted.first, counted.bytes = counted.first + 1, isCounted and counted.bytes - #entry - ENTRY_BYTES or 0
+    counted.last = math.max(counted.last, history.first)
+  end
   local newest = call('HMGET', history.key, 'i' .. id, 'k' .. key)
   call('HDEL', history.key, field, newest[1] == field and 'i' .. id or '', newest[2] == field and 'k' .. key or '')
   history.first, history.isChanged = history.first + 1, true
   return #entry
+end
+
+-- Counts a message next to the counted ones. Returns its size. An access list need not allow `HSTRLEN`.
+local function count(history, number, size)
+  local counted = history.counted
+  size = size or #(call('HGET', history.key, field_of(number)) or '')
+  counted.first, counted.last = math.min(counted.first, number), math.max(counted.last, number)
+  counted.bytes, history.isChanged = counted.bytes + size + ENTRY_BYTES, true
+  return size
+end
+
+-- Counts or deletes one message, if `maxBytes` needs that. Returns its size, or nil. The newest message always stays.
+local function trim_one(history)
+  local counted = history.counted
+  if not counted then return nil end
+  if counted.last < history.last then return count(history, counted.last + 1) end
+  if counted.bytes > history.maxBytes then return history.first < history.last and delete_oldest(history, true) or nil end
+  return counted.first > history.first and count(history, counted.first - 1) or nil
 end
 
 -- `record` is false if the server has evicted the message. `detail` is the result or the reason.
@@ -56,6 +93,10 @@ function History.keep_finished(queue, id, record, kind, claim, detail)
   call('HSET', history.key, field, entry, 'i' .. id, field, 'k' .. key, field)
   history.last, history.lastEndedAt, history.isChanged = history.last + 1, now, true
   if history.last - history.first >= history.maxMessages then delete_oldest(history) end
+  if not history.counted then return end
+  if history.counted.last == history.last - 1 then count(history, history.last, #entry) end
+  -- If one deletion is not enough, the end of the call does the others.
+  if trim_one(history) and trim_one(history) then queue[TIDY_AT] = now end
 end
 
 -- Deletes messages that are past the setting, as many as one step may move and read.
@@ -68,7 +109,7 @@ function History.trim_history(queue)
     return {}
   end
   for _ = 1, MAX_PER_STEP do
-    local size = delete_oldest(history)
+    local size = delete_oldest(history) or trim_one(history)
     if not size then return {} end
     bytes = bytes + size
     if bytes > MAX_PAGE_BYTES then break end

@@ -280,6 +280,7 @@ function QueueStore.dead_letter(queue, message, reason, attempts, stack)
   message.more.stack = stack
   QueueStore.write(queue, message)
   call('ZADD', queue[DEAD_KEY], call('HINCRBY', queue[QUEUE_KEY], 'deaths', 1), message.id)
+  queue.deaths = (queue.deaths or 0) + 1
   update_key_queue(queue, message)
   Notes.forget(queue, message.id)
 end

@@ -97,6 +97,7 @@ function Upkeep.do_what_is_due(queue, limit)
   moved = moved + move_due(queue, DELAYED_KEY, limit - moved, end_delay)
   moved = moved + move_due(queue, EXPIRING_KEY, limit - moved, end_time_to_live)
   if QueueStore.has(queue, HAS_NOTES) then nextDueAt = FollowUps.check_follow_ups(queue) end
+  if call('EXISTS', queue[DEAD_KEY]) == 1 then nextDueAt = math.min(nextDueAt, DeadRetention.trim(queue, limit)) end
   local timedKeys = { queue[CLAIMED_KEY], queue[DELAYED_KEY], queue[EXPIRING_KEY] }
   if QueueStore.has(queue, CLAIM_LIMITS) then
     moved = moved + KeyQueues.sweep_key_queues(queue, limit - moved)
@@ -129,11 +130,14 @@ function Upkeep.sweep(queue, args)
   return { moved = moved, nextDueMs = Upkeep.next_due_of(queue, 0) }
 end
 
--- Deletes old answers, outcomes and finished messages, once a second at most.
+-- Deletes old answers, outcomes, finished messages and dead letters, once a second at most.
 function Upkeep.tidy(queue)
   -- Version 0.2.0 leaves the check out of `NEXT_DUE_AT`.
   if QueueStore.has(queue, HAS_NOTES) then FollowUps.check_follow_ups(queue) end
   Answers.forget_sessions(queue)
   queue[TIDY_AT] = Outcomes.delete_forgotten(queue, MAX_PER_STEP) and now or now + 1000
   if queue[HISTORY] and History.trim_history(queue).hasMore then queue[TIDY_AT] = now end
+  -- Earlier releases leave the dead letters out of `NEXT_DUE_AT`.
+  local retention = QueueStore.settings(queue).retention
+  if retention.deadMs or retention.maxDead then DeadRetention.trim_dead_letters(queue) end
 end

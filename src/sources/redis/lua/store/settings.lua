@@ -71,6 +71,7 @@ function Settings.change_settings(queue, args, isReplacing)
   QueueStore.set_flag(queue, IS_BOUNDED, limits.maxLength or limits.maxBytes)
   Outcomes.recount(queue)
   trim_outcomes(queue)
+  if changes.retention then DeadRetention.trim_dead_letters(queue) end
   apply_claim_limits(queue, before, changes)
   if changes.ageing then place_anew(queue) end
   if changes.history then History.change_limits(queue, changes.history) end

@@ -1,0 +1,64 @@
+/**
+ * The whole store is near its limit: `nearly-full`.
+ */
+import type { Finding, Severity } from '../../contract/finding.js'
+import { holdsRecords, WORKFLOW } from '../../contract/names.js'
+import { describeName } from '../../contract/safe-text.js'
+import type { StoreSpace } from '../../contract/space.js'
+import type { Part } from '../store/contents.js'
+import { size } from '../words.js'
+
+const WARNING_SHARE = 0.2
+const ALARM_SHARE = 0.05
+/** A small store on a large disk has no use for a fifth of the disk. */
+const AMPLE_BYTES = 5e9
+const MAX_NAMED = 3
+/** A smaller part is not worth a word. */
+const NAMED_SHARE = 0.1
+
+/** `undefined` while more than a fifth of the space is free. */
+export function severityOf({ maxBytes, freeBytes, usedBytes }: StoreSpace): Severity | undefined {
+  const share = freeBytes / Math.min(maxBytes, Math.max(usedBytes + freeBytes, AMPLE_BYTES))
+  return share <= ALARM_SHARE ? 'alarm' : share <= WARNING_SHARE ? 'warning' : undefined
+}
+
+/** `parts` come largest first. */
+export function storeNearlyFull(space: StoreSpace, parts: readonly Part[]): Finding | undefined {
+  const severity = severityOf(space)
+  if (!severity) return undefined
+  const { limit, maxBytes, freeBytes, usedBytes, remedy } = space
+  const named = parts.slice(0, MAX_NAMED).filter(({ bytes }) => bytes >= NAMED_SHARE * usedBytes && bytes > 0)
+  const messageBytes = parts.reduce((sum, { bytes }) => sum + bytes, 0)
+  const sentences = [
+    `The store has ${size(Math.max(0, freeBytes))} left of ${limit}, which is ${size(maxBytes)}.`,
+    'When it is full, all its queues refuse new messages.',
+    named.length > 0 &&
+      `It holds ${named.map((part) => `about ${size(part.bytes)} in ${describe(part)}`).join(', and ')}.`,
+    messageBytes < (maxBytes - freeBytes) / 2 &&
+      'Most of the space holds no messages, but other data or stored results.',
+  ]
+  const [largest] = named
+  return {
+    code: 'nearly-full',
+    isOfStore: true,
+    severity,
+    sentence: sentences.filter(Boolean).join(' '),
+    remedy: {
+      text: `${largest ? stepFor(largest) : 'Delete data that you do not need'}, or ${remedy}.`,
+      ...(largest?.kind === 'dead' &&
+        !holdsRecords(largest.queue) && { action: { verb: 'dead', queue: largest.queue } }),
+    },
+  }
+}
+
+function describe({ queue, kind }: Part): string {
+  if (queue.startsWith(WORKFLOW)) return `the runs of workflow ${describeName(queue.slice(WORKFLOW.length))}`
+  return `the ${{ backlog: 'backlog', dead: 'dead letters', history: 'history' }[kind]} of queue ${describeName(queue)}`
+}
+
+function stepFor({ queue, kind }: Part): string {
+  if (queue.startsWith(WORKFLOW)) return 'Lower keepMs of that workflow'
+  const setting = { backlog: 'limits.maxBytes', dead: 'retention.maxDead', history: 'history.maxBytes' }[kind]
+  const step = `set ${setting} of ${describeName(queue)} with configure`
+  return kind === 'backlog' ? `Start more workers, ${step}` : `To free space, ${step}`
+}

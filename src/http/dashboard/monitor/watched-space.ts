@@ -1,0 +1,33 @@
+/**
+ * The findings of the whole store. To name what fills a store takes reads of all its queues, so a poll waits only a moment for them.
+ */
+import { type Clock, waitAtMost } from '../../../contract/clock.js'
+import type { Backend } from '../../../contract/driver.js'
+import type { Finding } from '../../../contract/finding.js'
+import { diagnoseStore } from '../../../diagnosis/store/findings.js'
+
+const MAX_AGE_MS = 10_000
+const MAX_WAIT_MS = 1_000
+
+export class WatchedSpace {
+  findings: readonly Finding[] = []
+  /** Infinite while a diagnosis runs. */
+  #dueAt = Number.NEGATIVE_INFINITY
+
+  constructor(
+    readonly backend: Backend,
+    readonly clock: Clock,
+  ) {}
+
+  /** Never rejects. */
+  async update(): Promise<void> {
+    if (this.clock.now() < this.#dueAt) return
+    this.#dueAt = Number.POSITIVE_INFINITY
+    await waitAtMost(this.clock, MAX_WAIT_MS, this.#diagnose())
+  }
+
+  async #diagnose(): Promise<void> {
+    this.findings = await diagnoseStore(this.backend)
+    this.#dueAt = this.clock.now() + MAX_AGE_MS
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * Reads the size and the quota of etcd's database from the metrics of its members. Before version 3.6, no gRPC call tells the quota.
+ */
+import { get as getPlain, type IncomingMessage } from 'node:http'
+import { get as getSecure } from 'node:https'
+import { text } from 'node:stream/consumers'
+import type { IOptions } from 'etcd3'
+import type { StoreSpace } from '../../../contract/space.js'
+
+const TIMEOUT_MS = 2_000
+const REMEDY =
+  'raise --quota-backend-bytes. Deleted data frees its space only after etcdctl compaction and etcdctl defrag'
+
+/** The space of the fullest member that answers. One full member stops the writes of all. */
+export async function spaceOf({ hosts, credentials }: IOptions): Promise<StoreSpace | undefined> {
+  const pages = await Promise.all([hosts].flat().map((host) => metricsOf(host, credentials).catch(() => '')))
+  return pages.flatMap((page) => spaceIn(page) ?? []).sort((one, other) => one.freeBytes - other.freeBytes)[0]
+}
+
+async function metricsOf(host: string, credentials: IOptions['credentials']): Promise<string> {
+  const isSecure = Boolean(credentials) || host.startsWith('https:')
+  const url = `${isSecure ? 'https' : 'http'}://${host.replace(/^https?:\/\//, '')}/metrics`
+  const { rootCertificate: ca, certChain: cert, privateKey: key } = credentials ?? {}
+  const options = { ca, cert, key, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) }
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    const request = isSecure ? getSecure(url, options, resolve) : getPlain(url, options, resolve)
+    request.on('error', reject)
+  })
+  return text(response)
+}
+
+function spaceIn(metrics: string): StoreSpace | undefined {
+  const gauge = (name: string): number => Number(new RegExp(`^etcd_${name} (\\S+)`, 'm').exec(metrics)?.[1])
+  const [maxBytes, usedBytes] = [gauge('server_quota_backend_bytes'), gauge('mvcc_db_total_size_in_bytes')]
+  if (!(maxBytes > 0 && usedBytes >= 0)) return undefined
+  return { limit: 'its quota', remedy: REMEDY, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes }
+}

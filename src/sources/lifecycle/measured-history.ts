@@ -1,0 +1,87 @@
+/**
+ * Keeps a history within `history.maxBytes`. Only a history with that setting counts its bytes.
+ *
+ *   oldest ········ first ━━━━━━━━━━━━ last ········ newest
+ *      not counted yet      counted       added since, maybe by an earlier release
+ *
+ * The counted range begins with the newest message, and grows at both ends in bounded steps. Its sum is never too high, so no
+ * message is deleted too early. If an earlier release deletes a counted message, the count begins anew.
+ */
+import type { Stamp } from './history.js'
+
+/** About what a store needs for a finished message besides its contents. */
+export const ENTRY_BYTES = 200
+
+export interface CountedRange {
+  readonly first: number
+  readonly last: number
+  /** Tells the last message from another with its number: an empty history numbers anew. */
+  readonly lastEndedAt: number
+  readonly bytes: number
+}
+
+export interface Measure {
+  readonly bytes: number
+  readonly endedAt: number
+}
+
+export abstract class MeasuredHistory {
+  abstract readonly lastNumber: number
+  abstract readonly oldest: Stamp | undefined
+  protected abstract counted: CountedRange | undefined
+  #isChecked = false
+
+  /** The size of the contents of a message that the history has. */
+  protected abstract measure(number: number): Measure
+  protected abstract removeOldest(): void
+
+  deleteOldest(): void {
+    const counted = this.#validRange()
+    if (counted && counted.first === this.oldest?.number) {
+      const { first, last, bytes } = counted
+      this.counted = first < last ? { ...counted, first: first + 1, bytes: bytes - this.#bytesOf(first) } : undefined
+    }
+    this.removeOldest()
+  }
+
+  trimToBytes(maxBytes: number, limit: number): boolean {
+    for (let left = limit; this.oldest; left -= 1) {
+      const next = this.#nextMove(maxBytes, this.oldest.number)
+      if (!next) break
+      if (left <= 0) return true
+      next()
+    }
+    return false
+  }
+
+  #nextMove(maxBytes: number, oldest: number): (() => void) | undefined {
+    const { lastNumber } = this
+    const counted = this.#validRange() ?? { first: lastNumber, last: lastNumber - 1, lastEndedAt: 0, bytes: 0 }
+    if (counted.last < lastNumber) return () => this.#countNewer(counted)
+    if (counted.bytes > maxBytes) return oldest < lastNumber ? () => this.deleteOldest() : undefined
+    return counted.first > oldest ? () => this.#countOlder(counted) : undefined
+  }
+
+  #countNewer({ first, last, bytes }: CountedRange): void {
+    const newer = this.measure(last + 1)
+    this.counted = { first, last: last + 1, lastEndedAt: newer.endedAt, bytes: bytes + ENTRY_BYTES + newer.bytes }
+  }
+
+  #countOlder(counted: CountedRange): void {
+    const first = counted.first - 1
+    this.counted = { ...counted, first, bytes: counted.bytes + this.#bytesOf(first) }
+  }
+
+  #bytesOf(number: number): number {
+    return ENTRY_BYTES + this.measure(number).bytes
+  }
+
+  #validRange(): CountedRange | undefined {
+    const { counted, oldest, lastNumber } = this
+    if (this.#isChecked) return counted
+    this.#isChecked = true
+    const isThere = counted && oldest && counted.first >= oldest.number && counted.last <= lastNumber
+    if (!isThere || this.measure(counted.last).endedAt !== counted.lastEndedAt) this.counted = undefined
+    return this.counted
+  }
+}

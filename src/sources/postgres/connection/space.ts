@@ -1,0 +1,18 @@
+/**
+ * Compares the size of the database with the setting `millrace.max_size`. No query can see the free space of the server's disk,
+ * so only the operator knows the limit.
+ */
+import type { StoreSpace } from '../../../contract/space.js'
+import type { Database } from './database.js'
+
+/** Without the setting, this does not measure the database. */
+const SIZES = `SELECT json_build_array(pg_size_bytes(setting), pg_database_size(current_database()))::text
+  FROM current_setting('millrace.max_size', true) setting WHERE setting <> ''`
+
+export async function spaceOf(database: Database): Promise<StoreSpace | undefined> {
+  const [sizes] = await database.queryServer(SIZES)
+  if (!sizes) return undefined
+  const [maxBytes, usedBytes]: [number, number] = JSON.parse(sizes)
+  const remedy = 'enlarge the disk and millrace.max_size. The files of the database shrink only by VACUUM FULL'
+  return { limit: 'millrace.max_size', remedy, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes }
+}

@@ -1,0 +1,87 @@
+/**
+ * Deletes the dead letters and the finished messages that are past their bounds. The twins are `dead-retention.ts` and
+ * `measured-history.ts` in `lifecycle/`. Workers of 0.4.0 call these functions too, so they keep the bounds without knowing them.
+ */
+import { ENTRY_BYTES } from '../../lifecycle/measured-history.js'
+
+/** One call counts or deletes so many rows, and as many more as it has added. */
+const MAX_ROWS = 1_000
+
+/** All null in a queue that has never had one of the settings. */
+export const BOUND_COLUMNS = `ALTER TABLE queue_states
+  ADD IF NOT EXISTS max_dead bigint, ADD IF NOT EXISTS dead_ms bigint, ADD IF NOT EXISTS max_finished_bytes bigint,
+  ADD IF NOT EXISTS trimmed bigint, ADD IF NOT EXISTS trimmed_to bigint,
+  ADD IF NOT EXISTS counted_from bigint, ADD IF NOT EXISTS counted_to bigint, ADD IF NOT EXISTS counted_bytes bigint;`
+
+/** `octet_length` does not read a large value. */
+const SIZE = `${ENTRY_BYTES} + octet_length(id) + coalesce(octet_length(key), 0) + octet_length(details)
+    + octet_length(payload) + coalesce(octet_length(result), 0)`
+
+/** A cast to `jsonb` would refuse some names of codecs. */
+function numberIn(group: string, field: string): string {
+  return `substring(settings FROM '"${group}":[{][^}]*"${field}":([0-9]+)')`
+}
+
+export const BOUND_FUNCTIONS = `
+-- An earlier release stores these settings without their columns.
+CREATE OR REPLACE FUNCTION with_bounds(s queue_states, settings text) RETURNS queue_states LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN
+  s.max_dead := ${numberIn('retention', 'maxDead')};
+  s.dead_ms := ${numberIn('retention', 'deadMs')};
+  s.max_finished_bytes := ${numberIn('history', 'maxBytes')};
+  RETURN s;
+END $$;
+
+-- "trimmed_to" spares the search the index entries of the letters that it has deleted.
+CREATE OR REPLACE FUNCTION trim_dead(s queue_states, added bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE letter record; doomed tid[] := '{}';
+BEGIN
+  FOR letter IN SELECT ctid, ended, ended_at FROM messages WHERE queue = s.queue AND state = 'dead' AND ended > coalesce(s.trimmed_to, 0)
+    ORDER BY ended LIMIT ${MAX_ROWS} + added
+  LOOP
+    EXIT WHEN (s.dead > s.max_dead OR letter.ended_at + s.dead_ms <= s.written_at) IS NOT TRUE;
+    doomed := doomed || letter.ctid;
+    s.dead := s.dead - 1; s.purged := s.purged + 1; s.trimmed := coalesce(s.trimmed, 0) + 1; s.trimmed_to := letter.ended;
+  END LOOP;
+  DELETE FROM messages WHERE ctid = ANY (doomed);
+  RETURN s;
+END $$;
+
+CREATE OR REPLACE FUNCTION finished_bytes(s queue_states, first bigint, last bigint) RETURNS bigint LANGUAGE plpgsql STABLE AS $$ BEGIN
+  RETURN (SELECT coalesce(sum(size), 0) FROM (SELECT ${SIZE} AS size
+    FROM history WHERE queue = s.queue AND number BETWEEN first AND last ORDER BY number) sizes);
+END $$;
+
+-- Call this before the messages up to a number are deleted.
+CREATE OR REPLACE FUNCTION uncount_finished(s queue_states, up_to bigint) RETURNS queue_states LANGUAGE plpgsql STABLE AS $$ BEGIN
+  IF up_to >= s.counted_to THEN s.counted_from := NULL; s.counted_to := NULL; s.counted_bytes := NULL; RETURN s; END IF;
+  s.counted_bytes := s.counted_bytes - finished_bytes(s, s.counted_from, up_to);
+  s.counted_from := up_to + 1;
+  RETURN s;
+END $$;
+
+CREATE OR REPLACE FUNCTION trim_to_bytes(s queue_states, added int) RETURNS queue_states LANGUAGE plpgsql AS $$
+DECLARE n int := ${MAX_ROWS} + added; up_to bigint; surplus bigint; h record;
+BEGIN
+  IF s.finished = 0 THEN RETURN s; END IF;
+  IF s.counted_to IS NULL THEN s.counted_from := s.finished + 1; s.counted_to := s.finished; s.counted_bytes := 0; END IF;
+  IF s.counted_to < s.finished THEN
+    up_to := least(s.finished, s.counted_to + n);
+    s.counted_bytes := s.counted_bytes + finished_bytes(s, s.counted_to + 1, up_to);
+    s.counted_to := up_to;
+  END IF;
+  IF s.counted_bytes <= s.max_finished_bytes AND s.counted_from > s.finished_deleted + 1 THEN
+    up_to := s.counted_from - 1;
+    s.counted_from := greatest(s.finished_deleted + 1, s.counted_from - n);
+    s.counted_bytes := s.counted_bytes + finished_bytes(s, s.counted_from, up_to);
+  END IF;
+  surplus := s.counted_bytes - s.max_finished_bytes;
+  IF surplus <= 0 THEN RETURN s; END IF;
+  up_to := least(s.finished - 1, s.finished_deleted + n);
+  FOR h IN SELECT number, ${SIZE} AS size
+    FROM history WHERE queue = s.queue AND number BETWEEN s.counted_from AND up_to ORDER BY number
+  LOOP
+    surplus := surplus - h.size;
+    IF surplus <= 0 THEN up_to := h.number; EXIT; END IF;
+  END LOOP;
+  RETURN delete_finished(s, up_to);
+END $$;`

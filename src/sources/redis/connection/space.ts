@@ -1,0 +1,23 @@
+/**
+ * Reads how near the server is to the end of its memory.
+ */
+import type { StoreSpace } from '../../../contract/space.js'
+import type { RedisClient } from '../client.js'
+
+/** In a cluster, the space of the fullest master. */
+export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {
+  const servers = client.nodes?.('master') ?? [client]
+  const infos = await Promise.all(servers.map((server) => server.callBuffer('INFO', 'memory')))
+  const spaces = infos.flatMap((info) => spaceIn(String(info)) ?? [])
+  return spaces.sort((one, other) => one.freeBytes / one.maxBytes - other.freeBytes / other.maxBytes)[0]
+}
+
+function spaceIn(info: string): StoreSpace | undefined {
+  const field = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1] ?? 0)
+  // The buffers for replicas and the log do not count towards `maxmemory`.
+  const usedBytes = field('used_memory') - field('mem_not_counted_for_evict')
+  const { maxBytes, ...words } = field('maxmemory')
+    ? { maxBytes: field('maxmemory'), limit: 'maxmemory', remedy: 'raise maxmemory' }
+    : { maxBytes: field('total_system_memory'), limit: 'the memory of its host', remedy: 'add memory' }
+  return maxBytes > 0 ? { ...words, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes } : undefined
+}

@@ -1,0 +1,47 @@
+-- Deletes the dead letters that are past `retention.deadMs` or `retention.maxDead`. `lifecycle/dead-retention.ts` explains the rules.
+
+-- A dead letter has no notes and is in no key queue, so it can go unread.
+local function delete_oldest(queue, count)
+  for from = 1, count, MAX_PER_STEP do
+    local lastRank = math.min(count - from, MAX_PER_STEP - 1)
+    call('HDEL', queue[MESSAGES_KEY], unpack(call('ZRANGE', queue[DEAD_KEY], 0, lastRank)))
+    call('ZREMRANGEBYRANK', queue[DEAD_KEY], 0, lastRank)
+  end
+  if count == 0 then return end
+  call('HINCRBY', queue[QUEUE_KEY], 'purged', count)
+  call('HINCRBY', queue[QUEUE_KEY], 'trimmed', count)
+end
+
+-- Deletes up to `limit` dead letters that have passed `deadMs`. Returns when the next one will.
+local function delete_aged(queue, deadMs, limit)
+  local bytes = 0
+  for deleted = 0, limit do
+    local id = call('ZRANGE', queue[DEAD_KEY], 0, 0)[1]
+    if not id then return NEVER end
+    local letter = QueueStore.message_of(queue, DEAD_KEY, id)
+    if letter then
+      local dueAt = math.min((letter.more.at or 0) + deadMs, NEVER)
+      if dueAt > now or deleted == limit or bytes > MAX_PAGE_BYTES then return dueAt end
+      delete_oldest(queue, 1)
+      bytes = bytes + letter.size
+    end
+  end
+  return now
+end
+
+-- Deletes up to `limit` dead letters. Returns when the next one is to be deleted.
+function DeadRetention.trim(queue, limit)
+  local retention = QueueStore.settings(queue).retention
+  local surplus = retention.maxDead and math.max(0, call('ZCARD', queue[DEAD_KEY]) - retention.maxDead) or 0
+  delete_oldest(queue, math.min(surplus, limit))
+  if surplus > limit then return now end
+  return retention.deadMs and delete_aged(queue, retention.deadMs, limit - surplus) or NEVER
+end
+
+-- A call may delete as many more as it has made, so that no flood of dead letters outruns the upkeep.
+function DeadRetention.trim_dead_letters(queue)
+  local dueAt = DeadRetention.trim(queue, MAX_PER_STEP + (queue.deaths or 0))
+  queue.deaths = nil
+  QueueStore.update_next_due_at(queue, dueAt)
+  return { hasMore = dueAt <= now }
+end

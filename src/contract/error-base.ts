@@ -17,6 +17,7 @@ export abstract class MillraceError extends Error {
   }
 }
 
+keepNames({ MillraceError })
 Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
 
 function hasInstance(this: object, value: unknown): boolean {

@@ -65,6 +65,23 @@ describe('the runs in the overview', () => {
     })
   })
 
+  it('count as queued while they wait for their turn', async () => {
+    const { store, tallyOf } = watchRuns()
+    await new Workflow('order', { backend: store }).configure({ limits: { maxRunning: 1 } })
+    await play(store, ['wait-1', 'wait-2', 'wait-3'])
+    expect(await tallyOf()).toMatchObject({ counts: { ...NONE, running: 1, queued: 2 } })
+  })
+
+  it('cost the same reads with 2,000 runs as with 4,000', async () => {
+    const readsWith = async (count: number) => {
+      const { addDone, tallyOf, backend } = watchRuns()
+      await addDone('order', count)
+      expect(await tallyOf()).toMatchObject({ counts: { ...NONE, done: 1_000 }, atLeast: ['done'] })
+      return backend.calls.length
+    }
+    expect(await readsWith(4_000)).toBe(await readsWith(2_000))
+  })
+
   it('are not listed again while no run changes, nor at each poll in a large workflow', async () => {
     const { addDone, tallyOf, countOf, pass } = watchRuns()
     await addDone('order', 900)

@@ -5,6 +5,11 @@
  */
 import { createRequire } from 'node:module'
 import { BackendError } from '../../contract/errors.js'
+// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
+import hasCommonJs from './has-common-js.cjs'
+
+/** This file is part of a bundle that is an ES module, and so are the packages. */
+export const NEEDS_GLOBALS = !hasCommonJs()
 
 /** Returns the handler for a failed `require()` or `import()`. It throws, and says what to install if the package is missing. */
 function explainMissing(entry: string, name: string): (cause: unknown) => never {
@@ -25,9 +30,10 @@ export function clientPackage<T>(entry: string, name: string, load: (fail: (caus
 
 /**
  * In a bundle that is an ES module, a package has no `require` for Node's modules and no `__dirname`. So both are globals while
- * `work` runs. Everywhere else the package sees its own.
+ * `work` runs. Everywhere else no global changes.
  */
 export function withCommonJsGlobals<T>(work: () => T): T {
+  if (!NEEDS_GLOBALS) return work()
   // Where esbuild writes CommonJS, `import.meta` is empty.
   const globals = { require: createRequire(import.meta.url ?? __filename), __dirname: '.' }
   const added = Object.entries(globals).filter(([key]) => !(key in globalThis))

@@ -5,7 +5,7 @@ import { Socket } from 'node:net'
 import type { Client, ClientConfig, Pool } from 'pg'
 import { type Clock, REAL_CLOCK } from '../../../contract/clock.js'
 import type { ServerAddress } from '../../../contract/driver.js'
-import { withCommonJsGlobals } from '../../backend/client-package.js'
+import { NEEDS_GLOBALS, withCommonJsGlobals } from '../../backend/client-package.js'
 import { badTarget } from '../../backend/store-url.js'
 import { Charset } from './charset.js'
 import { ignore } from './errors.js'
@@ -97,7 +97,7 @@ export class Target {
 function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
   const client = withCommonJsGlobals(() => new pg.Client(config))
   const socket = client.connection?.stream
-  if (!socket) return client
+  if (!NEEDS_GLOBALS || !socket) return client
   const emit = socket.emit.bind(socket)
   socket.emit = (event: string, ...values: unknown[]): boolean => {
     if (event === 'data') socket.emit = emit

@@ -75,7 +75,7 @@ export interface QueueOptions<T, In = never> {
    * Lets the keys take turns: among messages of one priority, a key with many messages does not hold up the others. Messages
    * without a key take turns as if they had one key together, but no limit of a key applies to them.
    *
-   * Excludes `ageing`. Default: keys do not matter. Shared.
+   * Excludes `ageing`: give less urgent messages a `delayMs` instead. Default: keys do not matter. Shared.
    */
   readonly perKey?: {
     /** The most messages of one key that are claimed at once, by all processes together. With 1 they run in order. Default: no limit. */

@@ -8,7 +8,8 @@
  *   counters.ts        the counters of a queue
  *   order.ts           the order of the messages in each state
  *   changes.ts         the changes that consumers and callers wait for
- *   enqueueing.ts      stores new messages, if there is room, and copies those of a topic to its groups
+ *   enqueueing.ts      stores new messages, and copies those of a topic to its groups
+ *   room.ts            keeps a queue and its keys within their limits
  *   follow-ups.ts      keeps a message back until the claim of its id has ended
  *   claiming.ts        hands messages to consumers, and renews their leases
  *   gate.ts            holds ready messages back: `maxClaimed`, `rate`, and cooldowns

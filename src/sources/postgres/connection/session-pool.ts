@@ -76,7 +76,7 @@ export class SessionPool {
   }
 
   async #take(): Promise<PooledSession> {
-    if (this.#attempt) await this.#attempt
+    if (this.#attempt !== undefined) await this.#attempt
     const attempt = this.#connect()
     if (this.#isDown) this.#attempt = attempt
     const session = await attempt.finally(() => {

@@ -8,12 +8,18 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import { agent } from './agent.js'
 
-const trips = new Workflow<string, string>('trip', { backend: sqliteBackend('agent.db'), leaseMs: 5_000 })
+const trips = new Workflow<string, string>('trip', {
+  backend: sqliteBackend('agent.db'),
+  leaseMs: 5_000,
+  // Each tenant plans three trips at once, and the tenants take turns.
+  perKey: { concurrency: 3 },
+})
 
 const app = new Hono()
   .use(csrf())
   .get('/', (c) => c.html(readFileSync(new URL('index.html', import.meta.url), 'utf8')))
-  .post('/runs', async (c) => c.json(await trips.start(await c.req.text())))
+  // A real service takes the tenant from its login.
+  .post('/runs', async (c) => c.json(await trips.start(await c.req.text(), { key: c.req.query('tenant') || 'guest' })))
   .get('/runs/:id', (c) => runEvents(trips, c.req.param('id'), c.req.raw))
   .post('/runs/:id/:step', async (c) =>
     c.json(await trips.send(c.req.param('id'), c.req.param('step'), (await c.req.text()) === 'Book')),

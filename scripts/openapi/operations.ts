@@ -203,6 +203,8 @@ export interface Operations {
   runs: {
     args: {
       state?: RunState
+      /** Only the runs that wait for their delay or their turn. */
+      queued?: boolean
       /** The start of the ids. */
       idPrefix?: string
       /** The text of a group of failed runs. */

@@ -38,7 +38,8 @@ compares both stores at its end. After a kill or an error, run the same command
 again. The exit code 0 says that the target is complete.`,
   purge: 'Messages that arrive while you read the question are deleted too.',
   configure: `The value none removes a limit. If your code passes the same setting to
-new Queue(), the next process that starts overwrites your change.`,
+new Queue(), the next process that starts overwrites your change. A workflow
+takes --per-key, --rate and --max-running, which then count its runs.`,
   timeline: `Without --from, the page has the open step, the failed step, or else the last.
 The table shortens long values, and --json does not.`,
   failed: `--error needs the whole text of a group. --retry also takes the runs that fail

@@ -96,5 +96,7 @@ export interface WorkflowFinding extends Omit<Finding, 'code' | 'remedy' | 'isOf
     | 'failing'
     /** A run waits for a value that only a `send` or a `post` can give. A note. */
     | 'waiting'
+    /** Runs wait for their turn. A note. */
+    | 'limited'
   readonly remedy: AnyRemedy
 }

@@ -4,14 +4,14 @@
 import type { Backend, Explanation } from '../contract/driver.js'
 import type { Advice } from '../contract/finding.js'
 import { shellWord } from '../contract/safe-text.js'
-import type { End, RunStatus, StepStatus } from '../workflow/index.js'
+import type { End, Queued, RunStatus, StepStatus } from '../workflow/index.js'
 import { readRecord } from '../workflow/reading/read-record.js'
 import { retryable } from '../workflow/runs/retry.js'
 import { type AdviceOptions, adviceOf, adviseOnMessage, quoted, type Words } from './advice.js'
 import { firstLine } from './errors.js'
 import { onRecords, onWorkflow } from './open.js'
 import { hasLostResult, valueActionOf } from './steps.js'
-import { ago } from './words.js'
+import { ago, amount } from './words.js'
 
 /** A run may have a thousand open steps, undos or values. */
 const MAX_SHOWN = 10
@@ -137,8 +137,22 @@ function describeOpenRun(workflow: string, status: RunStatus): Words | undefined
     const cancel = { verb: 'cancel-run', workflow, id } as const
     return [`cannot go on: ${blocked.error}`, `${retry}. Repair the cause, or cancel the run.`, cancel]
   }
+  if (status.queued) return describeQueued(status.queued, status.key)
   if (startedAt === undefined) return ['has not begun.', START_A_WORKER]
   return steps.every(({ isOver }) => isOver) ? ['is ready for its next step.', START_A_WORKER] : undefined
+}
+
+export function describeQueued({ reason, until, ahead }: Queued, key: string | undefined): Words {
+  const next = until === undefined ? 'soon' : ago(until)
+  if (reason === 'delay') return [`is queued, and its delay ends ${next}.`, 'Wait.']
+  const before = ahead ? ` Runs of its key before it: ${amount(ahead)}.` : ''
+  if (reason === 'turn') return [`is queued, and waits for its turn.${before}`, START_A_WORKER]
+  const causes = {
+    perKey: `key ${shellWord(key ?? '')} has all the places that perKey allows`,
+    maxRunning: 'the workflow has all the places that maxRunning allows',
+    rate: `the rate lets the next run begin ${next}`,
+  }
+  return [`is queued, because ${causes[reason]}.${before}`, 'Wait, or raise that limit.']
 }
 
 async function followStep(search: Search, workflow: string, run: string, status: StepStatus): Promise<Wait> {

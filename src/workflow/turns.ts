@@ -188,7 +188,7 @@ export function noticeMessage(rounds: number, delayMs = NOTICE_DELAY_MS): NewMes
   return { ...messageForRun(RUN, NOTICE, rounds), priority: 0, delayMs }
 }
 
-function isMarked(settings: SharedSettings | undefined): boolean {
+export function isMarked(settings: SharedSettings | undefined): boolean {
   return (settings?.limits as MarkedLimits | undefined)?.hasTurns === true
 }
 

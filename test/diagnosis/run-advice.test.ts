@@ -108,3 +108,17 @@ it('offers a retry only where one works, and warns if a step took effect', async
   const retries = await Promise.all(ids.slice(1).map((id) => retryFailedRun(order, id)))
   expect(retries.map(({ state }) => state)).toEqual(['retrying', 'undone', 'retrying', 'child'])
 })
+
+it('says which limit or delay holds a queued run back', async () => {
+  const backend = memoryBackend()
+  const { order } = shop(backend)
+  await order.configure({ perKey: { concurrency: 1 } })
+  for (const id of ['a', 'b', 'c']) await order.start('wait', { id, key: 'acme' })
+  await order.start('wait', { id: 'later', delayMs: 600_000 })
+  await pass(1)
+  const reasonOf = async (id: string) => (await adviseOnRun(backend, 'order', id)).advice.reason
+  expect(await reasonOf('c')).toBe(
+    'is queued, because key acme has all the places that perKey allows. Runs of its key before it: 1.',
+  )
+  expect(await reasonOf('later')).toMatch(/^is queued, and its delay ends in (10|9) min/)
+})

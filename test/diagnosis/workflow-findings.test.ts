@@ -14,6 +14,22 @@ it('finds no trouble in runs that sleep, work or are done', async () => {
   expect(await diagnoseWorkflow(backend, 'order')).toEqual([])
 })
 
+it('counts the runs that wait for their turn, and names the key with the most', async () => {
+  const backend = memoryBackend()
+  const { order } = shop(backend)
+  await order.configure({ limits: { maxRunning: 1 } })
+  for (const key of ['acme', 'acme', 'acme', 'bolt']) await order.start('sleep', { key })
+  await pass(10_000)
+  expect(await diagnoseWorkflow(backend, 'order')).toEqual([
+    {
+      code: 'limited',
+      severity: 'note',
+      sentence: 'Queued runs: 3, the oldest for 10 s. Runs with a place: 1. Key "acme" has the most: 2.',
+      remedy: { text: 'Wait, or raise the limits of the workflow.' },
+    },
+  ])
+})
+
 it('names a blocked run, the latest failure and the oldest run that waits for a value', async () => {
   const backend = memoryBackend()
   const { order, stop } = shop(backend)

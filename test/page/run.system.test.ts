@@ -51,3 +51,17 @@ it('tells an undone run from one that can be retried', async () => {
   await tab.press('Retry')
   await tab.confirm('Retry 1 run')
 })
+
+it('shows a queued run with its key and its reason, and cancels it', async () => {
+  const { backend, watched } = onSqlite()
+  const order = workOn(new Workflow('order', { backend, perKey: { concurrency: 1 } }), (run) => run.waitFor('go'))
+  for (const id of ['first', 'second']) await order.start(null, { id, key: '<b>acme' })
+  await expect.poll(async () => (await order.status('first'))?.steps.length).toBe(1)
+  const tab = await open(await serve(watched), 'workflows/order?state=queued')
+  await tab.sees(/second Queued <b>acme/)
+  await tab.get('link', 'second').click()
+  await tab.sees(/is queued, because key .*acme.* has all the places that perKey allows/)
+  await tab.press('Cancel run')
+  await tab.confirm('Cancel run')
+  expect((await order.outcome('second')).state).toBe('cancelled')
+})

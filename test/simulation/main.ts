@@ -4,7 +4,7 @@ import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
-const { seeds, from, seed, shrink, rule, runs, programs, plant } = new Command('npm run simulate --')
+const { seeds, from, seed, shrink, rule, runs, programs, turns, plant } = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
   .option('--from <seed>', 'the first of these seeds', wholeNumber, 1)
@@ -13,6 +13,7 @@ const { seeds, from, seed, shrink, rule, runs, programs, plant } = new Command('
   )
   .option('--runs', 'draw other scenarios, which aim at the runs of a workflow')
   .addOption(new Option('--programs', 'draw the function of a workflow, and check its effects').conflicts('runs'))
+  .addOption(new Option('--turns', 'as --programs, with limits for the runs').conflicts(['runs', 'programs']))
   .option('--rule <rule>', 'with --seed: the broken rule to keep while shrinking. Default: the first')
   .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
   .addOption(
@@ -23,7 +24,7 @@ const { seeds, from, seed, shrink, rule, runs, programs, plant } = new Command('
   .parse()
   .opts()
 const planted = PLANTED_FAULTS[plant]
-const family = programs ? 'programs' : runs ? 'runs' : planted?.family
+const family = (turns && 'turns') || (programs && 'programs') || (runs && 'runs') || planted?.family
 
 if (seed === undefined) {
   const total = await search({ from, seeds, family }, planted)

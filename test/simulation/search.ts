@@ -4,11 +4,11 @@ import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
 import { Play, type Played } from './play.js'
 import { ProgramPlay } from './programs/play.js'
-import { PROGRAM_SCENARIOS, type ProgramScenario } from './programs/scenario.js'
+import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { world } from './world.js'
 
-const FAMILIES = { queues: SCENARIOS, runs: RUN_SCENARIOS, programs: PROGRAM_SCENARIOS }
+const FAMILIES = { queues: SCENARIOS, runs: RUN_SCENARIOS, programs: PROGRAM_SCENARIOS, turns: TURN_SCENARIOS }
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES

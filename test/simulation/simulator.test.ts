@@ -16,6 +16,12 @@ it('the first 300 generated programs break no rule', async () => {
   expect(Math.min(counts.effects, counts.faults)).toBeGreaterThan(300)
 })
 
+it('the first 60 generated programs with limits break no rule', async () => {
+  const { broken, counts } = await search({ from: 1, seeds: scaled(60), family: 'turns' })
+  expect(broken).toEqual({})
+  expect(Math.min(counts.effects, counts.faults)).toBeGreaterThan(60)
+})
+
 it.each(['queues', 'programs'] as const)('a seed for %s replays exactly', async (family) => {
   const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false, family })))
   expect(first?.lines.length).toBeGreaterThan(family === 'queues' ? 100 : 10)

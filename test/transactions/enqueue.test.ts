@@ -175,3 +175,22 @@ it('a run starts once, and only with its commit', async () => {
   await working
   expect(seen).toEqual([0, 1, 2])
 })
+
+it('runs that start in a transaction take turns, keep their delay, and replace each other', async () => {
+  const starter = new Workflow<number>('turns', { backend, limits: { maxRunning: 1 } })
+  const worker = new Workflow<number>('turns', { backend: connect() })
+  const tx = await begin()
+  for (const id of ['a1', 'a2', 'b1']) await starter.startWithin(tx, 0, { id, key: id.charAt(0) })
+  await starter.startWithin(tx, 0, { id: 'later', delayMs: 86_400_000 })
+  for (const input of [1, 2]) await starter.startWithin(tx, input, { id: 'last', priority: 1, ifExists: 'again' })
+  await tx.query('COMMIT')
+  const [seen, stop] = [[] as string[], new AbortController()]
+  const working = worker.work((run, input) => run.do('note', () => seen.push(`${run.id} ${input}`)), {
+    signal: stop.signal,
+  })
+  await starter.outcome('last')
+  stop.abort()
+  await working
+  expect(seen).toEqual(['a1 0', 'b1 0', 'a2 0', 'last 2'])
+  expect(await all(starter.list({ queued: true }))).toMatchObject([{ id: 'later', queued: { reason: 'delay' } }])
+})

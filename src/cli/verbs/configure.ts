@@ -1,13 +1,15 @@
 /**
- * Shows the shared settings of a queue, and changes them for all its processes.
+ * Shows the shared settings of a queue, or the limits of a workflow, and changes them for all its processes.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { onDriver } from '../../diagnosis/open.js'
-import type { SettingChanges } from '../../index.js'
-import { queueVerb } from '../arguments.js'
+import { TURNS, WORKFLOW } from '../../contract/names.js'
+import { onDriver, onWorkflow } from '../../diagnosis/open.js'
+import type { Backend, SettingChanges } from '../../index.js'
+import { verb } from '../arguments.js'
 import { type OutputOptions, print, table } from '../output.js'
-import { type OpenedQueue, onQueue } from '../store.js'
+import { type OpenedQueue, onBackend, onQueue } from '../store.js'
 import { exactOperand, milliseconds, wholeNumber } from '../values.js'
+import { workflowNamed } from './runs.js'
 
 /** Commander cannot pass `null` on. */
 const NONE = 'none'
@@ -20,6 +22,7 @@ interface ConfigureOptions extends OutputOptions {
   readonly maxLength?: Limit
   readonly maxBytes?: Limit
   readonly maxClaimed?: Limit
+  readonly maxRunning?: Limit
   readonly whenFull?: string
   readonly perKey?: Limit
   readonly maxKeyLength?: Limit
@@ -32,13 +35,15 @@ interface ConfigureOptions extends OutputOptions {
 }
 
 export function addConfigure(program: Command): void {
-  queueVerb(program, 'configure', 'show the settings of a queue, or change them')
+  verb(program, 'configure', 'show the settings of a queue, or change them')
+    .argument('<queue>', `a queue, or ${WORKFLOW}NAME`)
     .argument('[json]', `any changes that queue.configure() takes: '{"retention":{"outcomesMs":60000}}'`)
     .option('--max-deliveries <number>', 'the attempts before a message is dead', wholeNumber(1))
     .option('--max-length <number|none>', 'the most messages that it holds', limit)
     .option('--max-bytes <number|none>', 'the most bytes that it holds', limit)
     .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
     .option('--max-claimed <number|none>', 'the most messages at work, in all processes', limit)
+    .option('--max-running <number|none>', 'the most runs of a workflow that have a place', limit)
     .option('--per-key <number|none>', 'the most messages of one key at work', limit)
     .option('--max-key-length <number|none>', 'the most messages of one key that it holds', limit)
     .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
@@ -49,7 +54,11 @@ export function addConfigure(program: Command): void {
     .option('--max-dead <number|none>', 'the most dead letters that it keeps', (text) =>
       text === '0' ? 0 : limit(text),
     )
-    .action((url, name, json, options) => onQueue(url, name, (opened) => configure(opened, json, options)))
+    .action((url, name, json, options) =>
+      name.startsWith(WORKFLOW)
+        ? onBackend(url, async (backend) => configure(await limitsOf(backend, name), json, options))
+        : onQueue(url, name, (opened) => configure(settingsOf(opened), json, options)),
+    )
 }
 
 function limit(text: string): Limit {
@@ -69,16 +78,43 @@ function rate(text: string): ConfigureOptions['rate'] {
   return { limit: Number(starts), perMs: milliseconds(/^\d/.test(span) ? span : `1${span}`) }
 }
 
-async function configure(opened: OpenedQueue, json: string | undefined, options: ConfigureOptions): Promise<void> {
-  const { backend, queue, settings: before } = opened
+/** A queue or a workflow. */
+interface Target {
+  readonly name: Readonly<Record<string, string>>
+  read(): Promise<object>
+  change(changes: Group): Promise<void>
+}
+
+function settingsOf({ backend, queue }: OpenedQueue): Target {
+  return {
+    name: { queue: queue.name },
+    read: () => onDriver(backend, queue.name, (driver) => driver.settings({})),
+    change: (changes) => queue.configure(changes as SettingChanges<unknown>),
+  }
+}
+
+async function limitsOf(backend: Backend, given: string): Promise<Target> {
+  const workflow = await workflowNamed(backend, given)
+  return {
+    name: { workflow },
+    async read() {
+      const { perKey, rate, limits } = await onDriver(backend, TURNS + workflow, (driver) => driver.settings({}))
+      return { perKey: { concurrency: perKey?.concurrency ?? null }, rate, limits: { maxRunning: limits.maxClaimed } }
+    },
+    change: (changes) => onWorkflow(backend, workflow, (opened) => opened.configure(changes)),
+  }
+}
+
+async function configure(target: Target, json: string | undefined, options: ConfigureOptions): Promise<void> {
+  const before = await target.read()
   const given = json === undefined ? {} : exactOperand(json)
   if (!isGroup(given)) throw new Error('the changes must be a JSON object')
   if ('codec' in given) throw new Error('only a program can change the codec, because only it has the new one')
   const changes = merged(given, changesOf(options))
   const isChanging = Object.keys(changes).length > 0
-  if (isChanging) await queue.configure(changes as SettingChanges<unknown>)
-  const settings = isChanging ? await onDriver(backend, queue.name, (driver) => driver.settings({})) : before
-  print({ queue: queue.name, settings }, options, () => {
+  if (isChanging) await target.change(changes)
+  const settings = isChanging ? await target.read() : before
+  print({ ...target.name, settings }, options, () => {
     const old = new Map(fieldsOf(before))
     const rows = fieldsOf(settings).map(([name, value]) => {
       const was = old.get(name) ?? NONE
@@ -93,7 +129,7 @@ async function configure(opened: OpenedQueue, json: string | undefined, options:
 function changesOf({ maxDeliveries, maxLength, maxBytes, maxClaimed, whenFull, rate, ...others }: ConfigureOptions) {
   return {
     maxDeliveries,
-    limits: ifGiven({ maxLength, maxBytes, maxClaimed, whenFull }),
+    limits: ifGiven({ maxLength, maxBytes, maxClaimed, maxRunning: others.maxRunning, whenFull }),
     retention: ifGiven({ deadMs: others.keepDead, maxDead: others.maxDead }),
     perKey: perKeyOf(others),
     rate,

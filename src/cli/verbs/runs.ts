@@ -32,13 +32,14 @@ export function addRuns(program: Command): void {
     .argument('[workflow]')
     .addOption(new Option('--state <state>', 'only these').choices(RUN_STATES))
     .option('--blocked', 'only those that cannot go on: they wait for their old code, say')
+    .option('--queued', 'only those that wait for their delay or their turn')
     .option('--id-prefix <text>', 'only those whose id begins with this text')
     .option('--limit <number>', 'at most so many', wholeNumber(1), 20)
     .action((url, given, options) =>
       onBackend(url, async (backend) => {
         const names = given === undefined ? await Workflow.names(backend) : [await workflowNamed(backend, given)]
-        const { state, blocked, idPrefix, limit } = options
-        const runs = runsOf(backend, names, { state, blocked, idPrefix, limit })
+        const { state, blocked, queued, idPrefix, limit } = options
+        const runs = runsOf(backend, names, { state, blocked, queued, idPrefix, limit })
         await printListing(runs, options, { head: HEAD, rowOf, none: 'No runs.' })
       }),
     )
@@ -55,9 +56,10 @@ function rowOf(run: WorkflowRun): string[] {
   const { workflow, id, state, startedAt, endedAt, end, blocked, undoFailed } = run
   const prospect = run.isRetryable ? 'retryable' : run.isUndone && 'undone'
   const undos = undoFailed.length > 0 && `undo failed: ${wordsOf(undoFailed)}`
-  const note = [prospect, undos, blocked?.error, end?.state === 'failed' && end.reason].filter(Boolean).join('; ')
+  const key = run.key !== undefined && `key ${shellWord(run.key)}`
+  const note = [key, prospect, undos, blocked?.error, end?.state === 'failed' && end.reason].filter(Boolean).join('; ')
   const instants = [startedAt, endedAt].map((at) => (at === undefined ? '-' : ago(at)))
-  return [shellWord(workflow), shellWord(id), state, ...instants, cut(note)]
+  return [shellWord(workflow), shellWord(id), run.queued ? 'queued' : state, ...instants, cut(note)]
 }
 
 export function addFailed(program: Command): void {

@@ -5,7 +5,7 @@ import type { Command } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { quoted } from '../../diagnosis/advice.js'
 import { onWorkflow } from '../../diagnosis/open.js'
-import { titleOf } from '../../diagnosis/run-advice.js'
+import { describeQueued, titleOf } from '../../diagnosis/run-advice.js'
 import { pageOfSteps, type StepPage, stateOfStep, timeTaken } from '../../diagnosis/steps.js'
 import { ago } from '../../diagnosis/words.js'
 import type { End, RunStatus, StepStatus } from '../../workflow/index.js'
@@ -37,9 +37,11 @@ export function addTimeline(program: Command): void {
 }
 
 function describeRun(run: RunStatus): string {
-  const { id, state, startedAt, input, end, blocked, stack } = run
+  const { id, state, startedAt, input, end, blocked, stack, key, queued } = run
   return textOf([
     `Run ${shellWord(id)}: ${state}`,
+    key !== undefined && `Key: ${shellWord(key)}`,
+    queued && `It ${describeQueued(queued, key)[0]}`,
     `Started: ${startedAt === undefined ? 'not yet' : ago(startedAt)}`,
     end && `Took: ${timeTaken(run) ?? '-'}`,
     input !== undefined && `Input: ${quoted(input)}`,

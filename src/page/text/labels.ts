@@ -1,7 +1,7 @@
 /** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
 import type { Explanation } from '../../contract/driver.js'
 import type { Finding, Severity, WorkflowFinding } from '../../contract/finding.js'
-import type { RunState } from '../../workflow/index.js'
+import type { RunState, RunSummary } from '../../workflow/index.js'
 
 export type Tone = Severity | 'good' | 'busy' | 'idle'
 export type Label = readonly [text: string, tone: Tone]
@@ -33,11 +33,16 @@ export const MESSAGE_STATES: Record<Explanation['state'], Label> = {
   unknown: ['Unknown', 'note'],
 }
 
-export const RUN_STATES: Record<RunState, Label> = {
+export const RUN_STATES: Record<RunState | 'queued', Label> = {
+  queued: ['Queued', 'idle'],
   running: ['Running', 'busy'],
   stopping: ['Stopping', 'warning'],
   undoing: ['Undoing', 'warning'],
   done: ['Done', 'good'],
   failed: ['Failed', 'alarm'],
   cancelled: ['Cancelled', 'note'],
+}
+
+export function labelOfRun({ state, queued }: RunSummary): Label {
+  return RUN_STATES[queued ? 'queued' : state]
 }

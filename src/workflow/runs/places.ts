@@ -49,7 +49,6 @@ export function mayBeginSteps(activation: Activation, calls: readonly Call[]): b
 /** Call it only for an offer of the run's present ticket. */
 export async function onOffer(activation: Activation, { ticket, token }: Offer): Promise<void> {
   const { record, editor, host, context } = activation
-  // A run that has a place gets another offer if its store was copied.
   const isHeld = token !== undefined && (await host.turns.hold(ticket, token, context))
   if (record.turn?.hasPlace) return
   if (isHeld) editor.setTurn({ ticket, hasPlace: true })

@@ -39,6 +39,18 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect((await ask('/workflows/order/run?id=done')).status.end).toEqual({ state: 'done', result: 'done' })
   })
 
+  it('lists a queued run, says why it waits, sends it a value, and cancels the run before it', async () => {
+    const { order, ask } = setUp()
+    await order.configure({ perKey: { concurrency: 1 } })
+    for (const id of ['first', 'r']) await order.start('wait', { id, key: 'acme' })
+    await untilStepsOf(order, 'first')
+    expect((await ask('/workflows/order/runs?queued=true')).runs).toMatchObject([{ id: 'r', key: 'acme' }])
+    expect((await ask('/workflows/order/run?id=r')).status.queued).toEqual({ reason: 'perKey', ahead: 0 })
+    expect(await ask('/workflows/order/send', { id: 'r', name: 'approval', value: 1 })).toEqual({ state: 'sent' })
+    await ask('/workflows/order/cancel-run', { id: 'first' })
+    expect(await order.outcome('r')).toMatchObject({ state: 'done' })
+  })
+
   it('says what a run waits for, and sends it', async () => {
     const { order, ask, call } = setUp()
     await order.start('wait', { id: 'r' })

@@ -13,7 +13,7 @@ export class Operator {
   #values = 0
 
   constructor(
-    backend: Backend,
+    readonly backend: Backend,
     readonly service: Service,
   ) {
     this.#workflow = new Workflow('flow', { backend })
@@ -21,10 +21,10 @@ export class Operator {
   }
 
   /** Fulfils at the last end of the run. */
-  async follow(run: string, { retries, timeoutMs }: ProgramScenario['runs'][number]): Promise<void> {
+  async follow(run: string, { retries, timeoutMs, start }: ProgramScenario['runs'][number]): Promise<void> {
     await this.#workflow.start(
       { function: 'main', place: run, lives: [] },
-      { id: run, ...(timeoutMs && { timeoutMs }) },
+      { id: run, ...start, ...(timeoutMs && { timeoutMs }) },
     )
     for (let left = retries; ; left--) {
       const { state } = await this.#noteEnd(run)
@@ -40,6 +40,17 @@ export class Operator {
   /** A late value may change the status of a run that has ended. */
   review(): Promise<void> {
     return this.#noteEnds(this.#journal.all('sent'))
+  }
+
+  /** Call it when all runs have ended. A lost worker may still have to be replaced. */
+  async checkTickets(): Promise<void> {
+    const tickets = this.backend.open('@turns/flow', { close: async () => {} })
+    for (let ms = 100; ; ms *= 2) {
+      const { ready, delayed, claimed, dead } = await tickets.stats()
+      if (ready + delayed + claimed + dead === 0) return
+      if (ms > 10_000) return this.#journal.break('no place stays taken', JSON.stringify({ ready, claimed }))
+      await sleep(ms)
+    }
   }
 
   async send(verb: 'send' | 'post', run: string, name: string): Promise<void> {

@@ -73,9 +73,10 @@ export class ProgramPlay {
   }
 
   async #operate(): Promise<void> {
-    await Promise.all(this.scenario.runs.map((run, index) => this.#operator.follow('AB'.charAt(index), run)))
+    await Promise.all(this.scenario.runs.map((run, index) => this.#operator.follow('ABCD'.charAt(index), run)))
     if (this.#incidents.length < this.scenario.incidents.length) await sleep(AFTERMATH_MS)
     await this.#operator.review()
+    if (this.scenario.turns) await this.#operator.checkTickets()
     this.#isOver = true
   }
 

@@ -1,5 +1,6 @@
 /** A program, its workers, and all that happens to them. A seed draws the scenario, and fast-check shrinks it. */
 import fc from 'fast-check'
+import type { WorkflowOptions } from 'millrace/workflow'
 import { Random } from '../../workload/random.js'
 import { type Block, drawProgram, statementsIn } from './program.js'
 
@@ -20,6 +21,12 @@ export interface Incident {
   readonly value?: string
 }
 
+interface Start {
+  readonly key: string
+  readonly priority: number
+  readonly delayMs: number
+}
+
 export interface ProgramScenario {
   readonly program: Block
   readonly seed: number
@@ -32,7 +39,13 @@ export interface ProgramScenario {
   /** The first version of each worker. A deploy raises it. */
   readonly workers: readonly number[]
   /** The operator retries a run so often, but only after the run has ended. */
-  readonly runs: readonly { readonly retries: number; readonly timeoutMs?: number | undefined }[]
+  readonly runs: readonly {
+    readonly retries: number
+    readonly timeoutMs?: number | undefined
+    readonly start?: Start
+  }[]
+  /** The limits of the workflow, if its runs take turns. */
+  readonly turns?: Pick<WorkflowOptions, 'perKey' | 'rate' | 'limits' | 'whenWaiting'>
   /** The beats before the incidents begin to count. */
   readonly calmBeats: number
   readonly incidents: readonly Incident[]
@@ -73,6 +86,25 @@ function drawScenario(random: Random): ProgramScenario {
     calmBeats: random.span(12),
     incidents: random.shuffled([...faults, ...values]),
   }
+}
+
+/** Adds limits, and more runs than they allow at once. */
+function drawWithTurns(random: Random): ProgramScenario {
+  const scenario = drawScenario(random)
+  const runs = Array.from({ length: 3 + random.below(2) }, () => ({
+    ...random.pick(scenario.runs),
+    start: { key: random.pick(['x', 'x', 'y']), priority: random.pick([0, 0, 1]), delayMs: random.pick([0, 0, 300]) },
+  }))
+  const turns = {
+    ...random.pick([
+      { perKey: { concurrency: 1 } },
+      { limits: { maxRunning: 1 } },
+      { perKey: { concurrency: 1 }, limits: { maxRunning: 2 } },
+    ]),
+    ...(random.chance(0.2) && { rate: { limit: 2, perMs: 200 } }),
+    whenWaiting: random.pick(['keep', 'free'] as const),
+  }
+  return { ...scenario, runs, turns }
 }
 
 const OPTIONAL = new Set([
@@ -117,8 +149,12 @@ function* simplerObjects(object: object): Generator<unknown> {
 
 /** The trees of `fc.letrec` would keep their depth when they shrink. */
 class ProgramScenarios extends fc.Arbitrary<ProgramScenario> {
+  constructor(readonly draw: (random: Random) => ProgramScenario) {
+    super()
+  }
+
   generate(random: fc.Random): fc.Value<ProgramScenario> {
-    return new fc.Value(drawScenario(new Random(random.nextInt())), undefined)
+    return new fc.Value(this.draw(new Random(random.nextInt())), undefined)
   }
 
   canShrinkWithoutContext(_: unknown): _ is ProgramScenario {
@@ -133,4 +169,5 @@ class ProgramScenarios extends fc.Arbitrary<ProgramScenario> {
   }
 }
 
-export const PROGRAM_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios()
+export const PROGRAM_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios(drawScenario)
+export const TURN_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios(drawWithTurns)

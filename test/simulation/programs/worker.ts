@@ -30,7 +30,7 @@ export class Worker {
     const { version, functions } = this
     const onWarning = ({ code, message }: MillraceWarning): void => journal.note({ type: 'warned', code, message })
     const shared = { backend: this.link, leaseMs: LEASE_MS, onWarning }
-    const workflow = new Workflow<Input, Result>('flow', { ...shared, checkMs: 2_000 })
+    const workflow = new Workflow<Input, Result>('flow', { ...shared, ...scenario.turns, checkMs: 2_000 })
     const task = new Task<Job, Result>('task', { ...shared, maxDeliveries: 100 })
 
     async function play(run: Run, input: Input): Promise<Result> {

@@ -14,7 +14,7 @@ import { setFilters } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { count } from '../../text/format.js'
-import { RUN_STATES } from '../../text/labels.js'
+import { labelOfRun } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
 import { Steps } from './steps.js'
 
@@ -30,7 +30,7 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
   ] as const
   return (
     <>
-      <Heading title={id} trail={trail} badge={fresh && <Badge label={RUN_STATES[fresh.state]} />}>
+      <Heading title={id} trail={trail} badge={fresh && <Badge label={labelOfRun(fresh)} />}>
         {fresh?.state === 'running' && !fresh.isCancelPending && (
           <Action icon="close" onClick={() => confirmCancelRun(workflow, id)}>
             Cancel run
@@ -49,7 +49,7 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
   // With several open steps, each has its own remedy in the picture.
   const own = waits.length > 1 ? { ...advice, remedy: { text: '' } } : advice
   const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : own
-  const tone = status.blocked ? 'alarm' : RUN_STATES[status.state][1]
+  const tone = status.blocked ? 'alarm' : labelOfRun(status)[1]
   return (
     <>
       <Why
@@ -115,7 +115,7 @@ function PageButtons({ from, total }: StepPage): JSX.Element {
 }
 
 function Details({ status, page: { total, open } }: RunDetail): JSX.Element {
-  const { startedAt, endedAt, parent } = status
+  const { key, startedAt, endedAt, parent } = status
   const parentLink = parent && (
     <NameLink href={links.run(parent.workflow, parent.id)} name={`${parent.workflow} › ${parent.id}`} />
   )
@@ -123,6 +123,7 @@ function Details({ status, page: { total, open } }: RunDetail): JSX.Element {
     <Card title="Details">
       <Facts
         facts={[
+          ['Key', key],
           ['Started', startedAt === undefined ? 'Not yet' : <When at={startedAt} />],
           ['Ended', endedAt && <When at={endedAt} />],
           ['Took', timeTaken(status)],

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { timeTaken } from '../../../diagnosis/steps.js'
 import type { RunList } from '../../../http/dashboard/answers.js'
-import type { RunState, RunSummary } from '../../../workflow/index.js'
+import type { RunSummary } from '../../../workflow/index.js'
 import { confirmRemove } from '../../dialogs/confirm.js'
 import { Action, LinkButton, Refresh, SearchField, Tabs } from '../../parts/controls.js'
 import { Findings } from '../../parts/findings.js'
@@ -16,16 +16,16 @@ import { goTo } from '../../state/navigation.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { links, type Query, urlOf } from '../../text/address.js'
 import { counted } from '../../text/format.js'
-import { RUN_STATES } from '../../text/labels.js'
+import { labelOfRun, RUN_STATES } from '../../text/labels.js'
 import { quoted } from '../../text/names.js'
 import { FailedRuns } from './failed-runs.js'
 import { useWorkflows } from './workflows.js'
 
-const STATES = Object.keys(RUN_STATES) as RunState[]
+const STATES = Object.keys(RUN_STATES) as (keyof typeof RUN_STATES)[]
 /** The most that the server lists. */
 const ROWS = 100
 
-type Filter = { state: RunState | undefined; idPrefix: string | undefined; error: string | undefined }
+type Filter = { state: (typeof STATES)[number] | undefined; idPrefix: string | undefined; error: string | undefined }
 
 export function WorkflowView({ workflow, query }: { workflow: string; query: Query }) {
   const answer = useWorkflows()
@@ -68,7 +68,11 @@ export function WorkflowView({ workflow, query }: { workflow: string; query: Que
 
 function Runs({ workflow, filter }: { workflow: string; filter: Filter }) {
   const { state, idPrefix, error } = filter
-  const answer = useAnswer<RunList>(urlOf(['workflows', workflow, 'runs'], { ...filter, limit: String(ROWS) }), 'once')
+  const queued = state === 'queued' && { state: undefined, queued: 'true' }
+  const answer = useAnswer<RunList>(
+    urlOf(['workflows', workflow, 'runs'], { ...filter, ...queued, limit: String(ROWS) }),
+    'once',
+  )
   const tabs = [undefined, ...STATES].map((each) => ({
     href: links.workflow(workflow, { state: each, idPrefix }),
     isCurrent: each === state,
@@ -115,6 +119,7 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
       columns={[
         { title: 'Run', cell: ({ id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
         { title: 'State', width: 'medium', cell: (run) => <State {...run} /> },
+        runs.some(({ key }) => key) && { title: 'Key', width: 'medium', cell: ({ key }) => <Snippet text={key} /> },
         runs.some(reasonOf) && { title: 'Reason', cell: (run) => <Snippet text={reasonOf(run)} /> },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
         { title: 'Took', width: 'narrow', look: 'number', cell: (run) => timeTaken(run) ?? <None /> },
@@ -123,10 +128,11 @@ function RunTable({ workflow, runs }: { workflow: string; runs: readonly RunSumm
   )
 }
 
-function State({ state, isRetryable, isUndone }: RunSummary): JSX.Element {
+function State(run: RunSummary): JSX.Element {
+  const { isRetryable, isUndone } = run
   return (
     <>
-      <Badge label={RUN_STATES[state]} />
+      <Badge label={labelOfRun(run)} />
       {(isRetryable || isUndone) && <span class="hint block">{isUndone ? 'undone' : 'retryable'}</span>}
     </>
   )

@@ -1,7 +1,7 @@
 /**
  * The function `enqueue`, for triggers and for programs in other languages. Like `enqueueWithin`, it adds an entry to the inbox.
  */
-import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, TOPIC, WORKFLOW } from '../../../contract/names.js'
+import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, TOPIC, TURNS, WORKFLOW } from '../../../contract/names.js'
 import { MAX_NAME_BYTES } from '../../../contract/options.js'
 import { DEFAULT_SETTINGS, MAX_PRIORITY } from '../../../contract/settings.js'
 import { IN_CALLERS_TRANSACTION } from './fragments.js'
@@ -27,7 +27,7 @@ DECLARE
   bytes bytea := convert_to(payload::text, 'UTF8'); s queue_states; notice text; message json;
 BEGIN
   id := coalesce(id, gen_random_uuid()::text); delay_ms := coalesce(delay_ms, 0); priority := coalesce(priority, 0);
-  PERFORM check_name('queue', queue, '{${SCHEDULES},${WORKFLOW},${TOPIC}}'), check_name('id', id, '{${REQUEST},${FOLLOW_UP},${STEP}}');
+  PERFORM check_name('queue', queue, '{${SCHEDULES},${WORKFLOW},${TURNS},${TOPIC}}'), check_name('id', id, '{${REQUEST},${FOLLOW_UP},${STEP}}');
   IF key IS NOT NULL THEN PERFORM check_name('key', key, '{}'); END IF;
   PERFORM check_argument(payload IS NOT NULL, 'payload', 'a JSON value', NULL),
     check_argument(abs(delay_ms) < 'Infinity', 'delay_ms', 'a finite number', delay_ms::text),

@@ -2,7 +2,7 @@
 import { consume, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { expect, it } from 'vitest'
-import { assertConserved } from '../../../src/testing/conserved.js'
+import { conserved } from '../../../src/testing/conserved.js'
 import { all } from '../stores/expectations.js'
 import { KINDS, startStores, WORKFLOW_KINDS } from '../stores/stores.js'
 import { Process } from './process.js'
@@ -25,7 +25,7 @@ it.each([...KINDS, 'postgres'] as const)(
     for (let count = 0; count < 4; count += 1) await old.ask('bury', 'q')
     // Redis applies the bound at the end of a call, once a second.
     await expect.poll(() => queue.stats()).toMatchObject({ ready: 1, dead: 2, trimmedTotal: 2 })
-    assertConserved(await old.ask('call', 'q', 'stats'))
+    expect(await old.ask('call', 'q', 'stats')).toSatisfy(conserved)
     expect((await old.ask('takeAll')).q).toMatchObject({ taken: [{ payload: 'e' }], dead: [{ id: 'c' }, { id: 'd' }] })
     expect(await queue.stats()).toMatchObject({ ackedTotal: 1, purgedTotal: 2, trimmedTotal: 2 })
   },

@@ -53,7 +53,7 @@ export function QueueView({ queue, query }: { queue: string; query: Query }) {
             <Charts series={history.series} />
             <div class="columns">
               <Claims queue={queue} claims={steady.claims} total={steady.stats.claimed} />
-              <Settings settings={history.settings} />
+              <Settings settings={history.settings} trimmed={history.stats.trimmedTotal} />
             </div>
             <LargestKeys stats={history.stats} />
             <QueueMessages queue={queue} stats={history.stats} hasHistory={!!history.settings.history} query={query} />
@@ -84,7 +84,6 @@ function Counters({ queue, stats }: { queue: string; stats: QueueHistory['stats'
     'At work': <Count value={stats.claimed} />,
     Delayed: <Count value={stats.delayed} />,
     Dead: <DeadCount queue={queue} value={stats.dead} />,
-    ...(stats.trimmedTotal && { 'Dead, deleted': <Count value={stats.trimmedTotal} /> }),
     Done: <Count value={stats.ackedTotal + stats.forwardedTotal} />,
   })
   return (

@@ -4,7 +4,7 @@ import { Text } from '../../parts/text.js'
 import { count, counted, exactDuration, size } from '../../text/format.js'
 
 /** The settings that all processes of a queue share. The rare ones show only if they are set. */
-export function Settings({ settings }: { settings: SharedSettings }) {
+export function Settings({ settings, trimmed }: { settings: SharedSettings; trimmed: number | undefined }) {
   const { codec, maxDeliveries, ageing, limits, retention, perKey, rate, ephemeral, history } = settings
   const { maxLength, maxBytes, maxClaimed, maxPayloadBytes, whenFull } = limits
   const room = [maxLength !== null && counted(maxLength, 'message'), maxBytes !== null && size(maxBytes)].filter(
@@ -31,6 +31,7 @@ export function Settings({ settings }: { settings: SharedSettings }) {
           ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
           ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
           ['Dead kept', describeDead(retention)],
+          ['Dead deleted', trimmed ? `${count(trimmed)} so far` : undefined],
           ['History', history ? describeHistory(history) : undefined],
           ['Ephemeral', ephemeral ? `Deleted after ${exactDuration(ephemeral.idleMs)} without use` : undefined],
         ]}

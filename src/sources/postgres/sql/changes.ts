@@ -118,6 +118,7 @@ END $$;
 
 CREATE OR REPLACE FUNCTION apply_quick(s queue_states, c jsonb, called_at bigint) RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE name text; added bigint; moves jsonb := c->'key_moves'; moved jsonb; k key_queues; pos bigint[];
+  deaths bigint := s.deaths;
 BEGIN
   s := write_rows(s, s, c, called_at);
   FOR name, added IN SELECT * FROM jsonb_each_text(c->'counters') LOOP
@@ -125,7 +126,7 @@ BEGIN
       ${ADDED_COUNTERS.map((name) => `WHEN '${name}' THEN s.${name} := s.${name} + added;`).join('\n      ')}
     END CASE;
   END LOOP;
-  IF s.dead > s.max_dead THEN s := trim_dead(s, coalesce((c->'counters'->>'deaths')::bigint, 0)); END IF;
+  IF s.dead > s.max_dead OR s.dead_ms IS NOT NULL AND s.deaths > deaths THEN s := trim_dead(s, s.deaths - deaths); END IF;
   FOR i IN 0 .. coalesce(jsonb_array_length(moves), 0) - 1 LOOP
     moved := moves->i;
     k := key_queue_of(s, moved->>'key');

@@ -8,11 +8,13 @@ import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ExportedMessage } from '../contract/driver.js'
 import { followedId, isRequest } from '../contract/names.js'
-import { expiryOf, FOLLOW_UP_DUE_AT } from '../sources/lifecycle/message.js'
+import { expiryOf, FOLLOW_UP_DUE_AT, NEVER } from '../sources/lifecycle/message.js'
 import type { Side } from './side.js'
 
 /** Redis spreads the messages of one millisecond over the next ones, and a store's time is known only up to a round trip. */
 const TOLERANCE_MS = 1_000
+
+type Found = ReadonlyMap<string, ExportedMessage>
 
 export interface Difference {
   readonly id: string
@@ -32,6 +34,7 @@ export class Comparison {
   /** `startedAt` is the later of the two stores' times. */
   constructor(
     readonly startedAt: number,
+    readonly deadMs: number | null | undefined,
     readonly onPage: (messages: number) => void,
   ) {}
 
@@ -43,8 +46,10 @@ export class Comparison {
       const now = this.startedAt + Date.now() - this.#localStart + TOLERANCE_MS
       for (const message of page) {
         const twin = found.get(message.id)
-        const difference = twin ? compare(message, twin, now) : explainLack(message, found, now)
+        const difference = twin && compare(message, twin, now)
         if (difference) return { difference }
+        if (!(twin || mayBeGone(message, now) || this.#isTooOld(message, now) || isPromoted(message, found)))
+          return { difference: { id: message.id } }
         if (message.state === twin?.state && this.#hasFixedOrder(message)) order.update(JSON.stringify(message.id))
       }
       this.onPage(page.length)
@@ -52,32 +57,47 @@ export class Comparison {
     return { order: order.digest('hex') }
   }
 
-  /** Due times order the delayed messages. A message that has expired in the target is imported again, behind the others. */
+  /** Due times order the delayed messages. A message that the target has deleted is imported again, behind the others. */
   #hasFixedOrder(message: ExportedMessage): boolean {
-    return message.dueAt === undefined && !hasExpired(message, this.startedAt)
+    return (
+      message.dueAt === undefined && !hasExpired(message, this.startedAt) && !this.#isTooOld(message, this.startedAt)
+    )
+  }
+
+  #isTooOld({ death }: ExportedMessage, now: number): boolean {
+    return death !== undefined && death.at + (this.deadMs ?? NEVER) <= now
   }
 }
 
-/** A follow-up may have taken the place of its message. */
-function idsOf({ id, dueAt }: ExportedMessage): string[] {
-  return dueAt === FOLLOW_UP_DUE_AT ? [id, followedId(id)] : [id]
+/** Leaves out the follow-ups that have already taken the place of their message in the target. They would be handled twice. */
+export async function withoutPromoted(page: readonly ExportedMessage[], to: Side): Promise<readonly ExportedMessage[]> {
+  if (!page.some(isFollowUp)) return page
+  const found = await to.find(page.flatMap(idsOf))
+  return page.filter((message) => !isPromoted(message, found))
 }
 
-function explainLack(
-  message: ExportedMessage,
-  found: Map<string, ExportedMessage>,
-  now: number,
-): Difference | undefined {
-  const { id, bytes, claim, dueAt } = message
-  const promoted = dueAt === FOLLOW_UP_DUE_AT && found.get(followedId(id))
-  const endsWithLease = claim && (claim.isAtMostOnce || claim.isCancelRequested || isRequest(id))
-  const isExplained = promoted
-    ? Buffer.compare(promoted.bytes, bytes) === 0
-    : (endsWithLease && isDue(message, now)) || hasExpired(message, now)
-  return isExplained ? undefined : { id }
+function isFollowUp({ dueAt }: ExportedMessage): boolean {
+  return dueAt === FOLLOW_UP_DUE_AT
+}
+
+function idsOf(message: ExportedMessage): string[] {
+  return isFollowUp(message) ? [message.id, followedId(message.id)] : [message.id]
+}
+
+function isPromoted(message: ExportedMessage, found: Found): boolean {
+  const followed = isFollowUp(message) ? found.get(followedId(message.id)) : undefined
+  return followed?.deliveryCount === 0 && Buffer.compare(followed.bytes, message.bytes) === 0
+}
+
+/** Whether time can have ended a message that the other side lacks. */
+function mayBeGone(message: ExportedMessage, now: number): boolean {
+  const { id, claim } = message
+  const endsWithLease = claim !== undefined && (claim.isAtMostOnce || claim.isCancelRequested || isRequest(id))
+  return (endsWithLease && isDue(message, now)) || hasExpired(message, now)
 }
 
 function compare(one: ExportedMessage, other: ExportedMessage, now: number): Difference | undefined {
+  if (isDeepStrictEqual(one, other)) return undefined
   const [earlier, later] = [one, other].sort((a, b) => stageOf(a) - stageOf(b)) as [ExportedMessage, ExportedMessage]
   const hasMoved = earlier.state !== later.state
   if (hasMoved && earlier.state === 'claimed' && isDue(earlier, now)) return undefined
@@ -106,9 +126,9 @@ function hasExpired(message: ExportedMessage, now: number): boolean {
   return (message.state === 'ready' || isDue(message, now)) && expiryOf(message) <= now
 }
 
-/** The fields as each store can keep them: UTF-8 has no half characters, and the lease of an imported claim has ended. */
+/** The fields as each store can keep them, because UTF-8 has no half characters. */
 function fieldsOf(message: ExportedMessage): Record<string, unknown> {
-  const { bytes, cursor, errors, death, claim, dueAt } = message
+  const { bytes, cursor, errors, death } = message
   const whole = (text: string): string => Buffer.from(text).toString()
   return {
     ...message,
@@ -116,6 +136,5 @@ function fieldsOf(message: ExportedMessage): Record<string, unknown> {
     cursor: cursor && Buffer.from(cursor),
     errors: errors.map(whole),
     death: death && { ...death, reason: whole(death.reason), stack: whole(death.stack ?? '') },
-    dueAt: claim ? undefined : dueAt,
   }
 }

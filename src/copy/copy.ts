@@ -7,13 +7,14 @@
  * those. So a kill at any instant does no harm.
  *
  *   side.ts       one queue in one store
+ *   settings.ts   copies the settings and the pauses
  *   comparing.ts  compares the messages of both sides
  */
-import { isDeepStrictEqual } from 'node:util'
-import { type Backend, DEFAULT_SETTINGS, type ExportedQueue, type SharedSettings } from '../contract/driver.js'
-import { topicOf } from '../contract/names.js'
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
+import { TURNS, topicOf } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
-import { Comparison, type Difference } from './comparing.js'
+import { Comparison, type Difference, withoutPromoted } from './comparing.js'
+import { copySettings, haveSamePauses, haveSameSettings, keepingDeadLetters } from './settings.js'
 import { Side } from './side.js'
 
 export interface CopyProgress {
@@ -33,6 +34,8 @@ export interface CopyReport {
 type Queues = ReadonlyMap<string, ExportedQueue>
 type OnPage = (messages: number) => void
 
+/** A claim of a workflow's ticket with a longer lease is the place of a run, which no process holds: see `workflow/turns.ts`. */
+const PLACE_MS = 365 * 86_400_000
 const USE_EMPTY_TARGET = 'Copy to an empty store'
 const START_AGAIN = 'Stop all processes of both stores, and copy to an empty store'
 
@@ -66,7 +69,10 @@ export async function copyStore(
       for (const [name, queue] of all) await onSide(source, name, (from) => checkSource(from, queue))
       const queues = new Map([...all].filter(([, { settings }]) => !settings.ephemeral))
       await runPhase('checked', await readQueues(target), checkTarget)
-      await runPhase('copied', queues, copyQueue)
+      // The settings come first. Otherwise the store would have to put all messages into a new order.
+      for (const [name, queue] of queues)
+        await onSide(target, name, (to) => copySettings(to, keepingDeadLetters(queue)))
+      await runPhase('copied', queues, copyMessages)
       await runPhase('compared', queues, compareQueue)
       const late = [...(await readQueues(source)).keys()].find((name) => !all.has(name))
       if (late) throw new Error(`the source has got the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
@@ -94,7 +100,8 @@ async function readQueues(backend: Backend): Promise<Queues> {
 async function checkSource(from: Side, { now, hasInbox }: ExportedQueue): Promise<void> {
   const queue = `the queue ${shellWord(from.name)} of the source`
   for await (const claims of from.pages(['claimed'])) {
-    const leftMs = Math.max(...claims.map(({ dueAt = 0 }) => dueAt - now))
+    const leasesMs = claims.map(({ dueAt = 0 }) => dueAt - now)
+    const leftMs = Math.max(...leasesMs.filter((ms) => ms < PLACE_MS || !from.name.startsWith(TURNS)))
     const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
     if (leftMs > 0) throw new Error(`${queue} has a live claim. ${advice}`)
   }
@@ -114,23 +121,15 @@ async function checkTarget(from: Side, to: Side, present: ExportedQueue, onPage:
   if (difference) throw new Error(`${queue} has other messages: ${describe(difference, 'source')}. ${USE_EMPTY_TARGET}`)
 }
 
-/** The settings come first. Otherwise the store would have to put all messages into a new order. */
-async function copyQueue(from: Side, to: Side, queue: ExportedQueue, onPage: OnPage): Promise<void> {
-  const { settings, fence } = queue
-  const present = await to.read()
-  if (Object.keys(present.settings).length === 0) await to.call((driver) => driver.settings(settings))
-  else if (!haveSameSettings(queue, present)) await to.call((driver) => driver.configure(settingsFor(queue, present)))
-  if (queue.paused !== present.paused) await to.call((driver) => (queue.paused ? driver.pause() : driver.resume()))
-  for (const key of without(queue.pausedKeys, present.pausedKeys)) await to.call((driver) => driver.pause(key))
-  for (const key of without((await to.read()).pausedKeys, queue.pausedKeys))
-    await to.call((driver) => driver.resume(key))
+async function copyMessages(from: Side, to: Side, { fence }: ExportedQueue, onPage: OnPage): Promise<void> {
   await to.call((driver) => driver.importMessages({ messages: [], fence }))
-  let previous: { readonly id: string; readonly state: string } | undefined
-  for await (const messages of from.pages()) {
-    const previousId = previous?.state === messages[0]?.state ? previous?.id : undefined
+  let previous: ExportedMessage | undefined
+  for await (const page of from.pages()) {
+    const messages = await withoutPromoted(page, to)
+    const previousId = previous?.state === page[0]?.state ? previous?.id : undefined
     await to.call((driver) => driver.importMessages({ messages, previousId, fence }))
-    previous = messages.at(-1)
-    onPage(messages.length)
+    previous = page.at(-1)
+    onPage(page.length)
   }
 }
 
@@ -144,35 +143,20 @@ async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage:
   const back = await comparison.survey(to, from)
   if (back.difference) fail(describe(back.difference, 'source'))
   if (there.order !== back.order) fail('its messages have another order')
+  await copySettings(to, before)
   const [source, target] = await Promise.all([from.read(), to.read()])
   if (source.fence !== before.fence || source.hasInbox) fail('a process has used the source meanwhile')
   if (!haveSameSettings(source, target)) fail('it has other settings')
-  const pausesOf = ({ paused, pausedKeys }: ExportedQueue): unknown => [paused, new Set(pausedKeys)]
-  if (!isDeepStrictEqual(pausesOf(source), pausesOf(target))) fail('it has other pauses')
+  if (!haveSamePauses(source, target)) fail('it has other pauses')
 }
 
 async function comparisonOf(from: Side, to: Side, onPage: OnPage): Promise<Comparison> {
   const [source, target] = await Promise.all([from.read(), to.read()])
-  return new Comparison(Math.max(source.now, target.now), onPage)
+  return new Comparison(Math.max(source.now, target.now), source.settings.retention?.deadMs, onPage)
 }
 
 function describe({ id, field }: Difference, otherSide: 'source' | 'target'): string {
   return field ? `message ${shellWord(id)} differs in ${field}` : `the ${otherSide} lacks message ${shellWord(id)}`
-}
-
-/** The settings of the source, and the default for each setting that only the target has. */
-function settingsFor(source: ExportedQueue, target: ExportedQueue): Partial<SharedSettings> {
-  const names = Object.keys(target.settings) as (keyof SharedSettings)[]
-  return { ...Object.fromEntries(names.map((name) => [name, DEFAULT_SETTINGS[name] ?? null])), ...source.settings }
-}
-
-function haveSameSettings(source: ExportedQueue, target: ExportedQueue): boolean {
-  return isDeepStrictEqual(settingsFor(source, target), target.settings)
-}
-
-function without(keys: readonly string[], others: readonly string[]): string[] {
-  const left = new Set(others)
-  return keys.filter((key) => !left.has(key))
 }
 
 function lengthOf({ counts }: ExportedQueue): number {
@@ -185,7 +169,7 @@ function reportOf(all: Queues, copied: Queues): CopyReport {
   return {
     queues: [...copied].filter(([name]) => topicOf(name) !== name).map(([name, { counts }]) => ({ name, ...counts })),
     leftBehind: {
-      ephemeral: without([...all.keys()], [...copied.keys()]),
+      ephemeral: [...all.keys()].filter((name) => !copied.has(name)),
       outcomes: namesOf(({ handled, settings }) => handled > 0 && settings.retention?.maxOutcomes !== 0),
       history: namesOf(({ settings }) => settings.history),
       rates: namesOf(({ settings }) => settings.rate),

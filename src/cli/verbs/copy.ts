@@ -45,7 +45,7 @@ function textOf({ queues, leftBehind }: CopyReport): string {
     return names.length > 0 ? `- ${text}: ${names.slice(0, MAX_NAMES).map(shellWord).join(', ')}${more}` : []
   })
   return [
-    table(['QUEUE', 'READY', 'DELAYED', 'LEASE ENDED', 'DEAD'], rows),
+    table(['QUEUE', 'READY', 'DELAYED', 'CLAIMED', 'DEAD'], rows),
     ['Left behind:', ...left, '- The totals and cooldowns of all queues'].join('\n'),
     'Both stores have the same messages. Start the service on the target.',
   ].join('\n\n')

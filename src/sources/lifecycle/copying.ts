@@ -3,13 +3,19 @@
  *
  * An import passes no limit and does no upkeep, so the queue holds exactly what the source holds.
  */
-import { sizeOf } from '../../contract/ceilings.js'
-import type { ExportedMessage, ExportedQueue, ExportedState, ImportBatch, Paged } from '../../contract/driver.js'
+import type {
+  ExportedMessage,
+  ExportedQueue,
+  ExportedState,
+  ImportBatch,
+  NewMessage,
+  Paged,
+} from '../../contract/driver.js'
 import type { AllFields } from '../../contract/options.js'
 import { newSecret } from '../../contract/secret.js'
 import type { Counters } from './counters.js'
 import { planFollowUpCheck } from './follow-ups.js'
-import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER } from './message.js'
+import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER, newMessage } from './message.js'
 import { positionIn } from './order.js'
 import type { QueueStore } from './queue-store.js'
 
@@ -39,23 +45,20 @@ export function exportPage(messages: readonly Message[], state?: ExportedState):
   return { items, ...(state && last && { next: positionIn(state, last).join(':') }) }
 }
 
+/** Names each field, because a spread would double the time of a copy. */
 function exportMessage(message: AllFields<Message, Content | Life | Derived>): ExportedMessage {
   const { id, bytes, priority, key, headers, ttlMs, whenExpired, enqueuedAt, arrivedAt } = message
   const { attempt, deliveryCount, returns, errors, log, cursor, claim, ending } = message
   const state = message.state as ExportedState
+  // biome-ignore format: one line for each group of fields
   return {
-    ...{ id, state, bytes, priority, key, headers, ttlMs, whenExpired, enqueuedAt, arrivedAt },
-    ...{ attempt, deliveryCount, returns, errors },
+    id, state, bytes, priority, key, headers, ttlMs, whenExpired,
+    enqueuedAt, arrivedAt, attempt, deliveryCount, returns, errors,
     dueAt: state === 'delayed' || state === 'claimed' ? message.dueAt : undefined,
     log: log?.lines,
     cursor: cursor && Buffer.from(cursor.json),
     claim: claim && { isAtMostOnce: claim.isAtMostOnce, isCancelRequested: claim.isCancelRequested },
-    death: ending && {
-      at: ending.at,
-      reason: ending.reason ?? '',
-      attempts: ending.attempts ?? 0,
-      stack: ending.stack,
-    },
+    death: ending && { at: ending.at, reason: ending.reason ?? '', attempts: ending.attempts ?? 0, stack: ending.stack },
   }
 }
 
@@ -77,23 +80,31 @@ export function importMessages(queue: QueueStore, { messages, fence }: ImportBat
 }
 
 function messageOf(queue: QueueStore, exported: ExportedMessage): Message {
-  const { counters, now } = queue
-  const { key, headers, ttlMs, dueAt = NEVER, log, cursor, claim, death, ...fields } = exported
-  const message: Message = {
-    ...{ ...fields, key, headers, ttlMs },
-    ...{ size: sizeOf({ bytes: fields.bytes, ...(headers && { headers }) }), rank: 0, place: 0 },
-    arrival: ++counters.arrivals,
-    // No consumer of this store holds the claim. So the next upkeep ends it, by the usual rules.
-    dueAt: claim ? Math.min(dueAt, now) : dueAt,
-    claim: undefined,
-    ending: death && { ...death, number: ++counters.deaths },
-    log: log && { lines: log, fence: 0, written: 0 },
-    cursor: cursor && { json: Buffer.from(cursor).toString(), fence: 0, written: 0 },
-  }
-  message.claim = claim && { ...claim, ...newHolder(queue, message) }
+  const { counters } = queue
+  const {
+    state,
+    arrivedAt,
+    dueAt = NEVER,
+    attempt,
+    deliveryCount,
+    returns,
+    errors,
+    log,
+    cursor,
+    claim,
+    death,
+  } = exported
+  const message = newMessage(exported as ExportedMessage & NewMessage, exported.enqueuedAt)
+  Object.assign(message, { state, arrivedAt, dueAt, attempt, deliveryCount, returns, errors })
+  message.arrival = ++counters.arrivals
+  if (log) message.log = { lines: log, fence: 0, written: 0 }
+  if (cursor) message.cursor = { json: Buffer.from(cursor).toString(), fence: 0, written: 0 }
+  if (death) message.ending = { ...death, number: ++counters.deaths }
+  if (claim) message.claim = { ...claim, ...newHolder(queue, message) }
   return message
 }
 
+/** No consumer has this token. So the claim stays until its lease ends, or until a retry ends it. */
 function newHolder(queue: QueueStore, message: Message): Omit<ClaimRecord, 'isAtMostOnce' | 'isCancelRequested'> {
   const fence = ++queue.counters.fence
   const token = queue.newToken(newSecret(), message)

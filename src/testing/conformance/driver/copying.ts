@@ -138,6 +138,19 @@ function endsTheLease(bench: Bench): Promise<void> {
   })
 }
 
+function keepsALiveClaim(bench: Bench): Promise<void> {
+  return onStage(bench, ONE_AT_A_TIME, async (stage) => {
+    await importAll(stage, [
+      exported('held', { ...CLAIMED, key: 'k', dueAt: FAR_AHEAD }),
+      exported('next', { key: 'k' }),
+    ])
+    assert.deepEqual(await stage.claim(9), [])
+    await stage.driver.cancel('held', stage.token())
+    await stage.driver.retry?.('held', stage.token())
+    assert.equal((await stage.one()).id, 'next')
+  })
+}
+
 function passesLimits(bench: Bench): Promise<void> {
   const limits = { maxLength: 1, maxBytes: 1, maxPayloadBytes: 1, whenFull: 'dropOldest', maxClaimed: null } as const
   return onStage(bench, { limits }, async (stage) => {
@@ -196,6 +209,7 @@ export const copying: Concern = {
     scenario('imported messages of one millisecond keep their order, and a new one comes last', keepsTheOrder),
     scenario('an imported message that waits for its retry holds the place of its key', keepsThePlaceOfAKey),
     scenario('an imported claim ends as a lost lease does, and its follow-up takes its place', endsTheLease),
+    scenario('an imported claim counts for its key while its lease lasts, and a retry can end it', keepsALiveClaim),
     scenario('no limit refuses or drops an imported message, and a repeat stores nothing', passesLimits),
     scenario('an imported message takes the place of an outcome', replacesAnOutcome),
     scenario('the claims after an import have higher fences than those of the source', raisesTheFence),

@@ -112,14 +112,13 @@ local function message_of(source, previous)
   return message
 end
 
--- No consumer of this store holds the claim. So the next upkeep ends it, by the usual rules.
+-- No consumer has this claim's name. So the claim stays until its lease ends, or until a retry ends it.
 local function adopt_claim(queue, message, source)
-  local leaseEnd = math.min(source.dueAt, now)
   queue[FENCE] = math.max(nowMicros, queue[FENCE] + 1)
-  call('ZADD', queue[CLAIMED_KEY], leaseEnd, ClaimName.make(queue[FENCE], source.claim.label, message.id))
+  call('ZADD', queue[CLAIMED_KEY], source.dueAt, ClaimName.make(queue[FENCE], source.claim.label, message.id))
   if source.claim.isCancelRequested then Notes.write(queue, message.id, 'isCancelled', true) end
   if QueueStore.has(queue, HAS_KEY_QUEUES) then KeyQueues.move_in_key_queue(queue, message, CLAIMED_KEY) end
-  QueueStore.update_next_due_at(queue, leaseEnd)
+  QueueStore.update_next_due_at(queue, source.dueAt)
 end
 
 local function adopt(queue, message, source)

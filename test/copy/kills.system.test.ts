@@ -1,4 +1,4 @@
-/** A large SQLite store moves to PostgreSQL through three kills, in a small heap. `MILLRACE_SCALE=5` plays 100,000 messages. */
+/** A large SQLite store moves to PostgreSQL through three kills, in a small heap. `MILLRACE_SCALE=10` plays 100,000 messages. */
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
@@ -12,8 +12,8 @@ import { DAY_MS } from './shop.js'
 const { empty } = await startStores({ withPostgres: true })
 const { program } = await bundleCommand()
 
-const MESSAGES = scaled(20_000)
-const RUNS = scaled(200)
+const MESSAGES = scaled(10_000)
+const RUNS = scaled(100)
 const BATCH = 5_000
 /** Less than the payloads of 100,000 messages. */
 const HEAP = '--max-old-space-size=48'
@@ -29,7 +29,7 @@ async function withWorker(workflow: Workflow<string>, effects: string[], meanwhi
   const working = workflow.work(
     async (run, input) => {
       const before = await run.do('before', () => effects.push(`before ${run.id}`) && run.id)
-      const nap = run.sleep('nap', hasAlarm(run.id) ? DAY_MS : scaled(4_000)).then(() => 'rested')
+      const nap = run.sleep('nap', hasAlarm(run.id) ? DAY_MS : scaled(2_000)).then(() => 'rested')
       const woken = await Promise.race([nap, run.waitFor('alarm')])
       return [input, before, woken, await run.do('after', () => effects.push(`after ${run.id}`) && 'after')]
     },

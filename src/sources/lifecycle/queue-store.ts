@@ -20,6 +20,7 @@
  *   measured-history.ts  counts their bytes
  *   dead-retention.ts  deletes old dead letters
  *   administration.ts  answers questions about a queue, cancels, purges, and handles dead letters
+ *   copying.ts         exports and imports messages, for `millrace copy`
  *   retrying.ts        makes a delayed, claimed or dead message ready now
  */
 import { checkSettings } from '../../contract/checks.js'

@@ -8,6 +8,7 @@
  *   schema.ts           the tables
  *   hints.ts            notices what other processes have changed
  *   own-transaction.ts  enqueues and acks inside a transaction of the caller
+ *   copying.ts          reads a queue for `millrace copy`
  *   path.ts             reads the caller's path or URL
  *   connection.ts       opens the file
  *   file/               notices a lost file or log, and keeps the log short

@@ -5,7 +5,8 @@
  * one, with few optimisations, because all of them take three times as long.
  *
  *   --tests   for `npm test`: better-sqlite3 on any Node, and the servers, by setup-servers.mjs
- *   --system  for the system tests: the same, the clients, and the brokers with their packages
+ *   --system  for the system tests: the same, the clients, the brokers with their packages, and the tools of the site
+ *   --docs    for the site: its tools, and no better-sqlite3
  *   --brokers for their bench: the servers, and the brokers with their packages
  *   --bench   for the benches: better-sqlite3 on any Node, with all optimisations
  *
@@ -22,12 +23,14 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const SQLITE_FOLDER = 'scripts/better-sqlite3'
 const BROKERS_FOLDER = 'test/broker/clients'
+const SITE_FOLDER = 'site'
 const SQLITE = 'node_modules/better-sqlite3'
 /** This file marks a better-sqlite3 that is too slow for a bench. */
 const QUICK_BUILD = `${SQLITE}/quick-build`
 const testFlag = ['--system', '--brokers', '--tests'].find((flag) => process.argv.includes(flag))
 const isForTests = testFlag !== undefined
 const isForBench = process.argv.includes('--bench')
+const isForDocs = process.argv.includes('--docs')
 
 /** The reason for an installation, or undefined when the installed packages are the locked ones. */
 function staleBecause(folder = '.') {
@@ -105,10 +108,10 @@ function installPackages() {
   return reason === undefined || isShared(reason) || npm(reason, '.', ['ci', '--ignore-scripts'])
 }
 
-/** They have a lock of their own, so that `npm test` and an install from git do not fetch them. */
-function installBrokerClients() {
-  const reason = isForTests && testFlag !== '--tests' && staleBecause(BROKERS_FOLDER)
-  return !reason || npm(reason, BROKERS_FOLDER, ['ci', '--ignore-scripts'])
+/** Such a folder has a lock of its own, so that `npm test` and an install from git do not fetch its packages. */
+function installFolder(folder, isNeeded) {
+  const reason = isNeeded && staleBecause(folder)
+  return !reason || npm(reason, folder, ['ci', '--ignore-scripts'])
 }
 
 async function compileSqlite(reason) {
@@ -120,7 +123,7 @@ async function compileSqlite(reason) {
 
 /** `packages` is `true`, or the promise of a running `npm ci`. That removes the link, so the link comes after it. */
 async function installSqlite(packages) {
-  const isNeeded = isForTests || isForBench || !process.getBuiltinModule?.('node:sqlite')
+  const isNeeded = isForTests || isForBench || !(isForDocs || process.getBuiltinModule?.('node:sqlite'))
   const reason = 'better-sqlite3 is missing or unfit'
   if (!isNeeded || (packages === true && hasSqlite('.')) || isShared(reason)) return true
   const isCompiled = hasSqlite(SQLITE_FOLDER) || (await compileSqlite(reason))
@@ -135,5 +138,11 @@ function installPrograms() {
 }
 
 const packages = installPackages()
-const results = await Promise.all([packages, installSqlite(packages), installPrograms(), installBrokerClients()])
+const results = await Promise.all([
+  packages,
+  installSqlite(packages),
+  installPrograms(),
+  installFolder(BROKERS_FOLDER, isForTests && testFlag !== '--tests'),
+  installFolder(SITE_FOLDER, isForDocs || testFlag === '--system'),
+])
 process.exitCode = results.every(Boolean) ? 0 : 1

@@ -1,5 +1,5 @@
 /** Checks that the links between documents, and from them to files, lead somewhere. */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
 import { expect, it } from 'vitest'
 import { manifest, ROOT } from '../package/run.js'
@@ -16,6 +16,12 @@ it.each(documents)('%s has no broken links', (document) => {
 it('links only to files that ship in the package', () => {
   const links = documents.flatMap((document) => linksOf(ROOT, document).map(({ file }) => ({ document, file })))
   expect(links.filter(({ file }) => !SHIPPED.includes(file.split(sep)[0] as string))).toEqual([])
+})
+
+it('names only source files that exist', () => {
+  const pathsIn = (document: string) =>
+    readFileSync(join(ROOT, document), 'utf8').match(/(?<=`)src\/[\w./-]+(?=`)/g) ?? []
+  expect(documents.flatMap(pathsIn).filter((path) => !existsSync(join(ROOT, path)))).toEqual([])
 })
 
 it('lists every page of the documentation in an index', () => {

@@ -8,6 +8,7 @@
  *   git.system.test.ts      the install from a git URL
  *   tarball.system.test.ts  the install from the tarball, on each Node
  *   types.system.test.ts    the published types, under each setting of the compiler
+ *   editor.system.test.ts   what an editor shows of the published types
  *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   peers.system.test.ts    the lowest and the highest versions of the peer ranges

@@ -1,0 +1,60 @@
+/** The settings of VitePress. `SITE_BASE` is the path under which the site is published, such as `/millrace/`. */
+import { readFileSync } from 'node:fs'
+import { defineConfig } from 'vitepress'
+import { linkNames } from './link-names.js'
+
+const { description, sidebar, meanings } = JSON.parse(
+  readFileSync(new URL('../pages/site.json', import.meta.url), 'utf8'),
+)
+
+export default defineConfig({
+  title: 'Millrace',
+  description,
+  base: process.env['SITE_BASE'] ?? '/',
+  srcDir: 'pages',
+  srcExclude: ['public/**'],
+  // Otherwise each page would carry the whole sidebar a second time.
+  metaChunk: true,
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  // The index of the search is one large file, which a browser loads at the first search.
+  vite: { build: { chunkSizeWarningLimit: 2_000, reportCompressedSize: false } },
+  markdown: {
+    // A type such as `Promise<void>` in a sentence is text, and so is `{name}` in a route.
+    html: false,
+    attrs: { leftDelimiter: '{:', rightDelimiter: '}' },
+    // The anchors of GitHub, which the links of the pages use.
+    anchor: {
+      slugify: (title) =>
+        title
+          .toLowerCase()
+          .replace(/[^\w\- ]/g, '')
+          .replaceAll(' ', '-'),
+    },
+    config: (markdown) => linkNames(markdown, meanings),
+  },
+  themeConfig: {
+    nav: [
+      { text: 'Guide', link: '/docs/guide/' },
+      { text: 'Manual', link: '/docs/' },
+      { text: 'Reference', link: '/docs/reference' },
+      { text: 'Examples', link: '/examples/' },
+      { text: 'Changelog', link: '/CHANGELOG' },
+    ],
+    sidebar,
+    outline: { level: [2, 3] },
+    search: {
+      provider: 'local',
+      options: {
+        detailedView: true,
+        _render: (text, page, markdown) => (page.relativePath.startsWith('source/') ? '' : markdown.render(text, page)),
+        miniSearch: {
+          searchOptions: {
+            // Users mostly look for the manual. VitePress sends this function to the browser as text.
+            boostDocument: (id: string) =>
+              /decisions|CHANGELOG|CONTRIBUTING|http-types|api\/driver/.test(id) ? 0.3 : 1,
+          },
+        },
+      },
+    },
+  },
+})

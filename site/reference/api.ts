@@ -1,0 +1,173 @@
+/** Reads the exports of each entry point with TypeDoc, and divides them into pages. */
+import { readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import {
+  Application,
+  Converter,
+  type DeclarationReflection,
+  OptionDefaults,
+  type ProjectReflection,
+  ReferenceReflection,
+  ReflectionKind,
+  TSConfigReader,
+} from 'typedoc'
+import ts from 'typescript'
+import { blocks, type Name, type ReferencePage, ROOT } from '../page.js'
+import { parse } from './comments.js'
+import { commentOf, sectionOf, sectionsIn, spellOutMethods } from './declarations.js'
+
+/** These types are not exported, so the reference spells each out where it is used. */
+const INLINED = [
+  'Answer',
+  'Argument',
+  'BatchCall',
+  'BatchEntry',
+  'BatchKey',
+  'Death',
+  'WeightedSource',
+  'Details',
+  'EffectOptions',
+  'ErrorFacts',
+  'OperatingAction',
+  'PrefetchObstacle',
+  'RemoveOptions',
+  'Resumed',
+  'Sent',
+  'Skipped',
+  'SlotPolicy',
+  'SweptFunction',
+  'SweptOptions',
+  'Targets',
+  'Timing',
+  'Tried',
+  'WaitingFilter',
+]
+
+/** These types only steer the compiler, or describe a client of another package. Their insides would not help a reader. */
+const OPAQUE = [
+  'AmqpChannel',
+  'DeliveryOf',
+  'EXPORTED_STATES',
+  'EnqueueOptions',
+  'IfNoJson',
+  'Input',
+  'NatsMessage',
+  'PipeToFlow',
+  'ResultIsNoJson',
+  'WithDeliveries',
+  'WorkflowTarget',
+]
+
+/** The root has too many names for one page. The first pattern that fits the file of a name decides. */
+const PAGES_OF_ROOT = [
+  { file: 'errors', title: 'Errors', source: /\/error(s|-base)\.ts$/ },
+  {
+    file: 'pipelines',
+    title: 'Operators and sinks',
+    source: /\/(operators\/|sinks\/|(pipe|flow|handler|deprecated)\.ts$)/,
+  },
+  { file: 'queues', title: 'Queues and topics', source: /./ },
+]
+
+export async function apiPages(): Promise<ReferencePage[]> {
+  const entries = readEntries()
+  const project = await convert([...entries.keys()].reverse())
+  const moved = movedFromRoot()
+  const modules = [...entries].map(([file, entry]) => {
+    const module = project.children?.find(({ sources }) => sources?.[0]?.fullFileName === file)
+    if (!module) throw new Error(`TypeDoc has not read ${file}`)
+    const isMoved = ({ name }: DeclarationReflection) => entry === 'millrace' && moved.includes(name)
+    const exports = (module.children ?? []).filter((each) => !isMoved(each)).map(declarationOf)
+    return { entry, opening: commentOf(module), exports: exports.sort(valuesFirst) }
+  })
+  const documented = new Set(modules.flatMap(({ exports }) => exports.map(({ name }) => name)))
+  const isDocumented = (name: string) => documented.has(name)
+  const pageOf = (file: string, title: string, opening: string, exports: readonly DeclarationReflection[]) => ({
+    path: `reference/api/${file}.md`,
+    text: blocks(`# ${title}`, opening, ...exports.map((each) => sectionOf(each, isDocumented))),
+    names: [{ name: title, anchor: '' }, ...exports.flatMap((each) => namesOf(each, isDocumented))],
+  })
+  return modules.flatMap(({ entry, opening, exports }) => {
+    if (entry !== 'millrace') return pageOf(basename(entry), entry, opening, exports)
+    return PAGES_OF_ROOT.toReversed().map((page) => {
+      const own = exports.filter((each) => PAGES_OF_ROOT.find(({ source }) => source.test(fileOf(each))) === page)
+      return pageOf(page.file, page.title, 'Import these names from `millrace`.', own)
+    })
+  })
+}
+
+/** TypeDoc does not read the tag of a name that is only exported again. */
+function movedFromRoot(): string[] {
+  const lists = parse('src/deprecated.ts').statements.filter(ts.isExportDeclaration)
+  return lists.flatMap(({ exportClause: list }) =>
+    list && ts.isNamedExports(list) ? list.elements.map(({ name }) => name.text) : [],
+  )
+}
+
+function declarationOf(exported: DeclarationReflection): DeclarationReflection {
+  return exported instanceof ReferenceReflection
+    ? (exported.getTargetReflectionDeep() as DeclarationReflection)
+    : exported
+}
+
+function fileOf({ signatures, sources }: DeclarationReflection): string {
+  return (signatures?.[0]?.sources ?? sources)?.[0]?.fullFileName ?? '.'
+}
+
+/** A reader looks for a class or a function, and follows its links to the types. */
+function valuesFirst(one: DeclarationReflection, other: DeclarationReflection): number {
+  const kinds = [ReflectionKind.Class, ReflectionKind.Function, ReflectionKind.Variable].reverse()
+  const rank = ({ kind, name }: DeclarationReflection) => (name.endsWith('Error') ? 0 : -kinds.indexOf(kind))
+  return rank(one) - rank(other) || one.name.localeCompare(other.name, 'en')
+}
+
+function namesOf(exported: DeclarationReflection, isDocumented: (name: string) => boolean): Name[] {
+  const members = sectionsIn(exported, isDocumented).map(({ name, type, inheritedFrom }) => ({
+    name: `${exported.name}.${name}`,
+    anchor: `${exported.name}.${name}`,
+    types: String(type ?? '').match(/\b[A-Z]\w+/g) ?? [],
+    isCopy: inheritedFrom !== undefined,
+  }))
+  return [{ name: exported.name, anchor: exported.name }, ...members]
+}
+
+/** The name of each entry point, by its source file. */
+function readEntries(): Map<string, string> {
+  const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+  const entries = Object.entries<{ default?: string }>(exports).flatMap(([subpath, { default: built }]) =>
+    built ? [[join(ROOT, built.replace(/dist(.*)js/, 'src$1ts')), `millrace${subpath.slice(1)}`] as const] : [],
+  )
+  return new Map(entries)
+}
+
+async function convert(entryPoints: string[]): Promise<ProjectReflection> {
+  const options = {
+    entryPoints,
+    tsconfig: join(ROOT, 'tsconfig.build.json'),
+    // `npm run types` checks, with a later compiler.
+    skipErrorChecking: true,
+    excludeExternals: true,
+    disableGit: true,
+    sourceLinkTemplate: '{path}',
+    blockTags: [...OptionDefaults.blockTags, '@limit' as const],
+    readme: 'none',
+    sort: ['source-order' as const],
+    intentionallyNotExported: OPAQUE,
+  }
+  const app = await Application.bootstrap(options, [new TSConfigReader()])
+  app.converter.on(Converter.EVENT_BEGIN, (context) => {
+    for (const name of INLINED) context.inlineType.add(name)
+  })
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => removeDeprecated(project))
+  const project = await app.convert()
+  if (!project) throw new Error('TypeDoc has failed')
+  app.validate(project)
+  spellOutMethods(project)
+  return project
+}
+
+/** A function stays if one of its signatures stays. */
+function removeDeprecated(project: ProjectReflection): void {
+  const deprecated = Object.values(project.reflections).filter((each) => each.isDeprecated())
+  for (const each of deprecated) project.removeReflection(each)
+}

@@ -1,0 +1,66 @@
+/** The metrics, as the library declares them to Prometheus and to OpenTelemetry. */
+import { createNoopMeter, type MetricOptions, metrics } from '@opentelemetry/api'
+import { Queue } from 'millrace'
+import { memoryBackend } from 'millrace/memory'
+import { observeQueues, openTelemetry } from 'millrace/otel'
+import { Registry } from 'prom-client'
+import { declareMetrics, declareStoreUp } from '../../src/http/dashboard/monitor/metrics.js'
+import { blocks, code, type ReferencePage, table } from '../page.js'
+
+const INSTRUMENTS = {
+  createCounter: 'counter',
+  createHistogram: 'histogram',
+  createObservableCounter: 'counter',
+  createObservableGauge: 'gauge',
+  createObservableUpDownCounter: 'up-down counter',
+}
+
+interface Metric {
+  readonly name: string
+  readonly cells: readonly string[]
+}
+
+export async function metricsPage(): Promise<ReferencePage> {
+  const [prometheus, otel] = [ofPrometheus(), await ofOpenTelemetry()]
+  const rowsOf = (all: readonly Metric[]) => all.map(({ name, cells }) => [code(name), ...cells])
+  const namesOf = (all: readonly Metric[], anchor: string) => all.map(({ name }) => ({ name, anchor }))
+  const text = blocks(
+    '# Metrics',
+    '## Prometheus',
+    '`millrace serve` and `dashboard()` serve these metrics at `/metrics`.',
+    table(['metric', 'meaning', 'kind', 'labels'], rowsOf(prometheus)),
+    '## OpenTelemetry',
+    '`openTelemetry()` and `observeQueues()` report these metrics.',
+    table(['metric', 'meaning', 'kind', 'unit'], rowsOf(otel)),
+  )
+  const names = [...namesOf(prometheus, 'prometheus'), ...namesOf(otel, 'opentelemetry')]
+  return { path: 'reference/metrics.md', text, names }
+}
+
+function ofPrometheus(): Metric[] {
+  const registry = new Registry()
+  declareStoreUp(registry)
+  declareMetrics(registry)
+  return registry.getMetricsAsArray().map((metric) => {
+    const { labelNames = [] } = metric as { labelNames?: string[] }
+    return { name: metric.name, cells: [metric.help, String(metric.type), labelNames.join(', ')] }
+  })
+}
+
+async function ofOpenTelemetry(): Promise<Metric[]> {
+  const declared: Metric[] = []
+  const silent = createNoopMeter()
+  const meter = Object.create(silent)
+  for (const [method, kind] of Object.entries(INSTRUMENTS))
+    meter[method] = (name: string, { description = '', unit = '' }: MetricOptions) => {
+      declared.push({ name, cells: [description, kind, unit] })
+      return silent[method as keyof typeof INSTRUMENTS](name)
+    }
+  metrics.setGlobalMeterProvider({ getMeter: () => meter })
+  const backend = memoryBackend()
+  // The middleware declares its instruments at first use.
+  await new Queue('mails', { backend, middleware: [openTelemetry()] }).enqueue(null)
+  observeQueues(backend).stop()
+  await backend.close()
+  return declared
+}

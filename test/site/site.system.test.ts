@@ -1,0 +1,174 @@
+/** Builds the site as the workflow does, below a path. Then checks its links, and reads and searches it in Chromium. */
+import { exec } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import express from 'express'
+import type { Browser, Page } from 'playwright-core'
+import { beforeAll, expect, it, onTestFinished } from 'vitest'
+import { programFor } from '../../src/cli/program.js'
+import { documentsIn } from '../house/documents.js'
+import { ROOT } from '../package/run.js'
+import { launchChromium } from '../support/chromium.js'
+import { HANG_MS } from '../support/real-time.js'
+
+const BASE = '/millrace/'
+const BUILT = join(ROOT, 'site/.vitepress/dist')
+/** The build takes two minutes of a slow core, and shares that core with other tests. */
+const BUILD_MS = 1_200_000
+const PHONE = { width: 375, height: 700 }
+
+let output: string
+let browser: Browser
+let site: string
+
+const read = (path: string) => readFileSync(join(BUILT, path), 'utf8')
+const builtPages = () =>
+  readdirSync(BUILT, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.html') && isFile(path))
+const isFile = (path: string) => statSync(join(BUILT, path), { throwIfNoEntry: false })?.isFile() ?? false
+
+beforeAll(async () => {
+  // Vitest sets NODE_ENV to `test`, with which Vite would build for development.
+  const env = { ...process.env, SITE_BASE: BASE, NODE_ENV: 'production' }
+  output = (await promisify(exec)('npm run docs:build 2>&1', { cwd: ROOT, env }).catch(withOutput)).stdout
+  const server = express()
+    .use(BASE, express.static(BUILT, { dotfiles: 'allow' }))
+    .listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  site = `http://127.0.0.1:${server.address().port}${BASE}`
+  browser = await launchChromium()
+  return () => browser.close().then(() => server.close())
+}, BUILD_MS)
+
+function withOutput(error: Error & { stdout: string }): never {
+  throw new Error(`${error.message}\n${error.stdout}`)
+}
+
+/** The test fails if the page throws, logs an error, or asks another host. */
+async function open(path: string, viewport = { width: 1280, height: 800 }): Promise<Page> {
+  const page = await browser.newPage({ viewport })
+  const problems: string[] = []
+  page.setDefaultTimeout(HANG_MS)
+  page.on('pageerror', ({ message }) => problems.push(message))
+  page.on('console', (line) => line.type() === 'error' && problems.push(line.text()))
+  await page.route(
+    (url) => !url.href.startsWith(site),
+    (route) => route.abort(),
+  )
+  onTestFinished(async () => {
+    await page.close()
+    expect(problems).toEqual([])
+  })
+  await page.goto(site + path)
+  // Until Vue has taken the page over, its buttons do nothing.
+  await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app'))
+  return page
+}
+
+it('builds without a warning, such as that of a type which is used but not exported', () => {
+  expect(output.split('\n').filter((line) => /\[warning\]|\(!\)|is not loaded/.test(line))).toEqual([])
+})
+
+it('has generators that compile', async () => {
+  await promisify(exec)('npx --no -- tsc -p site', { cwd: ROOT }).catch(withOutput)
+})
+
+it('has no link, anchor or image that leads nowhere', () => {
+  const pages = new Map(builtPages().map((path) => [path, read(path)]))
+  const links = [...pages].flatMap(([path, html]) =>
+    [...html.matchAll(/<[^>]* (?:href|src)="(?!https?:|data:)([^"]*)"/g)].map(([, link]) => ({ path, link })),
+  )
+  const broken = links.filter(({ path, link }) => {
+    const { pathname, hash } = new URL(link, site + path)
+    const file = decodeURIComponent(pathname.replace(/\/$/, '/index.html')).slice(BASE.length)
+    if (!pathname.startsWith(BASE) || !(pages.has(file) || isFile(file))) return true
+    return hash !== '' && !pages.get(file)?.includes(` id="${decodeURIComponent(hash.slice(1))}"`)
+  })
+
+  expect(links.filter(({ link }) => link.includes('reference/api/')).length).toBeGreaterThan(1_000)
+  expect(broken).toEqual([])
+})
+
+it('lists each page of the docs in the sidebar and in llms.txt, whose links lead to Markdown', () => {
+  const pages = documentsIn(ROOT).filter((path) => path.startsWith('docs/') && path !== 'docs/README.md')
+  const paths = pages.map((path) => path.replace('README', 'index'))
+  const listed = [...read('llms.txt').matchAll(/\]\((.*)\)/g)].map(([, path]) => path)
+  const [sidebar] = /<aside class="VPSidebar.*?<\/aside>/s.exec(read('index.html'))
+
+  expect(paths.filter((path) => !listed.includes(path))).toEqual([])
+  expect(
+    paths.filter((path) => !sidebar.includes(`"${BASE}${path.replace(/index\.md$/, '').replace(/md$/, 'html')}"`)),
+  ).toEqual([])
+  expect(listed.filter((path) => !read(path).startsWith('# '))).toEqual([])
+})
+
+it('documents the driver contract only at millrace/driver, and no deprecated name', () => {
+  const root = read('reference/api/queues.md') + read('reference/api/pipelines.md')
+
+  expect(read('reference/api/driver.md')).toContain('\n## QueueDriver\n')
+  expect(root).toContain('\n## deadLetter()\n')
+  expect(root).not.toMatch(/^## (QueueDriver|MAX_PRIORITY|Processed|replied)\b|partition\?/m)
+})
+
+it('documents each verb and each route', () => {
+  const { paths } = JSON.parse(readFileSync(join(ROOT, 'src/http/dashboard/openapi.json'), 'utf8'))
+
+  for (const verb of programFor([]).commands)
+    expect(read('reference/command.md')).toContain(`Usage: millrace ${verb.name()}`)
+  for (const path of Object.keys(paths)) expect(read('reference/http.md')).toContain(` ${path}\n`)
+})
+
+it('gives a limit its unit, and a finding its comment and its remedy', () => {
+  expect(read('reference/limits.md')).toMatch(/^\| 256\sMiB \| .*history/m)
+  expect(read('reference/findings.md')).toMatch(
+    /`paused`\n\nThe queue .*\n\n> The queue is paused.*\n>\n> \*\*Remedy:\*\* Resume/,
+  )
+})
+
+it.each([
+  ['maxDeliveries', 'reference/api/queues.html#QueueOptions.maxDeliveries'],
+  ['cancelSweep', 'reference/api/testing.html#cancelSweep'],
+  ['ERR_MILLRACE_QUEUE_FULL', 'reference/api/errors.html#QueueFullError'],
+  ['falling behind', 'reference/findings.html#falling-behind'],
+  ['dead letters', 'docs/manual/failures.html#dead-letters'],
+])('a search for %s leads to %s', async (words, address) => {
+  const page = await open('')
+  await page.getByRole('button', { name: 'Search' }).click()
+  await page.locator('#localsearch-input').fill(words)
+  await page.locator(`#localsearch-list li:nth-child(-n+5) a[href="${BASE}${address}"]`).click()
+
+  await page.waitForURL(site + address)
+  await page.locator(`[id="${address.split('#')[1]}"]`).waitFor()
+})
+
+it('links a name in backticks to the reference, and a signature to its types', async () => {
+  const page = await open('docs/guide/1-first-queue.html')
+  await page
+    .locator('a.name', { hasText: /^queue\.work\b/ })
+    .first()
+    .click()
+  await page.waitForURL(`${site}reference/api/queues.html#Queue.work`)
+
+  await page.locator('[id="Queue.work"] + .signature a', { hasText: 'ConsumeOptions' }).click()
+  await page.waitForURL(`${site}reference/api/pipelines.html#ConsumeOptions`)
+})
+
+it.each([
+  ['examples/', '01-worker.ts', 'examples/01-worker.ts'],
+  ['docs/guarantees.html', 'src/engine/consumer/stopping.ts', 'src/engine/consumer/stopping.ts'],
+])('shows the file that %s points at', async (path, link, file) => {
+  const page = await open(path)
+  await page.getByRole('link', { name: link }).first().click()
+  await page.getByRole('heading', { name: file }).waitFor()
+
+  expect(await page.locator('main pre').textContent()).toBe(readFileSync(join(ROOT, file), 'utf8').trimEnd())
+})
+
+it.each(['', 'docs/guarantees.html', 'reference/api/queues.html', 'reference/http.html'])(
+  'fits "%s" on a phone',
+  async (path) => {
+    const page = await open(path, PHONE)
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width)
+  },
+)

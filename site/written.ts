@@ -45,7 +45,9 @@ function relink(path: string, found: Set<string>): string {
 }
 
 function sourcePage(path: string): Page {
-  const blockOf = (file: string) => fence(LANGUAGES.exec(file)?.[0] ?? 'text', read(file))
+  // Colours for the library's own files would take a third of the build.
+  const languageOf = (file: string) => (!file.startsWith('src/') && LANGUAGES.exec(file)?.[0]) || 'text'
+  const blockOf = (file: string) => fence(languageOf(file), read(file))
   const listed = () => execFileSync('git', ['ls-files', path], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n')
   const parts = statSync(join(ROOT, path)).isDirectory()
     ? listed().map((file) => blocks(`## ${posix.relative(path, file)}`, blockOf(file)))

@@ -46,7 +46,9 @@ export default defineConfig({
       provider: 'local',
       options: {
         detailedView: true,
-        _render: (text, page, markdown) => (page.relativePath.startsWith('source/') ? '' : markdown.render(text, page)),
+        // The index needs no source files, and no colours.
+        _render: (text, page, markdown) =>
+          page.relativePath.startsWith('source/') ? '' : markdown.render(text.replaceAll(/^(`{3,})\w+$/gm, '$1'), page),
         miniSearch: {
           searchOptions: {
             // Users mostly look for the manual. VitePress sends this function to the browser as text.

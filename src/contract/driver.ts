@@ -1,21 +1,7 @@
 /**
  * The driver contract: the only thing that a backend writes.
  *
- * The engine calls the methods of a {@link QueueDriver}. Each of them keeps these rules:
- *
- * - **Answers.** It returns a native promise, which settles.
- * - **Repeats.** A method that changes something takes a {@link RequestToken}. When the engine has lost an answer, it sends
- *   the request again with the same `session` and `seq`. The driver then gives its first answer again and changes nothing.
- * - **Errors.** It rejects with `BackendUnavailableError` when it does not know whether the store has carried out the
- *   request. The engine then repeats it. Any other error is final, and means that nothing was changed.
- * - **Atomicity.** One `enqueue` stores its whole batch or nothing. One settle command is one atomic step, together with the
- *   messages that it carries. The commands of one `settle` call do not depend on each other.
- * - **Claims are always answered.** The engine releases the messages that it does not want any more. It can do so only if it
- *   learns what was granted.
- *
  * Topics, groups and requests have names of their own: see `names.ts`.
- *
- * Instants are epoch milliseconds by the store's clock. Durations are milliseconds.
  */
 import type { Observable, SchedulerLike } from 'rxjs'
 import type { ExportedMessage, ExportedQueue, ExportSelection, ImportBatch } from './copying.js'
@@ -145,7 +131,21 @@ export interface PendingAck {
   state(via?: SqlTransaction): Promise<'open' | 'committed' | 'rolled-back'>
 }
 
-/** One queue of a backend. The head of this file has the rules that every method keeps. */
+/**
+ * One queue of a backend. The engine calls its methods, and each of them keeps these rules:
+ *
+ * - **Answers.** It returns a native promise, which settles.
+ * - **Repeats.** A method that changes something takes a {@link RequestToken}. When the engine has lost an answer, it sends
+ *   the request again with the same `session` and `seq`. The driver then gives its first answer again and changes nothing.
+ * - **Errors.** It rejects with `BackendUnavailableError` when it does not know whether the store has carried out the
+ *   request. The engine then repeats it. Any other error is final, and means that nothing was changed.
+ * - **Atomicity.** One `enqueue` stores its whole batch or nothing. One settle command is one atomic step, together with the
+ *   messages that it carries. The commands of one `settle` call do not depend on each other.
+ * - **Claims are always answered.** The engine releases the messages that it does not want any more. It can do so only if it
+ *   learns what was granted.
+ *
+ * Instants are epoch milliseconds by the store's clock. Durations are milliseconds.
+ */
 export interface QueueDriver {
   /**
    * Stores each proposed setting that has no stored value yet. Answers all stored settings, with the defaults for those that

@@ -39,7 +39,11 @@ const FEATURES: DriverFeatures = {
   maxBatchBytes: 512 * 1024 * 1024,
 }
 
-/** The counters and messages of a queue: first the ready messages, then the delayed and the claimed ones. */
+/**
+ * The counters and messages of a queue: first the ready messages, then the delayed and the claimed ones.
+ *
+ * @useDeclaredType
+ */
 export type Inspection = ReturnType<MemoryBackend['inspect']>
 
 /** Keeps queues in this process. A queue keeps its messages while no driver is open. */

@@ -52,8 +52,10 @@ export default defineConfig({
         miniSearch: {
           searchOptions: {
             // Users mostly look for the manual. VitePress sends this function to the browser as text.
-            boostDocument: (id: string) =>
-              /decisions|CHANGELOG|CONTRIBUTING|http-types|api\/driver/.test(id) ? 0.3 : 1,
+            boostDocument: (id: string) => {
+              if (/decisions|CHANGELOG|CONTRIBUTING|http-types|api\/driver/.test(id)) return 0.3
+              return /docs\/(guide|manual)|api\/(queues|pipelines)/.test(id) ? 1.3 : 1
+            },
           },
         },
       },

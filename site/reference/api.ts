@@ -31,7 +31,6 @@ const INLINED = [
   'OperatingAction',
   'PrefetchObstacle',
   'RemoveOptions',
-  'Resumed',
   'Sent',
   'Skipped',
   'SlotPolicy',
@@ -39,11 +38,10 @@ const INLINED = [
   'SweptOptions',
   'Targets',
   'Timing',
-  'Tried',
   'WaitingFilter',
 ]
 
-/** These types only steer the compiler, or describe a client of another package. Their insides would not help a reader. */
+/** These types stay a bare name. Most only steer the compiler, and TypeDoc cannot spell out every generic type. */
 const OPAQUE = [
   'AmqpChannel',
   'DeliveryOf',
@@ -54,6 +52,8 @@ const OPAQUE = [
   'NatsMessage',
   'PipeToFlow',
   'ResultIsNoJson',
+  'Resumed',
+  'Tried',
   'WithDeliveries',
   'WorkflowTarget',
 ]

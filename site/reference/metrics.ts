@@ -5,7 +5,7 @@ import { memoryBackend } from 'millrace/memory'
 import { observeQueues, openTelemetry } from 'millrace/otel'
 import { Registry } from 'prom-client'
 import { declareMetrics, declareStoreUp } from '../../src/http/dashboard/monitor/metrics.js'
-import { blocks, code, type ReferencePage, table } from '../page.js'
+import { blocks, type ReferencePage } from '../page.js'
 
 const INSTRUMENTS = {
   createCounter: 'counter',
@@ -17,21 +17,23 @@ const INSTRUMENTS = {
 
 interface Metric {
   readonly name: string
-  readonly cells: readonly string[]
+  readonly form: string
+  readonly meaning: string
 }
 
 export async function metricsPage(): Promise<ReferencePage> {
   const [prometheus, otel] = [ofPrometheus(), await ofOpenTelemetry()]
-  const rowsOf = (all: readonly Metric[]) => all.map(({ name, cells }) => [code(name), ...cells])
+  const listOf = (all: readonly Metric[]) =>
+    all.map(({ name, form, meaning }) => `- **${name}** (${form}): ${meaning}`).join('\n')
   const namesOf = (all: readonly Metric[], anchor: string) => all.map(({ name }) => ({ name, anchor }))
   const text = blocks(
     '# Metrics',
     '## Prometheus',
     '`millrace serve` and `dashboard()` serve these metrics at `/metrics`.',
-    table(['metric', 'meaning', 'kind', 'labels'], rowsOf(prometheus)),
+    listOf(prometheus),
     '## OpenTelemetry',
     '`openTelemetry()` and `observeQueues()` report these metrics.',
-    table(['metric', 'meaning', 'kind', 'unit'], rowsOf(otel)),
+    listOf(otel),
   )
   const names = [...namesOf(prometheus, 'prometheus'), ...namesOf(otel, 'opentelemetry')]
   return { path: 'reference/metrics.md', text, names }
@@ -43,7 +45,7 @@ function ofPrometheus(): Metric[] {
   declareMetrics(registry)
   return registry.getMetricsAsArray().map((metric) => {
     const { labelNames = [] } = metric as { labelNames?: string[] }
-    return { name: metric.name, cells: [metric.help, String(metric.type), labelNames.join(', ')] }
+    return { name: metric.name, form: `${metric.type} by ${labelNames.join(', ')}`, meaning: metric.help }
   })
 }
 
@@ -53,7 +55,7 @@ async function ofOpenTelemetry(): Promise<Metric[]> {
   const meter = Object.create(silent)
   for (const [method, kind] of Object.entries(INSTRUMENTS))
     meter[method] = (name: string, { description = '', unit = '' }: MetricOptions) => {
-      declared.push({ name, cells: [description, kind, unit] })
+      declared.push({ name, form: unit ? `${kind} in ${unit}` : kind, meaning: description })
       return silent[method as keyof typeof INSTRUMENTS](name)
     }
   metrics.setGlobalMeterProvider({ getMeter: () => meter })

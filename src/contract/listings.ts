@@ -245,12 +245,12 @@ export type Explanation<Progress = unknown> =
 /** What holds ready messages back. `'retryAfter'`: a handler has thrown a `RetryAfter`. */
 export type ClaimLimit = 'maxClaimed' | 'perKey' | 'rate' | 'retryAfter'
 
-type Resumed<Cursor> = {
+interface Resumed<Cursor> {
   /** The last stored value of `delivery.advance()`. Absent if there is none. */
   readonly cursor?: Cursor
 }
 
-type Tried<Cursor> = Resumed<Cursor> & {
+interface Tried<Cursor> extends Resumed<Cursor> {
   /** The attempt that is under way, or comes next. From 1. */
   readonly attempt: number
   readonly lastError?: string

@@ -120,7 +120,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   /** Fulfils with the names of the groups of all processes, sorted. */
   async groups(): Promise<string[]> {
     await this.#waitForGroups()
-    const queues = await this.#queue.call(async (driver) => (await driver.groups?.()) ?? [])
+    const queues = await this.#queue.call((driver) => driver.groups())
     return queues.map((queue) => queue.slice(this.#queueName('').length)).sort()
   }
 
@@ -136,7 +136,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     await this.#waitForGroups()
     await Promise.all([...this.#groups].filter((group) => group.name === queue).map((group) => group.close()))
     this.#optionsOfGroups.delete(name)
-    return this.#queue.calls.change(async (driver, token) => (await driver.removeGroup?.(queue, token)) ?? false)
+    return this.#queue.calls.change((driver, token) => driver.removeGroup(queue, token))
   }
 
   /** Stops the consumers of this object and disconnects, as `queue.close()` does. The groups stay in the store. */

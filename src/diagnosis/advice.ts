@@ -69,7 +69,7 @@ export async function adviseOnMessage(
   { number, ...options }: AdviceOptions & { readonly number?: number | undefined } = {},
 ): Promise<MessageAdvice> {
   const [stored, message, { paused }, { retention, history }] = await onDriver(backend, queue, (driver) =>
-    Promise.all([driver.explain(id), driver.inspect?.(id), driver.stats(), driver.settings({})]),
+    Promise.all([driver.explain(id), driver.inspect(id), driver.stats(), driver.settings({})]),
   )
   const mayBeKept = history && (number !== undefined || !message)
   const finished = mayBeKept ? await onDriver(backend, queue, (driver) => findFinished(driver, id, number)) : undefined

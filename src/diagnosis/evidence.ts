@@ -3,7 +3,8 @@
  * read of its settings.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { ClaimLimit, QueueDriver, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
+import type { ClaimLimit, QueueStats, SharedSettings, StoredMessage } from '../contract/driver.js'
+import { lacksVerb, type WholeDriver } from '../contract/whole-driver.js'
 import { firstLine, groupOf } from './errors.js'
 
 /** A dead letter counts as a present trouble for so long. */
@@ -68,7 +69,7 @@ interface Failed {
 }
 
 /** `before` is the last answer for this queue. It shows whether the progress of a claim has changed. */
-export async function readDetails(driver: QueueDriver, { at, stats }: Sample, before?: Details): Promise<Details> {
+export async function readDetails(driver: WholeDriver, { at, stats }: Sample, before?: Details): Promise<Details> {
   const [settings, claimed, hold, deaths, retries] = await Promise.all([
     driver.settings({}),
     stats.claimed > 0 ? readClaims(driver) : [],
@@ -76,14 +77,14 @@ export async function readDetails(driver: QueueDriver, { at, stats }: Sample, be
     stats.dead > 0 ? readDeaths(driver, at) : undefined,
     stats.delayed > 0 ? readRetries(driver) : undefined,
   ])
-  const usedBytes = settings.limits.maxBytes === null ? undefined : await driver.usedBytes?.()
+  const usedBytes = settings.limits.maxBytes === null ? undefined : await driver.usedBytes()
   const claims = claimed.slice(0, MAX_CLAIMS_KEPT).map((claim) => withQuietTime(claim, at, before))
   const medianClaimedAt = claimed[Math.max(1, Math.floor(claimed.length / 2))]?.claimedAt
   return { settings, usedBytes, claims, medianClaimedAt, hold, deaths, retries }
 }
 
 /** The store lists the oldest claim first. */
-async function readClaims(driver: QueueDriver): Promise<SeenClaim[]> {
+async function readClaims(driver: WholeDriver): Promise<SeenClaim[]> {
   const { items } = await driver.list('claimed', { limit: 2 * MAX_CLAIMS_KEPT })
   return items.map(({ id, key, attempt, progress, cursor, consumer = '', claimedAt = 0 }) => {
     // The copy lets go of the reply, which has the payloads too.
@@ -101,7 +102,7 @@ function withQuietTime(claim: SeenClaim, now: number, before: Details | undefine
 }
 
 /** A limit may hold back only some keys, so this tries the first message of a few. */
-async function readHold(driver: QueueDriver): Promise<Hold | undefined> {
+async function readHold(driver: WholeDriver): Promise<Hold | undefined> {
   const { items } = await driver.list('ready', { limit: PROBE })
   const firsts = items.filter(({ key }, index) => items.findIndex((each) => each.key === key) === index)
   for (const { id, key } of firsts.slice(0, MAX_KEYS_TRIED)) {
@@ -112,14 +113,15 @@ async function readHold(driver: QueueDriver): Promise<Hold | undefined> {
   return undefined
 }
 
-async function readDeaths(driver: QueueDriver, now: number): Promise<Failures | undefined> {
-  const newest =
-    (await driver.lastDeadLetters?.(PROBE)) ?? (await driver.deadLetters({ limit: PROBE })).items.toReversed()
+async function readDeaths(driver: WholeDriver, now: number): Promise<Failures | undefined> {
+  const newest = lacksVerb(driver, 'lastDeadLetters')
+    ? (await driver.deadLetters({ limit: PROBE })).items.toReversed()
+    : await driver.lastDeadLetters(PROBE)
   const recent = newest.filter(({ deadAt }) => deadAt > now - LATELY_MS)
   return summarize(recent.map(({ id, reason, deadAt, attempts }) => ({ id, error: reason, at: deadAt, attempts })))
 }
 
-async function readRetries(driver: QueueDriver): Promise<Failures | undefined> {
+async function readRetries(driver: WholeDriver): Promise<Failures | undefined> {
   const { items } = await driver.list('delayed', { limit: PROBE })
   const all = items.map(({ id, lastError = '', dueAt = 0, attempt }) => {
     return { id, error: lastError, at: dueAt, attempts: attempt - 1 }

@@ -3,8 +3,9 @@
  */
 
 import { type Clock, clockOf } from '../contract/clock.js'
-import type { Backend, QueueDriver, QueueStats, SharedSettings } from '../contract/driver.js'
+import type { Backend, QueueStats, SharedSettings } from '../contract/driver.js'
 import type { Finding } from '../contract/finding.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
 import { readDetails, type Sample } from './evidence.js'
 import { bySeverity, findingsOf } from './findings.js'
 import { diagnoseStore } from './store/findings.js'
@@ -16,7 +17,7 @@ const STEP_MS = 500
 export const WATCH_MS = (SAMPLES - 1) * STEP_MS
 
 /** Runs a read on the driver of the queue. */
-export type ReadQueue = <R>(read: (driver: QueueDriver) => Promise<R>) => Promise<R>
+export type ReadQueue = <R>(read: (driver: WholeDriver) => Promise<R>) => Promise<R>
 
 export interface Diagnosis {
   /** The last sample. */
@@ -27,7 +28,7 @@ export interface Diagnosis {
 
 interface SamplingOptions {
   readonly clock?: Clock
-  readonly readStats?: (driver: QueueDriver, before: QueueStats | undefined) => Promise<QueueStats>
+  readonly readStats?: (driver: WholeDriver, before: QueueStats | undefined) => Promise<QueueStats>
   /** Ends the sampling before its next read. */
   readonly signal?: AbortSignal | undefined
 }

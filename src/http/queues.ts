@@ -101,7 +101,7 @@ async function hasGroup(topic: Topic, name: string): Promise<boolean> {
   const open = insideOf(topic)
   if (!open.isReady) {
     // `topic.groups()` would make the topic in the store.
-    const stored = await open.request(async (driver) => (await driver.groups?.()) ?? [])
+    const stored = await open.request((driver) => driver.groups())
     if (stored.length === 0 && !open.isReady) return false
   }
   return (await topic.groups()).includes(name)

@@ -5,8 +5,9 @@
  * start, and never meets a letter twice.
  */
 import { sizeOf } from '../contract/ceilings.js'
-import type { Page, Paged, QueueDriver, RetryReply, StoredDeadLetter, StoredFinished } from '../contract/driver.js'
+import type { Page, Paged, RetryReply, StoredDeadLetter, StoredFinished } from '../contract/driver.js'
 import { LimitError, QueueFullError } from '../contract/errors.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
 import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
 import { PAGE_SIZE } from './paging.js'
 
@@ -115,7 +116,7 @@ export function refuseToDrop<T>(queue: OpenQueue<T>, coming: readonly (string | 
     if (maxLength !== null && ready + delayed + claimed + coming.length > maxLength)
       throw new QueueFullError(queue.name, 'maxLength', maxLength)
     if (maxBytes === null && !perKey?.maxLength) return
-    const found = await Promise.all(coming.map((each) => (typeof each === 'string' ? driver.inspect?.(each) : each)))
+    const found = await Promise.all(coming.map((each) => (typeof each === 'string' ? driver.inspect(each) : each)))
     const messages = found.filter((message) => message !== undefined)
     if (perKey?.maxLength) await refuseFullKeys(queue.name, driver, messages, perKey.maxLength)
     if (maxBytes !== null) await refuseBytes(queue.name, driver, messages, maxBytes)
@@ -124,15 +125,15 @@ export function refuseToDrop<T>(queue: OpenQueue<T>, coming: readonly (string | 
 
 type Coming = readonly Pick<StoredFinished, 'key' | 'bytes' | 'headers'>[]
 
-async function refuseFullKeys(queue: string, driver: QueueDriver, coming: Coming, maxLength: number): Promise<void> {
+async function refuseFullKeys(queue: string, driver: WholeDriver, coming: Coming, maxLength: number): Promise<void> {
   const keys = coming.flatMap(({ key }) => key ?? [])
   for (const key of new Set(keys)) {
-    const length = ((await driver.lengthOfKey?.(key)) ?? 0) + keys.filter((each) => each === key).length
+    const length = (await driver.lengthOfKey(key)) + keys.filter((each) => each === key).length
     if (length > maxLength) throw new QueueFullError(queue, 'maxLength', maxLength, key)
   }
 }
 
-async function refuseBytes(queue: string, driver: QueueDriver, coming: Coming, maxBytes: number): Promise<void> {
+async function refuseBytes(queue: string, driver: WholeDriver, coming: Coming, maxBytes: number): Promise<void> {
   const bytes = coming.reduce((sum, message) => sum + sizeOf(message), 0)
-  if (((await driver.usedBytes?.()) ?? 0) + bytes > maxBytes) throw new QueueFullError(queue, 'maxBytes', maxBytes)
+  if ((await driver.usedBytes()) + bytes > maxBytes) throw new QueueFullError(queue, 'maxBytes', maxBytes)
 }

@@ -3,10 +3,11 @@
  */
 import { requireFeature } from '../contract/checks.js'
 import { Encoded } from '../contract/codec.js'
-import type { HistoryPage, PagedHistory, QueueDriver, StoredFinished } from '../contract/driver.js'
+import type { StoredFinished } from '../contract/driver.js'
 import { InvalidOptionError } from '../contract/errors.js'
 import { wantsReport } from '../contract/names.js'
 import type { Enqueued, FinishedFilter, FinishedMessage } from '../contract/queue.js'
+import type { WholeDriver } from '../contract/whole-driver.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { decodeResultBy } from '../engine/store/stored-result.js'
 import { refuseToDrop } from './dead-scan.js'
@@ -15,18 +16,13 @@ import { tryDecode } from './listing.js'
 import { mentions } from './mentions.js'
 import { pages } from './paging.js'
 
-/** A driver without the verb has an empty history. */
-export async function readHistory(driver: QueueDriver, page: HistoryPage): Promise<PagedHistory> {
-  return (await driver.finished?.(page)) ?? { items: [], total: 0 }
-}
-
 /** The newest finished message with this id, or the one that also has this number. */
 export async function findFinished(
-  driver: QueueDriver,
+  driver: WholeDriver,
   id: string,
   number?: number,
 ): Promise<StoredFinished | undefined> {
-  const { items } = await readHistory(driver, { id, limit: 1, ...(number !== undefined && { after: String(number) }) })
+  const { items } = await driver.finished({ id, limit: 1, ...(number !== undefined && { after: String(number) }) })
   return items.find((message) => number === undefined || message.number === number)
 }
 
@@ -41,7 +37,7 @@ export async function* listFinished<T>(
   // The store finds an id or a key. With any further filter, this may have to read more messages than it yields.
   const toRead = text || (id && key) ? undefined : limit
   let count = 0
-  for await (const page of pages((page) => queue.call((driver) => readHistory(driver, { ...page, id, key })), toRead)) {
+  for await (const page of pages((page) => queue.call((driver) => driver.finished({ ...page, id, key })), toRead)) {
     for (const stored of page.filter(fits)) {
       yield await toFinishedMessage(queue, stored)
       if (++count === limit) return
@@ -72,6 +68,6 @@ export async function rerun<T>(queue: OpenQueue<T>, id: string, number?: number)
 
 /** Deletes the messages that a changed setting keeps no longer. Small steps let claims and other processes pass in between. */
 export async function trim<T>(queue: OpenQueue<T>, verb: 'trimHistory' | 'trimDeadLetters'): Promise<void> {
-  let hasMore: boolean | undefined = true
-  while (hasMore) hasMore = await queue.call(async (driver) => driver[verb]?.())
+  let hasMore = true
+  while (hasMore) hasMore = await queue.call((driver) => driver[verb]())
 }

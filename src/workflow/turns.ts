@@ -14,6 +14,7 @@ import { RUN, TURNS, WORKFLOW } from '../contract/names.js'
 import { integer, options, type Rules } from '../contract/options.js'
 import { orNull, queueRules } from '../contract/rules.js'
 import { MAX_PRIORITY } from '../contract/settings.js'
+import { lacksVerb } from '../contract/whole-driver.js'
 import { deferred } from '../engine/async/deferred.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
 import { SharedTask } from '../engine/store/shared-task.js'
@@ -111,7 +112,7 @@ export class Turns {
 
   want(): void {
     const { backend, driver } = this.records.queue
-    if (!driver.retry || !driver.inspect) {
+    if (lacksVerb(driver, 'retry') || lacksVerb(driver, 'inspect')) {
       const message = `runs cannot take turns on the ${backend.name} backend, because its driver lacks retry() or inspect()`
       throw new UnsupportedError(backend.name, 'retry', message)
     }
@@ -147,8 +148,7 @@ export class Turns {
   async free(ticket: string, context: WorkerCallOptions): Promise<void> {
     const reply = await callWhileHeld(this.queue, (driver, token) => driver.cancel(ticket, token), context)
     // A retry ends a cancelled claim, and needs no token of that claim.
-    if (reply === 'cancelling')
-      await callWhileHeld(this.queue, async (driver, token) => driver.retry?.(ticket, token), context)
+    if (reply === 'cancelling') await callWhileHeld(this.queue, (driver, token) => driver.retry(ticket, token), context)
   }
 
   async close(): Promise<void> {

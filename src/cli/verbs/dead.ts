@@ -80,7 +80,7 @@ async function detailsOf(
   { backend, queue }: OpenedQueue,
   { id, payload, attempts, errors, key, headers, log }: DeadLetter<unknown>,
 ) {
-  const inspected = await onDriver(backend, queue.name, async (driver) => driver.inspect?.(id))
+  const inspected = await onDriver(backend, queue.name, (driver) => driver.inspect(id))
   return {
     payload,
     attempts,

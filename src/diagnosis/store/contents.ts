@@ -2,7 +2,8 @@
  * Estimates what takes the space of a store. Each queue costs a few reads, whatever it holds.
  */
 import { sizeOf } from '../../contract/ceilings.js'
-import type { Backend, QueueDriver, StoredDeadLetter, StoredFinished } from '../../contract/driver.js'
+import type { Backend, StoredDeadLetter, StoredFinished } from '../../contract/driver.js'
+import type { WholeDriver } from '../../contract/whole-driver.js'
 import { onDriver } from './reader.js'
 import { semaphore } from './semaphore.js'
 
@@ -26,18 +27,18 @@ export async function partsOf(backend: Backend): Promise<Part[]> {
   return parts.flat().sort((one, other) => other.bytes - one.bytes)
 }
 
-async function partsOfQueue(queue: string, driver: QueueDriver): Promise<Part[]> {
+async function partsOfQueue(queue: string, driver: WholeDriver): Promise<Part[]> {
   const { ready, delayed, claimed, dead } = await driver.stats()
   const length = ready + delayed + claimed
-  const [payloadBytes = 0, letters = [], history] = await Promise.all([
-    length > 0 ? driver.usedBytes?.() : 0,
-    dead > 0 ? driver.lastDeadLetters?.(SAMPLE) : [],
-    driver.finished?.({ limit: SAMPLE }),
+  const [payloadBytes, letters, history] = await Promise.all([
+    length > 0 ? driver.usedBytes() : 0,
+    dead > 0 ? driver.lastDeadLetters(SAMPLE) : [],
+    driver.finished({ limit: SAMPLE }),
   ])
   return [
     { queue, kind: 'backlog', bytes: payloadBytes + length * MESSAGE_BYTES },
     { queue, kind: 'dead', bytes: dead * meanSizeOf(letters) },
-    { queue, kind: 'history', bytes: history ? history.total * meanSizeOf(history.items) : 0 },
+    { queue, kind: 'history', bytes: history.total * meanSizeOf(history.items) },
   ]
 }
 

@@ -5,8 +5,9 @@
  * Listing the names is costly: Redis walks all its keys, and etcd takes a request for each queue. So a list serves several polls.
  */
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
-import type { Backend, QueueDriver, QueueStats } from '../../contract/driver.js'
+import type { Backend, QueueStats } from '../../contract/driver.js'
 import { holdsRecords } from '../../contract/names.js'
+import { openDriver, type WholeDriver } from '../../contract/whole-driver.js'
 import { semaphore, type WithPermit } from './semaphore.js'
 
 /** A list that has taken longer serves for `AGE_FACTOR` times as long, up to `MAX_AGE_MS`. */
@@ -77,7 +78,7 @@ export class StoreReader<State> {
    * Each read first ends the delays, leases and times to live that are over, but only of some hundred messages. Without a
    * worker, the others would count in their old state. A `sweep` would keep an ephemeral queue alive, so this reads again.
    */
-  async readStats(driver: Pick<QueueDriver, 'stats'>, before?: QueueStats): Promise<QueueStats> {
+  async readStats(driver: Pick<WholeDriver, 'stats'>, before?: QueueStats): Promise<QueueStats> {
     const stats = await driver.stats()
     return mayHaveMoreDue(before, stats) && this.clock.now() < this.#catchesUpUntil
       ? this.readStats(driver, stats)
@@ -104,9 +105,9 @@ export class StoreReader<State> {
 export async function onDriver<T>(
   backend: Backend,
   name: string,
-  read: (driver: QueueDriver) => Promise<T>,
+  read: (driver: WholeDriver) => Promise<T>,
 ): Promise<T> {
-  const driver: QueueDriver = backend.open(name, { close: () => driver.close() })
+  const driver: WholeDriver = openDriver(backend, name, { close: () => driver.close() })
   try {
     return await read(driver)
   } finally {

@@ -11,11 +11,12 @@ import { inDriverContext } from '../../contract/background.js'
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { AsyncCodec } from '../../contract/codec.js'
-import type { Backend, BackendOwner, Losses, QueueDriver, SharedSettings } from '../../contract/driver.js'
+import type { Backend, BackendOwner, Losses, SharedSettings } from '../../contract/driver.js'
 import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
 import { topicOf } from '../../contract/names.js'
 import type { QueueOptions, SettingChanges } from '../../contract/queue.js'
+import { openDriver, type WholeDriver } from '../../contract/whole-driver.js'
 import { cancelled } from '../async/signals.js'
 import { addUp } from '../reporting/reporter.js'
 import { Warnings } from '../reporting/warnings.js'
@@ -38,7 +39,7 @@ const SETTINGS_BOUND_MS = 1_000
 const CLOSE_BOUND_MS = 1_000
 
 /** Closes the driver of a transient queue whose object the program has left without `close()`. */
-const leftDrivers = new FinalizationRegistry<QueueDriver>((driver) => driver.close().catch(() => {}))
+const leftDrivers = new FinalizationRegistry<WholeDriver>((driver) => driver.close().catch(() => {}))
 
 /** The state behind each `Queue` object. */
 const openQueueOfQueue = new WeakMap<object, OpenQueue<never>>()
@@ -50,7 +51,7 @@ export function openQueueOf<T>(queue: object): OpenQueue<T> | undefined {
 export class OpenQueue<T> implements Closable {
   readonly backend: Backend
   readonly clock: Clock
-  readonly driver: QueueDriver
+  readonly driver: WholeDriver
   readonly session = new Session()
   readonly hints: HintDispatcher
   /** The calls of the program, in their order. */
@@ -86,7 +87,7 @@ export class OpenQueue<T> implements Closable {
     this.clock = clockOf(this.backend.scheduler)
     this.warnings = new Warnings(name, this.clock, options.onWarning)
     this.hooks = new Hooks(options.middleware, this.warnings, this.backend.server)
-    this.driver = this.backend.open(name, OpenQueue.#ownerOf(new WeakRef(this)))
+    this.driver = openDriver(this.backend, name, OpenQueue.#ownerOf(new WeakRef(this)))
     if (isTransient(name, options)) leftDrivers.register(this, this.driver)
     const { backend, driver, clock, session } = this
     this.hints = new HintDispatcher(backend, driver, clock, (limit) =>
@@ -173,7 +174,7 @@ export class OpenQueue<T> implements Closable {
   }
 
   /** Reads from the store for the program: after the settings are agreed on, and after its earlier changes. */
-  call<R>(read: (driver: QueueDriver) => Promise<R>, signal?: AbortSignal): Promise<R> {
+  call<R>(read: (driver: WholeDriver) => Promise<R>, signal?: AbortSignal): Promise<R> {
     return this.calls.read(read, signal)
   }
 

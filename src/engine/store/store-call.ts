@@ -5,8 +5,9 @@
  */
 
 import { type Clock, clockOf, type Timer } from '../../contract/clock.js'
-import type { ClaimReply, QueueDriver, RequestToken } from '../../contract/driver.js'
+import type { ClaimReply, RequestToken } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
+import type { WholeDriver } from '../../contract/whole-driver.js'
 import { cancelled, onAbort } from '../async/signals.js'
 import type { HintDispatcher } from './hints.js'
 import { Session } from './session.js'
@@ -25,7 +26,7 @@ const MAX_PAUSE_MS = 2_000
 const LAST_TRY_MS = 500
 const NEVER = Number.POSITIVE_INFINITY
 
-export type Verb<R> = (driver: QueueDriver, token: RequestToken) => Promise<R>
+export type Verb<R> = (driver: WholeDriver, token: RequestToken) => Promise<R>
 
 export interface CallOptions {
   /** How long the call tries. Without it, the call waits in line: see `CALL_BOUND_MS`. */
@@ -37,7 +38,7 @@ export interface CallOptions {
 /** The parts of an open queue that all its calls share. */
 export interface CallContext {
   readonly clock: Clock
-  readonly driver: QueueDriver
+  readonly driver: WholeDriver
   readonly session: Session
   readonly hints: HintDispatcher
   readonly timer: SharedTimer

@@ -58,7 +58,7 @@ function namesOf({ queue, name, isPlain }: Target): [meant: string] | [meant: st
 /** A store lists the groups of a topic, and not the topic. On SQLite only that list leaves an old file as it is. */
 async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
   if (backend.features.upgradesOnUse) return (await backend.queues()).some((queue) => topicOf(queue) === topic)
-  return (await onDriver(backend, topic, async (driver) => (await driver.groups?.()) ?? [])).length > 0
+  return (await onDriver(backend, topic, (driver) => driver.groups())).length > 0
 }
 
 export class StoreQueues {

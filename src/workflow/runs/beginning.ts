@@ -18,7 +18,7 @@ export async function completeFirstRecord(
   signal: AbortSignal,
 ): Promise<RunRecord> {
   if (id === run || !isQueued(record)) return id === run && headers ? { ...record, headers } : record
-  const own = await records.queue.request(async (driver) => driver.inspect?.(run), { signal })
+  const own = await records.queue.request((driver) => driver.inspect(run), { signal })
   return {
     ...record,
     ...(own?.headers && { headers: own.headers }),

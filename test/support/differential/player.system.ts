@@ -10,7 +10,6 @@ import {
   type SharedSettings,
 } from '../../../src/contract/driver.js'
 import { topicOf } from '../../../src/contract/names.js'
-import { readHistory } from '../../../src/queue/history.js'
 
 /** The number of the topic's driver, if the queues of a sequence are groups. */
 export const TOPIC = 2
@@ -99,10 +98,10 @@ export class Player {
       ...Object.fromEntries(IDS.map((id) => [`why ${id} waits`, driver.explain(id)])),
       ...Object.fromEntries(IDS.map((id) => [`all of ${id}`, driver.inspect?.(id)])),
       lastDead: driver.lastDeadLetters?.(2),
-      finished: pages((page) => readHistory(driver, page)),
-      finishedOfId: pages((page) => readHistory(driver, { ...page, id: 'a', limit: 1 })),
-      finishedOfKey: pages((page) => readHistory(driver, { ...page, key: 'k', limit: 1 })),
-      kept: readHistory(driver, { limit: 1 }),
+      finished: pages((page) => driver.finished(page)),
+      finishedOfId: pages((page) => driver.finished({ ...page, id: 'a', limit: 1 })),
+      finishedOfKey: pages((page) => driver.finished({ ...page, key: 'k', limit: 1 })),
+      kept: driver.finished({ limit: 1 }),
       usedBytes: driver.usedBytes?.(),
       lengthOfKey: lengthOfKey(driver, 'k'),
       payloads: driver.read(IDS),

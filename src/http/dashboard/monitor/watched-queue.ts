@@ -6,8 +6,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Backend, QueueDriver, QueueStats } from '../../../contract/driver.js'
+import type { Backend, QueueStats } from '../../../contract/driver.js'
 import type { Finding, FindingCode } from '../../../contract/finding.js'
+import { openDriver, type WholeDriver } from '../../../contract/whole-driver.js'
 import { type Details, readDetails, type Sample } from '../../../diagnosis/evidence.js'
 import { findingsOf } from '../../../diagnosis/findings.js'
 import type { StoreReader } from '../../../diagnosis/store/reader.js'
@@ -41,14 +42,14 @@ export class WatchedQueue {
   isEphemeral = false
   /** The sum of the ephemeral queues has this one up to these totals. */
   counted: Totals | undefined
-  readonly #driver: QueueDriver
+  readonly #driver: WholeDriver
 
   constructor(
     readonly name: string,
     backend: Backend,
     readonly now: () => number,
   ) {
-    this.#driver = backend.open(name, { close: () => this.close() })
+    this.#driver = openDriver(backend, name, { close: () => this.close() })
   }
 
   get isNew(): boolean {

@@ -8,7 +8,6 @@ import { adviseOnMessage } from '../../../diagnosis/advice.js'
 import { LetterGroups } from '../../../diagnosis/dead/groups.js'
 import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { readHistory } from '../../../queue/history.js'
 import { mentions } from '../../../queue/mentions.js'
 import { Refusal } from '../../errors.js'
 import { insideOf } from '../../queues.js'
@@ -87,7 +86,7 @@ type Counts = Readonly<Record<MessageState, number>>
 async function countsOf(scan: Scan): Promise<Counts> {
   const [stats, { total }] = await Promise.all([
     statsOf(scan),
-    scan.open.request((driver) => readHistory(driver, { limit: 1 })),
+    scan.open.request((driver) => driver.finished({ limit: 1 })),
   ])
   return { ...stats, finished: total }
 }

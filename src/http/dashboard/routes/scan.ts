@@ -6,13 +6,12 @@ import type {
   HistoryPage,
   Page,
   Paged,
-  QueueDriver,
   StoredDeadLetter,
   StoredFinished,
   StoredMessage,
 } from '../../../contract/driver.js'
+import type { WholeDriver } from '../../../contract/whole-driver.js'
 import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { readHistory } from '../../../queue/history.js'
 import { PAGE_SIZE } from '../../../queue/paging.js'
 import { withoutQuotes } from '../../hidden-quotes.js'
 import { PAGE_BYTES, safePageSize } from '../../reads.js'
@@ -62,8 +61,8 @@ export class Scan {
   /** Reads one page, which may be shorter than `limit`. */
   async read<S extends Stored>(state: MessageState, { after, key, limit = PAGE_SIZE }: Wanted): Promise<Paged<S>> {
     const page: Page = { limit: Math.min(limit, this.#pageSize), ...(after !== undefined && { after }) }
-    const list = (driver: QueueDriver) => {
-      if (state === 'finished') return readHistory(driver, { ...page, key })
+    const list = (driver: WholeDriver) => {
+      if (state === 'finished') return driver.finished({ ...page, key })
       return state === 'dead' ? driver.deadLetters(page) : driver.list(state, page)
     }
     const paged = await this.open.request<Paged<Stored>>(list)
@@ -85,7 +84,7 @@ export class Scan {
     }
     const limit = Math.min(unread, NEWEST_LETTERS, this.#pageSize)
     if (state !== 'dead' || limit <= 0) return
-    const newest = await this.open.request(async (driver) => (await driver.lastDeadLetters?.(limit)) ?? [])
+    const newest = await this.open.request((driver) => driver.lastDeadLetters(limit))
     yield* this.#shown(newest).toReversed()
   }
 

@@ -1,0 +1,49 @@
+/**
+ * Opens a driver, and fills in the optional verbs that it lacks. So the code above a driver calls each verb in one way.
+ *
+ * `read`, `remove`, `findHeads`, `leave` and the verbs of a copy stay optional, because their callers take another way without them.
+ */
+import type { Backend, BackendOwner, QueueDriver } from './driver.js'
+import { UnsupportedError } from './errors.js'
+
+/** The answers of a store that keeps none of these things. */
+const STAND_INS = {
+  inspect: async () => undefined,
+  lastDeadLetters: async () => [],
+  finished: async () => ({ items: [], total: 0 }),
+  trimHistory: async () => false,
+  trimDeadLetters: async () => false,
+  usedBytes: async () => 0,
+  lengthOfKey: async () => 0,
+  groups: async () => [],
+  removeGroup: async () => false,
+} satisfies Partial<QueueDriver>
+
+type FilledVerb = keyof typeof STAND_INS | 'retry'
+
+export type WholeDriver = QueueDriver & Required<Pick<QueueDriver, FilledVerb>>
+
+const FILLED_VERBS = [...Object.keys(STAND_INS), 'retry'] as FilledVerb[]
+/** The backend's own driver behind each one that has stand-ins. */
+const originals = new WeakMap<WholeDriver, QueueDriver>()
+
+/** Returns the backend's own driver if that has all verbs. Never changes it, because it may be frozen. */
+export function openDriver(backend: Backend, queue: string, owner: BackendOwner): WholeDriver {
+  const driver = backend.open(queue, owner)
+  if (FILLED_VERBS.every((verb) => driver[verb])) return driver as WholeDriver
+  const retry = () => Promise.reject(new UnsupportedError(backend.name, 'retry'))
+  const whole = new Proxy({ ...STAND_INS, retry } as unknown as WholeDriver, {
+    get(standIns, key) {
+      const own = Reflect.get(driver, key)
+      // A method may use private fields of its driver.
+      return typeof own === 'function' ? own.bind(driver) : (own ?? Reflect.get(standIns, key))
+    },
+  })
+  originals.set(whole, driver)
+  return whole
+}
+
+/** Whether a stand-in answers this verb. */
+export function lacksVerb(driver: WholeDriver, verb: FilledVerb): boolean {
+  return !(originals.get(driver) ?? driver)[verb]
+}

@@ -1,0 +1,42 @@
+/** A driver of the first release has no optional verb. */
+import { type Backend, Queue, UnsupportedError } from 'millrace'
+import type { QueueDriver } from 'millrace/driver'
+import { memoryBackend } from 'millrace/memory'
+import { faultyBackend } from 'millrace/testing'
+import { expect, it } from 'vitest'
+import { lacksVerb, openDriver } from '../../src/contract/whole-driver.js'
+
+const OWNER = { close: async () => {} }
+
+function backendWith(change: (driver: QueueDriver) => QueueDriver): Backend {
+  const backend = memoryBackend()
+  return { ...faultyBackend(backend), open: (queue, owner) => change(backend.open(queue, owner)) }
+}
+
+it('a driver with all verbs is used as it is', () => {
+  const own = memoryBackend().open('q', OWNER)
+  const driver = openDriver(
+    backendWith(() => own),
+    'q',
+    OWNER,
+  )
+  expect(driver).toBe(own)
+  expect(lacksVerb(driver, 'retry')).toBe(false)
+})
+
+it('a driver with private fields gets stand-ins for the verbs that it lacks, and stays as it is', async () => {
+  const opened: QueueDriver[] = []
+  const backend = backendWith((driver) => {
+    opened.push(Object.assign(driver, { retry: undefined, finished: undefined }))
+    return driver
+  })
+  await using queue = new Queue('q', { backend })
+  await queue.enqueue(1, { id: 'a' })
+  expect(await queue.size()).toBe(1)
+  await expect(queue.retry('a')).rejects.toThrow(UnsupportedError)
+
+  const driver = openDriver(backend, 'q', OWNER)
+  expect(await driver.finished({ limit: 1 })).toEqual({ items: [], total: 0 })
+  expect([lacksVerb(driver, 'finished'), lacksVerb(driver, 'inspect')]).toEqual([true, false])
+  expect(opened.map(({ retry }) => retry)).toEqual([undefined, undefined])
+})

@@ -6,6 +6,8 @@ import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { readDetails } from '../../src/diagnosis/evidence.js'
+import { findingsOf } from '../../src/diagnosis/findings.js'
 import { bury, millrace, openStore } from '../cli/in-process.js'
 import { operatorOf } from '../http/routes/operator.js'
 import { expectStats, queueOn } from '../support/queues.js'
@@ -120,6 +122,18 @@ it('the command sets the bounds, and says how many dead letters they have delete
   expect(settings).toMatchObject({ retention: { maxDead: 1, deadMs: 14 * 86_400_000 }, history: { maxBytes: 5e6 } })
   expect((await millrace('status', url)).out).toMatch(/^q .* retention has deleted 2 dead letters$/m)
   expect((await millrace('configure', url, 'q', '--max-dead', 'none')).out).toMatch(/retention.maxDead +none +was 1/)
+})
+
+it.each([0, 1])('the diagnosis sees the deaths in a queue that stays at maxDead %i', async (maxDead) => {
+  const backend = memoryBackend()
+  const queue = queueOn(backend, { retention: { maxDead } }, 'q')
+  const driver = backend.open('q', { close: () => driver.close() })
+  await bury(queue, ['a'])
+  const before = { at: Date.now() - 2_000, stats: await queue.stats() }
+  await bury(queue, ['b', 'c', 'd'])
+  const after = { at: Date.now(), stats: await queue.stats() }
+  const findings = findingsOf('q', [before, after], await readDetails(driver, after))
+  expect(findings).toMatchObject([{ code: 'failing', severity: maxDead ? 'alarm' : 'warning' }])
 })
 
 it('the metrics count the deleted dead letters', async () => {

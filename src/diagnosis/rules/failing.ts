@@ -7,7 +7,7 @@ import { age, amount, count, countIs, MINUTE_MS } from '../words.js'
 import { type Facts, FEW } from './facts.js'
 
 export function failing(facts: Facts): Finding | undefined {
-  return dying(facts) ?? retrying(facts)
+  return dying(facts) ?? dyingUnkept(facts) ?? retrying(facts)
 }
 
 function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined {
@@ -25,6 +25,17 @@ function dying({ queue, now, stats, trend, deaths }: Facts): Finding | undefined
       text: 'Mend the cause, and then requeue the dead letters.',
       action: { verb: 'dead', queue, error: deaths.group },
     },
+  }
+}
+
+/** With `retention.maxDead` 0, or a short `deadMs`, only the totals show the deaths. */
+function dyingUnkept({ stats, trend }: Facts): Finding | undefined {
+  if (!trend || trend.died <= 0 || stats.dead > 0) return undefined
+  return {
+    code: 'failing',
+    severity: 'warning',
+    sentence: `${count(trend.died, 'message')} died just now, and the retention has deleted the dead letters.`,
+    remedy: { text: 'To see the cause, raise retention.maxDead or retention.deadMs with configure.' },
   }
 }
 

@@ -305,8 +305,14 @@ export const deadSettings = fc
   .tuple(settings, deadLimits)
   .map(([others, chosen]) => ({ ...others, ...chosen, maxDeliveries: 1 }))
 
+const enqueueDoomed = step('enqueue a message that expires at once', id, (player, chosen, by) => {
+  const batch = messages(player, [{ id: chosen, ttlMs: 1, whenExpired: 'dead-letter' }])
+  return player.change(by, (driver, token) => driver.enqueue(batch, token))
+})
+
 export const deadSteps = ofSteps(
   ...COMMON,
+  { weight: 16, arbitrary: enqueueDoomed },
   { weight: 6, arbitrary: claim },
   { weight: 8, arbitrary: settleBy(end.filter(({ kind }) => kind === 'dead-letter')) },
   { weight: 2, arbitrary: step('configure', deadLimits, (player, chosen, by) => player.driver(by).configure(chosen)) },

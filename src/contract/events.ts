@@ -21,7 +21,10 @@ export interface Summary extends Released {
   readonly lost: number
 }
 
-/** How a delivery ended. */
+/**
+ * How a delivery ended. `'lost'` means that the worker has lost its claim, for example because the lease ended. The message itself
+ * is not lost.
+ */
 export type SettledAs = 'acked' | 'requeued' | 'dead-lettered' | 'released' | 'cancelled' | 'lost'
 
 /** An attempt that failed, and what happens to the message. */

@@ -83,7 +83,7 @@ export interface SinkOptions {
   readonly killSignal?: AbortSignal
   /**
    * Called for every attempt that failed, with the whole error. When a batch fails, each of its messages is reported before it
-   * runs again alone. Default: a warning of the process, unless somebody listens to `source.events`.
+   * runs again alone. Default: a warning, which goes to the `onWarning` of the queue.
    */
   readonly onFailure?: (failure: Failure) => void
 }

@@ -42,7 +42,10 @@ const RULES = {
  * No other route does. The queues that hold workflows and schedules get status 403.
  *
  * The dashboard reads the store only while a browser tab or a scrape asks, and all of them share the reads: the counters of each queue
- * every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour.
+ * every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour. So a chart has a
+ * gap for each time in which nobody has asked.
+ *
+ * The page has a strict Content-Security-Policy, so no other page can show it in a frame.
  *
  * @example
  * ```ts

@@ -32,7 +32,7 @@ export type { EtcdOptions, EtcdTarget } from './target.js'
  * password.
  *
  * The server is first used by the first request. Requests reject with:
- * - `BackendUnavailableError` while the server cannot be reached, or has an error that may pass
+ * - `BackendUnavailableError` while the server cannot be reached, or has an error that may pass, such as the alarm `CORRUPT`
  * - `BackendError` if the server refuses, for example a wrong password, or a new message when its space is used up
  * - `StoreVersionError` if the queue has a later format, or an older one that `millrace/upgrade` has to convert
  *

@@ -36,7 +36,7 @@ export interface SlotPolicy {
   readonly overlap?: 'allow' | 'skip'
 }
 
-/** Give either `cron` or `everyMs`. A schedule of a workflow takes none of the options of a message. */
+/** Give either `cron` or `everyMs`. A schedule of a workflow takes `key` and `priority`, but no `headers` and no `ttlMs`. */
 export type ScheduleOptions = Timing & SlotPolicy & Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'ttlMs'>
 
 // Two names and an instant make the id of a slot, which may have 512 bytes.

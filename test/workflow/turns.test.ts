@@ -58,6 +58,22 @@ it('a run begins although the call for its ticket has failed', () =>
     expect([enqueues, await order.outcome('r')]).toEqual([2, { state: 'done', result: 'ran' }])
   }))
 
+it('a run does not take an offer that has lapsed, because another run has the place by then', () =>
+  inVirtualTime(async ({ backend: store, deploy, ticketsOf }) => {
+    let renewals = 0
+    const slow = (call: () => unknown) => wait(1_500).then(call)
+    const backend = viewOf(store, (verb, call) => (verb === 'renew' && ++renewals === 1 ? slow(call) : call()))
+    const order = new Workflow('lapsing', { backend, leaseMs: 1_000, limits: { maxRunning: 1 } })
+    deploy(order, (run) => run.waitFor('go'))
+    await order.start(null, { id: 'slow', priority: 1 })
+    await until(() => renewals)
+    await order.start(null, { id: 'r' })
+    await untilStep(order, 'go')
+    await wait(5_000)
+    expect(await order.status('slow')).toMatchObject({ queued: { reason: 'maxRunning' }, steps: [] })
+    expect(await ticketsOf(order)).toEqual({ queued: 1, placed: 1 })
+  }))
+
 it('a cancelled run that has stepped aside runs its undo only in a place', () =>
   inVirtualTime(async ({ flow, note, log }) => {
     const work = async (run: Run) => {

@@ -41,6 +41,20 @@ function casesWith(suffix: string, options: { readonly perKey?: { readonly concu
       await forgetRuns(order)
     },
 
+    async 'a run that replaces an ended one takes the same values again, before a worker has seen it'(world) {
+      const { flow, deploy, forgetRuns } = world
+      const order = flow<null, unknown>(undefined, options)
+      for (const value of [1, 2]) {
+        await order.start(null, AGAIN)
+        const answers = [await order.send('r', 'go', value), await order.post('r', 'vote', value, { id: 'v' })]
+        expect([...answers, await order.send('r', 'go', 0)]).toEqual(['sent', 'sent', 'duplicate'])
+        const stop = deploy(order, async (run) => [await run.waitFor('go'), await run.receive('vote')])
+        expect(await order.outcome('r')).toEqual({ state: 'done', result: [value, value] })
+        if (value === 1) await stop()
+      }
+      await forgetRuns(order)
+    },
+
     async 'a cancel ends an open run and the start that follows it'({ flow, forgetRuns }) {
       const order = flow<number, unknown>((run) => run.waitFor('go'), options)
       await order.start(1, AGAIN)

@@ -8,9 +8,10 @@ import type { CancelReply, Claim, QueueStats, RetryReply } from '../../src/contr
 import type { Finding } from '../../src/contract/finding.js'
 import type { Explanation, StoredDeadLetter, StoredMessage } from '../../src/contract/listings.js'
 import type { Enqueued, EnqueueInOptions, Outcome, RemoveOptions } from '../../src/contract/queue.js'
-import type { FailedGroups, RunRetry } from '../../src/diagnosis/failed-runs.js'
-import type { StepRetry } from '../../src/diagnosis/retry-step.js'
+import type { FailedGroups } from '../../src/diagnosis/failed-runs.js'
 import type * as answers from '../../src/http/dashboard/answers.js'
+import type { RunRetry } from '../../src/repair/retry-runs.js'
+import type { StepRetry } from '../../src/repair/retry-step.js'
 import type { RunState } from '../../src/workflow/index.js'
 
 /** @asType integer @minimum 1 @maximum 100 */

@@ -1,10 +1,10 @@
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, expect, it } from 'vitest'
-import { retryFailedRun } from '../../src/diagnosis/failed-runs.js'
-import { retryStep } from '../../src/diagnosis/retry-step.js'
 import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
 import { deferred } from '../../src/engine/async/deferred.js'
+import { retryFailedRun } from '../../src/repair/retry-runs.js'
+import { retryStep } from '../../src/repair/retry-step.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 import { shop, workOn } from './shop.js'
 

@@ -4,11 +4,11 @@
 
 import type { Command } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
-import { retryFailedRun } from '../../diagnosis/failed-runs.js'
 import { onWorkflow } from '../../diagnosis/open.js'
-import { retryStep, type StepRetry } from '../../diagnosis/retry-step.js'
 import type { Backend, CancelReply, Queue, RetryReply } from '../../index.js'
 import { retryInFreeRoom } from '../../queue/dead-scan.js'
+import { retryFailedRun } from '../../repair/retry-runs.js'
+import { retryStep, type StepRetry } from '../../repair/retry-step.js'
 import { idVerb, queueVerb } from '../arguments.js'
 import { maskNotes, type OutputOptions, print } from '../output.js'
 import { type OpenedQueue, onMessageOrRun, onQueue } from '../store.js'

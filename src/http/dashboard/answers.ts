@@ -6,8 +6,8 @@
  */
 import type { Explanation, LogLine, QueueStats, SharedSettings, StoredFinished } from '../../contract/driver.js'
 import type { Advice, Finding, WorkflowFinding } from '../../contract/finding.js'
-import type { RetryCounts } from '../../diagnosis/failed-runs.js'
 import type { StepPage } from '../../diagnosis/steps.js'
+import type { RetryCounts } from '../../repair/retry-runs.js'
 import type { ListedSchedule, RunStatus, RunSummary } from '../../workflow/index.js'
 
 /** `GET /queues` */

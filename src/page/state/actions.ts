@@ -1,9 +1,9 @@
 /** The changes that the page can make. Each reports what the server has answered, and then all views read again. */
 
 import type { ValueAction } from '../../contract/finding.js'
-import type { RunRetry } from '../../diagnosis/failed-runs.js'
 import { describeRetries } from '../../diagnosis/words.js'
 import type { DeadStep, RetryRunsStep } from '../../http/dashboard/answers.js'
+import type { RunRetry } from '../../repair/retry-runs.js'
 import { links, urlOf } from '../text/address.js'
 import { sentence } from '../text/format.js'
 import type { Label } from '../text/labels.js'

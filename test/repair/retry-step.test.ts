@@ -1,8 +1,8 @@
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, expect, it } from 'vitest'
-import { retryStep } from '../../src/diagnosis/retry-step.js'
+import { retryStep } from '../../src/repair/retry-step.js'
+import { shop } from '../diagnosis/shop.js'
 import { onFakeClock, pass } from '../support/fake-clock.js'
-import { shop } from './shop.js'
 
 aroundEach(onFakeClock)
 

@@ -1,20 +1,20 @@
 /**
  * Runs the open work of a run again now. The command and the page share it.
  *
- * A step that has ended cannot run again, because the function of the run has gone on with its result. `failed-runs.ts`
+ * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
  * retries a run that has failed.
  */
 import type { Backend } from '../contract/driver.js'
 import { WORKFLOW } from '../contract/names.js'
 import { name as nameRule } from '../contract/options.js'
 import { shellWord } from '../contract/safe-text.js'
+import { onRecords, onWorkflow, openQueue } from '../diagnosis/open.js'
+import { count } from '../diagnosis/words.js'
 import { readRecord } from '../workflow/reading/read-record.js'
 import { BATCH_SIZE } from '../workflow/records.js'
 import { unreported } from '../workflow/steps/checks.js'
 import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/stored/record.js'
 import { hasMessages, isOver, type Step } from '../workflow/stored/step.js'
-import { onRecords, onWorkflow, openQueue } from './open.js'
-import { count } from './words.js'
 
 /**
  * The messages and child runs that one retry of a step makes ready, also in the command. The oldest come first.

@@ -28,6 +28,11 @@ interface QueueScene {
   readonly afterMs?: number
 }
 
+interface WorkflowScene {
+  readonly runs?: number
+  readonly limits?: { maxRunning: number }
+}
+
 const OF_A_QUEUE: Record<FindingCode, Scene> = {
   'no-consumer': onQueue({ messages: 12 }),
   'falling-behind': onQueue({ messages: 1, everyMs: 100, handler: () => pause(500) }),
@@ -40,13 +45,11 @@ const OF_A_QUEUE: Record<FindingCode, Scene> = {
 }
 
 const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
-  'no-consumer': onWorkflow(),
-  stuck: onWorkflow(
-    (run) => run.sleep('cool-off', 15_000),
-    (run) => run.do('ship', () => 'shipped'),
-  ),
-  failing: onWorkflow(fail),
-  waiting: onWorkflow((run) => run.waitFor('approval')),
+  'no-consumer': onWorkflow([]),
+  stuck: onWorkflow([(run) => run.sleep('cool-off', 15_000), (run) => run.do('ship', () => 'shipped')]),
+  failing: onWorkflow([fail]),
+  waiting: onWorkflow([(run) => run.waitFor('approval')]),
+  limited: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 4, limits: { maxRunning: 1 } }),
 }
 
 export async function findingsPage(): Promise<ReferencePage> {
@@ -99,11 +102,11 @@ function onQueue({ options, messages, isPaused, everyMs, handler, afterMs = 15_0
 }
 
 /** Each version of the function is deployed 10 s after the one before. */
-function onWorkflow(...versions: ((run: Run) => Promise<unknown>)[]): Scene {
+function onWorkflow(versions: ((run: Run) => Promise<unknown>)[], { runs = 1, ...options }: WorkflowScene = {}): Scene {
   return async () => {
     const backend = memoryBackend()
-    const workflow = new Workflow<null, unknown>('checkout', { backend, ...quiet })
-    await workflow.start(null, { id: 'order-7' })
+    const workflow = new Workflow<null, unknown>('checkout', { backend, ...quiet, ...options })
+    for (let n = 1; n <= runs; n++) await workflow.start(null, { id: `order-${n}` })
     for (const version of versions) {
       const deploy = new AbortController()
       await Promise.all([workflow.work(version, { signal: deploy.signal }), pause(10_000).then(() => deploy.abort())])

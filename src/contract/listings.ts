@@ -201,7 +201,8 @@ export type StoredOutcome =
   | { readonly state: 'unknown' }
 
 /**
- * Where a message is, and why. `lastError` says why its last attempt failed. Instants are epoch milliseconds.
+ * Where a message is, and why. `lastError` says why its last attempt failed. `attempt` is the attempt that is under way
+ * or comes next, and `cursor` is the last stored value of `delivery.advance()`. Instants are epoch milliseconds.
  *
  * - `'ready'`: it waits for a consumer, behind `ahead` other messages. In a queue with `perKey`, these are of the same key.
  *   PostgreSQL counts up to 10,000, and sets `hasMoreAhead` if there are more.

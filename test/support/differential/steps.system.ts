@@ -310,13 +310,18 @@ const enqueueDoomed = step('enqueue a message that expires at once', id, (player
   return player.change(by, (driver, token) => driver.enqueue(batch, token))
 })
 
-export const deadSteps = ofSteps(
+const laterDeadSteps = ofSteps(
   ...COMMON,
-  { weight: 16, arbitrary: enqueueDoomed },
+  { weight: 8, arbitrary: enqueueDoomed },
   { weight: 6, arbitrary: claim },
   { weight: 8, arbitrary: settleBy(end.filter(({ kind }) => kind === 'dead-letter')) },
   { weight: 2, arbitrary: step('configure', deadLimits, (player, chosen, by) => player.driver(by).configure(chosen)) },
 )
+
+/** Each sequence begins with some deaths, so that a short one reaches the bound too. */
+export const deadSteps = fc
+  .tuple(fc.array(enqueueDoomed, { minLength: 4, maxLength: 4 }), laterDeadSteps)
+  .map((parts) => parts.flat())
 
 /** Stores differ in what they add to the size of a finished message. Half of this is more than they add to a whole history. */
 const LARGE = 100_000

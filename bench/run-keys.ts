@@ -15,7 +15,8 @@ import { scaled } from './trial.js'
 
 const QUEUED = scaled(100_000)
 const STARTS = scaled(2_000)
-const AT_ONCE = 100
+/** So both contenders change as many keys in one call. With more, the ten keys would share their writes. */
+const AT_ONCE = 10
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-run-keys-'))
 const [redis, postgres] = await Promise.all([startRedis(), startPostgres({ settings: { synchronous_commit: 'off' } })])
@@ -29,16 +30,16 @@ const STORES: Record<string, (keys: number) => Backend> = {
 function withKeys(backend: Backend, name: string, keys: number): Contender {
   const workflow = new Workflow(name, { backend, perKey: { concurrency: 1 } })
   let started = 0
-  const start = async (count: number): Promise<void> => {
-    for (let done = 0; done < count; done += AT_ONCE) {
-      const length = Math.min(AT_ONCE, count - done)
+  const start = async (count: number, atOnce: number): Promise<void> => {
+    for (let done = 0; done < count; done += atOnce) {
+      const length = Math.min(atOnce, count - done)
       await Promise.all(Array.from({ length }, () => workflow.start(null, { key: `customer-${started++ % keys}` })))
     }
   }
   return {
     name,
-    setUp: () => start(QUEUED),
-    run: () => timed(STARTS, () => start(STARTS)),
+    setUp: () => start(QUEUED, 500),
+    run: () => timed(STARTS, () => start(STARTS, AT_ONCE)),
     tearDown: () => backend.close(),
   }
 }

@@ -98,7 +98,7 @@ async function shootShop(): Promise<void> {
   rmSync(folder, { recursive: true })
 }
 
-/** The picture ends below the troubled queues. */
+/** The picture ends above the healthy queues. */
 async function shootForReadme(page: Page): Promise<void> {
   const others = await page.getByRole('region', { name: 'Other queues' }).boundingBox()
   const clip = { x: 0, y: 0, width: WIDTHS.wide, height: Math.floor(others?.y ?? 900) - 1 }

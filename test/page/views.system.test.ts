@@ -413,7 +413,7 @@ describe.each([
     await queue.enqueue(5)
     await network.accept()
     await tab.lists(ready, ['5'])
-    expect(await tab.get('alert').count()).toBe(0)
+    await tab.lists(tab.get('alert'), [])
   })
 })
 

@@ -47,7 +47,7 @@ describe.each(['main.mts', 'main.cts'])('in %s', (name) => {
     const names = hints.map(({ start, length }) => PROGRAM.slice(start, start + length))
 
     expect(editor.getSemanticDiagnostics(file).map(({ messageText }) => messageText)).toEqual([])
-    expect([...new Set(names)].sort()).toEqual(['Claim', 'MAX_PRIORITY'])
+    expect([...new Set(names)].sort()).toEqual(['MAX_PRIORITY', 'type Claim'])
   })
 })
 

@@ -97,9 +97,7 @@ it('lists each page of the docs in the sidebar and in llms.txt, whose links lead
   const [sidebar] = /<aside class="VPSidebar.*?<\/aside>/s.exec(read('index.html'))
 
   expect(paths.filter((path) => !listed.includes(path))).toEqual([])
-  expect(
-    paths.filter((path) => !sidebar.includes(`"${BASE}${path.replace(/index\.md$/, '').replace(/md$/, 'html')}"`)),
-  ).toEqual([])
+  expect(paths.filter((path) => !sidebar.includes(`"${BASE}${path.replace(/md$/, 'html')}"`))).toEqual([])
   expect(listed.filter((path) => !read(path).startsWith('# '))).toEqual([])
 })
 

@@ -47,6 +47,17 @@ it('a delay and the wait for a turn do not count for timeoutMs, and run.now() be
     expect(await order.outcome('b')).toMatchObject({ result: until + 2 * HOUR })
   }))
 
+it.each([false, true])('a place that is freed before the rate allows a run is used then, with perKey: %s', (perKey) =>
+  inVirtualTime(async ({ flow }) => {
+    const limit = perKey ? { perKey: { concurrency: 1 } } : { limits: { maxRunning: 1 } }
+    const options = { ...limit, rate: { limit: 1, perMs: 200_000, perKey }, checkMs: DAY }
+    const order = flow((run) => run.sleep('nap', 100_000), options)
+    for (const id of ['a', 'b']) await order.start(null, { id, key: 'k' })
+    await order.outcome('b', { timeoutMs: HOUR })
+    expect((await order.status('b'))?.startedAt).toBe(200_000)
+  }),
+)
+
 it('a run begins although the call for its ticket has failed', () =>
   inVirtualTime(async ({ backend: store, flow }) => {
     const order = flow(async () => 'ran')

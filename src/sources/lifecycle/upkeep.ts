@@ -26,12 +26,14 @@ const MAX_BACKOFF_MS = 1_000
 export function runStep<T>(queue: QueueStore, work: (queue: QueueStore, moved: number) => T, limit?: number): T {
   const moved = doWhatIsDue(queue, limit)
   const wasHeldBack = isHeldBack(queue)
-  const { deaths } = queue.counters
+  const { deaths, claimed } = queue.counters
   const reply = work(queue, moved)
   if (queue.counters.deaths > deaths) onDeaths(queue, queue.counters.deaths - deaths)
   const { changes } = queue
+  // Consumers that have waited for the end of a claim must now wait for the rate instead.
+  const mayOpenLater = queue.settings.rate !== null && queue.counters.claimed < claimed
   if (!isHeldBack(queue)) changes.isReady ||= wasHeldBack && queue.counters.ready > 0
-  else if (changes.isReady) {
+  else if (changes.isReady || mayOpenLater) {
     changes.isReady = false
     changes.dueAt = Math.min(changes.dueAt, nextDueAtOf(queue))
   }

@@ -27,8 +27,7 @@ const MEASURES: readonly Measure[] = [
 
 /** One table per quantity that the samples carry: median, spread over the rounds, ratio to the baseline. */
 export function formatScenario(scenario: Scenario, samples: Samples): string {
-  const measures = MEASURES.filter((measure) => measure !== CPU || !scenario.isSideBySide)
-  const tables = [...measures, ...amountsOf(samples)].flatMap(({ title, of }) => {
+  const tables = [...MEASURES, ...amountsOf(samples)].flatMap(({ title, of }) => {
     const values = new Map(
       [...samples].map(([name, own]) => [name, valuesOf(own, of)] as const).filter(([, own]) => own.length > 0),
     )

@@ -69,8 +69,7 @@ async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
   }
 }
 
-async function runRound({ contenders, staysWarm, isSideBySide }: Scenario): Promise<[name: string, sample: Sample][]> {
-  if (isSideBySide) return Promise.all(contenders.map(async ({ name, run }) => [name, await run()]))
+async function runRound({ contenders, staysWarm }: Scenario): Promise<[name: string, sample: Sample][]> {
   const round: [string, Sample][] = []
   for (const { name, run } of contenders) {
     // Otherwise a contender pays for the garbage of the one before. `npm run bench` sets --expose-gc.

@@ -44,8 +44,6 @@ export interface Scenario {
    * it. So a short run would measure the compiler.
    */
   readonly staysWarm?: boolean
-  /** Runs the contenders of a round at once, for work that mostly waits. The report then has no processor time. */
-  readonly isSideBySide?: boolean
 }
 
 export interface Bench {

@@ -18,7 +18,7 @@ interface Load extends Flow {
   readonly times: number
 }
 
-const CHAIN: Load = { shape: 'chain', size: 20, workMs: 0, atOnce: 1, times: 1 }
+const CHAIN: Load = { shape: 'chain', size: 20, atOnce: 1, times: 1 }
 
 installPeers()
 installServers()
@@ -43,36 +43,31 @@ async function measure(product: Product, { atOnce, times, ...flow }: Load): Prom
 }
 
 function beside(title: string, load: Load): Scenario {
-  const { shape, workMs, atOnce } = load
   return {
     title,
     baseline: 'millrace run.do',
     contenders: products.map((product) => ({ name: product.name, run: () => measure(product, load) })),
-    rounds: workMs > 0 ? 1 : 3,
+    rounds: 3,
     isCold: true,
     staysWarm: true,
-    isSideBySide: workMs > 0 && shape === 'chain' && atOnce === 1,
   }
 }
 
-function agents(title: string, workMs: number): Scenario {
-  const contenders = [50, 200].map((turns) => ({
-    name: `${turns} turns`,
-    run: () => trafficOfAgent(scaled(turns), workMs),
-  }))
-  return { title, baseline: '50 turns', contenders, rounds: 1, isCold: true, isSideBySide: true }
+const AGENT: Scenario = {
+  title: 'an agent',
+  baseline: '50 turns',
+  contenders: [50, 200].map((turns) => ({ name: `${turns} turns`, run: () => trafficOfAgent(scaled(turns)) })),
+  rounds: 1,
+  isCold: true,
 }
 
-function scenariosWith(work: string, workMs: number): Scenario[] {
-  const chain = { ...CHAIN, workMs }
-  return [
-    beside(`${work}: a short chain, of 20 steps`, { ...chain, times: workMs > 0 ? 1 : scaled(25) }),
-    beside(`${work}: 50 chains of 20 steps at once`, { ...chain, atOnce: scaled(LANES) }),
-    beside(`${work}: a long chain, of 1 000 steps`, { ...chain, size: scaled(1_000) }),
-    beside(`${work}: 1 000 children`, { ...chain, shape: 'fan', size: scaled(1_000) }),
-    agents(`${work}: an agent`, workMs),
-  ]
-}
+const scenarios = [
+  beside('a short chain, of 20 steps', { ...CHAIN, times: scaled(25) }),
+  beside('50 chains of 20 steps at once', { ...CHAIN, atOnce: scaled(LANES) }),
+  beside('a long chain, of 1,000 steps', { ...CHAIN, size: scaled(1_000) }),
+  beside('1,000 children', { ...CHAIN, shape: 'fan', size: scaled(1_000) }),
+  AGENT,
+]
 
 // The workers stay for all scenarios, so one warm-up is enough.
 for (const product of products) await warm(10, (atOnce) => measure(product, { ...CHAIN, atOnce }))
@@ -83,10 +78,10 @@ await runBench({
   durability: 'none: Redis has no persistence, and PostgreSQL no fsync',
   packages: ['millrace', 'bullmq', 'ioredis', '@dbos-inc/dbos-sdk', 'openworkflow'],
   notes: [
-    `An operation is a step. An empty step does nothing, and a slow one takes 100 ms. ${LANES} steps work at once.`,
+    `An operation is a step, which adds 1 to a number. ${LANES} steps work at once.`,
     `PostgreSQL ${await postgres.version()}.`,
   ],
-  scenarios: chosen([...scenariosWith('empty', 0), ...scenariosWith('slow', 100)]),
+  scenarios: chosen(scenarios),
 })
 await Promise.all(products.map((product) => product.close()))
 await postgres.stop()

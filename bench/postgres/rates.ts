@@ -16,6 +16,11 @@ export const QUEUES = [
   'graphile-worker with batches',
 ] as const
 const DURABLE = ['millrace run.do', 'millrace run.step', 'DBOS'] as const
+const DURABLE_SHAPES: readonly Shape[] = [
+  { processes: 1, lanes: 1 },
+  { processes: 1, lanes: 10 },
+  { processes: 4, lanes: 10 },
+]
 
 export function rateScenarios(workers: Workers): Scenario[] {
   const warmed = new Set<ProductName>()
@@ -45,14 +50,10 @@ export function rateScenarios(workers: Workers): Scenario[] {
   }
 
   return [
-    ...shapesWith(1, 10, 100).map((shape) => beside('matrix', QUEUES, shape)),
-    ...shapesWith(10, 100).map((shape) => beside('a tenth failing', QUEUES, { ...shape, failsEach: 10 })),
-    ...shapesWith(1, 10, 100).map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
+    ...[1, 4].flatMap((processes) => [1, 10, 100].map((lanes) => beside('matrix', QUEUES, { processes, lanes }))),
+    beside('a tenth failing', QUEUES, { processes: 1, lanes: 10, failsEach: 10 }),
+    ...DURABLE_SHAPES.map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
   ]
-}
-
-function shapesWith(...counts: number[]): Shape[] {
-  return [1, 4].flatMap((processes) => counts.map((lanes) => ({ processes, lanes })))
 }
 
 export function snapshotScenarios(workers: Workers, minutes: number): Scenario[] {

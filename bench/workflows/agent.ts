@@ -1,7 +1,6 @@
 /** The bytes that one run of an agent moves to and from Redis. Each turn has a reply of 8 kB, and then four tools at once. */
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { redisBackend } from 'millrace/redis'
 import { type Run, Workflow } from 'millrace/workflow'
 import { numberIn } from '../../test/support/servers/redis-info.js'
@@ -13,27 +12,26 @@ const REPLY_BYTES = 8_000
 const TOOL_BYTES = 200
 const TOOLS = 4
 
-async function answer(bytes: number, workMs: number): Promise<string> {
-  if (workMs > 0) await sleep(workMs)
+async function answer(bytes: number): Promise<string> {
   return randomBytes(bytes / 2).toString('hex')
 }
 
 /** Fulfils with the length of the conversation. */
-async function converse(run: Run, turns: number, workMs: number): Promise<number> {
+async function converse(run: Run, turns: number): Promise<number> {
   const texts: string[] = []
   for (let turn = 0; turn < turns; turn += 1) {
-    texts.push(await run.do('model', () => answer(REPLY_BYTES, workMs)))
-    texts.push(...(await Promise.all(numbers(TOOLS).map(() => run.do('tool', () => answer(TOOL_BYTES, workMs))))))
+    texts.push(await run.do('model', () => answer(REPLY_BYTES)))
+    texts.push(...(await Promise.all(numbers(TOOLS).map(() => run.do('tool', () => answer(TOOL_BYTES))))))
   }
   return texts.join('').length
 }
 
-export async function trafficOfAgent(turns: number, workMs: number): Promise<Sample> {
+export async function trafficOfAgent(turns: number): Promise<Sample> {
   const server = await Server.start()
   const backend = redisBackend({ ...server.address })
   const agent = new Workflow<number, number>('agent', { backend })
   const stop = new AbortController()
-  const working = agent.work((run, count) => converse(run, count, workMs), { signal: stop.signal })
+  const working = agent.work((run, count) => converse(run, count), { signal: stop.signal })
   const runAgent = async (count: number) => agent.outcome((await agent.start(count)).id)
   // The first run loads the script, whose bytes would flatter the ratio.
   await runAgent(1)

@@ -1,7 +1,7 @@
 /** The flows as trees of jobs in BullMQ. It keeps nothing of finished steps. */
 import { importPeer } from '../peers.js'
 import { Server } from '../redis/server.js'
-import { Callers, type Flow, LANES, newWork, numbers, type Product, sum } from './flows.js'
+import { addOne, Callers, type Flow, LANES, numbers, type Product, sum } from './flows.js'
 
 /** The part of BullMQ that the bench uses. */
 interface Bullmq {
@@ -28,10 +28,10 @@ interface Job<D = unknown> {
 
 const opts = { removeOnComplete: true }
 
-function treeOf({ shape, size, workMs }: Flow, caller: number): Node {
+function treeOf({ shape, size }: Flow, caller: number): Node {
   const step = { name: 'step', queueName: 'steps', opts }
-  const leaf = (value: number): Node => ({ ...step, data: { value, workMs } })
-  const link = (child: Node): Node => ({ ...step, data: { workMs }, children: [child] })
+  const leaf = (value: number): Node => ({ ...step, data: { value } })
+  const link = (child: Node): Node => ({ ...step, data: {}, children: [child] })
   const children = shape === 'fan' ? numbers(size).map(leaf) : [numbers(size - 1).reduce(link, leaf(0))]
   return { name: 'parent', queueName: 'parents', data: caller, opts, children }
 }
@@ -46,9 +46,7 @@ export async function openBullmq(): Promise<Product | undefined> {
   const server = await Server.start()
   const connection = { ...server.address, maxRetriesPerRequest: null }
   const callers = new Callers()
-  const addOne = newWork()
-  const step = async (job: Job<{ value?: number; workMs: number }>) =>
-    addOne(job.data.value ?? (await sumOfChildren(job)), job.data.workMs)
+  const step = async (job: Job<{ value?: number }>) => addOne(job.data.value ?? (await sumOfChildren(job)))
   const parent = async (job: Job<number>) => callers.answer(job.data, await sumOfChildren(job))
   const producer = new library.FlowProducer({ connection })
   const workers = [

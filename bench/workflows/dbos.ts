@@ -1,6 +1,6 @@
 /** The flows in DBOS. The caller runs the function itself, without a queue. */
 import { importPeer } from '../peers.js'
-import { type Flow, newWork, type Product, play } from './flows.js'
+import { addOne, type Flow, type Product, play } from './flows.js'
 
 /** The part of DBOS that the bench uses. */
 export interface Dbos {
@@ -15,8 +15,7 @@ export async function openDbos(systemDatabaseUrl: string): Promise<Product | und
   const dbos = (await importPeer<Record<'DBOS', Dbos>>('@dbos-inc/dbos-sdk'))?.DBOS
   if (!dbos) return undefined
   dbos.setConfig({ name: 'bench', systemDatabaseUrl, logLevel: 'error' })
-  const addOne = newWork()
-  const work = (flow: Flow) => play(flow, (name, value) => dbos.runStep(() => addOne(value, flow.workMs), { name }))
+  const work = (flow: Flow) => play(flow, (name, value) => dbos.runStep(() => addOne(value), { name }))
   const run = dbos.registerWorkflow(work, { name: 'flow' })
   await dbos.launch()
   return { name: 'DBOS', run: (flow) => run(flow), close: () => dbos.shutdown() }

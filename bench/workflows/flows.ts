@@ -1,7 +1,5 @@
 /** The flows that all contenders run, and the work of their steps. */
 import assert from 'node:assert/strict'
-import { setTimeout as sleep } from 'node:timers/promises'
-import PQueue from 'p-queue'
 
 export const LANES = 50
 
@@ -9,8 +7,6 @@ export interface Flow {
   /** `'fan'`: each child adds 1 to its number, and the parent sums them up. `'chain'`: each step adds 1 to the last result. */
   readonly shape: 'fan' | 'chain'
   readonly size: number
-  /** How long the work of each step takes. */
-  readonly workMs: number
 }
 
 /** A contender whose workers run. */
@@ -31,15 +27,8 @@ export async function runChecked(product: Product, flow: Flow): Promise<void> {
   assert.equal(await product.run(flow), shape === 'fan' ? sum(numbers(size)) + size : size, product.name)
 }
 
-type AddOne = (value: number, workMs: number) => Promise<number>
-
-/** The work of one contender. It has lanes of its own, because no contender bounds the parallel closures of one run. */
-export function newWork(): AddOne {
-  const lanes = new PQueue({ concurrency: LANES })
-  return async (value, workMs) => {
-    if (workMs > 0) await lanes.add(() => sleep(workMs))
-    return value + 1
-  }
+export async function addOne(value: number): Promise<number> {
+  return value + 1
 }
 
 /** The function of a workflow, with the contender's own kind of step. */

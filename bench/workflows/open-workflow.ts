@@ -1,6 +1,6 @@
 /** The flows in OpenWorkflow on PostgreSQL, without its polls. Otherwise a short chain would measure only their pauses. */
 import { importPeer } from '../peers.js'
-import { Callers, type Flow, newWork, type Product, play } from './flows.js'
+import { addOne, Callers, type Flow, type Product, play } from './flows.js'
 
 interface Stoppable {
   stop(): Promise<void>
@@ -23,7 +23,7 @@ interface Library {
       work: (context: Context) => Promise<number>,
     ): { run(input: Input): Promise<unknown> }
     /** A tick claims one run, begins it, and fulfils with the number of its claims. */
-    newWorker(): Stoppable & { tick(): Promise<number> }
+    addOneer(): Stoppable & { tick(): Promise<number> }
   }
 }
 
@@ -38,16 +38,15 @@ export async function openOpenWorkflow(url: string): Promise<Product | undefined
   const backend = await postgres.BackendPostgres.connect(url)
   const client = new library.OpenWorkflow({ backend })
   const callers = new Callers()
-  const addOne = newWork()
   const workflow = client.defineWorkflow({ name: 'flow' }, async ({ input, step }) => {
-    const result = await play(input, (name, value) => step.run({ name }, () => addOne(value, input.workMs)))
+    const result = await play(input, (name, value) => step.run({ name }, () => addOne(value)))
     return callers.answer(input.caller, result)
   })
   const workers: Stoppable[] = []
 
   async function start(input: Input): Promise<void> {
     await workflow.run(input)
-    const worker = client.newWorker()
+    const worker = client.addOneer()
     workers.push(worker)
     for (let claims = 0; claims === 0; ) claims = await worker.tick()
   }

@@ -20,6 +20,8 @@ export const WORKFLOW = '@workflow/'
 export const TURNS = '@turns/'
 export const STEP = '@step/'
 export const RUN = '@run/'
+/** The messages of closures that have outlived their activation. A delayed one is the lease of such closures. */
+export const ATTEMPTS = `${RUN}attempts/`
 /** The header of a step. Its value is the id of the run. */
 export const RUN_HEADER = 'millrace-run'
 

@@ -11,7 +11,7 @@
  *   comparing.ts  compares the messages of both sides
  */
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { TURNS, topicOf } from '../contract/names.js'
+import { ATTEMPTS, TURNS, topicOf, WORKFLOW } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
 import { Comparison, type Difference, withoutPromoted } from './comparing.js'
 import { copySettings, haveSamePauses, haveSameSettings, keepingDeadLetters } from './settings.js'
@@ -99,11 +99,19 @@ async function readQueues(backend: Backend): Promise<Queues> {
 
 async function checkSource(from: Side, { now, hasInbox }: ExportedQueue): Promise<void> {
   const queue = `the queue ${shellWord(from.name)} of the source`
-  for await (const claims of from.pages(['claimed'])) {
-    const leasesMs = claims.map(({ dueAt = 0 }) => dueAt - now)
-    const leftMs = Math.max(...leasesMs.filter((ms) => ms < PLACE_MS || !from.name.startsWith(TURNS)))
+  const refuseLive = (work: string, leases: readonly ExportedMessage[]): void => {
+    const leftMs = Math.max(...leases.map(({ dueAt = 0 }) => dueAt - now))
     const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
-    if (leftMs > 0) throw new Error(`${queue} has a live claim. ${advice}`)
+    if (leftMs > 0) throw new Error(`${queue} has ${work}. ${advice}`)
+  }
+  const isFar = ({ dueAt = 0 }: ExportedMessage): boolean => dueAt - now >= PLACE_MS
+  for await (const claims of from.pages(['claimed']))
+    refuseLive('a live claim', from.name.startsWith(TURNS) ? claims.filter((claim) => !isFar(claim)) : claims)
+  for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
+    const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
+    refuseLive('a step at work', leases)
+    // The histories of all runs follow.
+    if (delayed.some(isFar)) break
   }
   if (!hasInbox) return
   const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'

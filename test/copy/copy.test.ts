@@ -4,10 +4,12 @@ import { type Backend, Queue } from 'millrace'
 import type { ExportedMessage, QueueDriver } from 'millrace/driver'
 import { sqliteBackend } from 'millrace/sqlite'
 import { faultyBackend } from 'millrace/testing'
+import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { copyStore } from '../../src/copy/copy.js'
 import { bury, messagesOf, millrace, openStore } from '../cli/in-process.js'
 import { DriverClient } from '../support/driver-client.js'
+import { gate, until } from '../support/wait.js'
 import { contentOf, DAY_MS, exported, fillShop, LONG_AGO } from './shop.js'
 
 async function openStores() {
@@ -77,6 +79,27 @@ describe('a copy refuses', () => {
     expect(await copy()).toEqual(refusal('the queue q of the source has a live claim. Stop its workers'))
     expect(existsSync(`${folder}/to.db`)).toBe(false)
     await delivery?.release()
+    expect(await copy()).toMatchObject({ code: 0 })
+  })
+
+  it('a source with a long closure at work, which holds no claim', async () => {
+    const { backend, copy } = await openStores()
+    const workflow = new Workflow('slow', { backend })
+    const records = new DriverClient(backend, '@workflow/slow').driver
+    const [begun, finished, stop] = [gate(), gate(), new AbortController()]
+    const wait = () => {
+      begun.open()
+      return finished.promise
+    }
+    const working = workflow.work((run) => run.do('wait', wait), { signal: stop.signal })
+    const { id } = await workflow.start(null)
+    await begun.promise
+    await until('the closure goes on without a claim', async () => (await records.stats()).claimed === 0)
+    expect(await copy()).toEqual(refusal('the queue @workflow/slow of the source has a step at work. Stop its workers'))
+    finished.open()
+    await workflow.outcome(id)
+    stop.abort()
+    await working
     expect(await copy()).toMatchObject({ code: 0 })
   })
 

@@ -105,6 +105,15 @@ groups:
           summary: Queue {{ $labels.queue }} uses 90 % of a limit, or more.
           description: Start more workers, or raise the limit.
 
+      - alert: MillraceDeadLettersDeleted
+        expr: max by (job, queue) (increase(millrace_queue_trimmed_total[10m])) > 0
+        for: 15m
+        labels:
+          severity: info
+        annotations:
+          summary: The retention of queue {{ $labels.queue }} keeps deleting dead letters.
+          description: Mend the cause of the failures, and requeue the dead letters that you still need.
+
       - alert: MillracePaused
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="paused", severity!="note"}[2m]))
         for: 1h

@@ -51,6 +51,7 @@ const finding = (code: string, severity: string) =>
 const ofWorkflow = (code: string, severity: string) =>
   `millrace_workflow_findings{workflow="w", code="${code}", severity="${severity}"}`
 const STORE_UP = 'millrace_store_up{store="redis"}'
+const TRIMMED = 'millrace_queue_trimmed_total{queue="q"}'
 
 /** Each alert, its minutes, a series that raises it, and one that does not. */
 const TROUBLES: readonly [alert: string, minutes: number, bad: [string, string], good: [string, string]][] = [
@@ -69,6 +70,8 @@ const TROUBLES: readonly [alert: string, minutes: number, bad: [string, string],
   ['MillraceStuck', 5, [finding('stuck', 'warning'), '1'], [finding('stuck', 'note'), '1']],
   ['MillraceFailing', 5, [finding('failing', 'warning'), '1'], [finding('failing', 'note'), '1']],
   ['MillraceNearlyFull', 5, [finding('nearly-full', 'warning'), '1'], [finding('limited', 'note'), '1']],
+  // A counter shows its first increase after a minute.
+  ['MillraceDeadLettersDeleted', 16, [TRIMMED, '0+1x20'], [TRIMMED, '3']],
   ['MillracePaused', 60, [finding('paused', 'warning'), '1'], [finding('paused', 'note'), '1']],
   ['MillraceWorkflowInTrouble', 5, [ofWorkflow('stuck', 'alarm'), '1'], [ofWorkflow('waiting', 'note'), '1']],
 ]

@@ -73,9 +73,12 @@ export interface OpenedQueue {
 
 type QueueWork = (opened: OpenedQueue) => Promise<void>
 
+/** Ends the error for a missing queue, in a verb that also takes a workflow. */
+export const WORKFLOW_HINT = `. For a workflow, write ${WORKFLOW}NAME`
+
 /** Runs `work` on a queue. Throws if the queue does not exist. */
-export function onQueue(url: string, name: string, work: QueueWork): Promise<void> {
-  return onBackend(url, async (backend) => work(await openExisting(backend, name)))
+export function onQueue(url: string, name: string, work: QueueWork, hint?: string): Promise<void> {
+  return onBackend(url, async (backend) => work(await openExisting(backend, name, hint)))
 }
 
 /** Runs `onRun` if the name is that of a workflow, and no queue of that name has the id. Otherwise acts as `onQueue`. */
@@ -97,8 +100,8 @@ export function onMessageOrRun(
   })
 }
 
-async function openExisting(backend: Backend, name: string): Promise<OpenedQueue> {
-  await checkQueue(backend, name)
+async function openExisting(backend: Backend, name: string, hint?: string): Promise<OpenedQueue> {
+  await checkQueue(backend, name, hint)
   return { backend, ...(await openQueue(backend, name)) }
 }
 

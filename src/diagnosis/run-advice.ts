@@ -152,7 +152,7 @@ export function describeQueued({ reason, until, ahead }: Queued, key: string | u
     maxRunning: 'the workflow has all the places that maxRunning allows',
     rate: `the rate lets the next run begin ${next}`,
   }
-  return [`is queued, because ${causes[reason]}.${before}`, 'Wait, or raise that limit.']
+  return [`is queued, because ${causes[reason]}.${before}`, 'Wait, or raise that limit with millrace configure.']
 }
 
 async function followStep(search: Search, workflow: string, run: string, status: StepStatus): Promise<Wait> {

@@ -7,7 +7,7 @@ import { onDriver, onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, SettingChanges } from '../../index.js'
 import { verb } from '../arguments.js'
 import { type OutputOptions, print, table } from '../output.js'
-import { type OpenedQueue, onBackend, onQueue } from '../store.js'
+import { type OpenedQueue, onBackend, onQueue, WORKFLOW_HINT } from '../store.js'
 import { exactOperand, milliseconds, wholeNumber } from '../values.js'
 import { workflowNamed } from './runs.js'
 
@@ -57,7 +57,7 @@ export function addConfigure(program: Command): void {
     .action((url, name, json, options) =>
       name.startsWith(WORKFLOW)
         ? onBackend(url, async (backend) => configure(await limitsOf(backend, name), json, options))
-        : onQueue(url, name, (opened) => configure(settingsOf(opened), json, options)),
+        : onQueue(url, name, (opened) => configure(settingsOf(opened), json, options), WORKFLOW_HINT),
     )
 }
 

@@ -7,7 +7,7 @@ import { type Backend, NotEmptyError } from '../../index.js'
 import { STATES, verb, YES } from '../arguments.js'
 import { mayGoOn } from '../confirm.js'
 import { type OutputOptions, print } from '../output.js'
-import { checkQueue, onBackend } from '../store.js'
+import { checkQueue, onBackend, WORKFLOW_HINT } from '../store.js'
 
 interface RemoveOptions extends OutputOptions {
   readonly force?: true
@@ -27,7 +27,7 @@ export function addRemove(program: Command): void {
 /** A plain name never means a workflow. Otherwise a repeated command would remove the workflow after the queue of its name. */
 async function removeQueue(backend: Backend, name: string, options: RemoveOptions): Promise<void> {
   const { force = false } = options
-  await checkQueue(backend, name, `. For a workflow, write ${WORKFLOW}NAME`)
+  await checkQueue(backend, name, WORKFLOW_HINT)
   const { queue } = await openQueue(backend, name)
   const stats = await queue.stats()
   const held = STATES.reduce((sum, state) => sum + stats[state], 0)

@@ -25,19 +25,27 @@ async function fill(client: Client, count: number): Promise<void> {
   }
 }
 
-it('work on a deep queue does not block the event loop, and the numbers stay right', async () => {
+/** With fewer messages, the gaps would measure the compiler's warm-up. */
+const HANDLED = 10_000
+
+async function workOn(depth: number): Promise<Loaded> {
   const path = freshPath()
-  const client = new Client(backendOn(path), 'deep')
-  await fill(client, 100_000)
-  // With fewer messages, the gaps would measure the compiler's warm-up.
-  const child = new Child<Loaded>(load, [path, '10000'])
-  const { gaps, stats } = await child.hear()
+  await fill(new Client(backendOn(path), 'deep'), depth)
+  const child = new Child<Loaded>(load, [path, `${HANDLED}`])
+  const loaded = await child.hear()
   await child.end()
-  const [half, high] = [quantile(gaps, 0.5), quantile(gaps, 0.99)]
-  expect(half).toBeLessThan(5)
-  expect(high).toBeLessThan(60)
-  expect(stats.claimed).toBe(0)
+  expect(loaded.stats.claimed).toBe(0)
   expectWhole(connect(path))
+  return loaded
+}
+
+it('work on a deep queue does not block the event loop, and the numbers stay right', async () => {
+  const [{ gaps }, short] = await Promise.all([workOn(100_000), workOn(HANDLED)])
+  // The source has a credit of 64, and one turn must handle no more.
+  expect(gaps.length).toBeGreaterThan(HANDLED / 64)
+  // The usual turn takes 2 to 5 ms on a slow machine, so only a ratio says whether the depth matters.
+  expect(quantile(gaps, 0.5)).toBeLessThan(3 * quantile(short.gaps, 0.5))
+  expect(quantile(gaps, 0.99)).toBeLessThan(60)
 })
 
 it('a file does not grow with the number of messages that it has handled', async () => {

@@ -41,7 +41,7 @@ export interface Ephemeral {
 /** Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority. */
 export interface Ageing {
   readonly stepMs: number
-  /** Messages with a higher number never age. They come after all others, in strict order. Default 65 535. */
+  /** Messages with a higher number never age. They come after all others, in strict order. Default 65,535. */
   readonly cap: number
 }
 

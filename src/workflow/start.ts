@@ -26,7 +26,7 @@ export interface StartOptions {
   readonly timeoutMs?: number
   /** A text such as a customer's number. The keys take turns, and `perKey` limits each. Child runs inherit the key. */
   readonly key?: string
-  /** From 0 to 65 535. Queued runs with lower numbers begin first, whatever their key. Child runs inherit it. Default 0. */
+  /** From 0 to 65,535. Queued runs with lower numbers begin first, whatever their key. Child runs inherit it. Default 0. */
   readonly priority?: number
   /** Milliseconds until the run may begin. Default 0. */
   readonly delayMs?: number

@@ -27,7 +27,7 @@ export interface RunLimits {
   readonly perKey?: { readonly concurrency?: number }
   /**
    * At most `limit` runs get a place in any `perMs` milliseconds. A run that needs a place again counts again. With `perKey`
-   * each key has this rate for itself. `limit` is 10 000 at most. Default: no limit.
+   * each key has this rate for itself. `limit` is 10,000 at most. Default: no limit.
    */
   readonly rate?: Pick<Rate, 'limit' | 'perMs'> & Partial<Rate>
   /** At most `maxRunning` runs of all keys have a place at once. Default: no limit. */

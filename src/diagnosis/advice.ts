@@ -10,7 +10,7 @@ import { withValues } from '../engine/store/stored-result.js'
 import { findFinished } from '../queue/history.js'
 import { firstLine } from './errors.js'
 import { onDriver } from './open.js'
-import { age, ago } from './words.js'
+import { age, ago, when } from './words.js'
 
 const WAIT_OR_SCALE = 'Wait, or let more consumers work.'
 
@@ -129,8 +129,8 @@ function describe(explanation: Explanation, context: Context): Words {
           { verb: 'why', queue, id: followedId(id) },
         ]
       return isPaused
-        ? [`is delayed and due ${ago(explanation.dueAt)}, and its queue is paused.`, ...resume]
-        : [`is delayed and due ${ago(explanation.dueAt)}.`, 'Wait, or run it now.', retry]
+        ? [`is delayed and due ${when(explanation.dueAt)}, and its queue is paused.`, ...resume]
+        : [`is delayed and due ${when(explanation.dueAt)}.`, 'Wait, or run it now.', retry]
     case 'claimed':
       if (explanation.cancelRequested) return [cancellingOf(explanation), 'Wait.']
       return [holderOf(explanation, context), 'Wait. If its handler hangs, take it away and run it again.', retry]
@@ -166,7 +166,7 @@ const LIMITS: Readonly<Record<Limited['limit'], string>> = {
 }
 
 function describeLimit({ limit, until }: Limited, { queue, blockedBy }: Context): Words {
-  const reason = `is ready, but ${LIMITS[limit]}.${until === undefined ? '' : ` It can start ${ago(until)}.`}`
+  const reason = `is ready, but ${LIMITS[limit]}.${until === undefined ? '' : ` It can start ${when(until)}.`}`
   if (blockedBy !== undefined)
     return [reason, 'Wait, or look at the message that holds its key.', { verb: 'why', queue, id: blockedBy }]
   return [reason, limit === 'retryAfter' ? 'Wait.' : 'Wait, or change the limit.']
@@ -176,21 +176,21 @@ function holderOf({ consumer, claimedAt, leaseExpiresAt, progress }: Claimed, { 
   const shown = progress === undefined || hidesPayloads ? '' : ` Progress: ${quoted(progress)}.`
   return (
     `has been with ${consumer} for ${age(claimedAt)}.${shown} A live consumer renews the lease, for an hour by default. ` +
-    `If it is dead, the message comes back ${ago(leaseExpiresAt)}.`
+    `If it is dead, the message comes back ${when(leaseExpiresAt)}.`
   )
 }
 
 function cancellingOf({ consumer, claimedAt, leaseExpiresAt }: Claimed): string {
   return (
     `has been with ${consumer} for ${age(claimedAt)}, and its cancel was requested. A live consumer gives its handler ` +
-    `graceMs to end. If it is dead, the message is cancelled ${ago(leaseExpiresAt)}.`
+    `graceMs to end. If it is dead, the message is cancelled ${when(leaseExpiresAt)}.`
   )
 }
 
 /** Says how long an enqueue with the id of a finished message is a duplicate. */
 function idUse(endedAt: number, { outcomesMs, maxOutcomes }: Retention): string {
   return (
-    `Another enqueue with this id is a duplicate. The id is free again ${ago(endedAt + outcomesMs)}, ` +
+    `Another enqueue with this id is a duplicate. The id is free again ${when(endedAt + outcomesMs)}, ` +
     `or when ${maxOutcomes} other messages have ended since.`
   )
 }

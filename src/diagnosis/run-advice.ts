@@ -11,7 +11,7 @@ import { type AdviceOptions, adviceOf, adviseOnMessage, quoted, type Words } fro
 import { firstLine } from './errors.js'
 import { onRecords, onWorkflow } from './open.js'
 import { hasLostResult, valueActionOf } from './steps.js'
-import { ago, amount } from './words.js'
+import { ago, amount, when } from './words.js'
 
 /** A run may have a thousand open steps, undos or values. */
 const MAX_SHOWN = 10
@@ -133,7 +133,9 @@ function describeOpenRun(workflow: string, status: RunStatus): Words | undefined
   if (status.isCancelPending) return ['has a cancel, but no worker has seen it yet.', START_A_WORKER]
   if (blocked) {
     const retry =
-      blocked.retryAt > Date.now() ? `A worker tries again ${ago(blocked.retryAt)}` : 'The next free worker tries again'
+      blocked.retryAt > Date.now()
+        ? `A worker tries again ${when(blocked.retryAt)}`
+        : 'The next free worker tries again'
     const cancel = { verb: 'cancel-run', workflow, id } as const
     return [`cannot go on: ${blocked.error}`, `${retry}. Repair the cause, or cancel the run.`, cancel]
   }
@@ -143,7 +145,7 @@ function describeOpenRun(workflow: string, status: RunStatus): Words | undefined
 }
 
 export function describeQueued({ reason, until, ahead }: Queued, key: string | undefined): Words {
-  const next = until === undefined ? 'soon' : ago(until)
+  const next = until === undefined ? 'soon' : when(until)
   if (reason === 'delay') return [`is queued, and its delay ends ${next}.`, 'Wait.']
   const before = ahead ? ` Runs of its key before it: ${amount(ahead)}.` : ''
   if (reason === 'turn') return [`is queued, and waits for its turn.${before}`, START_A_WORKER]
@@ -186,7 +188,7 @@ function adviseOnClosure({ attempts = 0, dueAt, errors }: StepStatus): Advice {
     )
   if (dueAt <= Date.now()) return adviceOf([`is ready for attempt ${attempts + 1}.`, START_A_WORKER], notes)
   return adviceOf(
-    [`begins attempt ${attempts + 1} ${ago(dueAt)}.`, 'Mend the cause before the attempts run out.'],
+    [`begins attempt ${attempts + 1} ${when(dueAt)}.`, 'Mend the cause before the attempts run out.'],
     notes,
   )
 }
@@ -196,10 +198,10 @@ function describeStep(workflow: string, id: string, step: StepStatus): Words {
   const { kind, queue = '', until, sent, total, isValuePending } = step
   if (isValuePending) return ['has a value, but no worker has seen it yet.', START_A_WORKER]
   if (until !== undefined && until <= Date.now()) return [`was over ${ago(until)}.`, START_A_WORKER]
-  if (kind === 'sleep') return [`sleeps, and ends ${ago(until ?? 0)}.`, 'Wait.']
+  if (kind === 'sleep') return [`sleeps, and ends ${when(until ?? 0)}.`, 'Wait.']
   const action = valueActionOf(workflow, id, step)
   if (action) {
-    const timeout = until === undefined ? '' : `, and times out ${ago(until)}`
+    const timeout = until === undefined ? '' : `, and times out ${when(until)}`
     return [`waits for a value${timeout}.`, 'Send the value.', action]
   }
   if (sent === total) return ['has ended, but the run has not counted that yet.', START_A_WORKER]

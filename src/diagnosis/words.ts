@@ -18,8 +18,13 @@ export function age(at: number, now: number = Date.now()): string {
   return duration(Math.max(0, now - at))
 }
 
-/** `3 min ago`, `in 42 s` */
-export function ago(at: number, now: number = Date.now()): string {
+/** For what has happened: `3 min ago`. The clock of the store may be ahead of this one. */
+export function ago(at: number): string {
+  return `${age(at)} ago`
+}
+
+/** For what is planned, and may be overdue: `in 42 s`, `3 min ago` */
+export function when(at: number, now: number = Date.now()): string {
   return now < at ? `in ${duration(at - now)}` : `${duration(now - at)} ago`
 }
 

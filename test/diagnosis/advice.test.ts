@@ -1,6 +1,6 @@
 import { bytes, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { adviseOnMessage } from '../../src/diagnosis/advice.js'
 
 function open(options = {}) {
@@ -64,4 +64,12 @@ it('needs no codec, and creates no queue', async () => {
   expect((await adviceOn('a')).reason).toBe('is the next one to be delivered.')
   await adviseOnMessage(backend, 'oders', 'a')
   expect(await backend.queues()).toEqual(['orders'])
+})
+
+it('speaks of an end in the past, also if the clock of the store is ahead', async () => {
+  const { queue, adviceOn } = open()
+  await queue.enqueue('x', { id: 'done' })
+  await (await queue.tryReceive())?.ack()
+  vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 5_000)
+  expect((await adviceOn('done')).reason).toBe('was done 0 s ago.')
 })

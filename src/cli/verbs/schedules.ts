@@ -3,7 +3,7 @@
  */
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/safe-text.js'
-import { ago } from '../../diagnosis/words.js'
+import { ago, when } from '../../diagnosis/words.js'
 import type { Backend } from '../../index.js'
 import { type ListedSchedule, Schedules } from '../../workflow/index.js'
 import { verb } from '../arguments.js'
@@ -46,7 +46,7 @@ async function schedules(backend: Backend, options: OutputOptions): Promise<void
 function rowOf(schedule: Listed): string[] {
   const { schedules, name, queue, options, lastAt = 0, manual, nextAt, pausedAt } = schedule
   const last = lastAt || manual ? ago(Math.max(lastAt, manual?.at ?? 0)) : '-'
-  const next = pausedAt === undefined && Number.isFinite(nextAt) ? ago(nextAt) : '-'
+  const next = pausedAt === undefined && Number.isFinite(nextAt) ? when(nextAt) : '-'
   return [shellWord(schedules), shellWord(name), timingOf(options), shellWord(queue), last, next, noteOf(schedule)]
 }
 

@@ -42,7 +42,7 @@ export function duration(ms: number): string {
 
 export function relative(at: number, now: number): string {
   if (!isDate(at)) return 'never'
-  return Math.abs(at - now) < 1000 ? 'just now' : words.ago(at, now)
+  return Math.abs(at - now) < 1000 ? 'just now' : words.when(at, now)
 }
 
 export const { size } = words

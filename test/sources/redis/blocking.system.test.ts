@@ -37,8 +37,10 @@ describe('with thousands of outcomes', () => {
     await queue.enqueue(...ids)
     await Promise.all(ids.map((id) => queue.driver.cancel(id, queue.token())))
     const commands = await commandsOf(redis, () => queue.enqueue(...ids))
-    expect(commands.filter(([name]) => name === 'LPOS' || name === 'LRANGE').length).toBeLessThan(10)
-    expect(await redis.lrange('millrace:{q}:ended', 0, -1)).toEqual(ids.map(() => ''))
+    // The check of each second may fall into this call. It reads the head of the list, and deletes blank entries.
+    const searches = commands.filter(([name, , , last]) => name === 'LPOS' || (name === 'LRANGE' && last === '-1'))
+    expect(searches).toEqual([['LRANGE', 'millrace:{q}:ended', '0', '-1']])
+    expect((await redis.lrange('millrace:{q}:ended', 0, -1)).filter((id) => id !== '')).toEqual([])
     expect(await queue.drain(500)).toEqual(ids)
   })
 

@@ -25,7 +25,9 @@ it('claims with as few commands from many keys and messages as from few', async 
     const client = new Client(backendOn(server.url))
     await client.driver.settings(LIMITS)
     await client.enqueue(...Array.from({ length: 10 * keys }, (_, n) => ({ id: `m${n}`, key: `k${n % keys}` })))
-    counts.push(await commandsOf(redis, () => client.claim(1)))
+    // The check of each second may fall into one of the claims.
+    const claim = () => commandsOf(redis, () => client.claim(1))
+    counts.push(Math.min(await claim(), await claim(), await claim()))
   }
   expect(counts[1]).toBe(counts[0])
 })

@@ -23,7 +23,7 @@ interface Library {
       work: (context: Context) => Promise<number>,
     ): { run(input: Input): Promise<unknown> }
     /** A tick claims one run, begins it, and fulfils with the number of its claims. */
-    addOneer(): Stoppable & { tick(): Promise<number> }
+    newWorker(): Stoppable & { tick(): Promise<number> }
   }
 }
 
@@ -46,7 +46,7 @@ export async function openOpenWorkflow(url: string): Promise<Product | undefined
 
   async function start(input: Input): Promise<void> {
     await workflow.run(input)
-    const worker = client.addOneer()
+    const worker = client.newWorker()
     workers.push(worker)
     for (let claims = 0; claims === 0; ) claims = await worker.tick()
   }

@@ -7,7 +7,7 @@ import { replay, search } from './simulator.js'
 const { seeds, from, seed, shrink, rule, runs, programs, turns, plant } = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
-  .option('--from <seed>', 'the first of these seeds', wholeNumber, 1)
+  .option('--from <seed>', 'the first of these seeds (default: 1, or one that finds the planted bug)', wholeNumber)
   .addOption(
     new Option('--seed <seed>', 'print the record of one seed').argParser(wholeNumber).conflicts(['seeds', 'from']),
   )
@@ -27,7 +27,7 @@ const planted = PLANTED_FAULTS[plant]
 const family = (turns && 'turns') || (programs && 'programs') || (runs && 'runs') || planted?.family
 
 if (seed === undefined) {
-  const total = await search({ from, seeds, family }, planted)
+  const total = await search({ from: from ?? planted?.from ?? 1, seeds, family }, planted)
   const hours = (total.simulatedMs / 3_600_000).toFixed(1)
   const counts = Object.entries(total.counts).map(([name, count]) => `${count} ${name}`)
   console.log(`${total.seeds} seeds, ${hours} simulated hours, ${counts.join(', ')}`)

@@ -54,6 +54,7 @@ const scenarios: Scenario[] = [
     row('workflow', store, 16, COUNTS[store].messageSteps, 'message steps'),
   ]),
   row('worker', 'memory', 10, 40_000, 'draining'),
+  row('worker', 'redis', 10, 5_000, 'working'),
   row('worker', 'etcd', 100, 1_000, 'working'),
   row('producer', 'redis', 1, 1_500, 'enqueueing'),
   row('producer', 'redis', 100, 10_000, 'enqueueing'),

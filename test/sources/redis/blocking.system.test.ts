@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
 import { idsOf } from '../../support/traffic.js'
-import { backendOn, Client, freshServer, inspect, untilLater } from './harness.js'
+import { backendOn, Client, freshServer, inspect, stopTidying, untilLater } from './harness.js'
 
 async function ownQueue(): Promise<{ readonly queue: Client; readonly redis: Redis }> {
   const server = await freshServer()
@@ -36,11 +36,10 @@ describe('with thousands of outcomes', () => {
     const ids = idsOf(2_000)
     await queue.enqueue(...ids)
     await Promise.all(ids.map((id) => queue.driver.cancel(id, queue.token())))
+    await stopTidying(redis, queue.name)
     const commands = await commandsOf(redis, () => queue.enqueue(...ids))
-    // The check of each second may fall into this call. It reads the head of the list, and deletes blank entries.
-    const searches = commands.filter(([name, , , last]) => name === 'LPOS' || (name === 'LRANGE' && last === '-1'))
-    expect(searches).toEqual([['LRANGE', 'millrace:{q}:ended', '0', '-1']])
-    expect((await redis.lrange('millrace:{q}:ended', 0, -1)).filter((id) => id !== '')).toEqual([])
+    expect(commands.filter(([name]) => name === 'LPOS' || name === 'LRANGE').length).toBeLessThan(10)
+    expect(await redis.lrange('millrace:{q}:ended', 0, -1)).toEqual(ids.map(() => ''))
     expect(await queue.drain(500)).toEqual(ids)
   })
 

@@ -73,6 +73,15 @@ export async function untilLater(redis: Redis, ms: number): Promise<void> {
   await until(`the server is ${ms} ms further`, async () => (await timeOf(redis)) > at)
 }
 
+/** The script tidies a queue once a second, in whichever call comes next. A test that counts commands must keep that work out. */
+export async function stopTidying(redis: Redis, queue: string): Promise<void> {
+  const key = `millrace:{${queue}}:queue`
+  const state = (await redis.hgetBuffer(key, 'state')) as Buffer
+  // `TIDY_AT` is the last counter.
+  state.writeDoubleLE(Number.MAX_SAFE_INTEGER, state.length - 8)
+  await redis.hset(key, 'state', state)
+}
+
 /** Connects a client that reads keys. It is closed when the test ends. */
 export function inspect(server: RedisServer, options: RedisOptions = {}): Redis {
   const redis = new Redis(server.url, options)

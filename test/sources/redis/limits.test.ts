@@ -1,7 +1,7 @@
 /** Limits on claims: what they cost the server, and what happens when it loses a part of them. */
 import type { Redis } from 'ioredis'
 import { expect, it } from 'vitest'
-import { backendOn, Client, freshServer, inspect } from './harness.js'
+import { backendOn, Client, freshServer, inspect, stopTidying } from './harness.js'
 
 const HOUR_MS = 3_600_000
 const LIMITS = {
@@ -25,9 +25,8 @@ it('claims with as few commands from many keys and messages as from few', async 
     const client = new Client(backendOn(server.url))
     await client.driver.settings(LIMITS)
     await client.enqueue(...Array.from({ length: 10 * keys }, (_, n) => ({ id: `m${n}`, key: `k${n % keys}` })))
-    // The check of each second may fall into one of the claims.
-    const claim = () => commandsOf(redis, () => client.claim(1))
-    counts.push(Math.min(await claim(), await claim(), await claim()))
+    await stopTidying(redis, client.name)
+    counts.push(await commandsOf(redis, () => client.claim(1)))
   }
   expect(counts[1]).toBe(counts[0])
 })

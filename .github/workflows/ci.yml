@@ -17,7 +17,7 @@ jobs:
       matrix:
         node: [20, 22, 24]
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 60
     # On Debian, the set-up installs the servers and Chromium.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -1,6 +1,11 @@
 /** The contract of an adapter. `brokerConformance` of `millrace/testing` holds an adapter to it. */
 
-/** One delivery of a message. */
+/**
+ * One delivery of a message.
+ *
+ * Pass on what the producer has sent, however odd. The source replaces an id or a key that is too long or ill-formed by its digest,
+ * and drops an impossible `enqueuedAt`. Only a field of the wrong type ends the source, because that is a fault of the adapter.
+ */
 export interface BrokerMessage<Receipt = unknown> {
   /** The same in each delivery, and different for each message. A forward to a queue recognises a repeat by the id. */
   readonly id: string
@@ -13,6 +18,8 @@ export interface BrokerMessage<Receipt = unknown> {
   readonly enqueuedAt?: number | undefined
   readonly key?: string | undefined
   readonly headers?: Readonly<Record<string, string>> | undefined
+  /** The message as the broker's client has made it. A handler gets it as `delivery.raw`. */
+  readonly raw?: unknown
 }
 
 export interface ReceiveTerms {
@@ -22,6 +29,18 @@ export interface ReceiveTerms {
   readonly waitMs: number
   /** Aborts at a stop. Never pass it to a request: the broker may still grant messages, which would stay claimed. */
   readonly signal: AbortSignal
+  /** How many lanes the consumer has, if that number is fixed. `max` is less while lanes are busy, and in a `merge`. */
+  readonly lanes?: number | undefined
+  /** Call it if the broker withholds messages, because too many are unsettled. The source warns, and does not take the queue for empty. */
+  readonly onBlocked?: (reason: string) => void
+}
+
+/** The broker's own bound on the deliveries of one message. */
+export interface DeliveryLimit {
+  /** The number of the last delivery. */
+  readonly deliveries: number
+  /** The broker then moves the message to a dead letter queue of its own. Default false: the message may be lost. */
+  readonly keepsMessage?: boolean
 }
 
 /**
@@ -40,10 +59,20 @@ export interface Broker<Receipt = unknown> {
   ack(receipt: Receipt): unknown
   /** Ends the claim. The broker delivers the message again after `delayMs`. */
   release(receipt: Receipt, delayMs: number): unknown
+  /** As `release`, after a failed attempt. For a broker that counts only failures towards its limit. Default: `release`. */
+  retry?(receipt: Receipt, delayMs: number): unknown
   /** Lets the lease end in `leaseMs` from now. */
   extend(receipt: Receipt, leaseMs: number): unknown
   /** Sets the message aside for good. Default: the source warns, and the message comes back after one lease. */
   deadLetter?(receipt: Receipt, reason: string): unknown
+  /** The delay that `release` would really cause, if the broker rounds or bounds delays. Not async. Default: `delayMs`. */
+  trueDelayMs?(receipt: Receipt, delayMs: number): number
+  /**
+   * The limit of the queue, as far as the adapter knows it. Not async: the source asks after each `receive`.
+   *
+   * `deadLetter({ to })` then moves a failing message in time. The source warns if the broker may delete one.
+   */
+  deliveryLimit?(): DeliveryLimit | undefined
   /** The last consumer has stopped. Frees what `receive` has opened. A later `receive` must work again. */
   close?(): unknown
   /** `extend` cannot grant more than the `leaseMs` of the source. Default false. */

@@ -9,7 +9,7 @@
  *
  * @packageDocumentation
  */
-export type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'
+export type { Broker, BrokerMessage, DeliveryLimit, ReceiveTerms } from './broker.js'
 export { type JetStreamOptions, jetStream, type NatsClient } from './jet-stream.js'
 export { type RabbitMqClient, type RabbitMqOptions, rabbitMq } from './rabbit-mq.js'
 export { type BrokerSourceOptions, brokerSource } from './source.js'

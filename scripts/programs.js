@@ -1,5 +1,6 @@
 /** The programs that tests and benches need beside Node. This file uses only Node, because the set-up reads it first. */
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 
 /**
@@ -40,6 +41,9 @@ export const RABBITMQ = {
   brew: 'rabbitmq',
 }
 
+/** A second emulator of SQS. */
+export const MOTO = fromConda('moto', 'moto_server', ['moto=5.1', 'flask', 'flask-cors'])
+
 /** Only the system tests need these. */
 export const CLIENTS = [
   { binary: 'chromium', packages: ['chromium'], brew: 'chromium', variable: 'MILLRACE_CHROMIUM' },
@@ -67,6 +71,7 @@ export function pathOf(program) {
 
 /** Says how to install the programs by hand. */
 export function adviceFor(programs) {
+  if (programs.every(({ conda }) => conda)) return 'Install micromamba, and run "npm run setup".'
   const variables = programs.flatMap(({ variable }) => variable ?? []).join(' and ')
   const debian = programs.flatMap(({ packages }) => packages).join(' ')
   const macos = programs.map(({ brew }) => brew).join(' ')
@@ -75,6 +80,12 @@ export function adviceFor(programs) {
 
 export function isThere(program) {
   return find(program) !== undefined
+}
+
+/** A program that Debian lacks. The set-up installs `specs` of conda-forge into a folder that all clones share. */
+function fromConda(name, binary, specs) {
+  const prefix = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'millrace', name)
+  return { binary: join(prefix, 'bin', binary), conda: { prefix, specs } }
 }
 
 /** Finds a program by its path or its name. */

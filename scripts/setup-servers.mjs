@@ -3,21 +3,34 @@
  * start their own, on free ports. Fails if a program is still missing.
  *
  *   --tests   for `npm test`, which skips the files of a missing server. So this fails only in CI
- *   --system  for the system tests: also the brokers, and the clients, such as Chromium
- *   --brokers for their bench: also the brokers
+ *   --system  for the system tests: also the brokers, the clients, such as Chromium, and programs of conda-forge
+ *   --brokers for their bench and their campaign: also the brokers, and programs of conda-forge
  *
  * Silent when there is nothing to do. Uses only Node, because it may run before the installation of packages.
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { adviceFor, CLIENTS, ETCD, IS_CI, isMissing, isThere, NATS, POSTGRES, RABBITMQ, REDIS } from './programs.js'
+import {
+  adviceFor,
+  CLIENTS,
+  ETCD,
+  IS_CI,
+  isMissing,
+  isThere,
+  MOTO,
+  NATS,
+  POSTGRES,
+  RABBITMQ,
+  REDIS,
+} from './programs.js'
 
 const MORE = { '--system': [...CLIENTS, NATS, RABBITMQ], '--brokers': [NATS, RABBITMQ] }
 const NEEDED = [REDIS, ETCD, POSTGRES, ...(MORE[process.argv[2]] ?? [])]
+const OF_CONDA = process.argv[2] in MORE ? [MOTO] : []
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI
 const INSTALLER = fileURLToPath(new URL('install-packages.sh', import.meta.url))
 
-process.exitCode = setUp()
+process.exitCode = Math.max(setUp(), ...OF_CONDA.filter(isMissing).map(installFromConda))
 
 function setUp() {
   const due = NEEDED.filter(isMissing)
@@ -35,6 +48,19 @@ function setUp() {
   const { status } = spawnSync(command, args, { stdio: 'inherit' })
   const left = NEEDED.filter(isMissing)
   return left.length === 0 ? 0 : ask(left, `apt-get ended with ${status}`)
+}
+
+/** Returns the exit code. Outside CI the tests skip a program of conda-forge that is missing. */
+function installFromConda(program) {
+  const { prefix, specs } = program.conda
+  if (isThere('micromamba')) {
+    console.log(`setup: installing ${specs[0]} of conda-forge into ${prefix}`)
+    const create = ['create', '--yes', '--quiet', '--prefix', prefix, '--override-channels', '-c', 'conda-forge']
+    spawnSync('micromamba', [...create, ...specs], { stdio: 'inherit' })
+  }
+  if (!isMissing(program)) return 0
+  console.error(`setup: cannot install ${specs[0]}, so its tests are skipped. ${adviceFor([program])}`)
+  return IS_CI ? 1 : 0
 }
 
 /** The prefix of a command that needs root. `undefined` when we cannot become root. */

@@ -1,11 +1,11 @@
 /** Reports each message that it has done, and hangs from the twentieth on. */
 import { consume } from 'millrace'
 import { brokerSource } from 'millrace/broker'
-import { RIGS } from '../rigs/all.js'
+import { ALL_RIGS } from '../rigs/all.js'
 import type { Rig } from '../rigs/rig.js'
 
 const [name, port, queue = '', leaseMs] = process.argv.slice(2)
-const { broker } = await (RIGS.find((rig) => rig.name === name) as Rig).open(Number(port), queue, Number(leaseMs))
+const { broker } = await (ALL_RIGS.find((rig) => rig.name === name) as Rig).open(Number(port), queue, Number(leaseMs))
 let begun = 0
 await consume(
   brokerSource<number>(queue, broker, { leaseMs: Number(leaseMs) }),

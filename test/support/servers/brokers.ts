@@ -1,10 +1,8 @@
-/** Starts NATS, RabbitMQ and an emulator of SQS. They listen only on loopback. */
+/** Starts RabbitMQ on loopback, and has the steps that the starts of all brokers share. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { NATS, pathOf, RABBITMQ } from '../../../scripts/programs.js'
-import { pause } from '../real-time.js'
+import { pathOf, RABBITMQ } from '../../../scripts/programs.js'
 import { until } from '../wait.js'
 import { reservePort } from './free-ports.js'
 import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
@@ -14,17 +12,6 @@ export interface BrokerServer {
   /** Kills the server, and starts it again on its data. */
   restart(): Promise<void>
   stop(): Promise<void>
-}
-
-export async function startNats(): Promise<BrokerServer> {
-  const { port } = await reservePort()
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-nats-'))
-  return start(
-    port,
-    folder,
-    [pathOf(NATS), '-a', '127.0.0.1', '-p', `${port}`, '-js', '-sd', folder],
-    'Server is ready',
-  )
 }
 
 export async function startRabbitMq(): Promise<BrokerServer> {
@@ -53,25 +40,7 @@ export async function startRabbitMq(): Promise<BrokerServer> {
   return { ...server, stop: () => server.stop().then(() => kill(mapper)) }
 }
 
-export async function startSqs(): Promise<BrokerServer> {
-  const { port } = await reservePort()
-  const program = fileURLToPath(new URL('../../broker/clients/sqs-emulator.js', import.meta.url))
-  const server = await spawnGuarded(process.execPath, [program, `${port}`])
-  await hear(server, 'ready')
-  return {
-    port,
-    async restart() {
-      server.signal('SIGHUP')
-      // Longer than the retries of the client itself.
-      await pause(1_500)
-      server.signal('SIGUSR2')
-      return hear(server, `${server.output()}again`)
-    },
-    stop: () => kill(server),
-  }
-}
-
-async function start(
+export async function start(
   port: number,
   folder: string,
   [command = '', ...args]: string[],
@@ -90,14 +59,14 @@ async function start(
   }
 }
 
-function hear(server: GuardedProcess, words: string): Promise<void> {
+export function hear(server: GuardedProcess, words: string): Promise<void> {
   return until(`the server says "${words}"`, () => {
     if (server.exitCode !== undefined) throw new Error(`the server has ended: ${server.output()}`)
     return server.output().includes(words)
   })
 }
 
-function kill(server: GuardedProcess): Promise<void> {
+export function kill(server: GuardedProcess): Promise<void> {
   server.signal('SIGKILL')
   return server.exited
 }

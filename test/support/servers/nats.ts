@@ -1,0 +1,39 @@
+/** Starts NATS with JetStream on loopback: one server, or a cluster of three. */
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { NATS, pathOf } from '../../../scripts/programs.js'
+import { type BrokerServer, start } from './brokers.js'
+import { reservePort } from './free-ports.js'
+
+export interface NatsCluster extends BrokerServer {
+  /** The node at index 0 has the name `node-0`, and the `port` of the cluster. `restart` of the cluster takes the nodes in turn. */
+  readonly nodes: readonly BrokerServer[]
+}
+
+export async function startNats(): Promise<BrokerServer> {
+  return startNode((await reservePort()).port, [])
+}
+
+/** The nodes elect a leader after this has fulfilled. They tell a client no other address, so a proxy sees all of its traffic. */
+export async function startNatsCluster(): Promise<NatsCluster> {
+  const { port } = await reservePort([1, 2, 3, 4, 5])
+  const routes = [3, 4, 5].map((offset) => `nats://127.0.0.1:${port + offset}`)
+  const cluster = ['--cluster_name', 'test', '--no_advertise', '--routes', routes.join()]
+  const nodes = await Promise.all(
+    routes.map((route, index) => startNode(port + index, ['-n', `node-${index}`, '--cluster', route, ...cluster])),
+  )
+  let restarts = 0
+  return {
+    port,
+    nodes,
+    restart: async () => nodes[restarts++ % nodes.length]?.restart(),
+    stop: async () => void (await Promise.all(nodes.map((node) => node.stop()))),
+  }
+}
+
+function startNode(port: number, flags: readonly string[]): Promise<BrokerServer> {
+  const folder = mkdtempSync(join(tmpdir(), 'millrace-nats-'))
+  const command = [pathOf(NATS), '-a', '127.0.0.1', '-p', `${port}`, '-js', '-sd', folder, ...flags]
+  return start(port, folder, command, 'Server is ready')
+}

@@ -1,6 +1,19 @@
-import { ClosedError, circuitBreaker, type Delivery, drain, filter, merge, mergeMap, pipe, run } from 'millrace'
+import { getEventListeners } from 'node:events'
+import {
+  CancelledError,
+  ClosedError,
+  circuitBreaker,
+  type Delivery,
+  drain,
+  type Flow,
+  filter,
+  merge,
+  mergeMap,
+  pipe,
+  run,
+} from 'millrace'
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
-import { combineLatest, map } from 'rxjs'
+import { combineLatest, map, noop, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { failsAfter, frames, takes } from './handlers.js'
 
@@ -14,6 +27,10 @@ function mostHeld(...queues: readonly TestQueue<string>[]): () => number {
     )
   })
   return () => most
+}
+
+async function ackAll(flow: Flow<Delivery<string>>): Promise<void> {
+  for await (const delivery of flow) await delivery.ack()
 }
 
 describe('merge', () => {
@@ -129,6 +146,47 @@ describe('merge', () => {
       }
       expect([order.join(''), most()]).toEqual(['a1b2', 1])
     }))
+
+  it('takes sources without options as they are', () =>
+    marbles(({ testQueue, expectObservable }) => {
+      const [letters, digits] = [testQueue('(abc)|'), testQueue('(12)|')]
+      expectObservable(pipe(merge([letters.source(), digits.source()]), mergeMap(takes(1), 1))).toBe('-a1b2(c|)')
+    }))
+
+  describe.each<[string, (flow: Flow<Delivery<string>>) => Promise<unknown>]>([
+    ['a loop', ackAll],
+    ['a subscriber', (flow) => flow.forEach((delivery) => void delivery.ack())],
+    ['lanes', (flow) => pipe(flow, mergeMap(takes(1), 2)).forEach(noop)],
+    ['lanes behind an operator of RxJS', (flow) => pipe(flow, tap(noop), mergeMap(takes(1), 2)).forEach(noop)],
+  ])('with a signal, before %s', (_name, read) => {
+    it.each([0, 1, 2, 3, 9])('fails with an AbortError at an abort in frame %i, and leaves no claim', (frame) =>
+      marbles(async ({ testQueue }) => {
+        const queues = ['ab', '-1'].map((arrivals) => testQueue(arrivals, undefined, { latencies: { claim: '-r' } }))
+        const stop = new AbortController()
+        const sources = queues.map((queue) => queue.source())
+        const reading = read(merge(sources, { signal: stop.signal }))
+        await frames(frame)
+        stop.abort('deploy')
+        await expect(reading).rejects.toMatchObject({ name: 'AbortError', cause: 'deploy' })
+        await frames(5)
+        for (const queue of queues) expect(queue.inspect().stats).toMatchObject({ claimed: 0, delayed: 0 })
+      }),
+    )
+
+    it('claims nothing if the signal has aborted', () =>
+      marbles(async ({ testQueue }) => {
+        const queue = testQueue('a')
+        await expect(read(merge([queue.source()], { signal: AbortSignal.abort() }))).rejects.toThrow(CancelledError)
+        expect(queue.claimsOf('a')).toEqual([])
+      }))
+
+    it('forgets the signal when its sources have completed', () =>
+      marbles(async ({ testQueue }) => {
+        const { signal } = new AbortController()
+        await read(merge([testQueue('a|').source(), testQueue('1|').source()], { signal }))
+        expect(getEventListeners(signal, 'abort')).toEqual([])
+      }))
+  })
 
   it('gives an operator of RxJS what the credit of each source allows', () =>
     marbles(({ testQueue, expectObservable }) => {

@@ -1,4 +1,4 @@
-import { merge, mergeMap, pipe, type QueueSource } from 'millrace'
+import { type Delivery, type Flow, merge, mergeMap, pipe, type QueueSource } from 'millrace'
 import { expectTypeOf, it } from 'vitest'
 
 declare const orders: QueueSource<{ sku: string }>
@@ -11,4 +11,10 @@ it('merge gives the handler the payload types of all queues', () => {
       expectTypeOf(payload).toEqualTypeOf<{ sku: string } | { amount: number }>()
     }, 1),
   )
+})
+
+it('merge takes sources with and without options side by side', () => {
+  type Both = Flow<Delivery<{ sku: string }> | Delivery<{ amount: number }>>
+  expectTypeOf(merge([orders, refunds])).toEqualTypeOf<Both>()
+  expectTypeOf(merge([[orders, { weight: 2 }], refunds], { signal: AbortSignal.abort() })).toEqualTypeOf<Both>()
 })

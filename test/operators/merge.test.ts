@@ -14,7 +14,8 @@ describe('merge', () => {
   it('checks its sources and their options', () => {
     const source = memoryQueue().queue.source()
     expect(() => merge([])).toThrow('merge.sources')
-    expect(() => merge([source] as never)).toThrow('merge.sources[0]')
+    expect(() => merge([source, 7] as never)).toThrow('merge.sources[1] must be an Observable')
+    expect(() => merge([source], { signal: 7 } as never)).toThrow('merge.signal')
     expect(() => merge([[source, { weight: 0 }]])).toThrow('merge.sources[0][1].weight')
     expect(() => merge([[source], [source, { reserved: 1 } as never]])).toThrow('merge.sources[1][1].reserved')
   })

@@ -1,0 +1,166 @@
+/**
+ * One source of a `merge`, and the throttle that limits its claims to the lanes that it was given.
+ *
+ * A claim loop sends one claim at a time, and asks for lanes between its claims. So a source would miss every lane that gets free
+ * while its claim is on its way, whatever its weight. With `keepsTurns`, such a loop stays in line, and its lanes wait for it.
+ */
+import type { Timer } from '../../contract/clock.js'
+import type { Reader } from '../../engine/async/reader.js'
+import type { DeliveryHandle } from '../../engine/claims/delivery.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
+
+/** How long lanes wait for a source whose claim is on its way. A store that hangs must not hold up the other sources. */
+const MAX_ABSENCE_MS = 250
+
+export interface Share {
+  readonly weight: number
+  readonly reserve: number
+  readonly keepsTurns: boolean
+}
+
+export class Branch implements ClaimThrottle {
+  readonly reader: Reader<DeliveryHandle<unknown>>
+  /** How many calls of `next()` wait for its deliveries. */
+  requests = 0
+  hasEnded = false
+  isUnlimited = false
+  /** The branch with the lowest turn is next. Each message adds 1 / weight. `Merged` then sets the lowest turn to 0. */
+  turn: number
+  /**
+   * The loops that want to claim, and how many lanes each was given. It keeps them until its claim goes out, because another
+   * throttle may still be closed.
+   */
+  readonly #loops = new Map<Claimant, number>()
+  /** How many messages the unanswered claims may still grant. */
+  #requested = 0
+  /** The messages that have not arrived yet. An operator before the merge may still settle them. */
+  readonly #granted = new Set<HeldClaim>()
+  /** The messages that have reached a lane. */
+  readonly #arrived = new Set<HeldClaim>()
+  /** The loops that stay in line while their claim is on its way, each with the timer that ends its absence. */
+  readonly #absent = new Map<Claimant, Timer>()
+  /** When each loop has sent its last claim. */
+  readonly #claimedAt = new WeakMap<Claimant, number>()
+  /** The loops whose last claim was granted in full, and in time. So they probably come back for more, and soon. */
+  readonly #withBacklog = new WeakSet<Claimant>()
+
+  /** Calls `onChange` when it wants lanes, or gives some back. */
+  constructor(
+    read: (throttle: ClaimThrottle) => Reader<unknown>,
+    readonly share: Share,
+    readonly onChange: () => void,
+  ) {
+    this.turn = 1 / share.weight
+    this.reader = read(this) as Reader<DeliveryHandle<unknown>>
+  }
+
+  /** How many lanes are kept for its messages that have not arrived yet. */
+  get incoming(): number {
+    let lanes = this.#requested + this.#granted.size
+    for (const given of this.#loops.values()) lanes += given
+    return lanes
+  }
+
+  /** A loop that wants more lanes than it was given. */
+  get waitingLoop(): Claimant | undefined {
+    for (const [loop, given] of this.#loops) if (loop.demand > given) return loop
+    return undefined
+  }
+
+  get unusedReserve(): number {
+    return this.share.reserve === 0 || this.hasEnded ? 0 : Math.max(0, this.share.reserve - this.#occupiedLanes)
+  }
+
+  get hasOnlyReserved(): boolean {
+    return this.#occupiedLanes <= this.share.reserve
+  }
+
+  /**
+   * How many lanes it occupies. A message that is being settled does not count, because its lane already requests the next.
+   */
+  get #occupiedLanes(): number {
+    return this.incoming + [...this.#arrived].filter(({ isHeld }) => isHeld).length
+  }
+
+  admitOne(): Claimant {
+    const loop = this.waitingLoop as Claimant
+    this.#loops.set(loop, (this.#loops.get(loop) ?? 0) + 1)
+    this.#advanceTurn(1)
+    return loop
+  }
+
+  admit(loop: Claimant, wanted: number): number {
+    if (this.isUnlimited) return wanted
+    this.#endAbsence(loop)
+    if (wanted === 0) this.#takeBack(loop)
+    else if (!this.#loops.has(loop)) {
+      // A branch that had no messages has not saved up turns.
+      this.turn = Math.max(this.turn, 0)
+      this.#loops.set(loop, 0)
+      this.onChange()
+    }
+    return Math.min(wanted, this.#loops.get(loop) ?? 0)
+  }
+
+  onClaim(requested: number, loop: Claimant): void {
+    this.#takeBack(loop)
+    this.#requested += requested
+    this.#advanceTurn(requested)
+    if (this.share.keepsTurns && !this.isUnlimited) this.#beginAbsence(loop)
+  }
+
+  onAnswer(requested: number, granted: readonly HeldClaim[], loop: Claimant): void {
+    const tookMs = loop.clock.now() - (this.#claimedAt.get(loop) ?? Number.NEGATIVE_INFINITY)
+    if (granted.length > 0 && granted.length === requested && tookMs < MAX_ABSENCE_MS) this.#withBacklog.add(loop)
+    else if (this.#absent.has(loop)) this.#takeBack(loop)
+    this.#requested -= requested
+    this.#advanceTurn(granted.length - requested)
+    for (const held of granted) {
+      this.#granted.add(held)
+      void held.whenOver().then(() => {
+        this.#granted.delete(held)
+        this.#arrived.delete(held)
+        this.onChange()
+      })
+    }
+    this.onChange()
+  }
+
+  /** A loop that stops, or that lets a message run alone, does not come back soon. */
+  onExhausted(): void {
+    for (const loop of this.#absent.keys()) if (loop.isExhausted) this.#takeBack(loop)
+  }
+
+  onArrived(held: HeldClaim): void {
+    this.#granted.delete(held)
+    if (held.isHeld) this.#arrived.add(held)
+  }
+
+  #beginAbsence(loop: Claimant): void {
+    this.#claimedAt.set(loop, loop.clock.now())
+    if (!this.#withBacklog.delete(loop)) return
+    const timer = loop.clock.after(MAX_ABSENCE_MS, () => this.#takeBack(loop))
+    this.#absent.set(loop, timer)
+    this.#loops.set(loop, 0)
+  }
+
+  #endAbsence(loop: Claimant): void {
+    this.#absent.get(loop)?.stop()
+    this.#absent.delete(loop)
+  }
+
+  /** Takes back the lanes of a loop that claims now, that wants none any more, or that stays away. */
+  #takeBack(loop: Claimant): void {
+    this.#endAbsence(loop)
+    const given = this.#loops.get(loop)
+    this.#loops.delete(loop)
+    if (!given) return
+    this.#advanceTurn(-given)
+    this.onChange()
+  }
+
+  #advanceTurn(messages: number): void {
+    this.turn += messages / this.share.weight
+  }
+}

@@ -151,7 +151,7 @@ interface BareDeadLetter {
 /** @function */
 export const deadLetter: typeof deadLetterByRule & BareDeadLetter = <T>(options: DeadLetterOptions<T> = {}) => {
   checkOptions(options, 'deadLetter', deadLetterOptions)
-  if (options.to !== undefined || options.when !== undefined) return deadLetterByRule(options)
+  if (options.to !== undefined || options.when !== undefined || 'all' in options) return deadLetterByRule(options)
   // No failure gets past this policy, so it replaces those before it. A circuit breaker still counts.
   return policyOperator('deadLetter', ({ circuits = [] }) => ({ circuits, isFinal: true }))
 }

@@ -67,6 +67,8 @@ export interface Delivery<T> extends AsyncDisposable {
   readonly signal: AbortSignal
   /** The last value of `advance()`, in this delivery of the message or in an earlier one. At first `undefined`. */
   readonly cursor: unknown
+  /** From a source of `millrace/broker`: the message as the broker's client has made it. Read it, but do not settle it there. */
+  readonly raw?: unknown
   /** True once you have called a settlement, and when the claim has ended. */
   readonly settled: boolean
   /** Marks the message as done. `result` is kept as its outcome, and must be a JSON value. */
@@ -121,7 +123,7 @@ export interface Delivery<T> extends AsyncDisposable {
   fail(error: unknown): Promise<Settlement>
   /** Puts the message back into the queue, at once or after a delay. Counts an attempt unless `countAttempt` is false. */
   requeue(options?: RequeueOptions): Promise<Settlement>
-  /** Makes the message a dead letter. */
+  /** Makes the message a dead letter. A `deadLetter({ to, all: true })` in the pipeline moves the message to `to`. */
   deadLetter(reason: unknown): Promise<Settlement>
   /**
    * Puts the message back into its old place at once. Counts no attempt. A message that has gone back uncounted ten times in a

@@ -233,6 +233,11 @@ export interface QueueDriver {
   readonly asyncTransactions?: AsyncTransactions
   /** The consumer whose claims had this signal has settled its last message. Its stop awaits the answer. */
   leave?(consumer: AbortSignal): Promise<void>
+  /** What a counted `requeue` of this claim would cause, where a broker has delays and limits of its own. */
+  foreseeRetry?(
+    token: string,
+    delayMs: number,
+  ): { readonly next: 'retry' | 'dead-letter' | 'none'; readonly delayMs: number }
   /** Disconnects this queue from the store. Its claims stay until their leases end. A second call is harmless. */
   close(): Promise<void>
 }

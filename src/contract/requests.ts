@@ -73,6 +73,10 @@ export interface ClaimRequest {
   readonly signal?: AbortSignal
   /** With `features.longPolls`: the claim begins to wait, so other sources may use its lanes. */
   readonly onWait?: () => void
+  /** How many lanes the consumer has, if that number is fixed. Only the sources of `millrace/broker` need it. */
+  readonly lanes?: number | undefined
+  /** A `deadLetter({ to })` takes the messages without an attempt left. Only the sources of `millrace/broker` need it. */
+  readonly movesDeadLetters?: boolean
 }
 
 export interface ClaimReply {
@@ -129,6 +133,10 @@ export interface Claim {
    * The worker then saves a read. A driver omits `head` for the record itself, and may omit `head` for a repeated request.
    */
   readonly head?: Uint8Array
+  /** Only from a broker: its own message. */
+  readonly raw?: unknown
+  /** Only from a broker: the last attempt that `deadLetter({ to })` can allow. A message may arrive with a higher `attempt`. */
+  readonly lastAttempt?: number
   /** The granted lease. A store may round it up, or grant the rest of a lease that claims share. It never ends sooner than this. */
   readonly leaseMs: number
   readonly leaseExpiresAt: number

@@ -283,7 +283,7 @@ export const backoff: Rule = (value, field) => {
 
 export const queue: Rule = has('a Queue', 'enqueue', 'source')
 
-export const deadLetterOptions = { to: queue, when: callable }
+export const deadLetterOptions = { to: queue, when: callable, all: boolean }
 
 /** The options of every sink. */
 export const sinkOptions = {

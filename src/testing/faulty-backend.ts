@@ -5,7 +5,10 @@ import type { Backend, BackendOwner, QueueDriver } from '../contract/driver.js'
 import { BackendUnavailableError } from '../contract/errors.js'
 
 /** A method of the driver that returns a promise. */
-export type Verb = Exclude<keyof QueueDriver, 'arrivals' | 'leave' | 'ownTransaction' | 'asyncTransactions'>
+export type Verb = Exclude<
+  keyof QueueDriver,
+  'arrivals' | 'leave' | 'foreseeRetry' | 'ownTransaction' | 'asyncTransactions'
+>
 
 /**
  * What happens to a call.

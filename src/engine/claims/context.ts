@@ -1,11 +1,18 @@
 import { hostname } from 'node:os'
-import type { SourceOptions } from '../../contract/queue.js'
+import type { ForwardTarget, SourceOptions } from '../../contract/queue.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { OpenQueue } from '../store/open-queue.js'
 import type { Workload } from './workload.js'
 
 /** The parts of a queue that do not depend on the type of its payloads. */
 export type AnyQueue = Omit<OpenQueue<never>, 'codec' | 'options' | 'configure'>
+
+/** The queue that a `deadLetter({ to })` names for messages without an attempt left. */
+export interface DeadLetterRoute {
+  readonly to: ForwardTarget<never>
+  /** The queue also gets all other dead letters. */
+  readonly all: boolean
+}
 
 /** The options of a source with their defaults. */
 export interface ConsumerOptions
@@ -16,6 +23,10 @@ export interface ConsumerOptions
   readonly label: string
   /** The consumer hands its claims to clients in other processes. */
   readonly leavesProcess?: boolean
+  /** How many lanes take the messages, if that number is fixed. */
+  readonly lanes?: number | undefined
+  /** The consumer must know the route itself, because a message that does not decode reaches no operator. */
+  readonly deadLetterRoute?: DeadLetterRoute | undefined
 }
 
 /** The objects that the parts of one consumer share. None of them knows the consumer. */

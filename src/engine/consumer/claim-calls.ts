@@ -63,13 +63,15 @@ export class ClaimCalls {
   /** Sends a claim, and delivers its messages. Fulfils with `undefined` if the reply was lost, or is out of date. */
   async send(max: number): Promise<ClaimReply | undefined> {
     const { queue, options } = this.context
-    const { autoAck: take, leaseMs, label: consumer, leavesProcess = false } = options
+    const { autoAck: take, leaseMs, label: consumer, leavesProcess = false, lanes } = options
+    const movesDeadLetters = options.deadLetterRoute !== undefined
     const { signal } = this.#withdrawal
+    const onWait = this.#onWait
     if (this.#requested === 0) this.inbox.forgetCancels()
     // Otherwise the claim could overtake the ack that makes room for it.
     if (queue.backend.features.ordered) queue.settlements.flush()
     const call = queue.send((driver, token) =>
-      driver.claim({ token, max, leaseMs, take, consumer, leavesProcess, signal, onWait: this.#onWait }),
+      driver.claim({ token, max, leaseMs, take, consumer, leavesProcess, signal, onWait, lanes, movesDeadLetters }),
     )
     const { sentAt } = call
     this.#calls.add(call)

@@ -7,6 +7,7 @@ import { DecodeError } from '../../contract/errors.js'
 import { shellWord } from '../../contract/safe-text.js'
 import type { Channel } from '../async/channel.js'
 import { DeliveryHandle } from '../claims/delivery.js'
+import { makeDeadLetter, queueForAll } from '../claims/failure.js'
 import { type Context, HeldClaim } from '../claims/held-claim.js'
 import type { Renewals } from '../claims/renewals.js'
 import { describeReason } from '../reporting/describe.js'
@@ -20,6 +21,8 @@ export class Inbox<T> {
   /** An outage has ended while a claim was on its way. So any message that it grants may have been cancelled. */
   #hasMissedHints = false
   #pausedUntil: number | undefined
+  /** The moves of messages that no handler gets. The next claim awaits them, or a slow queue would let claims pile up. */
+  readonly #moves: Promise<unknown>[] = []
 
   constructor(
     readonly context: Context,
@@ -76,7 +79,14 @@ export class Inbox<T> {
     const index = granted.findIndex(isSuspect)
     if (index >= 0) return this.#deliverAlone(granted, index)
     quarantine.lift()
-    return this.#deliverAll(granted)
+    const delivering = this.#deliverAll(granted)
+    return typeof delivering === 'boolean' && this.#moves.length === 0 ? delivering : this.#awaitMoves(delivering)
+  }
+
+  async #awaitMoves(delivering: boolean | Promise<boolean>): Promise<boolean> {
+    const isWhole = await delivering
+    await Promise.all(this.#moves.splice(0))
+    return isWhole
   }
 
   /** Delivers the messages before the suspect, releases those behind it, and runs it when nothing else is held. */
@@ -95,6 +105,7 @@ export class Inbox<T> {
   #deliverAll(granted: readonly HeldClaim[], from = 0): boolean | Promise<boolean> {
     for (let at = from; at < granted.length; at += 1) {
       const held = granted[at] as HeldClaim
+      if (this.#movesIfSpent(held)) continue
       try {
         const payload = decode(this.queue, held.claim.bytes)
         if (payload instanceof Promise) return this.#deliverWhenDecoded(payload, granted, at)
@@ -145,10 +156,30 @@ export class Inbox<T> {
     const { id } = held.claim
     const error = new DecodeError(`message ${shellWord(id)} cannot be decoded: ${describeReason(cause)}`, { cause })
     const { reporter } = this.context
+    const isMoved = this.#tryMove(held, error)
     // A driver that keeps no dead letters gives the warning itself.
-    const listeners = this.queue.backend.features.returnsDeadLetters ? reporter.events : reporter
+    const listeners = !isMoved && this.queue.backend.features.returnsDeadLetters ? reporter.events : reporter
     listeners.emit({ type: 'decode-failed', id, error })
-    held.revoke({ kind: 'dead-letter', reason: describeReason(error) })
+    if (!isMoved) held.revoke({ kind: 'dead-letter', reason: describeReason(error) })
+  }
+
+  /** A broker delivers a message again after its last attempt has killed the process. */
+  #movesIfSpent(held: HeldClaim): boolean {
+    const { id, attempt, lastAttempt = attempt } = held.claim
+    if (attempt <= lastAttempt) return false
+    const error = new Error(`the message has come back after attempt ${lastAttempt}, which was its last`)
+    if (!this.#tryMove(held, error)) return false
+    this.context.reporter.onFailed({ id, attempt, error, next: 'dead-letter', delayMs: 0 })
+    return true
+  }
+
+  /** Returns false if the pipeline names no queue for all dead letters. */
+  #tryMove(held: HeldClaim, reason: Error): boolean {
+    const delivery = new DeliveryHandle(held, this.renewals, undefined)
+    if (!queueForAll(delivery)) return false
+    const moving = makeDeadLetter(delivery, reason).catch((error) => this.context.reporter.onError(error))
+    this.#moves.push(held.whileLive(moving))
+    return true
   }
 }
 

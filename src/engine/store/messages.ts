@@ -12,12 +12,16 @@ import type { AllFields } from '../../contract/options.js'
 import type { Entry } from '../../contract/queue.js'
 import type { StandardSchemaV1 } from '../../contract/schema.js'
 import { andThen } from '../async/deferred.js'
-import { frozenCopyOf } from './enqueue-hooks.js'
+import { Decoded, frozenCopyOf } from './enqueue-hooks.js'
 import type { OpenQueue } from './open-queue.js'
+
+/** The stored form of a dead letter. The schema of the queue does not check it, because a failed schema may be its reason. */
+export class Unchecked extends Decoded {}
 
 /** Checks and encodes an entry at once, before the caller can change the payload. Only an async schema or codec makes it a promise. */
 export function prepare<T>(queue: OpenQueue<T>, entry: Entry<unknown>): NewMessage | Promise<NewMessage> {
   const payload = entry.payload as T
+  if (payload instanceof Unchecked) return messageOf(queue, entry, payload.bytes)
   if (payload instanceof Encoded) return prepareEncoded(queue, entry, payload.bytes)
   const codec = queue.codec ?? likelyCodec(payload)
   const encode = () => andThen(encodeBy(codec, payload), (encoded) => messageOf(queue, entry, bytesOf(queue, encoded)))
@@ -38,6 +42,7 @@ function prepareEncoded<T>(queue: OpenQueue<T>, entry: Entry<unknown>, encoded: 
 
 /** Throws if the stored codec refuses a payload that was encoded before that codec was known. */
 export function confirmCodec<T>({ codec, options }: OpenQueue<T>, payload: unknown): void {
+  if (payload instanceof Unchecked) return
   if (!options.codec && likelyCodec(payload).name !== codec?.name) void codec?.encode(payload as T)
 }
 

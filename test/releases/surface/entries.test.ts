@@ -15,6 +15,7 @@ describe('a later surface', () => {
     ['require an option', 'A.x? in string', 'A.x in string', 'A.x was optional, and is now required'],
     ['leave out a field', 'A.x out string', 'A.x? out string', 'A.x was always there, and is now optional'],
     ['add a required verb', '', 'A.x both function', 'A.x is new and required. Make it optional'],
+    ['add a required field to a result', '', 'A.x out string', 'A.x is new and required. Make it optional'],
     ['add a required parameter', '', 'f(0) in string', 'f(0) is new and required. Make it optional'],
   ])('must not %s', (_change, before, now, message) => {
     expect(breaksOf(before, now)).toEqual([message])
@@ -23,7 +24,8 @@ describe('a later surface', () => {
   it.each([
     ['add a name with required parts', '', 'B in members\nB.x in string'],
     ['add an option with required parts', '', 'A.x? in members\nA.x.y in string'],
-    ['add a field to a result', '', 'A.x out string'],
+    ['add an optional field to a result', '', 'A.x? out string'],
+    ['add a method to a class', 'A.class out class', 'A.class out class\nA.x out function'],
     ['add a state', "f() out 'a'", "f() out 'a' | 'b'"],
     ['take an object too', 'f(0) in number', 'f(0) in members | number\nf(0).x in string'],
     ['make a parameter optional', 'f(0) in string', 'f(0)? in string'],

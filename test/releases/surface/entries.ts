@@ -14,7 +14,7 @@
  *   Queue.enqueue() out Promise<Enqueued>    a program gets it. `()` is the result
  *   Claim.fence both number                  a driver passes it, and the caller of a driver gets it
  *
- * `<T>` is a type parameter, `[Promise]` a type argument, `{state=ready}` one variant of a union, and `#1` an overload after the first.
+ * `<T>` is a type parameter, `[Promise]` a type argument, `{state=ready}` one variant of a union, and `#1` the overload before the last.
  * `Queue.class` is the constructor. A name of another entry point begins with it: `redis/redisBackend`.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -72,7 +72,7 @@ export function findBreaks(before: Surface, now: Surface): string[] {
     const [old, entry] = [before.get(path), now.get(path)]
     if (!entry) breaks.push(`${path} was removed`)
     else if (old) breaks.push(...changesOf(old, entry).map((change) => `${path} ${change}`))
-    else if (isDemanded(path, entry, before.get(parent))) breaks.push(`${path} is new and required. Make it optional`)
+    else if (isDemanded(path, entry, before)) breaks.push(`${path} is new and required. Make it optional`)
   }
   return breaks
 }
@@ -81,13 +81,18 @@ function parentOf(path: string): string {
   return path.slice(0, path.length - (path.match(STEPS)?.at(-1)?.length ?? path.length))
 }
 
-/** Whether every program has to supply a new entry. It need not use a new variant or overload, nor their parts. */
-function isDemanded(path: string, { isOptional, direction }: Entry, oldParent: Entry | undefined): boolean {
-  if (!oldParent || isOptional || direction === 'out') return false
-  return (
-    path.endsWith('>') ||
-    oldParent.types.some((type) => /^(members|function|class|verb)$/.test(type) && !/(\}|#\d+)$/.test(path))
-  )
+/**
+ * Whether a program has to supply a new entry. It need not use a new variant or overload, nor their parts.
+ *
+ * A user's test also makes by hand what Millrace returns, such as a `Delivery`. Only a class can gain a required member.
+ */
+function isDemanded(path: string, { isOptional, direction }: Entry, before: Surface): boolean {
+  const parent = parentOf(path)
+  const [step, parentTypes] = [path.slice(parent.length), before.get(parent)?.types]
+  if (!parentTypes || isOptional || /^[{#]/.test(step)) return false
+  if (direction === 'out')
+    return step.startsWith('.') && parentTypes.includes('members') && !before.has(`${parent}.class`)
+  return step.startsWith('<') || parentTypes.some((type) => /^(members|function|class|verb)$/.test(type))
 }
 
 function changesOf(old: Entry, now: Entry): string[] {

@@ -19,7 +19,7 @@ import {
 } from 'typescript/unstable/sync'
 import type { Direction, Surface } from './entries.js'
 
-/** Only Millrace makes these, although programs pass them on. So they may gain members, as a class may. */
+/** Millrace makes these, and programs only pass them on. So their members need not work in both directions. */
 const MADE_BY_US = ['Delivery', 'Flow', 'ForwardTarget', 'QueueSource']
 const OPPOSITE = { in: 'out', out: 'in', both: 'both' } as const
 
@@ -188,10 +188,8 @@ class TypeReader {
   }
 
   #spell(path: string, type: Type, direction: Direction): string {
-    // The most generic overload comes first, so that it keeps its path when a special case is added.
-    const signatures = this.checker
-      .getSignaturesOfType(type, SignatureKind.Call)
-      .toSorted((one, other) => other.getTypeParameters().length - one.getTypeParameters().length)
+    // TypeScript infers from the last overload, as in `Parameters<typeof f>`. So only a new first overload leaves all paths as they are.
+    const signatures = this.checker.getSignaturesOfType(type, SignatureKind.Call).toReversed()
     for (const [index, signature] of signatures.entries()) {
       const call = index === 0 ? path : `${path}#${index}`
       if (index > 0) this.#set(call, direction, 'function')

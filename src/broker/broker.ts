@@ -33,6 +33,8 @@ export interface ReceiveTerms {
   readonly lanes?: number | undefined
   /** Call it if the broker withholds messages, because too many are unsettled. The source warns, and does not take the queue for empty. */
   readonly onBlocked?: (reason: string) => void
+  /** Call it before an empty answer, if a long poll is still open. The source then does not take the queue for empty. */
+  readonly onWaiting?: () => void
 }
 
 /** The broker's own bound on the deliveries of one message. */
@@ -75,6 +77,8 @@ export interface Broker<Receipt = unknown> {
   deliveryLimit?(): DeliveryLimit | undefined
   /** The last consumer has stopped. Frees what `receive` has opened. A later `receive` must work again. */
   close?(): unknown
+  /** How much longer than 5 s a stop awaits `close`, for example for the end of a long poll. Default 0. */
+  readonly closeMs?: number
   /** `extend` cannot grant more than the `leaseMs` of the source. Default false. */
   readonly hasFixedLease?: boolean
 }

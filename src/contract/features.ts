@@ -27,6 +27,8 @@ export interface DriverFeatures {
   readonly costlyCalls?: boolean
   /** A claim may wait for one message, after a call of `ClaimRequest.onWait`. Only the sources of `millrace/broker` do so. */
   readonly longPolls?: boolean
+  /** A stop awaits `leave` this much longer, because a long poll may still grant a message. Default 0. */
+  readonly leaveMs?: number
   /** A dead letter comes back after one lease, and the driver warns of that. Only the sources of `millrace/broker` do so. */
   readonly returnsDeadLetters?: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */

@@ -25,6 +25,7 @@ import type {
   Paged,
   QueueDriver,
   ServerAddress,
+  SharedSettings,
   StoredMessage,
 } from '../../contract/driver.js'
 import type { StoreSpace } from '../../contract/space.js'
@@ -36,6 +37,7 @@ import { Database } from './connection/database.js'
 import { spaceOf } from './connection/space.js'
 import type { Target } from './connection/target.js'
 import { fromText } from './copy/rows.js'
+import { fitsFirstRevision } from './copy/state.js'
 import { checkImport, exportMessages, exportQueue } from './copying.js'
 import { findHeads } from './find-heads.js'
 import { PostgresHints } from './hints.js'
@@ -94,6 +96,16 @@ class PostgresDriver extends StoreDriver {
     })
   }
 
+  override settings(proposed: Partial<SharedSettings>): Promise<SharedSettings> {
+    if (!fitsFirstRevision(proposed)) this.database.allowMigration()
+    return super.settings(proposed)
+  }
+
+  override configure(changes: Partial<SharedSettings>): Promise<SharedSettings> {
+    if (!fitsFirstRevision(changes)) this.database.allowMigration()
+    return super.configure(changes)
+  }
+
   override async findHeads(state: StoredMessage['state'], search: HeadSearch): Promise<FoundHeads> {
     // A step waits for the earlier calls, and takes over the inbox.
     if (search.after === undefined) await this.usedBytes()
@@ -139,6 +151,7 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
   }
 
   run<T>(queue: string, step: Step<T>, signal?: AbortSignal, kind?: StepKind): Promise<T> {
+    if (kind?.verb === 'change' || kind?.verb === 'claim') this.#connect().database.allowMigration()
     return this.#queueOf(queue).runner.run(step, signal, kind)
   }
 

@@ -1,7 +1,7 @@
 /**
  * Reads a queue for `millrace copy`.
  *
- * A step would migrate the schema and take the inbox over. These statements run in a read-only transaction, and are no functions of
+ * A step would make a missing schema, and take the inbox over. These statements run in a read-only transaction, and are no functions of
  * the schema. So they also work on a schema of an earlier release.
  */
 import {
@@ -72,6 +72,7 @@ function selectPage(schema: string, page: Exclude<ExportSelection, { ids: unknow
 
 /** The functions of revision 1 would give each message the present time as that of its enqueue. */
 export async function checkImport(database: Database): Promise<void> {
+  database.allowMigration()
   if ((await database.use(async () => database.revision)) > 1) return
   const advice = 'Run the SQL of postgresSchema() in your migrations'
   throw new BackendError(`the schema ${database.schemaName} is that of version 0.4.0, and takes no copy. ${advice}`)

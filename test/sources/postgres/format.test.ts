@@ -46,7 +46,7 @@ it('a role that cannot migrate works with the schema of 0.4.0, and goes on after
   await session.query('COMMIT')
   expect(await revisionIn(rig)).toBe(1)
 
-  await rig.client(server.url).stats()
+  await server.query(postgresSchema(rig.schema))
   expect(await revisionIn(rig)).toBe(REVISIONS.length)
   expect(await queue.receive()).toMatchObject({ payload: 'a' })
 })
@@ -62,6 +62,7 @@ it('the schema of 0.4.0 lets keys take turns, but refuses perKey.maxLength and n
   const other = rig.queue(rig.backend(url), limit, 'other')
   await expect(other.enqueueWithin(await rig.session(url), 1)).rejects.toThrow(/postgresSchema/)
 
+  await server.query(postgresSchema(rig.schema))
   expect(await rig.client(server.url).stats()).toMatchObject({ largestKeys: [{ key: 'a', ready: 2 }] })
   await queue.configure(limit)
   await expect(queue.enqueue(3, { key: 'a' })).rejects.toMatchObject({ key: 'a' })

@@ -13,6 +13,7 @@
  *   errors.ts        decides which errors pass
  */
 import type { SqlTransaction } from '../../../contract/driver.js'
+import { REVISIONS } from '../sql/schema.js'
 import { HOLDS_ALL } from './charset.js'
 import { isBadSetUp } from './errors.js'
 import { checkSameDatabase, inspect, prepare, revisionOf, textFrom } from './format.js'
@@ -35,6 +36,7 @@ export class Database {
   readonly #sessions: SessionPool
   readonly #frozen: TimeLimit
   #prepared: Promise<number> | undefined
+  #mayMigrate = false
 
   constructor(
     readonly target: Target,
@@ -51,6 +53,12 @@ export class Database {
 
   get isClosed(): boolean {
     return this.#sessions.isClosed
+  }
+
+  /** Lets the next call migrate an old schema. A process that only reads never does, because a look must not disturb a service. */
+  allowMigration(): void {
+    if (!this.#mayMigrate && this.revision < REVISIONS.length) this.#prepared = undefined
+    this.#mayMigrate = true
   }
 
   select(call: string, values: readonly string[]): Promise<string[]> {
@@ -100,7 +108,7 @@ export class Database {
 
   use<T>(work: (session: Session) => Promise<T>): Promise<T> {
     return this.#sessions.use(async (session) => {
-      this.#prepared ??= prepare(session, this.schemaName).catch((error: unknown) => {
+      this.#prepared ??= prepare(session, this.schemaName, this.#mayMigrate).catch((error: unknown) => {
         this.#prepared = undefined
         throw error
       })

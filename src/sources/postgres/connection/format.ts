@@ -16,6 +16,8 @@ type Stored = readonly [number: number | null, revision: number, isHidden: boole
 const MIGRATION_MS = 15_000
 /** All workers wait behind a migration that waits for a table, for example during a dump. */
 const MIGRATION_LOCK_MS = 500
+/** They also wait while a migration builds an index. If a table is too large for this time, the operator must choose the moment. */
+const MIGRATION_STATEMENT_MS = 5_000
 const FLAW_OF_SERVER = `CASE
   WHEN current_setting('server_version_num')::int < 130000 THEN 'is too old. Millrace needs version 13 or later'
   WHEN pg_is_in_recovery() THEN 'is a read-only replica. Connect to the primary'
@@ -68,12 +70,13 @@ export async function checkSameDatabase(transaction: SqlTransaction, name: strin
     throw badTarget(`must be a connection to the database of the backend, but sees no schema ${name}`, 'transaction')
 }
 
-/** Checks the server, and makes or migrates the schema. Fulfils with its revision, which stays old if the server refuses to migrate. */
-export async function prepare(session: Session, name: string): Promise<number> {
+/** Checks the server, and makes a missing schema. Fulfils with its revision, which stays old if the server refuses to migrate. */
+export async function prepare(session: Session, name: string, mayMigrate = false): Promise<number> {
   const revision = await inspect(session, name)
-  if (revision >= REVISIONS.length) return revision
-  const settings = `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 0;
-    SET LOCAL lock_timeout = ${revision > 0 ? MIGRATION_LOCK_MS : 0};`
+  if (revision >= (mayMigrate ? REVISIONS.length : 1)) return revision
+  const [lockMs, statementMs] = revision > 0 ? [MIGRATION_LOCK_MS, MIGRATION_STATEMENT_MS] : [0, 0]
+  const settings = `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+    SET LOCAL lock_timeout = ${lockMs}; SET LOCAL statement_timeout = ${statementMs};`
   try {
     await session.query(`${settings} ${schemaSql(name)}`, [], MIGRATION_MS)
     return REVISIONS.length

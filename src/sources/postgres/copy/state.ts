@@ -122,9 +122,13 @@ export function settingsColumns(settings: SharedSettings): Fields {
   }
 }
 
-/** Throws if the functions of 0.4.0 cannot keep one of these settings. */
+/** Whether the functions of 0.4.0 can keep all these settings. */
+export function fitsFirstRevision(settings: Partial<SharedSettings>): boolean {
+  return !settings.perKey?.maxLength && !hasStorageLimits(settings)
+}
+
 export function checkFirstRevision(settings: Partial<SharedSettings>): void {
-  if (!settings.perKey?.maxLength && !hasStorageLimits(settings)) return
+  if (fitsFirstRevision(settings)) return
   const names = settings.perKey?.maxLength
     ? 'perKey.maxLength'
     : 'retention.deadMs, retention.maxDead or history.maxBytes'

@@ -1,13 +1,22 @@
 /**
  * The view that shows the messages to people. An escape stays only for a character that no text of the database can hold.
+ *
+ * No index serves a condition on a name that the view has unescaped. So the view has two branches. Most rows have no escape in their
+ * queue or id, and show both as they are indexed. The other rows have an index of their own.
  */
 
 /** With `E`, a literal does not depend on `standard_conforming_strings`. */
 const [ONE, TWO] = [String.raw`E'\\'`, String.raw`E'\\\\'`]
 
 function unescaped(column: string): string {
-  return `replace(${column}, ${TWO}, ${ONE}) AS ${column}`
+  return `replace(${column}, ${TWO}, ${ONE})`
 }
+
+const IS_ESCAPED = `strpos(queue || id, ${ONE}) > 0`
+const OTHER_COLUMNS =
+  'state, key, priority, attempt, consumer, enqueued_at, claimed_at, due_at, ended_at, payload, result, details'
+
+export const ESCAPED_INDEX = `CREATE INDEX IF NOT EXISTS messages_escaped ON messages (${unescaped('id')}) WHERE ${IS_ESCAPED};`
 
 /** The operators of JSON fail at such an escape, so it becomes plain text. Meanwhile `chr(1)` stands for an escaped backslash. */
 const DETAILS = `replace(regexp_replace(replace(details, ${TWO}, chr(1)),
@@ -20,8 +29,12 @@ EXCEPTION WHEN data_exception THEN
   RETURN encode(bytes, 'escape');
 END $$;
 
-CREATE OR REPLACE VIEW readable AS SELECT ${unescaped('queue')}, ${unescaped('id')}, state,
-  ${unescaped('key')}, priority, attempt, ${unescaped('consumer')},
+-- With a WHERE inside a branch, a join could not use the indexes.
+CREATE OR REPLACE VIEW readable AS SELECT queue, id, state,
+  ${unescaped('key')} AS key, priority, attempt, ${unescaped('consumer')} AS consumer,
   to_timestamp(enqueued_at / 1e3) AS enqueued_at, to_timestamp(claimed_at / 1e3) AS claimed_at,
   to_timestamp(due_at / 1e3) AS due_at, to_timestamp(ended_at / 1e3) AS ended_at,
-  as_text(payload) AS payload, as_text(result) AS result, ${DETAILS} AS details FROM messages;`
+  as_text(payload) AS payload, as_text(result) AS result, ${DETAILS} AS details
+FROM (SELECT NOT ${IS_ESCAPED} AS is_shown, queue, id, ${OTHER_COLUMNS} FROM messages
+  UNION ALL SELECT ${IS_ESCAPED}, ${unescaped('queue')}, ${unescaped('id')}, ${OTHER_COLUMNS} FROM messages) branches
+WHERE is_shown;`

@@ -3,6 +3,7 @@
  *
  *   tables.ts     the tables and their indexes
  *   readable.ts   the view for people
+ *   grants.ts     passes the grants on to new functions
  *   fragments.ts  shared pieces of SQL
  *   states.ts     the lock and the state of a queue
  *   store.ts      the calls that change queues
@@ -20,9 +21,10 @@ import { BOUND_COLUMNS, BOUND_FUNCTIONS } from './bounds.js'
 import { CHANGE_FUNCTIONS } from './changes.js'
 import { CLEAN_UP_FUNCTIONS } from './clean-up.js'
 import { ENQUEUE_FUNCTIONS } from './enqueue.js'
+import { GRANT_VARIABLES, PASS_ON_GRANTS, REMEMBER_GRANTS } from './grants.js'
 import { INBOX_FUNCTIONS } from './inbox.js'
 import { LOAD_FUNCTIONS } from './load.js'
-import { READABLE_VIEW } from './readable.js'
+import { ESCAPED_INDEX, READABLE_VIEW } from './readable.js'
 import { ROOM_FUNCTIONS } from './room.js'
 import { RULE_FUNCTIONS } from './rules.js'
 import { STATE_FUNCTIONS } from './states.js'
@@ -37,7 +39,7 @@ export const FORMAT = 1
  * The changes of the tables. Each revision runs once, beside running workers, so it only adds. Never change a revision after its
  * release. A release that changes only functions appends an empty revision.
  */
-export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}\n${BOUND_COLUMNS}`]
+export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}\n${BOUND_COLUMNS}`, ESCAPED_INDEX]
 
 /** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
 function functionsOf(name: string): string {
@@ -64,7 +66,7 @@ export function schemaSql(name: string, revisions = REVISIONS): string {
     (revision, done) => `IF (SELECT revision FROM format) <= ${done} THEN ${revision} END IF;`,
   )
   return `DO $millrace$
-DECLARE callers_path text := current_setting('search_path');
+DECLARE callers_path text := current_setting('search_path'); ${GRANT_VARIABLES}
 BEGIN
 PERFORM pg_advisory_xact_lock(hashtext('${name}'), -1);
 IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '${name}') THEN CREATE SCHEMA ${schema}; END IF;
@@ -77,8 +79,10 @@ ELSIF NOT EXISTS (SELECT FROM format) THEN
   INSERT INTO format VALUES (${FORMAT}, 1);
 END IF;
 IF (SELECT number = ${FORMAT} AND revision < ${revisions.length} FROM format) THEN
+${REMEMBER_GRANTS}
 ${steps.join('\n')}
 ${functionsOf(name)}
+${PASS_ON_GRANTS}
 UPDATE format SET revision = ${revisions.length};
 END IF;
 PERFORM set_config('search_path', callers_path, true);

@@ -1,10 +1,11 @@
 /** Tools and operators change the schema. */
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { REVISIONS, schemaSql } from '../../../../src/sources/postgres/sql/schema.js'
+import { REVISIONS } from '../../../../src/sources/postgres/sql/schema.js'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { idsOf } from '../../../support/traffic.js'
+import { withOldSchema } from '../operating/old-schema.js'
 import { expectRefusal, expectToWork, Rig } from '../operating/rig.js'
 
 const server = await startPostgres()
@@ -14,12 +15,16 @@ it('the SQL has no question mark, which Knex would take for a parameter', () => 
   expect(postgresSchema().match(/.*\?.*/)?.[0]).toBeUndefined()
 })
 
-it.each([1, REVISIONS.length])('revision %d without its rows, as from a dump, is brought up to date', async (count) => {
-  const rig = new Rig(onTestFinished)
-  await server.query(`${schemaSql(rig.schema, REVISIONS.slice(0, count))} TRUNCATE ${rig.schema}.format`)
-  await rig.client(server.url).enqueue('a')
-  expect(await server.query(`TABLE ${rig.schema}.format`)).toEqual([{ number: 1, revision: REVISIONS.length }])
-})
+it.each(['0.4.0', 'today'])(
+  'the schema of %s without its rows, as from a dump, is brought up to date',
+  async (release) => {
+    const rig = new Rig(onTestFinished)
+    await (release === 'today' ? server.query(postgresSchema(rig.schema)) : withOldSchema(rig, server))
+    await server.query(`TRUNCATE ${rig.schema}.format`)
+    await rig.client(server.url).enqueue('a')
+    expect(await server.query(`TABLE ${rig.schema}.format`)).toEqual([{ number: 1, revision: REVISIONS.length }])
+  },
+)
 
 it('a living backend makes a dropped schema again', async () => {
   const rig = new Rig(onTestFinished)
@@ -65,4 +70,22 @@ it('the view shows a backslash once, and a character that no text can hold as it
   expect(await server.query(`SELECT queue, id, key, details->>'reason' AS reason FROM ${rig.schema}.readable`)).toEqual(
     [{ queue: 'a\\b', id: 'C:\\in', key: '\\\\host', reason: '\\u0000 \\\\u0000 \\u0000 é' }],
   )
+})
+
+it('the view finds a message by its id without reading the others', async () => {
+  const rig = new Rig(onTestFinished)
+  const { schema } = rig
+  const ids = idsOf(1_000).flatMap((id) => [id, `C:\\${id}`])
+  await rig.client(server.url).enqueueAll(ids.map((id) => ({ id, payload: id })))
+  await server.query(
+    `CREATE TABLE ${schema}.orders AS SELECT '${ids[0]}' AS id; ANALYZE ${schema}.messages, ${schema}.orders`,
+  )
+  for (const query of [
+    ...ids.slice(0, 2).map((id) => `SELECT * FROM ${schema}.readable WHERE queue = 'jobs' AND id = '${id}'`),
+    `SELECT * FROM ${schema}.orders JOIN ${schema}.readable USING (id) WHERE queue = 'jobs'`,
+  ]) {
+    expect(await server.query(query)).toHaveLength(1)
+    const plan = (await server.query(`EXPLAIN ANALYZE ${query}`)).flatMap(Object.values).join('\n')
+    expect(plan).not.toMatch(/Rows Removed by [\w ]+: \d\d|actual \S+ rows=\d\d/)
+  }
 })

@@ -1,0 +1,33 @@
+/**
+ * Gives the new functions of a migration the owner and the grants of the old ones. A replaced function keeps both by itself.
+ *
+ * The workers of all releases call the same functions. So without the grants, the first call of a new function would end a running
+ * worker. Without the owner, a service could not run its next migration after an administrator has run this one.
+ */
+
+const IN_SCHEMA = 'pronamespace = (SELECT oid FROM pg_namespace WHERE nspname = current_schema())'
+
+export const GRANT_VARIABLES = 'old_routines oid[]; old_grants jsonb; added record; statement text;'
+
+export const REMEMBER_GRANTS = `
+SELECT array_agg(DISTINCT oid), jsonb_agg(json_build_object('proname', proname, 'grantee', grantee, 'is_grantable', is_grantable))
+INTO old_routines, old_grants
+FROM pg_proc LEFT JOIN aclexplode(coalesce(proacl, acldefault('f', proowner))) ON true WHERE ${IN_SCHEMA};`
+
+/** A function with new parameters follows the old function of its name. Any other is open to each role that could call an old one. */
+export const PASS_ON_GRANTS = `
+FOR added IN SELECT oid::regprocedure AS routine, proname FROM pg_proc WHERE ${IN_SCHEMA} AND oid <> ALL (old_routines) LOOP
+  BEGIN
+    EXECUTE format('ALTER ROUTINE %s OWNER TO %s', added.routine, (SELECT relowner::regrole FROM pg_class WHERE oid = 'queues'::regclass));
+  -- The owner of the tables may lack CREATE on the schema. The grants then let that role call the function all the same.
+  EXCEPTION WHEN insufficient_privilege THEN NULL;
+  END;
+  EXECUTE format('REVOKE ALL ON ROUTINE %s FROM PUBLIC', added.routine);
+  FOR statement IN
+    SELECT DISTINCT format('GRANT EXECUTE ON ROUTINE %s TO %s %s', added.routine,
+      CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN 'WITH GRANT OPTION' END)
+    FROM jsonb_to_recordset(old_grants) AS given(proname name, grantee oid, is_grantable boolean)
+    WHERE grantee IS NOT NULL
+      AND (proname = added.proname OR NOT old_grants @> jsonb_build_array(jsonb_build_object('proname', added.proname)))
+  LOOP EXECUTE statement; END LOOP;
+END LOOP;`

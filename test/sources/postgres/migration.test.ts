@@ -1,0 +1,108 @@
+/** Who migrates a schema, and who may use the schema afterwards. */
+import { dashboard } from 'millrace/http'
+import { postgresSchema } from 'millrace/postgres'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
+import { millrace } from '../../cli/in-process.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
+import { withOldSchema } from './operating/old-schema.js'
+import { expectToWork, Rig } from './operating/rig.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+async function oldRig(store?: string) {
+  const rig = new Rig(onTestFinished)
+  const serviceUrl = await withOldSchema(rig, server, store)
+  const revision = async () => (await server.query(`TABLE ${rig.schema}.format`))[0].revision
+  return { rig, schema: rig.schema, serviceUrl, revision }
+}
+
+describe('a role that may migrate', () => {
+  it.each([
+    [
+      '55cebfad',
+      ['status', 'peek kinds', 'why limited a1', 'dead kinds', 'configure kinds', 'peek kept --state finished'],
+    ],
+    [
+      '55cebfad-runs',
+      ['status', 'runs', 'failed accounts', 'timeline suspect suspect', 'why suspect suspect', 'schedules'],
+    ],
+  ])('leaves the schema of %s as it is, in the verbs that read', async (store, lines) => {
+    const { schema, revision } = await oldRig(store)
+    for (const line of lines) {
+      const [verb, ...words] = line.split(' ')
+      const { code, err } = await millrace(verb, `${server.url}?millraceSchema=${schema}`, ...words)
+      expect([line, code, await revision()], err).toEqual([line, 0, 1])
+    }
+  })
+
+  it('leaves the schema as it is, in the reads of the library and of the dashboard', async () => {
+    const { rig, revision } = await oldRig()
+    const backend = rig.backend(server.url)
+    const queue = rig.queue(backend, {}, 'limited')
+    await Promise.all([queue.stats(), queue.diagnose(), queue.explain('a1')])
+    const ops = dashboard({ backend, authorize: () => true })
+    onTestFinished(() => ops.close())
+    for (const path of ['queues', 'queues/kinds/dead-groups', 'metrics'])
+      expect((await ops.fetch(new Request(`http://localhost/${path}`))).status).toBe(200)
+    expect(await revision()).toBe(1)
+  })
+
+  it.each<[string, (rig: Rig) => Promise<unknown>]>([
+    ['enqueues', (rig) => rig.client(server.url).enqueue('a')],
+    ['claims', (rig) => rig.client(server.url).tryReceive()],
+    ['opens a queue with a new setting', (rig) => rig.client(server.url, { retention: { maxDead: 1 } }).stats()],
+    ['configures a new setting', (rig) => rig.client(server.url).configure({ perKey: { maxLength: 1 } })],
+  ])('migrates when it %s', async (_, act) => {
+    const { rig, revision } = await oldRig()
+    await act(rig)
+    expect(await revision()).toBe(REVISIONS.length)
+  })
+})
+
+describe('a migration', () => {
+  /** Each different owner and list of grants, among the functions or among the tables and views. */
+  const rightsIn = (schema: string) =>
+    server.query(`SELECT 'routine' AS kind, proowner AS owner, ARRAY(SELECT unnest(coalesce(proacl, acldefault('f', proowner)))::text ORDER BY 1)
+      FROM pg_proc WHERE pronamespace = '${schema}'::regnamespace
+      UNION SELECT 'table', relowner, relacl::text[] FROM pg_class WHERE relnamespace = '${schema}'::regnamespace AND relkind IN ('r', 'v')
+      ORDER BY 1`)
+
+  it.each([
+    ['by default', 'ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC'],
+    ['in this schema', ''],
+  ])('keeps a service at work, where PUBLIC may execute no function %s', async (_, byDefault) => {
+    const { rig, schema, serviceUrl } = await oldRig()
+    onTestFinished(
+      async () => void (await server.query('ALTER DEFAULT PRIVILEGES GRANT EXECUTE ON FUNCTIONS TO PUBLIC')),
+    )
+    await server.query(`REVOKE EXECUTE ON ALL ROUTINES IN SCHEMA ${schema} FROM PUBLIC;
+      GRANT EXECUTE ON ALL ROUTINES IN SCHEMA ${schema} TO ${schema} WITH GRANT OPTION; ${byDefault}`)
+    const [service, before] = [rig.client(serviceUrl), await rightsIn(schema)]
+    await service.stats()
+    await server.query(postgresSchema(schema))
+    await expectToWork(service)
+    expect(await rightsIn(schema)).toEqual(before)
+  })
+
+  it('by an administrator leaves the next one to the owner', async () => {
+    const rig = new Rig(onTestFinished)
+    const { schema } = rig
+    const owner = await rig.session(await rig.role(server))
+    await server.query(`CREATE SCHEMA AUTHORIZATION ${schema}`)
+    await owner.query(`${schemaSql(schema, REVISIONS.slice(0, -1))} DROP FUNCTION ${schema}.check_name`)
+    await server.query(postgresSchema(schema))
+    await owner.query(schemaSql(schema, [...REVISIONS, '']))
+    expect(await rightsIn(schema)).toHaveLength(2)
+  })
+
+  it('gives a function with new parameters the grants that its name had', async () => {
+    const { schema } = new Rig(onTestFinished)
+    await server.query(`${postgresSchema(schema)} REVOKE EXECUTE ON FUNCTION ${schema}.enqueue FROM PUBLIC`)
+    await server.query(schemaSql(schema, [...REVISIONS, 'DROP FUNCTION enqueue;']))
+    const closed = `SELECT proname FROM pg_proc
+      WHERE pronamespace = '${schema}'::regnamespace AND NOT has_function_privilege('public', oid, 'EXECUTE')`
+    expect(await server.query(closed)).toEqual([{ proname: 'enqueue' }])
+  })
+})

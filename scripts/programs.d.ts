@@ -9,6 +9,7 @@ export const POSTGRES: Program
 export const PGBOUNCER: Program
 export const NATS: Program
 export const RABBITMQ: Program
+export const RABBITMQ_4: Program
 export const MOTO: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean

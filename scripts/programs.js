@@ -41,6 +41,8 @@ export const RABBITMQ = {
   brew: 'rabbitmq',
 }
 
+// The script in `bin` is a wrapper that changes the folder.
+export const RABBITMQ_4 = fromConda('rabbitmq-4', '../lib/rabbitmq/sbin/rabbitmq-server', ['rabbitmq-server=4.2'])
 /** A second emulator of SQS. */
 export const MOTO = fromConda('moto', 'moto_server', ['moto=5.1', 'flask', 'flask-cors'])
 

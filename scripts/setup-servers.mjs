@@ -21,12 +21,13 @@ import {
   NATS,
   POSTGRES,
   RABBITMQ,
+  RABBITMQ_4,
   REDIS,
 } from './programs.js'
 
 const MORE = { '--system': [...CLIENTS, NATS, RABBITMQ], '--brokers': [NATS, RABBITMQ] }
 const NEEDED = [REDIS, ETCD, POSTGRES, ...(MORE[process.argv[2]] ?? [])]
-const OF_CONDA = process.argv[2] in MORE ? [MOTO] : []
+const OF_CONDA = process.argv[2] in MORE ? [MOTO, RABBITMQ_4] : []
 const MAY_BE_MISSING = process.argv.includes('--tests') && !IS_CI
 const INSTALLER = fileURLToPath(new URL('install-packages.sh', import.meta.url))
 

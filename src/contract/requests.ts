@@ -175,6 +175,8 @@ export type SettleCommand = {
       readonly kind: 'requeue'
       readonly delayMs: number
       readonly countAttempt: boolean
+      /** The handler has thrown a `RetryAfter`. So the same consumer may get the message again. Only brokers need the flag. */
+      readonly isWait?: true
       readonly reason?: string
       /** As that of `dead-letter`. It counts only if the message dies in this step. */
       readonly stack?: string

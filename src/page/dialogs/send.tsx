@@ -4,7 +4,7 @@ import { valueActionOf } from '../../diagnosis/steps.js'
 import type { RunDetail } from '../../http/dashboard/answers.js'
 import { Button } from '../parts/controls.js'
 import { Facts } from '../parts/layout.js'
-import { Instant, NameLink, None, Text } from '../parts/text.js'
+import { Instant, NameLink, None } from '../parts/text.js'
 import { send } from '../state/actions.js'
 import { closeDialog, dialog } from '../state/overlays.js'
 import { useAnswer } from '../state/use-answer.js'
@@ -77,11 +77,8 @@ function Wait({ verb, workflow, id, name }: ValueAction) {
     <>
       <Facts
         facts={[
-          [
-            'Run',
-            location.hash === href ? <Text key="run">{run}</Text> : <NameLink key="run" href={href} name={run} />,
-          ],
-          ['Waits for', <Text key="name">{name}</Text>],
+          ['Run', location.hash === href ? run : <NameLink key="run" href={href} name={run} />],
+          ['Waits for', name],
           ['Times out', step && !step.isOver ? deadline : <None key="none" />],
         ]}
       />

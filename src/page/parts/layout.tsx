@@ -71,7 +71,7 @@ export function Card({ title, hint, tools, class: look = '', children }: CardPro
 
 export type Fact = readonly [name: string, value: ComponentChildren]
 
-/** Leaves out the facts that have no value. */
+/** Leaves out the facts that have no value. Shows each string as users' text. */
 export function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl class="facts">
@@ -82,7 +82,7 @@ export function Facts({ facts }: { facts: readonly Fact[] }) {
             <dt>
               <Text>{name}</Text>
             </dt>
-            <dd>{value}</dd>
+            <dd>{typeof value === 'string' ? <Text>{value}</Text> : value}</dd>
           </div>
         ))}
     </dl>

@@ -145,7 +145,13 @@ function LastRun({ schedule: { lastAt = 0, manual }, now }: { schedule: Schedule
 function Timing({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Schedule['options']) {
   return (
     <>
-      {everyMs === undefined ? <span class="mono">{cron}</span> : `Every ${exactDuration(everyMs)}`}
+      {everyMs === undefined ? (
+        <span class="mono">
+          <Text>{cron ?? ''}</Text>
+        </span>
+      ) : (
+        `Every ${exactDuration(everyMs)}`
+      )}
       {cron && <span class="hint block">{timeZone}</span>}
       {startAt !== undefined && <span class="hint block wraps">From {dateAndTime(startAt)}</span>}
       {endAt !== undefined && <span class="hint block wraps">Until {dateAndTime(endAt)}</span>}

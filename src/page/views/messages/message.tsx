@@ -9,7 +9,7 @@ import { Action } from '../../parts/controls.js'
 import { Why } from '../../parts/findings.js'
 import { Card, type Fact, Facts, Heading } from '../../parts/layout.js'
 import { Empty, Loaded } from '../../parts/states.js'
-import { Badge, Instant, Text, withLines } from '../../parts/text.js'
+import { Badge, Instant, withLines } from '../../parts/text.js'
 import { retry } from '../../state/actions.js'
 import { useAnswer } from '../../state/use-answer.js'
 import { trailTo, urlOf } from '../../text/address.js'
@@ -84,7 +84,7 @@ function Actions({ queue, message: { id, state, number } }: { queue: string; mes
 
 function Body({ message }: { message: Message }) {
   const { errors, payload, progress, cursor, result, log, headers = {} } = message
-  const headerFacts = Object.entries(headers).map(([name, value]): Fact => [name, <Text key={name}>{value}</Text>])
+  const headerFacts = Object.entries(headers)
   return (
     <div class="columns top">
       <div class="stack">
@@ -132,14 +132,13 @@ function Body({ message }: { message: Message }) {
 }
 
 function factsOf({ state, attempt, priority, key, consumer, ...instants }: Message): Fact[] {
-  const text = (value: string | undefined) => (value === undefined ? undefined : <Text>{value}</Text>)
   const instant = (at: number | undefined) => (at === undefined ? undefined : <Instant at={at} />)
   const { claimedAt, endedAt } = instants
   return [
     [state === 'dead' || endedAt ? 'Attempts' : 'Attempt', count(attempt)],
     ['Priority', count(priority)],
-    ['Key', text(key)],
-    ['Consumer', text(consumer)],
+    ['Key', key],
+    ['Consumer', consumer],
     ['Enqueued', instant(instants.enqueuedAt)],
     ['Due', instant(instants.dueAt)],
     ['Claimed', instant(claimedAt)],

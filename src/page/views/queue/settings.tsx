@@ -1,6 +1,5 @@
 import type { SharedSettings } from '../../../contract/driver.js'
 import { Card, Facts } from '../../parts/layout.js'
-import { Text } from '../../parts/text.js'
 import { count, counted, exactDuration, size } from '../../text/format.js'
 
 /** The settings that all processes of a queue share. The rare ones show only if they are set. */
@@ -28,7 +27,7 @@ export function Settings({ settings, trimmed }: { settings: SharedSettings; trim
           ['Per key', perKey ? describeKeys(perKey) : undefined],
           ['Max of one key', perKey?.maxLength ? counted(perKey.maxLength, 'message') : undefined],
           ['Ageing', ageing ? `One step of priority in ${exactDuration(ageing.stepMs)}` : undefined],
-          ['Payloads', <Text key="codec">{`${codec}, up to ${size(maxPayloadBytes)}`}</Text>],
+          ['Payloads', `${codec}, up to ${size(maxPayloadBytes)}`],
           ['Outcomes kept', `${count(retention.maxOutcomes)}, for ${exactDuration(retention.outcomesMs)}`],
           ['Dead kept', describeDead(retention)],
           ['Dead deleted', trimmed ? `${count(trimmed)} so far` : undefined],

@@ -85,6 +85,18 @@ describe.each<[string, Partial<QueueOptions<string>>]>([
     expect(await queue.outcome('a')).toEqual({ state: 'dead', reason: expect.stringMatching(/^HandlerTimeoutError/) })
   })
 
+  it.each([
+    ['is acked by default', {}, 'done'],
+    ["fails with 'discard'", { afterAbort: 'discard' }, 'dead'],
+  ] as const)('a generator that outlasts timeoutMs in its last step %s', async (_, options, state) => {
+    const { queue } = await setUp({ ...queueOptions, maxDeliveries: 1 })
+    async function* handler() {
+      yield await pass(100)
+    }
+    await consume(queue.source({ until: 'empty' }), handler, { timeoutMs: 10, ...options })
+    expect(await queue.outcome('a')).toMatchObject({ state })
+  })
+
   describe('an async generator that is stopped in its first await', () => {
     /** Each step takes 100 ms, and the `finally` 5 ms. The stop comes after 10 ms. */
     async function stopGenerator(steps: number, options: ConsumeOptions) {

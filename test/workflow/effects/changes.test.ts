@@ -87,6 +87,36 @@ it('a change that is retired too early blocks a run of the old branch', () =>
     expect((await order.status('r'))?.blocked?.error).toContain('has retired')
   }))
 
+const PRICES = {
+  old: () => 10,
+  'one change': (run: Run) => (run.changed('price') ? 12 : 10),
+  'a change of each round': (run: Run, month: number) =>
+    run.changed('price') || run.changed(`price in ${month}`) ? 12 : 10,
+}
+
+it.each([
+  [['old', 'one change', 'one change'], '10,10,10'],
+  [['old', 'a change of each round', 'a change of each round'], '10,12,12'],
+  [['old', 'one change', 'a change of each round'], '10,10,12'],
+  [['one change', 'a change of each round', 'a change of each round'], '12,12,12'],
+] as const)('a loop whose months run the versions %j bills %s', (versions, bills) =>
+  inVirtualTime(async ({ flow, deploy, note, log }) => {
+    const subscription = flow()
+    await subscription.start(null, { id: 'r' })
+    for (const version of versions) {
+      const stop = deploy(subscription, async (run) => {
+        for (const month of [1, 2, 3]) {
+          await run.do('bill', note(`${PRICES[version](run, month)}`))
+          await run.sleep('month', 1_000)
+        }
+      })
+      await wait(100).then(stop)
+      await wait(1_000)
+    }
+    expect(log.join()).toBe(bills)
+  }),
+)
+
 it('a retry goes on although only the catch has asked for a change', () =>
   inVirtualTime(async ({ play }) => {
     const end = await play(

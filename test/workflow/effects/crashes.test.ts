@@ -94,6 +94,22 @@ it('a closure that keeps killing its worker blocks its run for ever longer, and 
     expect([(await order.outcome('r')).state, world.log]).toEqual(['cancelled', ['refund']])
   }))
 
+it('a closure with maxDeliveries fails when it has killed so many workers, and its run is undone', () =>
+  inVirtualTime(async (world) => {
+    const order = world.flow()
+    let deaths = 0
+    const supervise = () => {
+      const worker = mortal(world, order, (run) => {
+        run.undo('refund', world.note('refund'))
+        return run.do('kill', () => [worker.kill(), deaths++, supervise()], { maxDeliveries: 5 })
+      })
+    }
+    supervise()
+    await order.start(null, { id: 'r' })
+    const { state } = await order.outcome('r', { timeoutMs: 200 * LEASE_MS })
+    expect([state, deaths, world.log]).toEqual(['failed', 5, ['refund']])
+  }))
+
 it('a person can cancel a run whose function keeps killing its worker, and a retry then runs its undos', () =>
   inVirtualTime(async (world) => {
     const order = await afterKills(world, 4)

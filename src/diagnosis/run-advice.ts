@@ -93,6 +93,10 @@ function notesOn({ undoReasons, unusedValues, steps }: RunStatus): string[] {
       namesOf(({ isSkipped }) => isSkipped),
       'The run ended before these steps could begin',
     ),
+    ...noteOn(
+      namesOf(({ isKept = false }) => isKept),
+      'These steps began after a failure, and the retry did not run them again',
+    ),
     ...noteOn(unusedValues, 'It has values that it has not waited for. Check their names'),
   ]
 }

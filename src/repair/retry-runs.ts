@@ -4,7 +4,7 @@
 import { InvalidOptionError } from '../contract/errors.js'
 import { shellWord } from '../contract/safe-text.js'
 import { chosenGroup, type ErrorChoice } from '../diagnosis/failed-runs.js'
-import type { Workflow } from '../workflow/index.js'
+import type { RetryOptions, Workflow } from '../workflow/index.js'
 import type { ListReader } from '../workflow/listing/list-reader.js'
 import { indexedRuns } from '../workflow/listing/run-index.js'
 
@@ -58,12 +58,12 @@ const RETRIED: Readonly<Record<RunRetry['state'], string>> = {
   child: 'is a child run. Retry its parent.',
 }
 
-export async function retryFailedRun(workflow: Workflow, id: string): Promise<RunRetry> {
-  const state = await workflow.retry(id).catch(asChild)
+export async function retryFailedRun(workflow: Workflow, id: string, options?: RetryOptions): Promise<RunRetry> {
+  const state = await workflow.retry(id, options).catch(asChild)
   return { state, sentence: `Run ${shellWord(id)} ${RETRIED[state]}` }
 }
 
 function asChild(error: unknown): 'child' {
-  if (error instanceof InvalidOptionError) return 'child'
+  if (error instanceof InvalidOptionError && error.field === 'retry.id') return 'child'
   throw error
 }

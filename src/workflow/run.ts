@@ -5,8 +5,21 @@ import type { AfterAbortOption, Backoff, RetryDelay } from '../contract/handler.
 import type { EnqueueOptions, ForwardTarget } from '../contract/queue.js'
 import type { End } from '../engine/claims/report.js'
 
+interface AfterRetryOption {
+  /**
+   * What `workflow.retry` does with this step if the step began after the failure, as in a `finally`. `'repeat'` runs the step
+   * again, with a new id. `'keep'` gives the function the earlier result. Default: `'keep'`, with the warning `MILLRACE_STEP_KEPT`.
+   *
+   * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel branch
+   * that does not depend on the failure.
+   */
+  readonly afterRetry?: 'repeat' | 'keep'
+}
+
 /** As for `enqueue`. A step into a workflow takes `key`, `priority` and `delayMs`, as `workflow.start` does. */
-export type StepOptions = Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'delayMs' | 'ttlMs'>
+export interface StepOptions
+  extends Pick<EnqueueOptions, 'priority' | 'key' | 'headers' | 'delayMs' | 'ttlMs'>,
+    AfterRetryOption {}
 
 /**
  * A `Task`, a `Workflow`, or a plain `Queue`, whose result is `unknown`. It must use the backend object of the workflow. It
@@ -22,6 +35,17 @@ interface WorkflowTarget<in I> {
 export interface WaitOptions {
   /** How long to wait, in milliseconds. Default: for ever. */
   readonly timeoutMs?: number
+}
+
+export interface WaitForOptions extends WaitOptions {
+  /**
+   * What happens to a value that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
+   * next wait of this name. With `'refuse'` no other wait gets the value, and `workflow.send` answers `'finished'`. If no worker
+   * has seen the timeout yet, the answer is `'sent'`, and the run reports the value as unused.
+   *
+   * Default: `'keep'`, with the warning `MILLRACE_VALUE_LATE` when a later wait takes the value. The later wait can also choose.
+   */
+  readonly whenLate?: 'keep' | 'refuse'
 }
 
 export interface NamedValue<V = unknown> {
@@ -47,7 +71,7 @@ export interface DoContext {
 /** The work of `run.do`. It runs in the async context of that call. It may do any I/O, but must not call `run`. */
 export type Closure<O = unknown> = (context: DoContext) => O | PromiseLike<O>
 
-export interface DoOptions extends AfterAbortOption {
+export interface DoOptions extends AfterAbortOption, AfterRetryOption {
   /** The most attempts, with those that lose their worker. Default: five failed attempts, and any number of lost ones. */
   readonly maxDeliveries?: number
   /** When a failed closure runs again, as for `consume`. Default: after 1 s, 2 s, … up to 5 min. */
@@ -120,7 +144,7 @@ export interface Run {
    *
    * Millrace does not check the type `V`. A sender can address a later wait by its numbered name, such as `vote#2`.
    */
-  waitFor<V = unknown>(name: string, options?: WaitOptions): Promise<V>
+  waitFor<V = unknown>(name: string, options?: WaitForOptions): Promise<V>
   /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
   receive<V = unknown>(name: string): Promise<V>
   receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
@@ -150,7 +174,7 @@ export interface Run {
   uuid(): string
   /**
    * False in a run that has passed this point with code that lacked the call. Otherwise true. The first answer for a name holds
-   * until the run ends or restarts. After a true answer, code that lacks the call leaves the run to other workers.
+   * until the run ends or restarts, also in a loop. After a true answer, code that lacks the call leaves the run to other workers.
    */
   changed(name: string): boolean
   /** Takes the place of the first `changed(name)` when you delete the old branch. Delete this call when the runs from before have ended. */

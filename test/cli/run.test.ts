@@ -21,6 +21,26 @@ it('shows the timeline of a failed run, and retries the run', async () => {
   expect(await onRun('retry')).toMatchObject({ code: 1, out: expect.stringContaining('cannot run again') })
 })
 
+it('retry runs the steps of --repeat again, and why names those that it has kept', async () => {
+  const { url, backend } = await openStore()
+  const calls: string[] = []
+  const order = workOn(new Workflow('order', { backend, onWarning: () => {} }), async (run) => {
+    try {
+      await run.do('ship', () => (calls.length > 0 ? null : Promise.reject(new NonRetryableError('down'))))
+    } finally {
+      for (const name of ['record', 'unlock', 'mail']) await run.do(name, () => calls.push(name))
+    }
+  })
+  await order.start(null, { id: 'a' }).then(() => order.outcome('a'))
+  const retry = (...names: string[]) =>
+    millrace('retry', url, 'order', 'a', ...names.flatMap((name) => ['--repeat', name]))
+  expect(await retry('typo')).toMatchObject({ code: 1, err: expect.stringContaining('"record", "unlock", "mail"') })
+  expect(await retry('record', 'unlock')).toMatchObject({ code: 0 })
+  await order.outcome('a')
+  expect(calls).toEqual(['record', 'unlock', 'mail', 'record', 'unlock'])
+  expect((await millrace('why', url, 'order', 'a')).out).toContain('the retry did not run them again: mail')
+})
+
 it('each listing tells undone runs from those that a retry lets go on', async () => {
   const { url, backend } = await openStore()
   const order = workOn(new Workflow<string>('order', { backend }), async (run, kind) => {

@@ -2,7 +2,7 @@
  * The verbs that make one small change: retry, cancel, pause and resume.
  */
 
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import { printable, shellWord } from '../../contract/safe-text.js'
 import { onWorkflow } from '../../diagnosis/open.js'
 import type { Backend, CancelReply, Queue, RetryReply } from '../../index.js'
@@ -15,6 +15,7 @@ import { type OpenedQueue, onMessageOrRun, onQueue } from '../store.js'
 
 interface RetryOptions extends OutputOptions {
   readonly step?: string
+  readonly repeat?: readonly string[]
 }
 
 const RETRIED: Readonly<Record<RetryReply, string>> = {
@@ -41,6 +42,14 @@ const RUN_CANCELLED = {
 export function addRetry(program: Command): void {
   idVerb(program, 'retry', 'run a hung, delayed or dead message now, a failed run, or the open steps of a run')
     .option('--step <name>', 'only this step of the run')
+    .addOption(
+      new Option(
+        '--repeat <name>',
+        'also run this step of a failed run again, which began after the failure (repeatable)',
+      )
+        .argParser((name, names: readonly string[] = []) => [...names, name])
+        .conflicts('step'),
+    )
     .action((url, name, id, options) =>
       onMessageOrRun(
         url,
@@ -53,7 +62,8 @@ export function addRetry(program: Command): void {
 }
 
 async function retry({ queue, settings }: OpenedQueue, id: string, options: RetryOptions): Promise<void> {
-  if (options.step !== undefined) throw new Error(`--step is for a run, but ${shellWord(queue.name)} is a queue`)
+  const flag = options.repeat ? '--repeat' : options.step !== undefined && '--step'
+  if (flag) throw new Error(`${flag} is for a run, but ${shellWord(queue.name)} is a queue`)
   const state = await retryInFreeRoom(queue, id)
   const mayBeKept = settings.history && (state === 'finished' || state === 'unknown')
   const hint = mayBeKept ? ' The verb rerun enqueues a copy from the history.' : ''
@@ -64,13 +74,18 @@ async function retry({ queue, settings }: OpenedQueue, id: string, options: Retr
 async function retryRun(backend: Backend, workflow: string, id: string, options: RetryOptions): Promise<void> {
   const ofSteps = await retryStep(backend, workflow, id, options.step)
   const hasEnded = ofSteps.state === 'finished' && options.step === undefined
-  const { sentence, ...result } = hasEnded ? await retryEndedRun(backend, workflow, id) : ofSteps
+  const { sentence, ...result } = hasEnded ? await retryEndedRun(backend, workflow, id, options) : ofSteps
   print({ id, ...result }, options, () => printable(sentence))
   if (result.state !== 'retried' && result.state !== 'ready') process.exitCode = 1
 }
 
-async function retryEndedRun(backend: Backend, workflow: string, id: string): Promise<StepRetry> {
-  const { state, sentence } = await onWorkflow(backend, workflow, (opened) => retryFailedRun(opened, id))
+async function retryEndedRun(
+  backend: Backend,
+  workflow: string,
+  id: string,
+  { repeat = [] }: RetryOptions,
+): Promise<StepRetry> {
+  const { state, sentence } = await onWorkflow(backend, workflow, (opened) => retryFailedRun(opened, id, { repeat }))
   return state === 'retrying' ? { state: 'retried', count: 1, sentence } : { state: 'finished', count: 0, sentence }
 }
 

@@ -6,6 +6,7 @@
  *
  * Without the failure, the function takes another way. So the retry *sets aside* `alarm` and `charge Eve`. A later call gets such
  * a step back if it gives the same name at the same place in the code. If several calls do so, the run fails instead of guessing.
+ * A call gets no step back if it has `afterRetry: 'repeat'`, or if the caller of the retry has named it.
  *
  * The store has no places, because each deploy moves them. A worker learns them by replaying the earlier passes.
  */
@@ -22,7 +23,8 @@ import { resume } from './resume.js'
 
 const REPEATED =
   'its name repeats in a loop, so the run cannot tell which of these calls have run already. ' +
-  'Do the rest in a new run, and give each call its own name'
+  "If the step may run again, give it afterRetry: 'repeat', or name it in the option repeat of the next retry. " +
+  'Otherwise do the rest in a new run, and give each call its own name'
 const DIFFERENT = 'the step has run already, with other inputs or another target'
 
 /** Begins the first replay after a retry. Fulfils with a replay that makes each remaining call just as the last pass did. */
@@ -44,13 +46,15 @@ function movedSteps({ history, trace, earlier }: Replay): string[] {
   return last.pass.laterSteps.filter((name) => {
     if (!history.ended.has(name) && !history.retried.has(name)) return false
     const [then, now] = [last.trace.get(name), trace.get(name)]
-    return !then || !now || then.cause !== now.cause || !isSamePlace(then.place, now.place)
+    if (!then || !now || last.pass.repeat.has(then.givenName)) return true
+    return then.cause !== now.cause || !isSamePlace(then.place, now.place)
   })
 }
 
 /** The step that a call had before a retry, if it had one. Returns an error if the run must not go on. */
 export function earlierStepOf(replay: Replay, call: Call): Step | RunError | undefined {
-  const step = replay.history.retried.get(call.name) ?? findSetAside(replay, call)
+  const step =
+    replay.history.retried.get(call.name) ?? (call.afterRetry === 'repeat' ? undefined : findSetAside(replay, call))
   if (typeof step === 'string') return refusal(replay, call, step)
   if (!step || isSameWork(step, call)) return step
   const hasResults = isSuccess(step) || (!step.end && step.ended > (step.failures ?? 0))
@@ -61,7 +65,8 @@ function findSetAside(replay: Replay, { name }: Call): Step | string | undefined
   const { history, trace, earlier } = replay
   const call = trace.get(name)
   if (!call) return undefined
-  for (const { pass, trace: then } of earlier.toReversed()) {
+  const keeping = earlier.filter(({ pass }) => !pass.repeat.has(call.givenName))
+  for (const { pass, trace: then } of keeping.toReversed()) {
     const twins = then.twinsOf(call)
     const twin = twins.find((each) => pass.setAside.has(each.name))
     if (!twin || wasRepeated(history, pass, trace.twinsOf(call)[twins.length - 1])) continue

@@ -42,6 +42,8 @@ export const MAX_STREAM_BYTES = 32 * 1024 * 1024
  * @limit A workflow
  */
 export const MAX_REFUSALS = 1_000
+/** The names in the option `repeat` of a retry. More cause an `InvalidOptionError`. @limit A workflow */
+const MAX_REPEATED_NAMES = 20
 /** The most characters that a record keeps of the reason why an undo has failed. */
 export const MAX_UNDO_REASON = 200
 /**
@@ -69,6 +71,12 @@ const MAX_RUN_ID_BYTES = 200
 export const workflowName = partOfId(MAX_WORKFLOW_NAME_BYTES)
 export const stepName = partOfId(MAX_STEP_NAME_BYTES)
 export const valueId = partOfId(100)
+
+export const repeatedNames: Rule = (value, field) => {
+  if (!Array.isArray(value) || value.length > MAX_REPEATED_NAMES)
+    throw new InvalidOptionError(field, value, `a list of at most ${MAX_REPEATED_NAMES} names`)
+  for (const [at, each] of value.entries()) stepName(each, `${field}[${at}]`)
+}
 
 export const runId: Rule = (value, field) => {
   partOfId(MAX_RUN_ID_BYTES)(value, field)

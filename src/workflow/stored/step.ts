@@ -21,6 +21,10 @@ export interface Step {
   readonly stopsAtFailure?: true | undefined
   /** It began together with the step before it. Only the dashboard reads this. */
   isAlongside?: true
+  /** The step began after the failure of its run, and a retry has kept its result. */
+  readonly isKept?: true
+  /** The steps that the caller of a retry has named. The child runs of this step repeat them too. */
+  readonly repeat?: readonly string[] | undefined
   /** When a sleep ends, or a wait times out. */
   until?: number | undefined
   /** `sent` counts its stored messages, and `ended` their reports. A closure at work, or a taken value, counts as one message. */
@@ -46,6 +50,7 @@ export interface Step {
   /** The name under which a wait gets its value, and the message of the value that the wait has taken. */
   readonly valueName?: string | undefined
   valueId?: string
+  readonly whenLate?: 'keep' | 'refuse' | undefined
   /** All names of a `receive` that was given a list. */
   readonly valueNames?: readonly string[] | undefined
   /** How many attempts of its closure count so far, and how many of them have lost their worker. */
@@ -66,6 +71,10 @@ export interface Running {
 
 export const STOPPED: End = { state: 'cancelled', reason: 'its run has stopped it' }
 
+export function withoutNumber(name: string): string {
+  return name.replace(/#\d+$/, '')
+}
+
 export function isOver({ end, ended, sent, total, stopped }: Step): boolean {
   return end !== undefined || ended === (stopped === undefined ? total : sent)
 }
@@ -80,6 +89,10 @@ export function hasEffects(step: Pick<Step, 'kind'>): boolean {
 
 export function valueNamesOf({ valueName, valueNames }: Pick<Step, 'valueName' | 'valueNames'>): readonly string[] {
   return valueNames ?? (valueName === undefined ? [] : [valueName])
+}
+
+export function hasTimedOut({ kind, end }: Step): boolean {
+  return kind === 'wait' && end?.state === 'failed'
 }
 
 export function mustCancel({ stopped, sent }: Step): boolean {

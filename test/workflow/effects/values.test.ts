@@ -36,7 +36,7 @@ const posting =
 
 async function reminding(run: Run) {
   for (const _ of range(3)) {
-    const approval = await run.waitFor('approval', { timeoutMs: 1_000 }).catch(() => {})
+    const approval = await run.waitFor('approval', { timeoutMs: 1_000, whenLate: 'keep' }).catch(() => {})
     if (approval) return approval
     await run.do('remind', () => wait(500))
   }

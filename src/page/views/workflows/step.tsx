@@ -82,12 +82,13 @@ export function Step(props: StepProps): JSX.Element {
 }
 
 function StepFacts(step: StepStatus): JSX.Element {
-  const { kind, queue, attempts = 0, startedAt } = step
+  const { kind, queue, attempts = 0, isKept, startedAt } = step
   const linkTo = kind === 'queue' ? links.queue : links.workflow
   return (
     <span class="hint">
       {KINDS[kind][0]} {queue !== undefined && <NameLink href={linkTo(queue)} name={queueTitle(queue)} />}
       {attempts > 1 && ` · ${counted(attempts, 'attempt')}`}
+      {isKept && ' · result from before the retry'}
       {startedAt !== undefined && (
         <span title={`Began ${dateAndTime(startedAt)}`}>
           {' · '}

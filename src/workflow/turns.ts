@@ -93,6 +93,15 @@ export class Turns {
     return this.#isOpen
   }
 
+  /** Whether the place of one run can hold back another, by the settings that this process has last read. */
+  get hasPlaceLimit(): boolean {
+    return this.hasKeyLimit || Boolean(this.queue.settings?.limits.maxClaimed)
+  }
+
+  get hasKeyLimit(): boolean {
+    return Boolean(this.queue.settings?.perKey?.concurrency)
+  }
+
   /** Fulfils when this process has met a limit, a key or a priority. */
   get whenWanted(): Promise<void> {
     return this.#wanted.promise
@@ -177,6 +186,11 @@ export function ticketMessage(run: string, { turn, key, priority = 0 }: RunRecor
     delayMs,
     ...(key !== undefined && { key }),
   }
+}
+
+/** The ticket of a run to which another run passes its place. */
+export function passedPlaceMessage(run: string, record: RunRecord): NewMessage {
+  return { ...ticketMessage(run, record), priority: 0 }
 }
 
 /** Each claim has an offer of its own. Otherwise the store would take a new offer for a duplicate of one that has lapsed. */

@@ -1,7 +1,8 @@
 /**
- * Finds out whether a run waits, through runs of other workflows, for a place in its own workflow.
+ * Finds a queued run that the place of a run holds back, although that run waits for it.
  *
- * A run waits for its children, and a queued run waits for the runs that have the places of its workflow. The search follows both.
+ * A run waits for its children, and a queued run waits for the runs whose places hold it back. The search follows both, through
+ * all workflows.
  */
 import { json } from '../../contract/codec.js'
 import type { QueueDriver } from '../../contract/driver.js'
@@ -13,36 +14,86 @@ import { turnsQueueOf } from '../turns.js'
 /** In a circle, all runs with a place wait. So a few of them show the circle. */
 const PLACES_SEARCHED = 25
 
-export function waitsForOwnPlace({ host, context, run, record }: Activation): Promise<boolean> {
-  const own = host.records.name
-  const searched = new Set<string>()
-  const call = <R>(queue: string, verb: (driver: Required<QueueDriver>) => Promise<R>) =>
-    host.queueNamed(queue).request((driver) => verb(driver as Required<QueueDriver>), { signal: context.signal })
+export interface FoundRun {
+  readonly id: string
+  readonly record: RunRecord
+  /** The run is no descendant. It belongs to another run, whose place holds back a descendant. */
+  readonly isInCircle?: boolean
+}
+
+/** The limit that keeps a run of this workflow from a place, if a free place would lift that limit. */
+async function limitOf(
+  activation: Activation,
+  queue: string,
+  { turn }: RunRecord,
+): Promise<'perKey' | 'maxClaimed' | undefined> {
+  const ticket = turn?.hasPlace ? undefined : turn?.ticket
+  if (ticket === undefined) return undefined
+  const found = await call(activation, turnsQueueOf(queue), (driver) => driver.explain(ticket))
+  return found.state === 'limited' && (found.limit === 'perKey' || found.limit === 'maxClaimed')
+    ? found.limit
+    : undefined
+}
+
+/** Whether the place of the activation's run holds back another run of its workflow. */
+export async function holdsBack(activation: Activation, other: RunRecord): Promise<boolean> {
+  const limit = await limitOf(activation, activation.host.records.name, other)
+  return limit === 'maxClaimed' || (limit === 'perKey' && other.key === activation.record.key)
+}
+
+export function findHeldRun(activation: Activation): Promise<FoundRun | undefined> {
+  const own = activation.host.records.name
+  const searched = new Set([JSON.stringify([own, activation.run])])
   const readIn =
     (queue: string): Read =>
     async (ids) =>
-      (await call(queue, (driver) => driver.read(ids))).map((bytes) => bytes && json<never>().decode(bytes))
+      (await call(activation, queue, (driver) => driver.read(ids))).map((bytes) => bytes && json<never>().decode(bytes))
 
-  const searchRun = async (queue: string, id: string): Promise<boolean> => {
-    const [found] = await readIn(queue)<RunRecord>([id])
-    if (!found || found.end) return false
-    const isQueued = found.turn?.ticket !== undefined && !found.turn.hasPlace
-    return (isQueued && (await searchPlaces(queue))) || searchChildren(queue, id, found)
+  const searchRun = async (queue: string, id: string): Promise<FoundRun | undefined> => {
+    if (searched.size === searched.add(JSON.stringify([queue, id])).size) return undefined
+    const [record] = await readIn(queue)<RunRecord>([id])
+    if (!record || record.end) return undefined
+    if (queue === own && (await holdsBack(activation, record))) return { id, record }
+    return (await searchChildren(queue, id, record)) ?? searchHolders(queue, record)
   }
-  const searchChildren = async (queue: string, id: string, parent: RunRecord): Promise<boolean> => {
+  const searchChildren = async (queue: string, id: string, parent: RunRecord): Promise<FoundRun | undefined> => {
     const reader = { ids: new Ids(queue, id, parent), read: readIn(queue) }
     for (const step of parent.steps.filter(({ kind }) => kind === 'workflow')) {
       const child = await oldestOpen(reader, step)
-      if (child !== undefined && (await searchRun(step.queue, child))) return true
+      const found = child === undefined ? undefined : await searchRun(step.queue, child)
+      if (found) return found
     }
-    return false
+    return undefined
   }
-  const searchPlaces = async (queue: string): Promise<boolean> => {
-    if (queue === own || searched.has(queue)) return queue === own
-    searched.add(queue)
-    const { items } = await call(turnsQueueOf(queue), (driver) => driver.list('claimed', { limit: PLACES_SEARCHED }))
-    for (const { bytes } of items) if (await searchRun(queue, json<string>().decode(bytes))) return true
-    return false
+  const searchHolders = async (queue: string, queued: RunRecord): Promise<FoundRun | undefined> => {
+    for (const holder of await holdersOf(activation, queue, queued)) {
+      const found = await searchRun(queue, holder)
+      if (found) return { ...found, isInCircle: true }
+    }
+    return undefined
   }
-  return searchChildren(own, run, record)
+  return searchChildren(own, activation.run, activation.record)
+}
+
+/** Some of the runs whose places hold a run back. */
+async function holdersOf(activation: Activation, queue: string, queued: RunRecord): Promise<string[]> {
+  const limit = await limitOf(activation, queue, queued)
+  if (!limit) return []
+  const onTickets = <R>(verb: (driver: Required<QueueDriver>) => Promise<R>) =>
+    call(activation, turnsQueueOf(queue), verb)
+  const { items } = await onTickets((driver) => driver.list('claimed', { limit: PLACES_SEARCHED }))
+  const tickets = items.filter(({ key }) => limit === 'maxClaimed' || key === queued.key).map(({ bytes }) => bytes)
+  // A listing cannot choose a key, but the store names one holder of the key.
+  const waiting = await onTickets((driver) => driver.inspect(queued.turn?.ticket as string))
+  const blocker = waiting?.state === 'ready' ? waiting.blockedBy : undefined
+  const named = blocker === undefined ? [] : await onTickets((driver) => driver.read([blocker]))
+  return [...tickets, ...named].flatMap((bytes) => (bytes ? json<string>().decode(bytes) : []))
+}
+
+function call<R>(
+  { host, context }: Activation,
+  queue: string,
+  verb: (driver: Required<QueueDriver>) => Promise<R>,
+): Promise<R> {
+  return host.queueNamed(queue).request((driver) => verb(driver as Required<QueueDriver>), { signal: context.signal })
 }

@@ -6,20 +6,23 @@
  *         └───────the run ends, restarts or steps aside─────────────┘
  *
  * The run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So a crash
- * between the two never lets a run work without a place.
+ * between the two never lets a run work without a place. `lending.ts` decides when a run steps aside.
  */
+import type { CarriedMessage } from '../../contract/driver.js'
+import { partsOfStep, WORKFLOW } from '../../contract/names.js'
 import { newSecret } from '../../contract/secret.js'
 import type { Activation } from '../activation/activation.js'
+import type { WorkerCallOptions } from '../records.js'
 import type { Call } from '../replay/calls.js'
-import type { RunRecord } from '../stored/record.js'
+import type { Host } from '../stored/host.js'
+import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.js'
 import { hasEffects } from '../stored/step.js'
 import { type Offer, offerMessage, ticketMessage } from '../turns.js'
-import { waitsForOwnPlace } from './deadlock.js'
 
 /** A waiting run wakes so often. It then replaces a deleted ticket, and a worker of version 0.4.0 lets it go on. */
 export const RECHECK_MS = 3_600_000
-/** When a run with a place first looks whether its children wait for that place. */
-const FIRST_CHECK_MS = 1_000
+/** Each activation of a parent looks at so many children of each step. Its checks look at more. */
+export const CHILDREN_WATCHED = 100
 
 export function wantsTicket(record: RunRecord | undefined, { ticket }: Offer): boolean {
   return record?.turn?.ticket === ticket && !record.end
@@ -55,35 +58,59 @@ export async function onOffer(activation: Activation, { ticket, token }: Offer):
   // The place is held, but a worker of version 0.4.0 has dropped its offer. The run needs a new ticket.
   else if (token === undefined) leavePlace(activation, record.turn?.isUnderWay)
   else return
+  // The place may be the last one, so the parent now holds back the next child.
+  wakeParent(activation)
   activation.mustReplay = true
   // The closures take their lane in this activation, so the worker knows its room before it makes the next offer.
   activation.closureMode = 'background'
 }
 
 /** Gives up the ticket of the run. The offer finds the ticket unwanted, and frees it. */
-export function leavePlace(activation: Activation, isUnderWay?: true): void {
+export function leavePlace(activation: Activation, stepsAside?: true): void {
   const { record, editor, host, run } = activation
   const ticket = record.turn?.ticket
-  if (ticket !== undefined) activation.carry({ queue: host.records.name, message: offerMessage(run, { ticket }) })
-  if (record.turn || host.turns.isOn) editor.setTurn({ isUnderWay })
+  // The place may be that of the parent, which must choose the next holder first.
+  const to = (stepsAside ? undefined : parentOf(host, record)?.run) ?? run
+  if (ticket !== undefined) activation.carry({ queue: host.records.name, message: offerMessage(to, { ticket }) })
+  if (record.turn || host.turns.isOn) editor.setTurn({ isUnderWay: stepsAside })
 }
 
-/** Frees the place of a run that only waits: with `whenWaiting: 'free'`, or if a child run needs the place. */
-export async function stepAsideIfIdle(activation: Activation, wasCheckDue: boolean): Promise<void> {
-  const { record, host, openSteps, sentTo } = activation
-  if (!record.turn?.hasPlace) return
-  const children = openSteps.filter(({ kind }) => kind === 'workflow')
-  if (children.some(({ queue }) => sentTo.has(queue)) && Number(record.timers.check?.pauseMs) > FIRST_CHECK_MS)
-    activation.setTimer('check', FIRST_CHECK_MS)
-  const isBusy = record.timers.replay || openSteps.some(({ kind }) => kind === 'do' || kind === 'queue')
-  if (isBusy || openSteps.length === 0) return
-  const isNeeded = host.whenWaiting === 'free' || children.some(({ queue }) => queue === host.records.name)
-  if (isNeeded || (wasCheckDue && (await waitsForOwnPlace(activation)))) leavePlace(activation, true)
+/** Frees a ticket that no run wants. A child may end in the place of its own child, and then passes that place to its parent. */
+export async function onUnwantedOffer(
+  host: Host,
+  record: RunRecord | undefined,
+  { ticket, token }: Offer,
+  context: WorkerCallOptions,
+): Promise<CarriedMessage[]> {
+  const parent = record && token === undefined && !isUnderWay(record) ? parentOf(host, record) : undefined
+  if (parent) return [{ queue: host.records.name, message: offerMessage(parent.run, { ticket }) }]
+  await host.turns.free(ticket, context)
+  return []
+}
+
+/** Whether a run has a place, or has stepped aside. */
+export function isUnderWay({ turn }: RunRecord): boolean {
+  return Boolean(turn?.hasPlace || turn?.isUnderWay)
 }
 
 /** The store keeps a ticket that exists, in its position. */
-function queueUp(activation: Activation, delayMs: number): void {
+export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
   activation.carry({ queue: host.turns.queue.name, message: ticketMessage(run, record, delayMs) })
+  if (delayMs === 0) wakeParent(activation)
+}
+
+/** Lets the parent look at the places of its children. The later children of a large map leave that to the reports of the first. */
+export function wakeParent(activation: Activation): void {
+  const { host, record } = activation
+  const parent = record.turn && host.turns.hasPlaceLimit ? parentOf(host, record) : undefined
+  if (parent && (hasBegun(record) || parent.index < CHILDREN_WATCHED))
+    activation.carry({ queue: host.records.name, message: childQueuedMessage(parent.run) })
+}
+
+/** The step of a parent that may lend its place to this run. */
+function parentOf(host: Host, record: RunRecord): { readonly run: string; readonly index: number } | undefined {
+  const step = record.parent === undefined || host.whenWaiting === 'free' ? undefined : partsOfStep(record.parent)
+  return step && WORKFLOW + step.workflow === host.records.name ? step : undefined
 }

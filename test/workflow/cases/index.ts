@@ -2,6 +2,7 @@ import { again } from './again.js'
 import { closures } from './closures.js'
 import { deploys } from './deploys.js'
 import { errors } from './errors.js'
+import { parents } from './parents.js'
 import { retries } from './retries.js'
 import { steps } from './steps.js'
 import { stopping } from './stopping.js'
@@ -22,5 +23,6 @@ export const CASES = Object.entries({
   ...retries,
   ...streams,
   ...turns,
+  ...parents,
   ...again,
 })

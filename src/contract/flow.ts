@@ -83,7 +83,8 @@ export interface SinkOptions {
   readonly killSignal?: AbortSignal
   /**
    * Called for every attempt that failed, with the whole error. When a batch fails, each of its messages is reported before it
-   * runs again alone. Default: a warning, which goes to the `onWarning` of the queue.
+   * runs again alone. A batch that runs again in groups is reported once, by its first message.
+   * Default: a warning, which goes to the `onWarning` of the queue.
    */
   readonly onFailure?: (failure: Failure) => void
 }

@@ -1,26 +1,24 @@
 /**
  * Runs a handler on one value of a stream, and settles the deliveries in it.
  *
- * When a handler has ended, its message is acked. When it has failed, the failure policies decide. When it has failed on a
- * batch, it runs again for each member alone, so that only the message at fault counts an attempt.
+ * When a handler has ended, its message is acked. When it has failed, `recovery.ts` takes over.
  */
 
-import { abortable } from 'abort-controller-x'
 import { isObservable, tap } from 'rxjs'
 import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
 import { isRequest, wantsReport } from '../../contract/names.js'
-import { deferred } from '../async/deferred.js'
 import { ackWith } from '../claims/ack-with.js'
 import { ACK, RELEASE } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../claims/delivery.js'
-import { backoffMs, decide, fail, report } from '../claims/failure.js'
+import { backoffMs, fail } from '../claims/failure.js'
 import type { GiveUp } from '../claims/handlers.js'
 import { describeReason } from '../reporting/describe.js'
 import { encodeResultError } from '../store/stored-result.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
+import { type Deliveries, Recovery, type Run, type Settle } from './recovery.js'
 import { type Stream, streamOf, takeValues } from './results.js'
 import { refuseToResume, resume } from './resumable.js'
 import { TimeLimit } from './time-limit.js'
@@ -43,9 +41,6 @@ export interface WorkObserver<R> {
   readonly onSettled?: ((...end: End<R>) => void) | undefined
 }
 
-type Deliveries = readonly DeliveryHandle<unknown>[]
-type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
-
 /** One call of the handler. */
 interface Call<R> {
   /** Fulfils with the result, or with the last value of a stream. */
@@ -59,8 +54,7 @@ export class Work<V, R> {
   #isGivenUp = false
   #hasEnded = false
   #reported: Set<DeliveryHandle<unknown>> | undefined
-  /** A run has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
-  #retryAfter: unknown
+  #recovery: Recovery | undefined
   /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
   #isBatch = false
   /** How many runs of the handler inside middleware have not ended. */
@@ -124,7 +118,7 @@ export class Work<V, R> {
   }
 
   /** Runs the handler once. Acks its deliveries at its end, and releases them if a cancel has ended it. */
-  async #attempt(value: V, deliveries: Deliveries, run: number): Promise<void> {
+  async #attempt(value: V, deliveries: Deliveries, run: Run): Promise<void> {
     const first = deliveries[0]
     const { timeoutMs } = this.options
     const limit = first && timeoutMs !== undefined ? new TimeLimit(timeoutMs, first) : undefined
@@ -136,7 +130,8 @@ export class Work<V, R> {
       const result = await call.result
       await this.#finish(deliveries, this.#endOf(call, given, limit), result)
     } catch (error) {
-      await this.#onFailure(value, deliveries, error, run)
+      this.#recovery ??= this.#recoveryOf(value)
+      await this.#recovery.onFailure(deliveries, error, run)
     } finally {
       limit?.stop()
     }
@@ -231,32 +226,11 @@ export class Work<V, R> {
     return acking
   }
 
-  async #onFailure(value: V, deliveries: Deliveries, error: unknown, run: number): Promise<void> {
-    // A handler may throw after its commit. Its message is acked then, and must not run again.
-    if (deliveries.some(({ held }) => held.ackWatch))
-      await Promise.all(deliveries.map(({ held }) => held.forgetTransaction()))
-    const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
-    const others = deliveries.filter((delivery) => !unsettled.includes(delivery))
-    const [first = deliveries[0]] = unsettled
-    if (!first) throw error
-    const decision = await decide(first, error, run)
-    if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
-    if (unsettled.length === 0) report(first, error, decision)
-    else if (decision.kind === 'again') {
-      await reportAndPause(unsettled, error, decision.delayMs)
-      await this.#runAgain(value, unsettled, run + 1)
-    } else if (unsettled.length > 1 && decision.kind !== 'release') {
-      await reportAndPause(unsettled, error, 0)
-      for (const delivery of unsettled) await this.#runAgain(value, [delivery], LAST_RUN)
-    } else await this.#settle(unsettled, (delivery) => fail(delivery, error, decision), undefined, error)
-    await this.#settle(others, (delivery) => fail(delivery, error), undefined, error)
-  }
-
-  /** Runs the handler again, unless the work was stopped or held back meanwhile. Then it releases the messages. */
-  async #runAgain(value: V, deliveries: Deliveries, run: number): Promise<void> {
-    if (this.#retryAfter) await this.#settle(deliveries, (delivery) => fail(delivery, this.#retryAfter))
-    else if (deliveries.every(isWanted)) await this.#attempt(withOnly(value, deliveries), deliveries, run)
-    else await this.#release(deliveries)
+  #recoveryOf(value: V): Recovery {
+    return new Recovery({
+      attempt: (deliveries, run) => this.#attempt(withOnly(value, deliveries), deliveries, run),
+      settle: (deliveries, settle, error) => this.#settle(deliveries, settle, undefined, error),
+    })
   }
 
   #release(deliveries: Deliveries, value?: R): Promise<unknown> {
@@ -304,26 +278,9 @@ export class Work<V, R> {
   }
 }
 
-/** The number of a run after which `retryInPlace` allows no other. */
-const LAST_RUN = Number.POSITIVE_INFINITY
-
 /** Whether another process waits for the result of the handler. */
 function isAwaited({ held: { claim } }: DeliveryHandle<unknown>): boolean {
   return isRequest(claim.id) || wantsReport(claim)
-}
-
-function isWanted({ held, isHeldBack }: DeliveryHandle<unknown>): boolean {
-  return !held.isStopping && !held.abortReason && !isHeldBack
-}
-
-/** Reports that the handler will run again, and waits until then. A cancel ends the pause. */
-async function reportAndPause(deliveries: Deliveries, error: unknown, delayMs: number): Promise<void> {
-  for (const delivery of deliveries) report(delivery, error, { kind: 'again', delayMs })
-  const { held } = deliveries[0] as DeliveryHandle<unknown>
-  if (delayMs <= 0 || deliveries.some(({ isHeldBack }) => isHeldBack)) return
-  const pause = deferred()
-  const timer = held.queue.clock.after(delayMs, pause.resolve)
-  await abortable(held.signal, pause.promise).catch(() => timer.stop())
 }
 
 /** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */

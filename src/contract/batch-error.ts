@@ -1,0 +1,47 @@
+import type { Delivery } from './delivery.js'
+import { keepNames, MillraceError, matchByCode } from './error-base.js'
+import { InvalidOptionError } from './errors.js'
+
+/**
+ * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again
+ * with parts of the batch to find that out.
+ *
+ * Each message of `failed` counts an attempt. The failure policies and `onFailure` get `cause` as its error, and a circuit counts one
+ * failure for all. The handler then runs again with the other messages. If their work is done already, do not throw: call
+ * `delivery.fail(error)` for each failed message, and return.
+ *
+ * @example
+ * ```ts
+ * throw new BatchError(error) // the database is down: all have failed
+ * throw new BatchError(error, { failed: deliveries.filter(isRefused) }) // these rows have rolled the transaction back
+ * ```
+ */
+export class BatchError extends MillraceError {
+  readonly code = 'ERR_MILLRACE_BATCH'
+  /** Private, so that a logger does not print the payloads. */
+  readonly #failed: readonly Delivery<unknown>[] | undefined
+
+  constructor(cause: unknown, { failed }: { readonly failed?: readonly Delivery<unknown>[] } = {}) {
+    if (failed !== undefined && !(Array.isArray(failed) && failed.every((each) => typeof each?.fail === 'function')))
+      throw new InvalidOptionError('BatchError.failed', failed, 'an array of deliveries')
+    super(`${failed?.length ?? 'all'} of the messages of a batch have failed`, { cause })
+    this.#failed = failed
+  }
+
+  /** The deliveries that have failed. `undefined`: all of the batch. */
+  get failed(): readonly Delivery<unknown>[] | undefined {
+    return this.#failed
+  }
+}
+
+keepNames({ BatchError })
+matchByCode({ BatchError })
+
+export function isBatchError(error: unknown): error is BatchError {
+  try {
+    return error instanceof BatchError
+  } catch {
+    // A handler can throw a proxy that refuses `instanceof`.
+    return false
+  }
+}

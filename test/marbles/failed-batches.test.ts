@@ -1,0 +1,195 @@
+/** What follows when the handler of a batch fails. */
+import {
+  batch,
+  circuitBreaker,
+  type Delivery,
+  deadLetter,
+  type Failure,
+  mergeMap,
+  type Operator,
+  pipe,
+  RetryAfter,
+  retryInPlace,
+  retryLater,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import { identity } from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { BatchError } from '../../src/contract/batch-error.js'
+import { frames } from './handlers.js'
+
+type Rows = Delivery<number>[]
+
+interface Setting {
+  readonly policy?: Operator<Delivery<number>, Delivery<number>>
+  /** The frame of the stop. Each call of the handler takes one. Default: before the first later attempt. */
+  readonly stopAt?: number
+}
+
+const BAD = new RangeError('a bad row')
+
+/** Gives the rows 0 to `size` - 1 to a handler as one batch. Returns what happened in their first attempt. */
+async function play(
+  size: number,
+  insert: (rows: Rows) => unknown,
+  { policy = identity, stopAt = 2_000 }: Setting = {},
+) {
+  const calls: number[] = []
+  const failures: Failure[] = []
+  const ends = { acked: 0, ready: 0, failed: [] as number[], dead: 0 }
+  await marbles(async ({ testQueue }) => {
+    const queue = testQueue<number>('', undefined, { onWarning: () => {} })
+    await queue.enqueueAll(Array.from({ length: size }, (_, payload) => ({ payload, id: String(payload) })))
+    const stop = new AbortController()
+    const handler = async (rows: Rows): Promise<unknown> => {
+      calls.push(rows.length)
+      await frames(1)
+      return insert(rows)
+    }
+    const later = retryLater({ baseMs: 60_000 })
+    const flow = pipe(queue.source(), later, policy, batch({ size, withinMs: 1 }), mergeMap(handler, 1))
+    const running = run(flow, { signal: stop.signal, onFailure: (failure) => failures.push(failure) })
+    await frames(stopAt)
+    stop.abort()
+    await running
+    const { stats, messages } = queue.inspect()
+    const failed = messages.filter(({ state, attempt }) => state === 'delayed' && attempt === 2)
+    expect(stats.claimed).toBe(0)
+    Object.assign(ends, { acked: stats.ackedTotal, ready: stats.ready, dead: stats.dead })
+    ends.failed = failed.map(({ id }) => Number(id)).sort((one, other) => one - other)
+  })
+  return { calls, failures, ends }
+}
+
+function refusing(...bad: number[]): (rows: Rows) => void {
+  return (rows) => {
+    if (rows.some(({ payload }) => bad.includes(payload))) throw BAD
+  }
+}
+
+function throwing(error: unknown): () => never {
+  return () => {
+    throw error
+  }
+}
+
+describe('a batch whose handler throws', () => {
+  it('runs again row by row, if it has 16 rows at most', async () => {
+    const { calls, failures, ends } = await play(16, refusing(7))
+    expect(calls).toEqual([16, ...Array(16).fill(1)])
+    expect(failures).toHaveLength(17)
+    expect(ends).toMatchObject({ acked: 15, failed: [7] })
+  })
+
+  it('finds one bad row of 500 in 46 calls, and reports only its group', async () => {
+    const { calls, failures, ends } = await play(500, refusing(250))
+    expect([calls.length, failures.length]).toEqual([46, 25])
+    expect(ends).toMatchObject({ acked: 499, failed: [250] })
+  })
+
+  it.each([[[0]], [[25]], [[5, 6]], [[0, 1, 2, 3, 4, 5, 20]]])(
+    'counts an attempt only for the rows %j',
+    async (bad) => {
+      const { ends } = await play(26, refusing(...bad))
+      expect(ends).toMatchObject({ acked: 26 - bad.length, failed: bad })
+    },
+  )
+
+  it('reports an error that does not come again', async () => {
+    const { failures, ends } = await play(25, (rows) => rows.length === 25 && Promise.reject(BAD))
+    expect(failures).toMatchObject([{ error: BAD, next: 'retry', delayMs: 0 }])
+    expect(ends.acked).toBe(25)
+  })
+
+  it('spends one call on groups in an outage', async () => {
+    const { calls, ends } = await play(100, throwing(BAD))
+    expect(calls).toEqual([100, 10, ...Array(100).fill(1)])
+    expect(ends.failed).toHaveLength(100)
+  })
+
+  it('counts twice for a circuit, whatever its size', async () => {
+    const policy = circuitBreaker({ failures: 3, windowMs: 60_000, halfOpenAfterMs: 60_000 })
+    const { ends } = await play(100, refusing(5), { policy })
+    expect(ends).toMatchObject({ acked: 99, failed: [5] })
+  })
+
+  it('gives all waiting groups back after a RetryAfter', async () => {
+    const { calls, ends } = await play(25, (rows) => Promise.reject(rows.length === 25 ? BAD : new RetryAfter(60_000)))
+    expect(calls).toEqual([25, 5])
+    expect(ends).toMatchObject({ ready: 25, failed: [] })
+  })
+
+  it.each([1, 2, 3, 4, 6, 9])('costs no good row an attempt at a stop in frame %i', async (stopAt) => {
+    const { ends } = await play(25, refusing(7), { stopAt })
+    expect(ends.failed.filter((row) => row !== 7)).toEqual([])
+    expect(ends.acked + ends.ready + ends.failed.length).toBe(25)
+  })
+
+  it('acks the other rows when the handler fails some by hand, and returns', async () => {
+    const { calls, ends } = await play(25, (rows) => rows[3]?.fail(BAD))
+    expect(calls).toEqual([25])
+    expect(ends).toMatchObject({ acked: 24, failed: [3] })
+  })
+})
+
+describe('a BatchError', () => {
+  const naming =
+    (...bad: number[]) =>
+    (rows: Rows): void => {
+      const failed = rows.filter(({ payload }) => bad.includes(payload))
+      if (failed.length > 0) throw new BatchError(BAD, { failed })
+    }
+
+  it('fails all rows with its cause, after one call', async () => {
+    const { calls, failures, ends } = await play(40, throwing(new BatchError(BAD)))
+    expect(calls).toEqual([40])
+    expect(failures.map(({ error }) => error)).toEqual(Array(40).fill(BAD))
+    expect(ends.failed).toHaveLength(40)
+  })
+
+  it('fails the rows that it names, and the others run again together', async () => {
+    const { calls, failures, ends } = await play(40, naming(3, 30))
+    expect(calls).toEqual([40, 38])
+    expect(failures.map(({ id }) => id)).toEqual(['3', '30'])
+    expect(ends).toMatchObject({ acked: 38, failed: [3, 30] })
+  })
+
+  it('is an error as any other if it names no unsettled row', async () => {
+    const { ends } = await play(5, (rows) => {
+      if (rows.some(({ payload }) => payload === 2)) throw new BatchError(BAD, { failed: [] })
+    })
+    expect(ends).toMatchObject({ acked: 4, failed: [2] })
+  })
+
+  it('lets deadLetter decide on each row', async () => {
+    const policy = deadLetter<number>({ when: (error, { payload }) => error === BAD && payload !== 1 })
+    const { ends } = await play(5, naming(0, 1, 2), { policy })
+    expect(ends).toMatchObject({ acked: 2, dead: 2, failed: [1] })
+  })
+
+  it('lets retryInPlace repeat the whole batch first', async () => {
+    const { calls, ends } = await play(5, naming(4), { policy: retryInPlace({ times: 2 }) })
+    expect(calls).toEqual([5, 5, 5, 4])
+    expect(ends).toMatchObject({ acked: 4, failed: [4] })
+  })
+
+  it('counts once for a circuit', async () => {
+    const policy = circuitBreaker({ failures: 2, windowMs: 60_000, halfOpenAfterMs: 60_000 })
+    const { ends } = await play(5, naming(0, 1, 2), { policy })
+    expect(ends).toMatchObject({ acked: 2, failed: [0, 1, 2] })
+  })
+
+  it('counts no attempt if its cause is a RetryAfter', async () => {
+    const { ends } = await play(5, (rows) => {
+      throw new BatchError(new RetryAfter(60_000), { failed: rows.slice(0, 1) })
+    })
+    expect(ends).toMatchObject({ ready: 5, failed: [] })
+  })
+
+  it('refuses anything but deliveries', () => {
+    expect(() => new BatchError(BAD, { failed: [3] as never })).toThrow(
+      'BatchError.failed must be an array of deliveries',
+    )
+  })
+})

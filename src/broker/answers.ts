@@ -1,4 +1,10 @@
-/** Checks the messages and the errors of an adapter, which may be the user's own code. */
+/**
+ * Checks the messages and the errors of an adapter, which may be the user's own code.
+ *
+ * A wrong type is a fault of the adapter, and ends the source. An odd value comes from a producer, and must not end it.
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import type { Claim } from '../contract/driver.js'
 import {
   BackendError,
   BackendUnavailableError,
@@ -6,12 +12,13 @@ import {
   InvalidOptionError,
   MillraceError,
 } from '../contract/errors.js'
-import { duration, integer, name, record } from '../contract/options.js'
+import { integer, MAX_NAME_BYTES, record } from '../contract/options.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import type { BrokerMessage } from './broker.js'
 
 const count = integer(1)
-const instant = duration(0)
+/** The last instant that a `Date` can hold. */
+const MAX_INSTANT = 8.64e15
 
 /** Throws a `BackendError` that names the first wrong field in the answer of a `receive`. */
 export function checkMessages(source: string, answer: readonly BrokerMessage[], max: number): void {
@@ -27,17 +34,42 @@ export function checkMessages(source: string, answer: readonly BrokerMessage[], 
 
 function checkMessage(message: BrokerMessage): void {
   record(message, 'message')
-  const { id, receipt, bytes, deliveryCount = 1, enqueuedAt = 0, key, headers = {} } = message
-  name(id, 'message.id')
+  const { id, receipt, bytes, deliveryCount = 1, enqueuedAt = 0, key = '', headers = {} } = message
+  text(id, 'message.id')
   if (receipt === undefined) throw new InvalidOptionError('message.receipt', receipt, 'given')
   // The error names only the type, because the value is a payload.
   if (!ArrayBuffer.isView(bytes)) throw new TypeError(`message.bytes must be a Uint8Array, not of type ${typeof bytes}`)
   count(deliveryCount, 'message.deliveryCount')
-  instant(enqueuedAt, 'message.enqueuedAt')
-  if (key !== undefined) name(key, 'message.key')
+  if (typeof enqueuedAt !== 'number') throw new InvalidOptionError('message.enqueuedAt', enqueuedAt, 'a number')
+  text(key, 'message.key')
   record(headers, 'message.headers')
-  for (const [header, value] of Object.entries(headers))
-    if (typeof value !== 'string') throw new InvalidOptionError(`message.headers.${header}`, value, 'a string')
+  for (const [header, value] of Object.entries(headers)) text(value, `message.headers.${header}`)
+}
+
+function text(value: unknown, field: string): void {
+  if (typeof value !== 'string') throw new InvalidOptionError(field, value, 'a string')
+}
+
+/** The fields of a claim that the producer has chosen, in a form that each queue of Millrace can store. */
+export function fieldsOf(
+  message: BrokerMessage,
+): Pick<Claim, 'id' | 'bytes' | 'enqueuedAt' | 'key' | 'headers' | 'raw'> {
+  const { id, bytes, enqueuedAt = Number.NaN, key, headers, raw } = message
+  return {
+    // The engine would take some ids with one `@` for requests, or for steps of a workflow.
+    id: asName(id.startsWith('@') ? `@${id}` : id || randomUUID()),
+    bytes,
+    enqueuedAt: enqueuedAt >= 0 && enqueuedAt <= MAX_INSTANT ? enqueuedAt : Number.NaN,
+    raw,
+    ...(key && { key: asName(key) }),
+    ...(headers && { headers }),
+  }
+}
+
+/** UTF-16 keeps a lone surrogate, so two different texts get different digests. */
+function asName(given: string): string {
+  const fits = Buffer.byteLength(given) <= MAX_NAME_BYTES && !/\p{Surrogate}/u.test(given)
+  return fits ? given : createHash('sha256').update(given, 'utf16le').digest('base64url')
 }
 
 /** Makes an outage of each error that is not one of Millrace. */

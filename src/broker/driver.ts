@@ -1,16 +1,14 @@
 /**
- * Answers the calls of the engine with the functions of an adapter.
+ * Answers the calls of the engine with the functions of an adapter. A broker knows no request tokens, so a repeated call joins the
+ * call that still runs.
  *
- *     busy ──a receive finds nothing──▶ idle ──a message comes──▶ busy
- *
- * A busy driver receives for all free lanes, and does not wait. An idle driver waits for one message, and leaves the lanes to
- * other sources meanwhile. A broker knows no request tokens, so a repeated call joins the call that still runs.
+ * A broker counts each delivery, and may delete a message at a limit. So a message goes back to the broker only after a failure,
+ * on request, or at a stop. Otherwise it stays claimed, and waits on the shelf.
  */
 import { NEVER, type Observable } from 'rxjs'
 import type { Clock } from '../contract/clock.js'
 import {
   type BackendOwner,
-  type Claim,
   type ClaimReply,
   type ClaimRequest,
   DEFAULT_SETTINGS,
@@ -24,50 +22,47 @@ import {
   type SweepReply,
 } from '../contract/driver.js'
 import { BackendUnavailableError, describeValue } from '../contract/errors.js'
-import { checkMessages, typedError } from './answers.js'
-import type { Broker, BrokerMessage } from './broker.js'
+import type { Failure } from '../contract/events.js'
+import { typedError } from './answers.js'
+import type { Arrival } from './arrival.js'
+import type { Broker } from './broker.js'
+import { Limits } from './limits.js'
+import { Receiver } from './receiver.js'
 
-/** A stop awaits the receive, so the wait is short. */
-export const WAIT_MS = 1_000
-/** The shortest time between two receives of an idle driver. */
-const POLL_MS = 200
+/** Otherwise a handler that releases each message would make a busy loop on the shelf. */
+const MIN_SHELF_MS = 100
 
 export type ConsumerVerbs = Pick<
   QueueDriver,
-  'settings' | 'claim' | 'settle' | 'renew' | 'sweep' | 'arrivals' | 'leave'
+  'settings' | 'claim' | 'settle' | 'renew' | 'sweep' | 'arrivals' | 'leave' | 'foreseeRetry'
 >
 
 interface Held {
-  readonly receipt: unknown
-  readonly leaseMs: number
-  readonly isLastAttempt: boolean
-  leaseExpiresAt: number
-  extending?: Promise<unknown>
+  readonly arrival: Arrival
+  readonly request: ClaimRequest
   settling?: Promise<SettleResult> | undefined
 }
 
-/** The running consumers of each adapter, by the signals of their claims. Several sources may share an adapter. */
-const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
-
 export class BrokerDriver implements ConsumerVerbs {
+  readonly #receiver: Receiver
+  readonly #limits: Limits
   readonly #held = new Map<string, Held>()
-  readonly #receiving = new Map<number, { readonly reply: Promise<ClaimReply>; readonly givesUpAt: number }>()
-  readonly #consumers: Set<AbortSignal>
+  readonly #claiming = new Map<number, { readonly reply: Promise<ClaimReply>; readonly givesUpAt: number }>()
   #settings: SharedSettings = { ...DEFAULT_SETTINGS, maxDeliveries: Number.POSITIVE_INFINITY }
   #lastToken = 0
-  #isIdle = false
   #forgetsAt = 0
   /** The broker has refused a settlement or a renewal. The next claim ends the source, which would otherwise repeat all work. */
   #refusal: Error | undefined
 
   constructor(
-    readonly name: string,
+    name: string,
     readonly broker: Broker,
+    maxDeliveries: number | undefined,
     readonly clock: Clock,
     readonly owner: BackendOwner,
   ) {
-    this.#consumers = consumersOf.get(broker) ?? new Set()
-    consumersOf.set(broker, this.#consumers)
+    this.#limits = new Limits(broker, maxDeliveries, owner)
+    this.#receiver = new Receiver(name, broker, clock, owner)
   }
 
   async settings(proposed: Partial<SharedSettings>): Promise<SharedSettings> {
@@ -78,18 +73,16 @@ export class BrokerDriver implements ConsumerVerbs {
   async claim(request: ClaimRequest): Promise<ClaimReply> {
     const { seq } = request.token
     const now = this.clock.now()
-    const running = this.#receiving.get(seq)
+    const running = this.#claiming.get(seq)
     if (running && now < running.givesUpAt) return running.reply
     if (this.#refusal) throw this.#refusal
     if (now >= this.#forgetsAt) this.#forgetLostClaims(now, request.leaseMs)
-    const reply = this.#receive(request, now)
-    this.#receiving.set(seq, { reply, givesUpAt: now + request.leaseMs })
+    const reply = this.#claim(request).catch((error) => Promise.reject(typedError(error)))
+    this.#claiming.set(seq, { reply, givesUpAt: now + request.leaseMs })
     try {
       return await reply
-    } catch (error) {
-      throw typedError(error)
     } finally {
-      this.#receiving.delete(seq)
+      this.#claiming.delete(seq)
     }
   }
 
@@ -107,6 +100,14 @@ export class BrokerDriver implements ConsumerVerbs {
     )
   }
 
+  foreseeRetry(token: string, delayMs: number): Pick<Failure, 'next' | 'delayMs'> {
+    const held = this.#held.get(token)
+    if (!held || this.#mustStayForRoute(held)) return { next: 'retry', delayMs }
+    const fate = this.#limits.fateAfter(held.arrival.deliveryCount)
+    if (fate === 'returns') return { next: 'retry', delayMs: held.arrival.trueDelayMs(delayMs) }
+    return { next: fate === 'kept' ? 'dead-letter' : 'none', delayMs: 0 }
+  }
+
   async sweep(): Promise<SweepReply> {
     return { moved: 0 }
   }
@@ -115,68 +116,29 @@ export class BrokerDriver implements ConsumerVerbs {
     return NEVER
   }
 
-  async leave(consumer: AbortSignal): Promise<void> {
+  leave(consumer: AbortSignal): Promise<void> {
     this.#refusal = undefined
-    if (this.#consumers.delete(consumer) && this.#consumers.size === 0) await this.broker.close?.()
+    return this.#receiver.leave(consumer)
   }
 
-  async #receive({ max: wanted, leaseMs, signal, onWait }: ClaimRequest, sentAt: number): Promise<ClaimReply> {
+  async #claim(request: ClaimRequest): Promise<ClaimReply> {
+    const { signal, max, movesDeadLetters = false } = request
     if (!signal || signal.aborted) return { claims: [], paused: false, withdrawn: true }
-    this.#consumers.add(signal)
-    const [max, waitMs] = this.#isIdle ? [1, WAIT_MS] : [wanted, 0]
-    if (waitMs > 0) onWait?.()
-    const messages = await this.broker.receive(max, { leaseMs, waitMs, signal })
-    try {
-      checkMessages(this.name, messages, max)
-      // The answer has come after the end of the stop.
-      if (!this.#consumers.has(signal)) throw signal.reason
-    } catch (error) {
-      await this.#releaseAll(messages)
-      throw error
-    }
-    this.#isIdle = messages.length === 0
-    const now = this.clock.now()
-    const claims = messages.map((message) => this.#hold(message, leaseMs, now))
-    if (claims.length === wanted) return { claims, paused: false }
-    // Only a wait shows that the queue is empty. With 0 the engine claims again at once.
-    return { claims, paused: false, nextDueMs: this.#isIdle && waitMs > 0 ? Math.max(1, sentAt + POLL_MS - now) : 0 }
-  }
-
-  async #releaseAll(answer: unknown): Promise<void> {
-    const messages = Array.isArray(answer) ? answer.filter((message) => message?.receipt !== undefined) : []
-    await Promise.allSettled(messages.map(async ({ receipt }) => this.broker.release(receipt, 0)))
-  }
-
-  #hold(message: BrokerMessage, leaseMs: number, now: number): Claim {
-    const { id, receipt, bytes, deliveryCount = 1, enqueuedAt = Number.NaN, key, headers } = message
-    const token = String(++this.#lastToken)
-    const leaseExpiresAt = now + leaseMs
-    this.#held.set(token, {
-      receipt,
-      leaseMs,
-      leaseExpiresAt,
-      isLastAttempt: deliveryCount >= this.#settings.maxDeliveries,
+    const { arrivals, areFromShelf, pollMs = 0 } = await this.#receiver.receive({ ...request, signal })
+    this.#limits.review(movesDeadLetters)
+    const claims = arrivals.map((arrival) => {
+      const token = String(++this.#lastToken)
+      this.#held.set(token, { arrival, request })
+      const leaseMs = areFromShelf ? arrival.leaseExpiresAt - this.clock.now() : arrival.leaseMs
+      return arrival.claim(token, leaseMs, this.#limits.lastAttempt)
     })
-    return {
-      // The engine would take some ids with one `@` for requests, or for steps of a workflow.
-      id: id.startsWith('@') ? `@${id}` : id,
-      token,
-      bytes,
-      deliveryCount,
-      enqueuedAt,
-      leaseMs,
-      leaseExpiresAt,
-      attempt: deliveryCount,
-      fence: Number.NaN,
-      priority: 0,
-      ...(key && { key }),
-      ...(headers && { headers }),
-    }
+    // With 0 the engine claims again at once.
+    return claims.length === max ? { claims, paused: false } : { claims, paused: false, nextDueMs: pollMs }
   }
 
   /** The engine sends no settlement for a claim whose lease has ended. */
   #forgetLostClaims(now: number, leaseMs: number): void {
-    for (const [token, held] of this.#held) if (held.leaseExpiresAt + leaseMs < now) this.#held.delete(token)
+    for (const [token, { arrival }] of this.#held) if (arrival.leaseExpiresAt + leaseMs < now) this.#held.delete(token)
     this.#forgetsAt = now + leaseMs
   }
 
@@ -192,33 +154,67 @@ export class BrokerDriver implements ConsumerVerbs {
     return held.settling
   }
 
-  async #settle({ receipt, leaseMs, isLastAttempt, extending }: Held, command: SettleCommand): Promise<SettleResult> {
-    const { broker } = this
-    if (command.kind === 'ack') return resultOf('acked', await broker.ack(receipt))
-    // A renewal that the broker gets after the release would hide the message again.
-    if (extending !== undefined) await extending.catch(() => {})
-    if (command.kind === 'release') return resultOf('ready', await broker.release(receipt, 0))
-    if (command.kind === 'requeue' && !(command.countAttempt && isLastAttempt))
-      return resultOf('delayed', await broker.release(receipt, Math.max(0, Math.ceil(command.delayMs))))
-    const { reason = 'no attempt left' } = command
-    if (broker.deadLetter) return resultOf('dead', await broker.deadLetter(receipt, reason))
+  async #settle(held: Held, command: SettleCommand): Promise<SettleResult> {
+    const { arrival } = held
+    if (command.kind === 'ack') return resultOf('acked', await this.broker.ack(arrival.message.receipt))
+    if (command.kind === 'release')
+      return resultOf('ready', await (command.delivered ? this.#handBack(held, 0) : this.#keep(held, 0)))
+    if (command.kind === 'dead-letter') return this.#deadLetter(held, command, command.reason)
+    const { delayMs, countAttempt, isWait, reason = 'no attempt left' } = command
+    if (!countAttempt)
+      return resultOf('delayed', await (isWait ? this.#rerun(held, delayMs) : this.#handBack(held, delayMs)))
+    if (arrival.attempt >= this.#settings.maxDeliveries) return this.#deadLetter(held, command, reason)
+    return resultOf('delayed', await this.#retry(held, delayMs))
+  }
+
+  async #deadLetter(held: Held, { id, token }: SettleCommand, reason: string): Promise<SettleResult> {
+    const { arrival } = held
+    if (this.broker.deadLetter) return resultOf('dead', await arrival.deadLetter(reason))
+    const { delayMs, next } = this.foreseeRetry(token, arrival.leaseMs)
     const warning =
-      `message ${describeValue(command.id)} has failed for good: ${reason}. ` +
-      `The adapter keeps no dead letters, so the message comes back in ${leaseMs} ms. ` +
-      "Set the broker's own limit of deliveries, or the adapter's option deadLetters."
+      `message ${describeValue(id)} has failed for good: ${reason}. The adapter keeps no dead letters, so ` +
+      `${next === 'retry' ? `the message comes back in ${delayMs} ms` : "the broker's own limit ends the message"}. ` +
+      'To move such messages to a queue, put deadLetter({ to, all: true }) before the handler.'
     this.owner.warn?.('MILLRACE_NO_DEAD_LETTERS', warning)
-    return resultOf('delayed', await broker.release(receipt, leaseMs))
+    return resultOf('delayed', await this.#retry(held, arrival.leaseMs))
+  }
+
+  /** The attempt has failed. */
+  #retry(held: Held, delayMs: number): unknown {
+    if (!this.#mustStayForRoute(held)) return held.arrival.release(delayMs, { isFailure: true })
+    held.arrival.failures += 1
+    return this.#rerun(held, delayMs)
+  }
+
+  /** The broker would delete the message before it has reached the queue of `deadLetter({ to })`, which may be full or down. */
+  #mustStayForRoute({ arrival, request }: Held): boolean {
+    return request.movesDeadLetters === true && this.#limits.fateAfter(arrival.deliveryCount) === 'deleted'
+  }
+
+  /** User code has given the message back, perhaps for another consumer. */
+  #handBack(held: Held, delayMs: number): unknown {
+    if (!this.#limits.isNearDeletion(held.arrival.deliveryCount)) return held.arrival.release(delayMs)
+    return this.#rerun(held, Math.max(delayMs, MIN_SHELF_MS))
+  }
+
+  /** Always waits for a timer. Otherwise `RetryAfter(0)` would keep the event loop from all other work. */
+  #rerun(held: Held, delayMs: number): unknown {
+    held.arrival.runs += 1
+    return this.#keep(held, Math.max(delayMs, 1))
+  }
+
+  /** Puts the message on the shelf, unless its consumer stops, or its lease is nearly over. */
+  #keep({ arrival, request }: Held, delayMs: number): unknown {
+    const isOverdue = arrival.leaseExpiresAt - this.clock.now() < arrival.leaseMs / 5
+    if (request.signal?.aborted || isOverdue) return arrival.release(delayMs)
+    return this.#receiver.shelf.add(arrival, delayMs)
   }
 
   async #extend({ token, leaseMs: wantedMs }: Renewal): Promise<RenewResult> {
     const held = this.#held.get(token)
-    const leaseMs = held && this.broker.hasFixedLease ? held.leaseMs : Math.ceil(wantedMs)
-    const lease = { leaseMs, leaseExpiresAt: this.clock.now() + leaseMs }
-    if (!held || held.settling !== undefined) return { state: 'stale', ...lease }
-    held.extending = Promise.resolve(this.broker.extend(held.receipt, leaseMs))
-    if ((await held.extending) === false) return { state: 'stale', ...lease }
-    held.leaseExpiresAt = lease.leaseExpiresAt
-    return { state: 'renewed', ...lease }
+    const leaseMs = held && held.settling === undefined ? await held.arrival.extend(wantedMs) : undefined
+    if (!held || leaseMs === undefined) return { state: 'stale', leaseMs: wantedMs, leaseExpiresAt: this.clock.now() }
+    return { state: 'renewed', leaseMs, leaseExpiresAt: held.arrival.leaseExpiresAt }
   }
 
   #noteError(cause: unknown): Error {

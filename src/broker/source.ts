@@ -10,7 +10,8 @@ import type { QueueSource } from '../contract/source.js'
 import { Source } from '../engine/flow/source.js'
 import { OpenQueue } from '../engine/store/open-queue.js'
 import type { Broker } from './broker.js'
-import { BrokerDriver, type ConsumerVerbs, WAIT_MS } from './driver.js'
+import { BrokerDriver, type ConsumerVerbs } from './driver.js'
+import { WAIT_MS } from './receiver.js'
 
 export interface BrokerSourceOptions<T>
   extends Omit<SourceOptions, 'autoAck'>,
@@ -19,7 +20,10 @@ export interface BrokerSourceOptions<T>
   readonly until?: 'empty'
   /** How soon the messages of a dead consumer come back, in milliseconds. Default 30,000, at least 2,000. */
   readonly leaseMs?: number
-  /** A failure is final from this delivery on. A broker also counts the deliveries that a stop has ended. Default: no limit. */
+  /**
+   * A failure is final from this delivery on. A broker also counts the deliveries that a stop has ended. Default: no limit, but
+   * `deadLetter({ to })` moves a failing message before the broker's own limit, if the adapter knows that.
+   */
   readonly maxDeliveries?: number
 }
 
@@ -78,21 +82,22 @@ export function brokerSource<T = unknown, Receipt = unknown>(
 ): QueueSource<T> {
   queueName(name, 'brokerSource.name')
   for (const verb of ['receive', 'ack', 'release', 'extend'] as const) callable(broker?.[verb], `broker.${verb}`)
-  for (const verb of ['deadLetter', 'close'] as const)
+  for (const verb of ['retry', 'deadLetter', 'trueDelayMs', 'deliveryLimit', 'close'] as const)
     if (broker[verb] !== undefined) callable(broker[verb], `broker.${verb}`)
   const checked = checkOptions(options, 'brokerSource', RULES)
-  const backend = backendOf(broker)
+  const backend = backendOf(broker, checked.maxDeliveries)
   return new Source(new OpenQueue<T>(name, { ...checked, backend }, backend), checked)
 }
 
-function backendOf(broker: Broker): Backend {
+function backendOf(broker: Broker, maxDeliveries: number | undefined): Backend {
   const scheduler = defaultScheduler()
   return {
     name: 'broker',
-    features: { ...FEATURES, returnsDeadLetters: !broker.deadLetter },
+    features: { ...FEATURES, returnsDeadLetters: !broker.deadLetter, leaveMs: broker.closeMs ?? 0 },
     ...(scheduler && { scheduler }),
     // Only a `Queue` calls the other verbs.
-    open: (name, owner) => new BrokerDriver(name, broker, clockOf(scheduler), owner) as ConsumerVerbs as QueueDriver,
+    open: (name, owner) =>
+      new BrokerDriver(name, broker, maxDeliveries, clockOf(scheduler), owner) as ConsumerVerbs as QueueDriver,
     queues: async () => [],
     close: async () => {},
   }

@@ -2,7 +2,7 @@
 import { deepStrictEqual, ok } from 'node:assert'
 import { checkMessages } from '../../broker/answers.js'
 import type { Broker, BrokerMessage } from '../../broker/broker.js'
-import { WAIT_MS } from '../../broker/driver.js'
+import { WAIT_MS } from '../../broker/receiver.js'
 import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
 import { callable, checkOptions, duration, name } from '../../contract/options.js'
 import type { TestRunner } from '../conformance/kit.js'

@@ -1,0 +1,81 @@
+/** One delivery of the broker, from its arrival to its settlement there. The engine may claim it several times meanwhile. */
+import type { Clock } from '../contract/clock.js'
+import type { Claim } from '../contract/driver.js'
+import { fieldsOf } from './answers.js'
+import type { Broker, BrokerMessage } from './broker.js'
+
+let arrivals = 0
+
+export class Arrival {
+  /** Rises with each arrival. */
+  readonly order = ++arrivals
+  readonly deliveryCount: number
+  leaseExpiresAt: number
+  /** How often user code has had the message since its arrival, and how many of these runs have failed. */
+  runs = 0
+  failures = 0
+  #extending: Promise<unknown> | undefined
+
+  constructor(
+    readonly broker: Broker,
+    readonly message: BrokerMessage,
+    readonly leaseMs: number,
+    readonly clock: Clock,
+  ) {
+    this.deliveryCount = message.deliveryCount ?? 1
+    this.leaseExpiresAt = clock.now() + leaseMs
+  }
+
+  get attempt(): number {
+    return this.deliveryCount + this.failures
+  }
+
+  /** `leaseMs` is the part of the lease that is left. */
+  claim(token: string, leaseMs: number, lastAttempt: number | undefined): Claim {
+    return {
+      token,
+      deliveryCount: this.deliveryCount + this.runs,
+      attempt: this.attempt,
+      leaseMs,
+      leaseExpiresAt: this.leaseExpiresAt,
+      fence: Number.NaN,
+      priority: 0,
+      ...fieldsOf(this.message),
+      ...(lastAttempt !== undefined && { lastAttempt }),
+    }
+  }
+
+  /** Fulfils with the granted lease, or with `undefined` if the claim has ended. */
+  async extend(wantedMs: number): Promise<number | undefined> {
+    const leaseMs = this.broker.hasFixedLease ? this.leaseMs : Math.ceil(wantedMs)
+    const sentAt = this.clock.now()
+    this.#extending = Promise.resolve(this.broker.extend(this.message.receipt, leaseMs))
+    if ((await this.#extending) === false) return undefined
+    this.leaseExpiresAt = sentAt + leaseMs
+    return leaseMs
+  }
+
+  trueDelayMs(delayMs: number): number {
+    return this.broker.trueDelayMs?.(this.message.receipt, wholeMs(delayMs)) ?? delayMs
+  }
+
+  async release(delayMs: number, { isFailure = false } = {}): Promise<unknown> {
+    const { broker, message } = this
+    if (this.#extending !== undefined) await this.#afterExtension()
+    return broker[isFailure && broker.retry ? 'retry' : 'release']?.(message.receipt, wholeMs(delayMs))
+  }
+
+  async deadLetter(reason: string): Promise<unknown> {
+    if (this.#extending !== undefined) await this.#afterExtension()
+    return this.broker.deadLetter?.(this.message.receipt, reason)
+  }
+
+  /** An extension that the broker gets after a release would hide the message again. */
+  async #afterExtension(): Promise<void> {
+    await this.#extending?.catch(() => {})
+  }
+}
+
+function wholeMs(ms: number): number {
+  return Math.max(0, Math.ceil(ms))
+}

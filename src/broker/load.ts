@@ -1,0 +1,26 @@
+/** The messages that a broker source keeps in memory while they wait. With more, it receives no others. @limit Brokers */
+export const MAX_WAITING = 10_000
+/** The bodies of the messages that a broker source keeps in memory while they wait. @limit Brokers */
+export const MAX_WAITING_BYTES = 128 * 1_024 * 1_024
+
+/** Counts waiting messages. Without a bound, a handler that always fails would load the whole queue into memory. */
+export class Load {
+  #count = 0
+  #bytes = 0
+
+  /** Says why no other message may be received, if that is so. */
+  get obstacle(): string | undefined {
+    const isFull = this.#count >= MAX_WAITING || this.#bytes >= MAX_WAITING_BYTES
+    return isFull ? `this process keeps ${this.#count} messages that wait for another run` : undefined
+  }
+
+  add(body: Uint8Array): void {
+    this.#count += 1
+    this.#bytes += body.byteLength
+  }
+
+  remove(body: Uint8Array): void {
+    this.#count -= 1
+    this.#bytes -= body.byteLength
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * The messages that stay claimed at the broker while the engine does not hold them. A release would cost each of them a delivery.
+ *
+ *     waiting ──its delay is over──▶ due ──take──▶ the engine holds it again
+ *
+ * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
+ */
+import type { Clock, Timer } from '../contract/clock.js'
+import { deferred } from '../engine/async/deferred.js'
+import type { Arrival } from './arrival.js'
+import { Load } from './load.js'
+
+/** A due message then goes back, because its consumer is paused, and another one may be free. */
+const MAX_DUE_MS = 300_000
+
+interface Entry {
+  readonly arrival: Arrival
+  readonly dueAt: number
+  timer?: Timer
+}
+
+export class Shelf {
+  readonly load = new Load()
+  readonly #entries = new Set<Entry>()
+  readonly #due = new Set<Entry>()
+  readonly #listeners = new Set<() => void>()
+
+  constructor(readonly clock: Clock) {}
+
+  add(arrival: Arrival, delayMs: number): void {
+    const now = this.clock.now()
+    const entry = { arrival, dueAt: now + delayMs }
+    this.#entries.add(entry)
+    this.load.add(arrival.message.bytes)
+    if (delayMs <= 0) this.#offer(entry)
+    this.#plan(entry, arrival.leaseExpiresAt - (2 / 3) * arrival.leaseMs - now)
+  }
+
+  /** Removes the due messages that arrived first. */
+  take(max: number): Arrival[] {
+    if (this.#due.size === 0) return []
+    const entries = [...this.#due].sort((a, b) => a.arrival.order - b.arrival.order).slice(0, max)
+    for (const entry of entries) this.#remove(entry)
+    return entries.map(({ arrival }) => arrival)
+  }
+
+  /** Settles as `work` does. Fulfils with `undefined` if a message becomes due first. */
+  async unlessDue<R>(work: Promise<R>): Promise<R | undefined> {
+    const { promise: due, resolve } = deferred<undefined>()
+    const onDue = (): void => resolve(undefined)
+    this.#listeners.add(onDue)
+    try {
+      return await Promise.race([work, due])
+    } finally {
+      this.#listeners.delete(onDue)
+    }
+  }
+
+  /** Each message keeps the rest of its delay. If a release fails, the end of the lease brings the message back. */
+  async releaseAll(): Promise<void> {
+    await Promise.all([...this.#entries].map((entry) => this.#release(entry)))
+  }
+
+  #plan(entry: Entry, extendsInMs: number): void {
+    const dueInMs = this.#due.has(entry) ? Number.POSITIVE_INFINITY : entry.dueAt - this.clock.now()
+    entry.timer = this.clock.after(Math.max(0, Math.min(extendsInMs, dueInMs)), () => void this.#extend(entry))
+  }
+
+  /** Also runs at the end of a delay. Otherwise a handler could get a message whose claim has ended with its connection. */
+  async #extend(entry: Entry): Promise<void> {
+    const { arrival, dueAt } = entry
+    const leftMs = dueAt - this.clock.now()
+    if (leftMs <= -MAX_DUE_MS) return this.#release(entry)
+    // The engine must not settle a message whose extension is on its way.
+    this.#due.delete(entry)
+    const grantedMs = await arrival.extend(Math.max(0, leftMs) + arrival.leaseMs).catch(() => 0)
+    if (!this.#entries.has(entry)) return
+    const now = this.clock.now()
+    if (grantedMs === undefined || now >= arrival.leaseExpiresAt) return this.#remove(entry)
+    if (grantedMs === 0) entry.timer = this.clock.after(arrival.leaseMs / 30, () => void this.#extend(entry))
+    else {
+      // A timer may fire a millisecond early.
+      if (leftMs <= 1) this.#offer(entry)
+      this.#plan(entry, grantedMs - (2 / 3) * arrival.leaseMs)
+    }
+  }
+
+  #offer(entry: Entry): void {
+    this.#due.add(entry)
+    for (const onDue of this.#listeners) onDue()
+  }
+
+  async #release(entry: Entry): Promise<void> {
+    this.#remove(entry)
+    await entry.arrival.release(entry.dueAt - this.clock.now()).catch(() => {})
+  }
+
+  #remove(entry: Entry): void {
+    entry.timer?.stop()
+    this.#entries.delete(entry)
+    this.#due.delete(entry)
+    this.load.remove(entry.arrival.message.bytes)
+  }
+}

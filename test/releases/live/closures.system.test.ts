@@ -7,9 +7,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { until } from '../../support/wait.js'
 import { all, payloadsOf } from '../stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../stores/stores.js'
+import { WITH_CLOSURES } from '../versions.js'
 import { openBank } from './children/bank.js'
 import { Process } from './process.js'
-import { WITH_CLOSURES } from './releases.js'
 
 const { empty, postgres } = await startStores({ withPostgres: true })
 
@@ -103,26 +103,6 @@ describe.each(WITH_CLOSURES)('beside %s', (release) => {
     expect(await all(bank.accounts.list({ state: 'running' }))).toEqual([])
   })
 
-  it('an old worker keeps the answer that a worker of today has recorded for a change', async () => {
-    const store = empty('sqlite')
-    const old = new Process(release, store)
-    const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
-    const runs: Runs = { 'changed-in-loop': [['free0', 'free1', 'free2', 'free3'], 'free0', 'free1', 'free2', 'free3'] }
-    const [id] = await startAll(bank, runs, 1)
-    const reach = (step: string) =>
-      until(step, async () => (await bank.accounts.status(id)).steps.at(-1)?.name === step)
-    await old.ask('workInBank', { hasFees: false })
-    await reach('vote')
-    await old.ask('stop')
-    const stop = bank.work()
-    await bank.accounts.post(id, 'vote', 1)
-    await reach('vote#2')
-    await stop()
-    await old.ask('workInBank')
-    for (const vote of [2, 3]) await bank.accounts.post(id, 'vote', vote)
-    await expectEnds(bank, runs, [id])
-  })
-
   it('a role that cannot change the tables of its postgresSchema() has queues, transactions and workflows', async () => {
     const schema = `service_${release}`
     await postgres.query(await new Process(release, postgres).ask('postgresSchema', schema))
@@ -156,6 +136,25 @@ describe.each(WITH_CLOSURES)('beside %s', (release) => {
     expect(await watching).toContainEqual(expect.objectContaining({ value: 'word' }))
     expect(await all(bank.accounts.list({ state: 'failed' }))).toMatchObject([{ id: 'undoing 1' }])
   })
+})
+
+it('a worker of 55cebfad keeps the answer that a worker of today has recorded for a change', async () => {
+  const store = empty('sqlite')
+  const old = new Process('55cebfad', store)
+  const bank = openBank(library, store.backend(), 'new', { leaseMs: 600_000 })
+  const runs: Runs = { 'changed-in-loop': [['free0', 'free1', 'free2', 'free3'], 'free0', 'free1', 'free2', 'free3'] }
+  const [id] = await startAll(bank, runs, 1)
+  const reach = (step: string) => until(step, async () => (await bank.accounts.status(id)).steps.at(-1)?.name === step)
+  await old.ask('workInBank', { hasFees: false })
+  await reach('vote')
+  await old.ask('stop')
+  const stop = bank.work()
+  await bank.accounts.post(id, 'vote', 1)
+  await reach('vote#2')
+  await stop()
+  await old.ask('workInBank')
+  for (const vote of [2, 3]) await bank.accounts.post(id, 'vote', vote)
+  await expectEnds(bank, runs, [id])
 })
 
 it('a loop goes on after a retry of 55cebfad has repeated one of its steps', async () => {

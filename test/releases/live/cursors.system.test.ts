@@ -1,14 +1,14 @@
 /** Releases that know no cursor share a queue with a worker that stores one. */
 import { expect, it } from 'vitest'
 import { startStores } from '../stores/stores.js'
+import { TODAY, WITHOUT_TURNS } from '../versions.js'
 import { Process } from './process.js'
-import { SAME_FORMAT, TODAY, WITH_CLOSURES } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
 
 it.each([
-  ...SAME_FORMAT.flatMap((release) => [[release, 'sqlite'] as const, [release, 'redis'] as const]),
-  ...WITH_CLOSURES.map((release) => [release, 'postgres'] as const),
+  ...WITHOUT_TURNS.flatMap((release) => [[release, 'sqlite'] as const, [release, 'redis'] as const]),
+  ['55cebfad', 'postgres'] as const,
 ])('%s on %s works on a message with a cursor, and passes the cursor to no new message', async (release, kind) => {
   const store = empty(kind)
   const [old, today] = [new Process(release, store), new Process(TODAY, store)]

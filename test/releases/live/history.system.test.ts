@@ -1,8 +1,8 @@
 /** A release that knows no history shares a queue that has one. */
 import { describe, expect, it } from 'vitest'
 import { startStores } from '../stores/stores.js'
+import { TODAY } from '../versions.js'
 import { Process } from './process.js'
-import { TODAY } from './releases.js'
 
 const { empty } = await startStores()
 const UNAWARE = '3bc13bf'

@@ -9,8 +9,8 @@ import { scaled } from '../../support/scale.js'
 import { until } from '../../support/wait.js'
 import { payloadsOf } from '../stores/expectations.js'
 import { KINDS, type Store, startStores } from '../stores/stores.js'
+import { OLDEST, TODAY } from '../versions.js'
 import { codeOf, Process } from './process.js'
-import { OLDEST, TODAY } from './releases.js'
 
 const { empty } = await startStores()
 

@@ -6,6 +6,7 @@ import { build } from 'esbuild'
 import type { TestProject } from 'vitest/node'
 import { packed } from '../../package/pack.js'
 import { run } from '../../package/run.js'
+import { OLDEST, SAME_FORMAT, TODAY } from '../versions.js'
 import { checkOutRelease, ROOT } from './build-release.js'
 
 declare module 'vitest' {
@@ -14,13 +15,6 @@ declare module 'vitest' {
     releases: string
   }
 }
-
-export const OLDEST = '6f59bc4'
-/** The releases that have today's formats. */
-export const SAME_FORMAT = ['57a0385', '3bc13bf', '55cebfad']
-/** The releases that have closures, a history of messages, and PostgreSQL. */
-export const WITH_CLOSURES = SAME_FORMAT.slice(2)
-export const TODAY = 'today'
 
 /** The modules that the tests load. The older releases lack some. */
 const ENTRIES = [

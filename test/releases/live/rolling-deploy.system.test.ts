@@ -2,29 +2,29 @@
 import { describe, expect, it } from 'vitest'
 import { scaled } from '../../support/scale.js'
 import { KINDS, startStores } from '../stores/stores.js'
+import { NEWEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../versions.js'
 import { Process } from './process.js'
-import { SAME_FORMAT, TODAY, WITH_CLOSURES } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
 
 /** The ids count from 0, and a message dies if its id ends in 00. */
 const COUNT = scaled(200)
 const DEAD_OF_COUNT = COUNT / 100 - 1
-const DIRECTIONS = SAME_FORMAT.flatMap((release) => [
-  [release, TODAY],
-  [TODAY, release],
-])
+const bothWays = (...releases: string[]) =>
+  releases.flatMap((release) => [
+    [release, TODAY],
+    [TODAY, release],
+  ])
+/** A format only grows, so a release in between adds no case: it ignores less than the farthest, and stores less than the newest. */
+const DIRECTIONS = bothWays(SAME_FORMAT[0], NEWEST)
 /** The tests that take seconds use only the release that knows the least of today's format. */
-const FARTHEST = DIRECTIONS.slice(0, 2)
+const FARTHEST = bothWays(SAME_FORMAT[0])
 /** The releases without follow-ups, retries and stacks. */
 const UNAWARE = ['57a0385']
 
 describe.each([...KINDS, 'postgres'] as const)('on %s', (kind) => {
-  const directions = DIRECTIONS.filter(
-    (pair) => kind !== 'postgres' || pair.some((each) => WITH_CLOSURES.includes(each)),
-  )
-  const handOvers = kind === 'etcd' ? FARTHEST : directions
-  it.each(handOvers)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
+  const directions = kind === 'postgres' ? bothWays(WITH_CLOSURES[0], NEWEST) : DIRECTIONS
+  it.each(directions)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
     const store = empty(kind)
     const [leaving, coming] = [new Process(from, store), new Process(to, store)]
     await leaving.ask('addMany', 'q', 'first-', COUNT)

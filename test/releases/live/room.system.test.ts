@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { startStores } from '../stores/stores.js'
+import { TODAY } from '../versions.js'
 import { Process } from './process.js'
-import { TODAY } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
 const LATER = { delayMs: 3_600_000 }

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest'
 import { Fleet } from '../../sources/redis/fleet.js'
 import { freshServer } from '../../sources/redis/harness.js'
+import { WITHOUT_TURNS } from '../versions.js'
 import { Process } from './process.js'
-import { SAME_FORMAT } from './releases.js'
 
-it.each(SAME_FORMAT)('the queue wakes all waiters after an enqueue or an empty claim of %s', async (release) => {
+it.each(WITHOUT_TURNS)('the queue wakes all waiters after an enqueue or an empty claim of %s', async (release) => {
   const server = await freshServer()
   const old = new Process(release, server)
   for (const count of [1, 4]) {

@@ -1,9 +1,9 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
+import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../versions.js'
 import { Process } from './process.js'
-import { OLDEST, SAME_FORMAT, WITH_CLOSURES } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
 
@@ -21,9 +21,9 @@ async function keep(store: Store, name: string, kind: Kind): Promise<void> {
 }
 
 /** Runs a stage of `children/fill-bank.js`, and fulfils with whether the stage has killed its process. */
-async function crashesIn(stage: string, store: Store): Promise<boolean> {
+async function crashesIn(release: string, stage: string, store: Store): Promise<boolean> {
   try {
-    await write('55cebfad', store, ['fillBank', stage])
+    await write(release, store, ['fillBank', stage])
     return false
   } catch (error) {
     if (!error.message.includes('SIGKILL')) throw error
@@ -35,7 +35,15 @@ async function crashesIn(stage: string, store: Store): Promise<boolean> {
 function tasksOf(release: string, kind: Kind): [string][] {
   if (kind === 'etcd') return [['fill']]
   const history = WITH_CLOSURES.includes(release) ? [['fillHistory']] : []
-  return [['fillLimitsAndTopics'], ...history, ...(kind === 'postgres' ? [['fillTransactions']] : []), ['fill']]
+  const bounds = WITH_TURNS.includes(release) ? [['fillCursorsAndBounds']] : []
+  const transactions = kind === 'postgres' ? [['fillTransactions']] : []
+  return [['fillLimitsAndTopics'], ...history, ...bounds, ...transactions, ['fill']]
+}
+
+async function writeRuns(release: string, store: Store): Promise<void> {
+  for (const stage of ['suspect', 'suspect', 'accounts']) expect(await crashesIn(release, stage, store)).toBe(true)
+  while (await crashesIn(release, 'lethal', store));
+  await write(release, store, ['fillBank', 'unseen'])
 }
 
 const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
@@ -54,11 +62,10 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     SAME_FORMAT.map((release) => [release, (store, kind) => write(release, store, ...tasksOf(release, kind))]),
   ),
-  async '55cebfad-runs'(store) {
-    for (const stage of ['suspect', 'suspect', 'accounts']) expect(await crashesIn(stage, store)).toBe(true)
-    while (await crashesIn('lethal', store));
-    await write('55cebfad', store, ['fillBank', 'unseen'])
-  },
+  ...Object.fromEntries(WITH_CLOSURES.map((release) => [`${release}-runs`, (store) => writeRuns(release, store)])),
+  ...Object.fromEntries(
+    WITH_TURNS.map((release) => [`${release}-turns`, (store) => write(release, store, ['fillTurns'])]),
+  ),
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
@@ -79,14 +86,22 @@ const NAMES = Object.keys(WRITERS)
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
   redis: NAMES,
-  etcd: NAMES.filter((name) => !name.endsWith('-runs')),
+  etcd: NAMES.filter((name) => !/-(runs|turns)$/.test(name)),
   postgres: NAMES.filter((name) => WITH_CLOSURES.some((release) => name.startsWith(release))),
 }
 
-describe.each(Object.entries(POSSIBLE))('on %s', (kind, names) => {
-  it.each(names)('the releases can write the store %s', async (name) => {
-    const store = empty(kind)
-    await WRITERS[name](store, kind)
-    await keep(store, name, kind)
-  })
+/**
+ * A writer runs no code of today, so a second run shows only that the writer still works. The next release needs the writers of the
+ * newest one, and those run again on one backend.
+ */
+const DUE = Object.entries(POSSIBLE).flatMap(([kind, names]) =>
+  names
+    .filter((name) => !existsSync(fileOf(name, kind)) || (kind === 'sqlite' && name.startsWith(NEWEST)))
+    .map((name) => [kind, name]),
+)
+
+it.each(DUE)('on %s, the releases can write the store %s', async (kind, name) => {
+  const store = empty(kind)
+  await WRITERS[name](store, kind)
+  await keep(store, name, kind)
 })

@@ -1,8 +1,9 @@
-/** The runs that 55cebfad has stored in `live/children/fill-bank.js` go on under today's code, and repeat no effect. */
+/** The runs that a release has stored in `live/children/fill-bank.js` go on under today's code, and repeat no effect. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { openBank } from '../live/children/bank.js'
 import { LARGE } from '../live/children/shop.js'
+import { WITH_CLOSURES } from '../versions.js'
 import { all } from './expectations.js'
 import { type Kind, startStores, WORKFLOW_KINDS } from './stores.js'
 
@@ -52,10 +53,16 @@ const WAITING: Runs = {
   'same-values': [done(true)],
   'changed-true': [done([true, around('new value'), true]), 'b'],
   'changed-false': [done([false, around('new value'), false]), 'b'],
-  'changed-in-loop': [done(['old:free0', 'old:free1', 'old:fee2', 'new:fee3']), 'fee3'],
+  'changed-in-loop': [done(['old:free0', 'old:free1', 'old:free2', 'new:free3']), 'free3'],
   retried: [afterWait(['old:a', 'old:flaky', 'old:b']), 'last'],
   'retried-collecting': [afterWait(['old:a', 'old:flaky', 'old:b', 'old:c']), 'last'],
   'retried-catching': [afterWait('old:receipt'), 'last'],
+}
+
+/** That release answered each call of `changed` by itself. */
+const WAITING_OF_55CEBFAD: Runs = {
+  ...WAITING,
+  'changed-in-loop': [done(['old:free0', 'old:free1', 'old:fee2', 'new:fee3']), 'fee3'],
 }
 
 const FAILED: Runs = {
@@ -68,8 +75,8 @@ const FAILED: Runs = {
   'failed-again': [done(['old:receipt', 'old value', 'new:flaky-too']), 'flaky-too'],
 }
 
-async function open(kind: Kind): Promise<Bank> {
-  return openBank(library, (await written('55cebfad-runs', kind)).backend(), 'new', { leaseMs: 600_000 })
+async function open(kind: Kind, release: string): Promise<Bank> {
+  return openBank(library, (await written(`${release}-runs`, kind)).backend(), 'new', { leaseMs: 600_000 })
 }
 
 async function byId(runs: Runs, read: (id: string) => unknown): Promise<Record<string, unknown>> {
@@ -91,9 +98,11 @@ async function expectStableIds({ ledger }: Bank): Promise<void> {
     expect(attempts.filter((other) => other.id === id)).toEqual(attempts.filter((other) => other.path === path))
 }
 
-describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
+const STORES = WITH_CLOSURES.flatMap((release) => WORKFLOW_KINDS.map((kind) => [kind, release] as const))
+
+describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
   it('the runs show where they stand before a worker has seen them', async () => {
-    const { accounts, workflowOf } = await open(kind)
+    const { accounts, workflowOf } = await open(kind, release)
     const a = { name: 'a', end: done('old:a') }
     expect(await byId({ ...UNATTENDED, ...WAITING, ...FAILED }, (id) => workflowOf(id).status(id))).toMatchObject({
       'not-begun': { state: 'running', input: LARGE, steps: [] },
@@ -107,7 +116,7 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
       map: { steps: [a, { total: 3, ended: 1 }] },
       undoing: { state: 'undoing' },
       blocked: { blocked: { error: expect.stringContaining('has begun step "a"') } },
-      lethal: { blocked: { error: expect.stringContaining('lost its worker twice') } },
+      lethal: { blocked: { error: expect.stringMatching(/lost its worker twice|keeps losing its worker/) } },
       'failed-undo': { state: 'failed', undoFailed: ['flaky'] },
     })
     const listed = async (state) => (await all(accounts.list({ state }))).map(({ id }) => id)
@@ -117,17 +126,8 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
     expect(await accounts.post('posts', 'vote', 'again', { id: 'taken' })).toBe('duplicate')
   })
 
-  it('a run goes on although the code has dropped its change, as that release allowed', async () => {
-    const { accounts, world, work } = await open(kind)
-    world.hasFees = false
-    const stop = work([accounts])
-    await accounts.send('changed-true', 'go', 'new value')
-    expect(await accounts.outcome('changed-true')).toEqual(done([false, around('new value'), false]))
-    await stop()
-  })
-
   it('each run ends right, by itself, after a value or after a retry, and each step keeps its id', async () => {
-    const bank = await open(kind)
+    const bank = await open(kind, release)
     const { accounts, attempted } = bank
     expect(await accounts.send('between-waits', 'go', 'early value')).toBe('sent')
     const stop = bank.work()
@@ -136,7 +136,7 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
     await expect.poll(() => attempted).toContain('branches/hang')
     for (const id of Object.keys(WAITING)) expect(await accounts.send(id, 'go', 'new value'), id).toBe('sent')
     for (const id of ['posts', 'changed-in-loop']) expect(await accounts.post(id, 'vote', 'new vote')).toBe('sent')
-    await expectEnds(bank, WAITING)
+    await expectEnds(bank, release === '55cebfad' ? WAITING_OF_55CEBFAD : WAITING)
     expect(await all(accounts.watch('same-values'))).toContainEqual(expect.objectContaining({ value: 'word' }))
 
     for (const id of Object.keys(FAILED)) expect(await accounts.retry(id), id).toBe('retrying')
@@ -144,4 +144,13 @@ describe.each(WORKFLOW_KINDS)('on %s, in a store of 55cebfad', (kind) => {
     await stop()
     await expectStableIds(bank)
   })
+})
+
+it.each(WORKFLOW_KINDS)('on %s, a run of 55cebfad outlasts code that has dropped its change', async (kind) => {
+  const { accounts, world, work } = await open(kind, '55cebfad')
+  world.hasFees = false
+  const stop = work([accounts])
+  await accounts.send('changed-true', 'go', 'new value')
+  expect(await accounts.outcome('changed-true')).toEqual(done([false, around('new value'), false]))
+  await stop()
 })

@@ -55,11 +55,12 @@ async function startUntilEnd(workflow, id) {
   await workflow.outcome(id)
 }
 
-/** Each crash also costs the bystander an attempt. */
+/** Each crash also costs the bystander an attempt. From 137cf761 on, five crashes block the bystander too. */
 async function crashUntilBlocked({ workflowOf, attempted, work }, ids) {
-  work([workflowOf('bystander')])
-  await workflowOf('bystander').start(null, { id: 'bystander' })
-  await until(() => attempted.includes('bystander/hang'))
+  const bystander = workflowOf('bystander')
+  work([bystander])
+  await bystander.start(null, { id: 'bystander' })
+  await until(async () => attempted.includes('bystander/hang') || (await bystander.status('bystander')).blocked)
   const workflow = workflowOf(ids[0])
   work([workflow])
   for (const id of ids) await startUntil(workflow, id, 'go')

@@ -7,7 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { openBank } from './bank.js'
 import { fillBank } from './fill-bank.js'
-import { fillShop } from './fill-shop.js'
+import { fillShop, until } from './fill-shop.js'
+import { fillTurns } from './fill-turns.js'
 import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
 
 const [dist, url] = process.argv.slice(2)
@@ -95,6 +96,7 @@ const handled = []
 let stopping
 let driver
 let orders
+let accounts
 const refused = new Set()
 let seq = 0
 
@@ -149,7 +151,27 @@ const tasks = {
     await kept.cancel('cancelled')
   },
 
+  /** Stores a cursor, the room of a key, and queues that have reached their bounds. */
+  async fillCursorsAndBounds() {
+    const resumed = await claimed(queue('resumed'), 'half done')
+    await resumed.advance({ row: 7 })
+    await resumed.release()
+    const roomy = queue('roomy', { perKey: { maxLength: 2 } })
+    await add(roomy, 'ready', { key: 'a' })
+    await add(roomy, 'delayed', { key: 'a', delayMs: CENTURY_MS })
+    const history = { keepMs: CENTURY_MS, maxBytes: 25_000 }
+    const bounded = queue('bounded', { retention: { ...retention, maxDead: 2 }, history })
+    for (const id of ['a', 'b', 'c']) {
+      await (await claimed(bounded, `dead ${id}`)).deadLetter('broken')
+      await bounded.enqueue('x'.repeat(10_000), { id: `done ${id}` })
+      await (await bounded.tryReceive()).ack()
+    }
+    await until(async () => (await bounded.stats()).trimmedTotal === 1)
+  },
+
   fillBank: async (stage) => fillBank(await load('workflow/index.js'), backend, stage),
+
+  fillTurns: async () => fillTurns(await load('workflow/index.js'), backend),
 
   fillShop: async () => fillShop(await load('workflow/index.js'), backend),
 
@@ -161,15 +183,18 @@ const tasks = {
   },
 
   /** Works on the runs of `bank.js`, until `stop`. */
-  async workInBank(world) {
-    const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 })
+  async workInBank(world, options) {
+    const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000, ...options })
     Object.assign(bank.world, world)
+    accounts = bank.accounts
     stopping = bank.work()
   },
 
   postgresSchema: async (schema) => (await load('sources/postgres/index.js')).postgresSchema(schema),
 
   callOrders: (method, ...args) => orders[method](...args),
+
+  callAccounts: (method, ...args) => accounts[method](...args),
 
   /** The ids of the messages whose turns have failed. */
   refused: async () => [...refused],

@@ -1,7 +1,7 @@
 /** A program, its workers, and all that happens to them. A seed draws the scenario, and fast-check shrinks it. */
-import fc from 'fast-check'
 import type { WorkflowOptions } from 'millrace/workflow'
-import { Random } from '../../workload/random.js'
+import type { Random } from '../../workload/random.js'
+import { Scenarios, type Shape } from '../shrinking.js'
 import { type Block, drawProgram, statementsIn } from './program.js'
 
 const INCIDENTS = ['stop', 'kill', 'kill', 'freeze', 'cut', 'lag', 'cancel'] as const
@@ -107,67 +107,26 @@ function drawWithTurns(random: Random): ProgramScenario {
   return { ...scenario, runs, turns }
 }
 
-const OPTIONAL = new Set([
-  'name',
-  'ms',
-  'delayMs',
-  'timeoutMs',
-  'fails',
-  'atAbort',
-  'undo',
-  'isEarly',
-  'isMessage',
-  'isCaught',
-  'hasTenant',
-  'rounds',
-  'afterAbort',
-])
-const COUNTS = new Set(['beats', 'calmBeats', 'retries'])
-
-/** Each copy of the data that lacks one item or one optional field, or has the blocks of a statement in its place. */
-function simpler(data: unknown): Iterable<unknown> {
-  if (Array.isArray(data)) return simplerArrays(data)
-  return typeof data === 'object' && data !== null ? simplerObjects(data) : []
+const SHAPE: Shape<ProgramScenario> = {
+  optional: [
+    'name',
+    'ms',
+    'delayMs',
+    'timeoutMs',
+    'fails',
+    'atAbort',
+    'undo',
+    'isEarly',
+    'isMessage',
+    'isCaught',
+    'hasTenant',
+    'rounds',
+    'afterAbort',
+  ],
+  counts: ['beats', 'calmBeats', 'retries'],
+  innerOf: ({ blocks }: { readonly blocks?: Block[] }) => (blocks ? [blocks.flat()] : []),
+  isValid: ({ workers }) => workers.length > 0,
 }
 
-function* simplerArrays(items: readonly { readonly blocks?: Block[] }[]): Generator<unknown> {
-  for (const index of items.keys()) yield items.toSpliced(index, 1)
-  for (const [index, item] of items.entries()) {
-    const around = (...middle: unknown[]): unknown[] => [...items.slice(0, index), ...middle, ...items.slice(index + 1)]
-    if (item.blocks) yield around(...item.blocks.flat())
-    for (const each of simpler(item)) yield around(each)
-  }
-}
-
-function* simplerObjects(object: object): Generator<unknown> {
-  for (const [key, value] of Object.entries(object)) {
-    if (OPTIONAL.has(key) && value !== undefined) yield { ...object, [key]: undefined }
-    if (COUNTS.has(key) && value > 0) yield { ...object, [key]: value - 1 }
-    for (const each of simpler(value)) yield { ...object, [key]: each }
-  }
-}
-
-/** The trees of `fc.letrec` would keep their depth when they shrink. */
-class ProgramScenarios extends fc.Arbitrary<ProgramScenario> {
-  constructor(readonly draw: (random: Random) => ProgramScenario) {
-    super()
-  }
-
-  generate(random: fc.Random): fc.Value<ProgramScenario> {
-    return new fc.Value(this.draw(new Random(random.nextInt())), undefined)
-  }
-
-  canShrinkWithoutContext(_: unknown): _ is ProgramScenario {
-    return false
-  }
-
-  shrink(scenario: ProgramScenario): fc.Stream<fc.Value<ProgramScenario>> {
-    return fc
-      .stream(simplerObjects(scenario) as Generator<ProgramScenario>)
-      .filter(({ workers }) => workers.length > 0)
-      .map((each) => new fc.Value(each, undefined))
-  }
-}
-
-export const PROGRAM_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios(drawScenario)
-export const TURN_SCENARIOS: fc.Arbitrary<ProgramScenario> = new ProgramScenarios(drawWithTurns)
+export const PROGRAM_SCENARIOS = new Scenarios(drawScenario, SHAPE)
+export const TURN_SCENARIOS = new Scenarios(drawWithTurns, SHAPE)

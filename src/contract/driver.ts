@@ -74,6 +74,8 @@ export interface Backend {
    * takes one request for each queue. Redis walks all keys of the database.
    */
   queues(): Promise<readonly string[]>
+  /** As `queues`, for `millrace copy`: with the queues of the topics themselves, and from no cache. */
+  exportNames?(): Promise<readonly string[]>
   /** Fulfils with the free space of the store, or with `undefined` if the store knows no limit. Changes nothing there. */
   space?(): Promise<StoreSpace | undefined>
   /** Whether a settlement in one queue can carry a message to the other. Default: it can. */
@@ -87,6 +89,8 @@ export interface BackendOwner {
   close(): Promise<unknown>
   /** Passes a warning of the backend to `onWarning`. Returns false if the program has dropped the queue object. */
   warn?(code: string, message: string): boolean
+  /** The store has done a part of a long job that the queue's calls wait for. Their time limits then count from now. */
+  onProgress?(): void
 }
 
 /**

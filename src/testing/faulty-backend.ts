@@ -84,6 +84,7 @@ export function faultyBackend(backend: Backend, faults: readonly Fault[] = []): 
     inject,
     open: (queue: string, owner: BackendOwner) => wrappedDriver(backend.open(queue, owner), call),
     queues: () => backend.queues(),
+    exportNames: () => backend.exportNames?.() ?? backend.queues(),
     space: async () => backend.space?.(),
     close: () => backend.close(),
   }

@@ -33,7 +33,8 @@ export abstract class BaseBackend implements Backend {
   protected abstract createDriver(queue: string): QueueDriver
   /** The hints of a queue. The backend listens to its store while there is a subscriber. */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
-  protected abstract queueNames(): Promise<Iterable<string>>
+  /** With `isFresh`, no cache may answer. */
+  protected abstract queueNames(isFresh?: boolean): Promise<Iterable<string>>
   protected readSpace?(): Promise<StoreSpace | undefined>
   /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */
   protected abstract disconnect(): Promise<void>
@@ -48,6 +49,10 @@ export abstract class BaseBackend implements Backend {
   async queues(): Promise<readonly string[]> {
     const names = await this.#whileConnected(() => this.queueNames())
     return [...names].filter((name) => !isTopic(name)).sort()
+  }
+
+  async exportNames(): Promise<readonly string[]> {
+    return [...(await this.#whileConnected(() => this.queueNames(true)))].sort()
   }
 
   space(): Promise<StoreSpace | undefined> {
@@ -78,6 +83,12 @@ export abstract class BaseBackend implements Backend {
       if (mayTake && owner.warn?.(code, message)) return
     }
     process.emitWarning(printable(text), { type: 'MillraceWarning', code })
+  }
+
+  /** Tells the objects of a queue that their calls wait for a store at work, and not for a silent one. */
+  reportProgress(queue: string): void {
+    for (const [driver, owner] of this.#owners)
+      if (queue === (driver as unknown as BaseDriver).queue) owner.onProgress?.()
   }
 
   closedError(): ClosedError {

@@ -57,6 +57,10 @@ export class QueueNames {
     return cached ? this.#existing(cached) : this.#scanAndCache()
   }
 
+  async listWithoutCache(): Promise<string[]> {
+    return this.#namesIn(await this.scan())
+  }
+
   /** Adds a queue to the cache, if there is one. Never rejects, because the next scan finds the queue in any case. */
   async add(queue: string): Promise<void> {
     const callOrSkip = (command: string, ...args: Argument[]) => this.#call(command, this.#key, ...args).catch(() => 0)
@@ -86,7 +90,7 @@ export class QueueNames {
     // Make the set first, and scan from the start. So each new queue either adds itself or is there for the scan.
     await this.#callIfAllowed('ZADD', this.#key, 'NX', FILLING, STATE)
     const expires = await this.#callIfAllowed('PEXPIRE', this.#key, CACHE_MS)
-    const names = await this.#namesIn(await this.scan())
+    const names = await this.listWithoutCache()
     let isCached = expires === 1
     for (const chunk of chunksOf(names))
       isCached &&= (await this.#callIfAllowed('ZADD', this.#key, ...chunk.flatMap((name) => [0, name]))) !== undefined

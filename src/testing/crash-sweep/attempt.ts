@@ -33,6 +33,8 @@ export class Attempt {
   end: 'returned' | { readonly error: unknown } | undefined
   /** A disturbance came before the end, so the attempt may have done only a part of its work. */
   isInterrupted = false
+  /** The number of the effect that has happened, and whose answer the sweep has turned into a failure. */
+  failedEffect: number | undefined
   #effects = 0
   #lastTimerAt = 0
 
@@ -42,6 +44,11 @@ export class Attempt {
     readonly isUndo: boolean,
   ) {
     this.step = stepOf(id)
+  }
+
+  /** The attempt has done all its work. */
+  get isComplete(): boolean {
+    return this.end === 'returned' && !this.isInterrupted
   }
 
   async run<R>(work: () => R | PromiseLike<R>): Promise<R> {
@@ -58,12 +65,17 @@ export class Attempt {
     return result
   }
 
-  async aroundEffect<R>(apply: () => Promise<R>): Promise<R> {
+  async aroundEffect<R>(apply: (number: number) => Promise<R>): Promise<R> {
     const number = ++this.#effects
     // A failure before the first effect would equal the failure before the step.
     await this.#pass(`before effect ${number} of`, number > 1 ? ['fail'] : [])
-    const result = await apply()
-    await this.#pass(`after effect ${number} of`, ['cancel'])
+    const result = await apply(number)
+    try {
+      await this.#pass(`after effect ${number} of`, ['cancel', 'fail'])
+    } catch (error) {
+      this.failedEffect = number
+      throw error
+    }
     return result
   }
 

@@ -7,8 +7,10 @@ import { describeReason } from '../../engine/reporting/describe.js'
 import type { RunStatus } from '../../workflow/index.js'
 import { Workflow } from '../../workflow/workflow.js'
 import { WORKFLOW_NAME } from './attempt.js'
+import type { Effect } from './effects.js'
 import type { Mistake } from './findings.js'
 import type { AnySweep, OutsideHelpers } from './options.js'
+import { findSecondPayment, findSharedKey } from './payments.js'
 import { nameOf, type Plan, unknownCase, type Way, WORKER_ENDS } from './plan.js'
 import { enableScopes, scopes } from './scope.js'
 import { SweptWorker } from './worker.js'
@@ -48,7 +50,21 @@ export class Case {
     if ('kind' in result) return result
     if (world.pending.length > 0) return this.#onUnreached()
     if (!result.end) return endlessWaitOf(result)
-    return world.effects.findMistake(result, world.attempts) ?? this.#check(result)
+    return (
+      world.effects.findMistake(result, world.attempts) ?? (await this.#checkPayments(result)) ?? this.#check(result)
+    )
+  }
+
+  async #checkPayments({ state }: RunStatus): Promise<Mistake | undefined> {
+    const { effects } = this.world
+    if (this.plan.length === 0) return findSharedKey(effects.all)
+    return state === 'done' ? findSecondPayment(effects.standing, () => this.#playUndisturbed()) : undefined
+  }
+
+  async #playUndisturbed(): Promise<readonly Effect[]> {
+    const undisturbed = new Case({ ...this.sweep, check() {} }, [])
+    await undisturbed.play()
+    return undisturbed.world.effects.all
   }
 
   async #runToEnd(): Promise<RunStatus> {

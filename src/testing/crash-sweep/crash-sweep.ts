@@ -9,6 +9,7 @@
  *   attempt.ts         the points inside a step
  *   trace.ts           finds a replay that takes another way. scope.ts provokes one, with another date and other random numbers
  *   effects.ts         finds doubled effects and missed undos
+ *   payments.ts        finds a second payment in the place of a failed one, and two payments with one key
  *   findings.ts        the error
  */
 import { supervised } from '../supervised.js'
@@ -24,7 +25,7 @@ export interface CrashSweepReport {
 /**
  * Plays a run of your workflow hundreds of times in virtual time. Each case stops or crashes the worker at another point, and
  * lets a new worker go on. The points lie before and after each store call, each step and each effect. Further cases fail each
- * step, or cancel the run there, and then end the worker too.
+ * step, or cancel the run there, and then end the worker too. A step also fails after each of its effects, as if the answer was lost.
  *
  * Fulfils with the number of cases. Rejects with an `AssertionError` whose `findings` are of the type `CrashFinding`, and with an
  * `InvalidOptionError` for a bad option. A forgotten `await` fails the test as it does with `marbles`.

@@ -11,9 +11,16 @@ import type { Attempt } from './attempt.js'
 import type { Mistake } from './findings.js'
 import type { EffectOptions } from './options.js'
 
-interface Effect extends EffectOptions {
+interface EffectCall extends EffectOptions {
   readonly name: string
   readonly attempt: Attempt | undefined
+  /** Counts the calls of its attempt, from 1. */
+  readonly number: number
+  /** The place in the code of the fake. Only for an effect with `undoneBy`. */
+  readonly caller: string | undefined
+}
+
+export interface Effect extends EffectCall {
   readonly result: Promise<unknown>
   /** The later attempts that have come with its key. */
   readonly repeats: Set<Attempt | undefined>
@@ -33,12 +40,21 @@ export function checkEffect(name: unknown, options: unknown, apply: unknown): vo
 export class Effects {
   #effects: Effect[] = []
 
+  get all(): readonly Effect[] {
+    return this.#effects
+  }
+
+  /** The effects that no undo has followed. */
+  get standing(): Effect[] {
+    return withoutUndone(this.#effects)
+  }
+
   get names(): string[] {
     return this.#effects.map(({ name }) => name)
   }
 
-  add(name: string, options: EffectOptions, attempt: Attempt | undefined, apply?: () => unknown): Promise<unknown> {
-    const { key, undoneBy } = options
+  add(call: EffectCall, apply?: () => unknown): Promise<unknown> {
+    const { name, key, attempt } = call
     const first = this.#effects.find((effect) => key !== undefined && effect.key === key && effect.name === name)
     first?.repeats.add(attempt)
     if (first) return first.result
@@ -46,7 +62,7 @@ export class Effects {
       this.#effects = this.#effects.filter((effect) => effect.result !== result)
       throw error
     })
-    this.#effects.push({ name, key, undoneBy, attempt, result, repeats: new Set() })
+    this.#effects.push({ ...call, result, repeats: new Set() })
     return result
   }
 
@@ -65,7 +81,7 @@ export class Effects {
       )
       const first =
         earlier.find((effect) => effect.name === name && !effect.repeats.has(attempt)) ??
-        earlier.findLast((effect) => isComplete(effect.attempt))
+        earlier.findLast((effect) => effect.attempt?.isComplete)
       if (!first) continue
       const problem =
         first.name === name
@@ -76,9 +92,11 @@ export class Effects {
     return undefined
   }
 
-  #findNotUndone({ state }: RunStatus): Mistake | undefined {
-    const missed = withoutUndone(this.#effects).find(({ undoneBy, attempt }) => undoneBy !== undefined && attempt)
+  #findNotUndone(status: RunStatus): Mistake | undefined {
+    const { state, end } = status
+    const missed = this.standing.find(({ undoneBy, attempt }) => undoneBy !== undefined && attempt)
     if (!missed) return undefined
+    if (end?.state === 'failed' && end.hasTakenEffect) return unstoredResultOf(status, end.reason)
     const { name, undoneBy, attempt } = missed
     const message =
       `The run ended as ${state}, but no "${undoneBy}" followed the effect "${name}" of step "${attempt?.step}". ` +
@@ -90,9 +108,16 @@ export class Effects {
 const UNDO_REMEDY =
   'Call run.undo before the step, because a step can take effect and then fail or lose its result. Give both the same values in each replay.'
 
+/** Such a run skips its undos on purpose, so they are not at fault. */
+function unstoredResultOf({ steps }: RunStatus, reason: string): Mistake {
+  const step = steps.findLast(({ end }) => end?.state === 'failed' && end.hasTakenEffect)?.name
+  const message = `The run failed, and ran no undo: ${reason}. Return a JSON value of 1 MiB at most, or give the workflow a codec.`
+  return { kind: 'check', step, message }
+}
+
 /** A service may refuse a repeat, as a table with a unique index does. */
 function findFailedRepeat(attempts: readonly Attempt[]): Mistake | undefined {
-  for (const { id, step } of attempts.filter(isComplete)) {
+  for (const { id, step } of attempts.filter(({ isComplete }) => isComplete)) {
     const { end, isInterrupted } = attempts.findLast((attempt) => attempt.id === id) as Attempt
     if (typeof end !== 'object' || isInterrupted) continue
     const message = `Step "${step}" succeeded, ran again, and then failed: ${describeReason(end.error)}`
@@ -113,8 +138,4 @@ function withoutUndone(effects: readonly Effect[]): Effect[] {
     standing.push(effect)
   }
   return standing
-}
-
-function isComplete(attempt: Attempt | undefined): boolean {
-  return attempt?.end === 'returned' && !attempt.isInterrupted
 }

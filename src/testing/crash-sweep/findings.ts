@@ -7,10 +7,11 @@ import { inspect } from 'node:util'
 export interface CrashFinding {
   /**
    * - `'replay'`: with the same results of its steps, the function has made another call, or has ended in another way.
-   * - `'twice'`: a step has run again, and was not idempotent.
+   * - `'twice'`: a step has run again, and was not idempotent. Or an effect with `undoneBy` has taken the place of one that
+   *   happened although its step failed, or shares its key with another.
    * - `'undo'`: the run has failed or was cancelled, and an effect has stayed or an undo has failed.
    * - `'stuck'`: the sweep cannot go on. The run does not end, it differs from case to case, or a step waits for real time.
-   * - `'check'`: your `check` or your `outside` has thrown.
+   * - `'check'`: your `check` or your `outside` has thrown, the undisturbed run has failed, or a result could not be stored.
    */
   readonly kind: 'replay' | 'twice' | 'undo' | 'stuck' | 'check'
   /** The step at fault, or else the step at which the sweep disturbed the run. `pay/charge` is a step of the child workflow `pay`. */

@@ -43,7 +43,10 @@ export interface CrashSweep<F, I, O> extends SweptOptions {
 export interface EffectOptions {
   /** The idempotency key that the service has got. A second call with this name and this key only returns the first result. */
   readonly key?: string | undefined
-  /** The name of the effect that must follow if the run fails or is cancelled. Default: the effect may stay. */
+  /**
+   * The name of the effect that must follow if the run fails or is cancelled. The sweep also checks that no second effect with an
+   * undo takes the place of this one, or shares its key. Default: the effect may stay.
+   */
   readonly undoneBy?: string | undefined
 }
 
@@ -52,8 +55,8 @@ export interface FakeHelpers {
    * Call this where the real service would change the world. Put the arguments that matter into `name`. `apply` changes the
    * state of your fake, if the fake has any.
    *
-   * Fulfils with the result of `apply`. Rejects, and counts no effect, if `apply` throws or if the sweep fails the step here.
-   * Never settles in a worker that has crashed.
+   * Fulfils with the result of `apply`. Rejects, and counts no effect, if `apply` throws. Also rejects if the sweep fails the
+   * step here, before the effect or after it. Never settles in a worker that has crashed.
    *
    * @example
    * ```ts

@@ -32,6 +32,8 @@ export function plansAfter(plan: Plan, points: readonly Point[]): Plan[] {
   const adding = (ways: readonly Way[], point: string): Plan[] => ways.map((way) => [...plan, { way, point }])
   const last = plan.at(-1)
   if (!last) return points.flatMap(({ name, ways }) => adding(ways, name))
+  // The failure before the step has swept the same undos.
+  if (last.way === 'fail' && last.point.startsWith('after effect')) return []
   if (last.way === 'fail') return points.flatMap(({ name }) => adding(waysAfterFailure(name), name))
   // The failures have swept the undos already. A cancel adds only the step that it interrupts.
   return last.way === 'cancel' ? adding(WORKER_ENDS, last.point) : []

@@ -7,6 +7,7 @@ import { clockOf, sleep } from '../../contract/clock.js'
 import { duration } from '../../contract/options.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { MemoryBackend } from '../../sources/memory/backend.js'
+import { placeOfCall } from '../../workflow/replay/stack.js'
 import { VirtualTime } from '../virtual-time.js'
 import type { Attempt } from './attempt.js'
 import { checkEffect, Effects } from './effects.js'
@@ -23,6 +24,8 @@ export const HORIZON_MS = 20 * 365 * DAY_MS
 const MAX_EVENTS = 30_000
 /** A long step renews its lease again and again. Only the store calls of so many instants after a step's point are points. */
 const MAX_QUIET_INSTANTS = 4
+/** The frames of `placeOfCall` and of `effect` stand above that of the fake. */
+const FRAMES_TO_FAKE = 3
 
 /** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
 class ScopedTime extends VirtualTime {
@@ -104,8 +107,13 @@ export class World {
       const message = `The function has the effect "${name}" outside a step, so each replay repeats it. Put the call into run.do.`
       this.report({ kind: 'twice', step: this.step, message })
     }
-    const add = (): Promise<never> => this.effects.add(name, options, attempt, apply) as Promise<never>
-    return attempt ? attempt.aroundEffect(add) : add()
+    const caller = options.undoneBy === undefined ? undefined : placeOfCall()[FRAMES_TO_FAKE]?.at
+    const add = (number: number): Promise<never> =>
+      this.effects.add(
+        { name, key: options.key, undoneBy: options.undoneBy, attempt, number, caller },
+        apply,
+      ) as Promise<never>
+    return attempt ? attempt.aroundEffect(add) : add(0)
   }
 
   readonly sleep: FakeHelpers['sleep'] = async (ms) => {

@@ -7,7 +7,12 @@ import { DAY, fakes, pay, type Shop } from './shop.js'
 type Sweep = CrashSweep<Shop, unknown, unknown>
 
 /** Expects the first finding of a sweep, and the same finding from its one case. */
-async function expectFinding(kind: CrashFinding['kind'], step: string, text: string, sweep: Sweep): Promise<void> {
+async function expectFinding(
+  kind: CrashFinding['kind'],
+  step: string | undefined,
+  text: string,
+  sweep: Sweep,
+): Promise<void> {
   const error = await crashSweep({ fakes, ...sweep }).catch((thrown) => thrown)
   expect(error).toBeInstanceOf(AssertionError)
   const [{ message, only }] = error.findings
@@ -107,6 +112,59 @@ describe('crashSweep reports a step that ran twice', () => {
   it('for an effect outside a step', () =>
     expectFinding('twice', 'trial', '"mail bye" outside a step', {
       workflow: (shop) => (run) => run.sleep('trial', DAY).then(() => shop.mail('bye')),
+    }))
+})
+
+describe('crashSweep reports a second payment after a payment that took effect and then failed', () => {
+  const DOUBLE = 'took effect with "charge 10" and then failed, and "charge 11" took its place'
+
+  it('in another step', () =>
+    expectFinding('twice', 'charge', DOUBLE, {
+      workflow: (shop) => (run) => pay(run, shop, 10).catch(() => pay(run, shop, 11)),
+    }))
+
+  it('in the same step', () =>
+    expectFinding('twice', 'charge', DOUBLE, {
+      workflow: (shop) => (run) => {
+        for (const cents of [10, 11]) run.undo('refund', ({ id }) => shop.refund(cents, id))
+        return run.do('charge', ({ id }) => shop.charge(10, id).catch(() => shop.charge(11, `${id} wallet`)))
+      },
+    }))
+
+  it('to a check, if the fake names no undo', () =>
+    expectFinding('check', 'card', 'to have a length of 1', {
+      workflow: (shop) => (run) => {
+        const charge = (name: string) => run.do(name, ({ id }) => shop.effect(name, { key: id }))
+        return charge('card').catch(() => charge('wallet'))
+      },
+      check: ({ status, effects }) => status.state === 'done' && expect(effects).toHaveLength(1),
+    }))
+})
+
+describe('crashSweep reports two charges that share a key', () => {
+  it.each([10, 20])('in two steps, of 10 and %i cents', (cents) =>
+    expectFinding('twice', 'charge#2', `"charge 10" of step "charge" and "charge ${cents}" of step "charge#2" share`, {
+      workflow: (shop) => (run) => pay(run, shop, 10, run.id).then(() => pay(run, shop, cents, run.id)),
+    }),
+  )
+
+  it('in one step', () =>
+    expectFinding('twice', 'charge', 'share an idempotency key', {
+      workflow: (shop) => (run) => run.do('charge', ({ id }) => shop.charge(10, id).then(() => shop.charge(20, id))),
+    }))
+})
+
+describe('crashSweep reports a result that is no JSON, and blames no undo', () => {
+  it('in a step', () =>
+    expectFinding('check', 'charge', 'Return a JSON value', {
+      workflow: (shop) => (run) =>
+        pay(run, { ...shop, charge: (cents, key) => shop.charge(cents, key).then(() => new Date() as never) }),
+    }))
+
+  it('in the function, also with a check', () =>
+    expectFinding('check', undefined, 'Return a JSON value', {
+      workflow: (shop) => (run) => pay(run, shop).then(() => 1n),
+      check() {},
     }))
 })
 

@@ -25,8 +25,7 @@ export function fakes({ effect, sleep }: FakeHelpers) {
 export type Shop = ReturnType<typeof fakes>
 
 /** A payment without a mistake. */
-export function pay(run: Run, shop: Shop, cents = 10): Promise<string> {
-  const key = run.uuid()
+export function pay(run: Run, shop: Shop, cents = 10, key = run.uuid()): Promise<string> {
   run.undo('refund', () => shop.refund(cents, key))
   return run.do('charge', () => shop.charge(cents, key))
 }

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
 import { crashSweep } from 'millrace/testing'
+import type { Run } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { DAY, fakes, pay } from './shop.js'
+import { DAY, fakes, pay, type Shop } from './shop.js'
 
 describe('crashSweep passes', () => {
   it('the onboarding example, with fresh fakes in each case', async () => {
@@ -70,6 +71,41 @@ describe('crashSweep passes', () => {
     })
     expect(states).toEqual(new Set(['done', 'failed', 'cancelled']))
   })
+
+  it.each<[string, (run: Run, shop: Shop) => Promise<unknown>, string[]]>([
+    [
+      'refunds the card before it charges the wallet',
+      (run, shop) => run.do('refund', () => shop.refund(10, 'k')).then(() => pay(run, shop, 11)),
+      ['charge 10', 'refund 10', 'charge 11', 'charge 5'],
+    ],
+    ['tries again under the same key', (run, shop) => pay(run, shop, 10, 'k'), ['charge 10', 'charge 5']],
+    [
+      'finds out that the card is charged',
+      (run, shop) => run.do('tell', ({ id }) => shop.mail('found', id)),
+      ['charge 10', 'mail found', 'charge 5'],
+    ],
+  ])('a function that %s, after a charge took effect and failed', (_, recover, expected) =>
+    crashSweep({
+      fakes,
+      workflow: (shop) => (run) =>
+        pay(run, shop, 10, 'k')
+          .catch(() => recover(run, shop))
+          .then(() => run.do('tip', ({ id }) => shop.charge(5, id))),
+      only: 'fail after effect 1 of step "charge"',
+      check: ({ status, effects }) => expect([status.state, effects]).toEqual(['done', expected]),
+    }),
+  )
+
+  it('one key for several services, and a mail that two steps send once', () =>
+    crashSweep({
+      fakes,
+      workflow: (shop) => async (run) => {
+        for (const name of ['reserve 1', 'charge 10'])
+          await run.do(name, () => shop.effect(name, { key: run.id, undoneBy: `undo ${name}` }))
+        for (const name of ['a', 'b']) await run.do(name, () => shop.mail('hello', run.id))
+      },
+      only: 'undisturbed',
+    }))
 
   it('a step that finishes the work of an earlier attempt, by a look or by keys', () =>
     crashSweep({

@@ -53,19 +53,18 @@ function movedSteps({ history, trace, earlier }: Replay): string[] {
 
 /** The step that a call had before a retry, if it had one. Returns an error if the run must not go on. */
 export function earlierStepOf(replay: Replay, call: Call): Step | RunError | undefined {
-  const step =
-    replay.history.retried.get(call.name) ?? (call.afterRetry === 'repeat' ? undefined : findSetAside(replay, call))
+  const step = replay.history.retried.get(call.name) ?? findSetAside(replay, call)
   if (typeof step === 'string') return refusal(replay, call, step)
   if (!step || isSameWork(step, call)) return step
   const hasResults = isSuccess(step) || (!step.end && step.ended > (step.failures ?? 0))
   return hasEffects(step) && hasResults ? refusal(replay, call, DIFFERENT) : undefined
 }
 
-function findSetAside(replay: Replay, { name }: Call): Step | string | undefined {
+function findSetAside(replay: Replay, { name, afterRetry }: Call): Step | string | undefined {
   const { history, trace, earlier } = replay
   const call = trace.get(name)
   if (!call) return undefined
-  const keeping = earlier.filter(({ pass }) => !pass.repeat.has(call.givenName))
+  const keeping = earlier.filter(({ pass }) => afterRetry !== 'repeat' && !pass.repeat.has(call.givenName))
   for (const { pass, trace: then } of keeping.toReversed()) {
     const twins = then.twinsOf(call)
     const twin = twins.find((each) => pass.setAside.has(each.name))

@@ -13,7 +13,7 @@ import type { Scenario } from './scenario.js'
 import { chosen, scaled } from './trial.js'
 
 const { values, positionals } = parseArgs({
-  options: { commit: { type: 'string', default: '55cebfad' }, rounds: { type: 'string', default: '11' } },
+  options: { commit: { type: 'string', default: '137cf761' }, rounds: { type: 'string', default: '11' } },
   allowPositionals: true,
 })
 const rounds = Number(values.rounds)

@@ -4,7 +4,8 @@
  *     npm run demo
  *     npm run demo -- ../another/folder
  *
- * Each file is a message, and the queue is a SQLite file. Press Ctrl-C, or kill the demo, and run it again: it goes on where
+ * Each file is a message, and the queue is a SQLite file. A pipeline reads the files, compresses them, and adds up their sizes in
+ * batches. A file is acked only after that last step. Press Ctrl-C, or kill the demo, and run it again: it goes on where
  * it was. After a finished run the next one starts anew.
  */
 import { createHash } from 'node:crypto'
@@ -14,7 +15,7 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
-import { consume, type Delivery, Queue } from 'millrace'
+import { batch, type Delivery, deadLetter, mapPayload, mergeMap, pipe, Queue, run } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { type Counts, formatBytes, showProgress } from './progress.js'
 
@@ -23,9 +24,12 @@ const folder = resolve(process.argv[2] ?? modules)
 const key = createHash('sha256').update(folder).digest('hex').slice(0, 8)
 const store = join(modules, `.cache/millrace-demo/${key}.db`)
 
+// Node 22 warns that node:sqlite is an experiment.
+process.removeAllListeners('warning')
+
 const files = await openQueue()
 const before = await counts()
-console.log(`${before.total} files in ${folder}, eight at a time. The queue is ${relative('.', store)}`)
+console.log(`${before.total} files in ${folder}: read, compress, add up. The queue is ${relative('.', store)}`)
 if (before.done > 0) console.log(`Going on: ${before.done} were done before.`)
 console.log(`Press Ctrl-C at any time, or run 'kill -9 ${process.pid}'. No file is lost, and the next run goes on.\n`)
 
@@ -40,14 +44,17 @@ const progress = showProgress(process.stderr, before)
 source.events.subscribe((event) => {
   if (event.type === 'settled' && (event.as === 'acked' || event.as === 'dead-lettered')) progress.step()
 })
-const { settledDuringGrace, released } = await consume(source, compress, {
-  afterAbort: 'keep',
-  concurrency: 8,
-  signal: stop.signal,
-  graceMs: 1_000,
+const flow = pipe(
+  source,
   // Another try would not find the file either.
-  deadLetter: { when: (error) => (error as NodeJS.ErrnoException).code === 'ENOENT' },
-})
+  deadLetter({ when: (error) => (error as NodeJS.ErrnoException).code === 'ENOENT' }),
+  mapPayload(read, { concurrency: 2 }),
+  mapPayload(compress, { concurrency: 8 }),
+  batch({ size: 10, withinMs: 100 }),
+  mergeMap(addUp, 1),
+)
+// The dead letters are listed below, so a failure needs no warning.
+const { settledDuringGrace, released } = await run(flow, { signal: stop.signal, graceMs: 1_000, onFailure() {} })
 progress.end()
 
 const after = await counts()
@@ -65,19 +72,33 @@ await files.close()
 // Node would wait for a compression that was given up.
 process.exit(stop.signal.aborted ? 130 : 0)
 
-async function compress({ payload, attempt, signal }: Delivery<string>): Promise<void> {
-  if (attempt > 1) returned += 1
-  const raw = await readFile(join(folder, payload), { signal })
+function read(path: string, { signal }: Delivery<string>): Promise<Buffer> {
+  return readFile(join(folder, path), { signal })
+}
+
+async function compress(raw: Buffer): Promise<typeof size> {
   const packed = await promisify(brotliCompress)(raw, { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } })
-  size.raw += raw.length
-  size.packed += packed.length
+  return { raw: raw.length, packed: packed.length }
+}
+
+function addUp(sizes: readonly Delivery<typeof size>[]): void {
+  for (const { payload, attempt } of sizes) {
+    if (attempt > 1) returned += 1
+    size.raw += payload.raw
+    size.packed += payload.packed
+  }
 }
 
 /** Opens the queue of the last run, or fills a new one if that run has finished. */
 async function openQueue(): Promise<Queue<string>> {
   mkdirSync(dirname(store), { recursive: true })
   // The lease is short, because the next run waits this long for the files of a killed one.
-  const queue = new Queue<string>('files', { backend: sqliteBackend(store, { durability: 'normal' }), leaseMs: 2_000 })
+  const backend = sqliteBackend(store, { durability: 'normal' })
+  const queue = new Queue<string>('files', {
+    backend,
+    leaseMs: 2_000,
+    onWarning: ({ message }) => console.log(message),
+  })
   const { enqueuedTotal, ready, delayed, claimed } = await queue.stats()
   if (ready + delayed + claimed > 0) return queue
   if (enqueuedTotal > 0) {

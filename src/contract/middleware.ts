@@ -26,6 +26,8 @@ export interface HandlerRun {
   readonly deliveries: readonly Delivery<unknown>[]
   /** The name of the step, if the handler is the closure of a `run.do`. */
   readonly step?: string
+  /** In `stageWork`, the name of the operator: `'mapPayload'` or `'flatMapPayload'`. */
+  readonly stage?: string
 }
 
 /**
@@ -81,7 +83,7 @@ export interface Middleware {
    * |---|---|
    * | throws | The attempt fails, and the signal of a running handler aborts |
    * | catches the error of `next` | The message is acked, unless a stop or a cancel has aborted the handler |
-   * | returns without calling `next` | The message is acked. But a returned function, as in `(_, next) => next`, is a `MiddlewareError` |
+   * | returns without calling `next` | The message is acked. It is a `MiddlewareError` for a part of a message, and if you return a function, as in `(_, next) => next` |
    * | does not await `next` | The handler's end decides |
    * | returns a value other than `undefined` | That value replaces the handler's result |
    * | hangs | `timeoutMs`, `maxLeaseMs` and `graceMs` apply, as for a handler |
@@ -91,4 +93,12 @@ export interface Middleware {
    * headers of the run, and no payload. Do not settle that delivery.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
+  /**
+   * Runs around each call of a stage: a `mapPayload` with `concurrency`, or a `flatMapPayload` until its last item. `work` does not
+   * run there, because it may take the end of `next` for the end of the message. One function can serve as both.
+   *
+   * It can set an async context, watch, or fail the attempt by throwing. It cannot replace the result or the error of the stage. A
+   * return without `next` is a `MiddlewareError`.
+   */
+  stageWork?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
 }

@@ -123,7 +123,7 @@ export const queueName: Rule = (value, field) => {
 export const middleware: Rule = (value, field) => {
   if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
   for (const [index, item] of value.entries()) {
-    const kinds = ['enqueue', 'work'].filter((kind) => item?.[kind] !== undefined)
+    const kinds = ['enqueue', 'work', 'stageWork'].filter((kind) => item?.[kind] !== undefined)
     if (kinds.length === 0) throw noMiddleware(item, `${field}[${index}]`)
     for (const kind of kinds) callable(item[kind], `${field}[${index}].${kind}`)
   }

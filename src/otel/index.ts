@@ -4,6 +4,7 @@
  *   middleware.ts    puts the parts together
  *   sending.ts       the span of an enqueue, and the headers that carry its context
  *   processing.ts    the span of a handler's run, or of a delivery without a handler
+ *   stages.ts        the span of a stage's call
  *   gauges.ts        the counters of `stats()`, which readings.ts reads
  *   instruments.ts   the tracer and the meters of the registered providers
  *   attributes.ts    how queues and errors are named

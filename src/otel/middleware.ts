@@ -5,6 +5,7 @@ import { traceClosure } from './closures.js'
 import { lanesOf } from './instruments.js'
 import { onDelivered, onFailed, traceWork } from './processing.js'
 import { traceEnqueue } from './sending.js'
+import { traceStage } from './stages.js'
 
 export interface OpenTelemetryOptions {
   /**
@@ -25,7 +26,8 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
  * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts
  * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and makes no span for a client
- * that consumes.
+ * that consumes. Each call of a stage has a span beside the `process` span, such as `stage mapPayload`. Each run of a handler on
+ * a part has a `process` span, and the message that was split has one more, which lasts until its settlement.
  *
  * | attribute of a span | value |
  * |---|---|
@@ -53,6 +55,7 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
     enqueue: traceEnqueue,
     work: ({ deliveries, step }, next) =>
       step === undefined ? traceWork(deliveries, next, parent) : traceClosure(step, deliveries, next),
+    stageWork: ({ deliveries, stage = '' }, next) => traceStage(stage, deliveries, next, parent),
     [WATCHER]: {
       onDelivered: (delivery) => onDelivered(delivery, parent),
       onFailed: (delivery, error) => onFailed(delivery, error, parent),
@@ -61,6 +64,6 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
       },
     },
   }
-  TRUSTED.add(middleware.enqueue).add(middleware.work)
+  TRUSTED.add(middleware.enqueue).add(middleware.work).add(middleware.stageWork)
   return middleware
 }

@@ -54,7 +54,7 @@ const attempts = new WeakMap<HeldClaim, Attempt>()
  */
 export function contextOf(delivery: Delivery<unknown>): Context {
   if (typeof delivery?.headers !== 'object') throw new InvalidOptionError('contextOf.delivery', delivery, 'a delivery')
-  const attempt = attempts.get(heldOf(delivery))
+  const attempt = attemptOf(delivery)
   return attempt ? processingOf(delivery, attempt).context : creationContextOf(delivery)
 }
 
@@ -76,7 +76,7 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
 
 /** A handler may fail its delivery without throwing. A delivery may also fail in an operator, before user code gets it. */
 export function onFailed(delivery: Delivery<unknown>, error: unknown, isChild: boolean): void {
-  processingOf(delivery, attempts.get(heldOf(delivery)) ?? onDelivered(delivery, isChild)).fail(error)
+  processingOf(delivery, attemptOf(delivery) ?? onDelivered(delivery, isChild)).fail(error)
 }
 
 export async function traceWork(deliveries: Deliveries, next: () => Promise<unknown>, isChild: boolean) {
@@ -106,6 +106,11 @@ function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
   if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
   if (abortReason instanceof LeaseLostError) processing.fail(abortReason)
   processing.end(endedAs)
+}
+
+/** A part that no handler has run belongs to the span of its message. */
+function attemptOf(delivery: Delivery<unknown>): Attempt | undefined {
+  return attempts.get(heldOf(delivery)) ?? attempts.get((delivery as DeliveryHandle<unknown>).root)
 }
 
 function processingOf(delivery: Delivery<unknown>, attempt: Attempt): Processing {
@@ -169,7 +174,7 @@ class Processing {
  * The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it, and for one to
  * the creation context of each message, also if that is the parent.
  */
-function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
+export function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
   const ambient = trace.getSpanContext(context.active())
   const links: Link[] = ambient ? [{ context: ambient }] : []
   const contexts = deliveries.map(creationContextOf)
@@ -194,11 +199,11 @@ function contextWithoutTrace(): Context {
 }
 
 /** After a cancel or a `RetryAfter` the messages go back, and no attempt has failed. */
-function isRelease(claims: readonly HeldClaim[], error: unknown): boolean {
+export function isRelease(claims: readonly HeldClaim[], error: unknown): boolean {
   const isCancelled = ({ abortReason }: HeldClaim) => abortReason && !(abortReason instanceof LeaseLostError)
   return cooldownMsOf(error) !== undefined || claims.every(isCancelled)
 }
 
-function heldOf(delivery: Delivery<unknown>): HeldClaim {
+export function heldOf(delivery: Delivery<unknown>): HeldClaim {
   return (delivery as DeliveryHandle<unknown>).held
 }

@@ -35,10 +35,11 @@ function startDemo(folder: string): Run {
     for (const suffix of ['', '-wal', '-shm']) rmSync(join(ROOT, `${store}${suffix}`), { force: true })
   })
   child.stdout.on('data', (text) => (output += text))
+  child.stderr.on('data', (text) => (output += text))
   return { child, ended: once(child, 'close').then(([code]) => ({ code, output })) }
 }
 
-/** Sends a signal when the next tenth is done. The warning about the poison message comes before that. */
+/** Sends a signal when the next tenth is done. */
 async function startAndSignal(folder: string, signal: NodeJS.Signals) {
   const { child, ended } = startDemo(folder)
   for await (const [text] of on(child.stderr as NodeJS.ReadableStream, 'data')) if (/\d+ of \d+/.test(text)) break
@@ -58,7 +59,7 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
       expect(code).toBe(0)
       expect(countsIn(output)).toEqual([20, 1, 0])
       expect(output).toContain('Dead letter a-poison-message.js: Error: ENOENT')
-      expect(output).not.toContain('Going on')
+      expect(output).not.toMatch(/Going on|\(node:\d+\)/)
     }
   })
 

@@ -82,13 +82,13 @@ describe('a batch whose handler throws', () => {
     expect(ends).toMatchObject({ acked: 15, failed: [7] })
   })
 
-  it('finds one bad row of 500 in 46 calls, and reports only its group', async () => {
+  it('finds one bad row of 500 in 47 calls, and reports only its group', async () => {
     const { calls, failures, ends } = await play(500, refusing(250))
-    expect([calls.length, failures.length]).toEqual([46, 25])
+    expect([calls.length, failures.length]).toEqual([47, 25])
     expect(ends).toMatchObject({ acked: 499, failed: [250] })
   })
 
-  it.each([[[0]], [[25]], [[5, 6]], [[0, 1, 2, 3, 4, 5, 20]]])(
+  it.each([[[0]], [[25]], [[6, 7]], [[1, 2, 3, 4, 5, 6, 20]]])(
     'counts an attempt only for the rows %j',
     async (bad) => {
       const { ends } = await play(26, refusing(...bad))
@@ -102,9 +102,9 @@ describe('a batch whose handler throws', () => {
     expect(ends.acked).toBe(25)
   })
 
-  it('spends one call on groups in an outage', async () => {
+  it('spends no call on groups in an outage', async () => {
     const { calls, ends } = await play(100, throwing(BAD))
-    expect(calls).toEqual([100, 10, ...Array(100).fill(1)])
+    expect(calls).toEqual([100, ...Array(100).fill(1)])
     expect(ends.failed).toHaveLength(100)
   })
 
@@ -115,9 +115,9 @@ describe('a batch whose handler throws', () => {
   })
 
   it('gives all waiting groups back after a RetryAfter', async () => {
-    const { calls, ends } = await play(25, (rows) => Promise.reject(rows.length === 25 ? BAD : new RetryAfter(60_000)))
-    expect(calls).toEqual([25, 5])
-    expect(ends).toMatchObject({ ready: 25, failed: [] })
+    const { calls, ends } = await play(25, ({ length }) => length > 1 && Promise.reject(length === 25 ? BAD : new RetryAfter(60_000)))
+    expect(calls).toEqual([25, 1, 5])
+    expect(ends).toMatchObject({ acked: 1, ready: 24, failed: [] })
   })
 
   it.each([1, 2, 3, 4, 6, 9])('costs no good row an attempt at a stop in frame %i', async (stopAt) => {

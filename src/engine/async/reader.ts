@@ -13,6 +13,8 @@ export interface Reader<T> {
   return(): Promise<unknown>
   /** The source of the values has the option `credit`. */
   readonly hasCredit?: boolean | undefined
+  /** The option `credit` of the source, unless several sources are merged. */
+  readonly credit?: number | undefined
   /** Pushes every value to an observer that cannot request values. Fulfils at the end. */
   each?(observer: (value: T) => void): Promise<void>
 }

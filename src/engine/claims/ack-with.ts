@@ -9,17 +9,40 @@ import type { AsyncCodec } from '../../contract/codec.js'
 import { codecOutageMsOf, decodeBy, encodeBy, isCodecOutage } from '../../contract/codec-calls.js'
 import type { Settlement } from '../../contract/delivery.js'
 import { PayloadError } from '../../contract/errors.js'
-import { wantsReport } from '../../contract/names.js'
+import { isRequest, wantsReport } from '../../contract/names.js'
 import type { OpenQueue } from '../store/open-queue.js'
-import { encodeResult, encodeResultBy, wrapEncoded } from '../store/stored-result.js'
+import { encodeResult, encodeResultBy, encodeResultError, wrapEncoded } from '../store/stored-result.js'
 import type { Command } from './commands.js'
 import { endedWithClaim } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
+import { PartClaim } from './part-claim.js'
 
 /** Throws or rejects if the result cannot be stored. The claim is then still held. */
 export function ackWith(held: HeldClaim, result: unknown): Promise<Settlement> {
+  if (held instanceof PartClaim) return held.ackWith(result)
   const ack = ackCommand(held, result)
   return typeof ack === 'function' ? held.settleAfter(() => outlastCodecOutage(held, ack)) : held.settle(ack)
+}
+
+/** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */
+export async function ackWithResult(
+  held: HeldClaim,
+  value: unknown,
+  result: { readonly isWanted: boolean },
+): Promise<unknown> {
+  try {
+    return await ackWith(held, value)
+  } catch (error) {
+    if (!held.isHeld) throw error
+    const { id, attempt } = held.claim
+    if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
+    return held.settle({ kind: 'ack', result: encodeResultError(error) })
+  }
+}
+
+/** Whether another process waits for the result of the handler. */
+export function isAwaited({ claim }: HeldClaim): boolean {
+  return isRequest(claim.id) || wantsReport(claim)
 }
 
 /** Returns a function if the result needs the codec, which may be async. */

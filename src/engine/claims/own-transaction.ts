@@ -23,7 +23,7 @@ import { ackCommand } from './ack-with.js'
 import { ACK, forClaim, withNotes } from './commands.js'
 import type { AnyQueue } from './context.js'
 import { type FailedDelivery, fail } from './failure.js'
-import type { HeldClaim } from './held-claim.js'
+import type { StoreClaim } from './store-claim.js'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
@@ -41,7 +41,7 @@ export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Ent
   return passAtOnce(queue, entry, (passed) => store(withHeaders([message], passed)))
 }
 
-export function ackIn(held: HeldClaim, connection: object, value: unknown): Settlement {
+export function ackIn(held: StoreClaim, connection: object, value: unknown): Settlement {
   const { claim, queue } = held
   const result = value === undefined ? undefined : encodeResultBy(queue.resultCodec, value)
   if (result instanceof Promise) {
@@ -54,11 +54,11 @@ export function ackIn(held: HeldClaim, connection: object, value: unknown): Sett
 }
 
 export async function ackWithin(
+  held: StoreClaim,
   delivery: FailedDelivery,
   transaction: SqlTransaction,
   result: unknown,
 ): Promise<Settlement> {
-  const { held, id } = delivery
   const verbs = asyncVerbsOf(held.queue, transaction)
   const ack = result === undefined ? ACK : ackCommand(held, result)
   const send = async (): Promise<PendingAck | undefined> => {
@@ -66,7 +66,7 @@ export async function ackWithin(
     return verbs.ack(transaction, withNotes(command, held.lease) as SettleCommand & { kind: 'ack' })
   }
   const failAttempt = (): Promise<Settlement> =>
-    fail(delivery, new UnsettledError(id, 'the transaction of its ackWithin() was rolled back'))
+    fail(delivery, new UnsettledError(delivery.id, 'the transaction of its ackWithin() was rolled back'))
   if (held.ackWatch?.isOpen) await held.ackWatch.checkVia(transaction)
   return held.settleWithin(() => new AckWatch(held, send(), failAttempt))
 }

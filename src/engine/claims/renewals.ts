@@ -6,7 +6,7 @@ import { captureContext } from '../../contract/background.js'
 import { Alarm } from '../../contract/clock.js'
 import type { RenewResult } from '../../contract/driver.js'
 import type { StoreCall } from '../store/store-call.js'
-import type { Context, HeldClaim } from './held-claim.js'
+import type { Context, StoreClaim } from './store-claim.js'
 
 /** How much sooner one call may reach the store than another that was sent at the same time. */
 const LATENCY_SPREAD_MS = 100
@@ -17,7 +17,7 @@ export class Renewals {
   /** The renewals and extensions on their way. */
   readonly #calls = new Set<StoreCall<readonly RenewResult[]>>()
   /** The claims whose last renewal has failed. */
-  readonly #failing = new WeakSet<HeldClaim>()
+  readonly #failing = new WeakSet<StoreClaim>()
 
   /** Calls `onTick` a few times in each lease while the consumer holds a claim. */
   constructor(context: Context, onTick: (now: number) => void) {
@@ -33,7 +33,7 @@ export class Renewals {
   }
 
   /** Sets the timer for a claim that is new, or whose lease has changed. */
-  watch({ lease }: HeldClaim): void {
+  watch({ lease }: StoreClaim): void {
     this.#setAlarm(lease.dueAt)
   }
 
@@ -43,25 +43,25 @@ export class Renewals {
     for (const call of this.#calls) call.abandon([])
   }
 
-  heartbeat(claim: HeldClaim, progress: Uint8Array | undefined): void {
+  heartbeat(claim: StoreClaim, progress: Uint8Array | undefined): void {
     claim.lease.heartbeat(this.#now, progress)
     this.watch(claim)
   }
 
-  advance(held: HeldClaim, cursor: Uint8Array): void {
+  advance(held: StoreClaim, cursor: Uint8Array): void {
     if (held.isOver) return
     held.lease.advance(this.#now, cursor)
     this.watch(held)
   }
 
-  log(held: HeldClaim, text: string): void {
+  log(held: StoreClaim, text: string): void {
     if (held.isOver) return
     const now = this.#now
     held.lease.addLine(now, { at: Math.floor(now), attempt: held.claim.attempt, text })
     this.watch(held)
   }
 
-  async extend(claim: HeldClaim, ms: number): Promise<'extended' | 'stale' | 'capped'> {
+  async extend(claim: StoreClaim, ms: number): Promise<'extended' | 'stale' | 'capped'> {
     const { lease } = claim
     const until = this.#now + ms
     if (claim.loseIfOverdue() || !claim.isHeld) return 'stale'
@@ -81,7 +81,7 @@ export class Renewals {
   }
 
   /** Renews these claims now. The answers also say which messages were cancelled, and which claims are lost. */
-  async renewNow(claims: readonly HeldClaim[]): Promise<void> {
+  async renewNow(claims: readonly StoreClaim[]): Promise<void> {
     const { reporter } = this.#context
     const held = claims.filter(({ isHeld }) => isHeld)
     if (held.length === 0) return
@@ -96,7 +96,7 @@ export class Renewals {
   }
 
   /** Finds out whether the caller has committed its own ack: after a rollback the claim can still be renewed. */
-  async confirm(claim: HeldClaim): Promise<void> {
+  async confirm(claim: StoreClaim): Promise<void> {
     // Waits for the end of this tick. By then a synchronous transaction has ended.
     await undefined
     if (!claim.isHeld) return
@@ -119,7 +119,7 @@ export class Renewals {
 
   #renewDue(now: number): void {
     const { workload, reporter, options } = this.#context
-    const due: HeldClaim[] = []
+    const due: StoreClaim[] = []
     for (const held of workload.claims) {
       const { lease, claim } = held
       if (!this.#isStillHeld(held, now)) continue
@@ -133,20 +133,23 @@ export class Renewals {
   }
 
   /** Ends a claim whose lease is over, or that has waited too long for a handler. */
-  #isStillHeld(held: HeldClaim, now: number): boolean {
+  #isStillHeld(held: StoreClaim, now: number): boolean {
     if (held.isOver) this.#watchHandler(held, now)
     else if (!held.loseIfOverdue() && held.lease.hasWaitedOut(now)) held.release()
     return held.isHeld
   }
 
   /** A handler may hang after it has settled its message. No lease ends then, so `maxLeaseMs` and the grace bound it. */
-  #watchHandler(held: HeldClaim, now: number): void {
+  #watchHandler(held: StoreClaim, now: number): void {
     const givesUpAt = held.lease.capsAt + this.#context.options.graceMs
     if (now >= givesUpAt) held.handlers.giveUp('hung')
     else this.#setAlarm(givesUpAt)
   }
 
-  async #renew(claims: readonly HeldClaim[], boundMs = this.#context.options.leaseMs): Promise<readonly RenewResult[]> {
+  async #renew(
+    claims: readonly StoreClaim[],
+    boundMs = this.#context.options.leaseMs,
+  ): Promise<readonly RenewResult[]> {
     const sentAt = this.#now
     const renewals = claims.map(({ claim: { id, token }, lease }) => ({ id, token, ...lease.beginRenewal(sentAt) }))
     const call = this.#context.queue.send((driver) => driver.renew(renewals), boundMs)
@@ -164,7 +167,7 @@ export class Renewals {
     }
   }
 
-  #onRenewed(claim: HeldClaim, result: RenewResult | undefined, sentAt: number): void {
+  #onRenewed(claim: StoreClaim, result: RenewResult | undefined, sentAt: number): void {
     if (!result || !claim.isHeld) return
     claim.onRenewed(result, sentAt)
     if (result.state !== 'stale') this.watch(claim)

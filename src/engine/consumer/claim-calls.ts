@@ -5,7 +5,7 @@
  */
 import type { ClaimReply } from '../../contract/driver.js'
 import { TokenExpiredError } from '../../contract/errors.js'
-import type { Context } from '../claims/held-claim.js'
+import type { Context } from '../claims/store-claim.js'
 import type { StoreCall } from '../store/store-call.js'
 import type { Inbox } from './inbox.js'
 import type { Claimant } from './throttles.js'

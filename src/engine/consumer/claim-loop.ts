@@ -5,7 +5,7 @@
  * second claim travels beside that of the loop. It only fetches messages. The loop alone waits for hints and ends a source.
  */
 import { BackendUnavailableError } from '../../contract/errors.js'
-import type { Context } from '../claims/held-claim.js'
+import type { Context } from '../claims/store-claim.js'
 import type { ClaimCalls } from './claim-calls.js'
 import type { Until } from './until.js'
 

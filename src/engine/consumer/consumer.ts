@@ -12,6 +12,7 @@
  *   stalls.ts                 notices messages that stay unsettled
  *   stopping.ts               lets handlers finish, then releases the other messages
  *   scope.ts                  the consumers behind one sink
+ *   tail.ts                   what follows their handler, for which a stop waits too
  */
 import type { Hint } from '../../contract/driver.js'
 import { CancelledError, type CancelPhase } from '../../contract/errors.js'
@@ -22,8 +23,8 @@ import type { Reader, Result } from '../async/reader.js'
 import { onAbort } from '../async/signals.js'
 import type { ConsumerOptions } from '../claims/context.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
-import type { Context, HeldClaim } from '../claims/held-claim.js'
 import { Renewals } from '../claims/renewals.js'
+import type { Context, StoreClaim } from '../claims/store-claim.js'
 import { Workload } from '../claims/workload.js'
 import type { EventSink } from '../reporting/events.js'
 import { Reporter } from '../reporting/reporter.js'
@@ -67,6 +68,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** Makes the error for pending `next()` calls. */
   #error: StopOptions['error']
   #isDown = false
+  #graceEndsAt: number | undefined
 
   constructor(
     queue: OpenQueue<T>,
@@ -76,7 +78,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   ) {
     const { throttles = [], lanes = 1, onFailure } = downstream
     const reporter = new Reporter(queue.warnings, events, onFailure)
-    const context = { queue, options, reporter, workload: new Workload<HeldClaim>(() => this.#onProgress()) }
+    const context = { queue, options, reporter, workload: new Workload<StoreClaim>(() => this.#onProgress()) }
     const waiter = new Waiter(queue)
     this.#context = context
     this.stalls = new StallWatch(context)
@@ -109,6 +111,17 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.#calls.wasAnswered
   }
 
+  /** `undefined` until the consumer stops. */
+  get graceEndsAt(): number | undefined {
+    return this.#graceEndsAt
+  }
+
+  /** When the grace of such a stop would end, if the stop began now. */
+  graceEndOf({ drainMs, graceMs }: StopOptions): number {
+    const { queue, options } = this.#context
+    return queue.clock.now() + (drainMs ?? options.drainMs) + (graceMs ?? options.graceMs)
+  }
+
   next(): Promise<Result<DeliveryHandle<T>>> {
     const message = this.#readers.next()
     if (this.isOpen && !this.downstream.isStopped) this.#loop.onDemand()
@@ -125,6 +138,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   stop(options: StopOptions): Promise<Released> {
     const { waiter } = this.#calls
     this.#error ??= options.error
+    this.#graceEndsAt ??= this.graceEndOf(options)
     const cancelled = new CancelledError(this.#phase(), { cause: options.reason })
     if (this.#stopping) this.#stopping.shorten(options)
     else {

@@ -1,6 +1,7 @@
 /**
  * Takes over the claims that the store grants, decodes their messages, and hands them to the waiting readers in order.
  */
+
 import { codecOutageMsOf } from '../../contract/codec-calls.js'
 import type { Claim } from '../../contract/driver.js'
 import { DecodeError } from '../../contract/errors.js'
@@ -8,8 +9,9 @@ import { shellWord } from '../../contract/safe-text.js'
 import type { Channel } from '../async/channel.js'
 import { DeliveryHandle } from '../claims/delivery.js'
 import { makeDeadLetter, queueForAll } from '../claims/failure.js'
-import { type Context, HeldClaim } from '../claims/held-claim.js'
+import type { HeldClaim } from '../claims/held-claim.js'
 import type { Renewals } from '../claims/renewals.js'
+import { type Context, StoreClaim } from '../claims/store-claim.js'
 import { describeReason } from '../reporting/describe.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -60,14 +62,14 @@ export class Inbox<T> {
     this.#hasMissedHints = false
   }
 
-  hold(claim: Claim, sentAt: number): HeldClaim {
-    const held = new HeldClaim(claim, this.context, sentAt)
+  hold(claim: Claim, sentAt: number): StoreClaim {
+    const held = new StoreClaim(claim, this.context, sentAt)
     this.renewals.watch(held)
     return held
   }
 
   /** Answers false if it may have released messages. Returns a promise only if it must wait. */
-  deliver(granted: readonly HeldClaim[]): boolean | Promise<boolean> {
+  deliver(granted: readonly StoreClaim[]): boolean | Promise<boolean> {
     const { workload, reporter } = this.context
     const { quarantine } = this
     if (!workload.isOpen || quarantine.room === 0 || this.pauseMs > 0) {
@@ -90,8 +92,8 @@ export class Inbox<T> {
   }
 
   /** Delivers the messages before the suspect, releases those behind it, and runs it when nothing else is held. */
-  async #deliverAlone(granted: readonly HeldClaim[], index: number): Promise<false> {
-    const suspect = granted[index] as HeldClaim
+  async #deliverAlone(granted: readonly StoreClaim[], index: number): Promise<false> {
+    const suspect = granted[index] as StoreClaim
     releaseNewestFirst(granted.slice(index + 1))
     const decoding = this.#deliverAll(granted.slice(0, index))
     await this.quarantine.run(suspect, async () => {
@@ -102,9 +104,9 @@ export class Inbox<T> {
   }
 
   /** Waits only for an asynchronous schema. Otherwise all messages are delivered in this tick. */
-  #deliverAll(granted: readonly HeldClaim[], from = 0): boolean | Promise<boolean> {
+  #deliverAll(granted: readonly StoreClaim[], from = 0): boolean | Promise<boolean> {
     for (let at = from; at < granted.length; at += 1) {
-      const held = granted[at] as HeldClaim
+      const held = granted[at] as StoreClaim
       if (this.#movesIfSpent(held)) continue
       try {
         const payload = decode(this.queue, held.claim.bytes)
@@ -117,8 +119,8 @@ export class Inbox<T> {
     return true
   }
 
-  async #deliverWhenDecoded(payload: Promise<T>, granted: readonly HeldClaim[], at: number): Promise<boolean> {
-    const held = granted[at] as HeldClaim
+  async #deliverWhenDecoded(payload: Promise<T>, granted: readonly StoreClaim[], at: number): Promise<boolean> {
+    const held = granted[at] as StoreClaim
     try {
       this.#deliverOne(held, (await held.whileLive(payload)) as T)
     } catch (error) {
@@ -127,7 +129,7 @@ export class Inbox<T> {
     return this.#deliverAll(granted, at + 1)
   }
 
-  #deliverOne(held: HeldClaim, payload: T): void {
+  #deliverOne(held: StoreClaim, payload: T): void {
     if (!held.isHeld) return
     if (this.readers.demand === 0 || held.isStopping || held.isLeaseOverdue) return held.release()
     held.onDecoded(payload)
@@ -139,8 +141,8 @@ export class Inbox<T> {
   }
 
   /** Returns whether the later messages can go on. In an outage they go back too, so that they keep their order. */
-  #onDecodeError(error: unknown, granted: readonly HeldClaim[], at: number): boolean {
-    const held = granted[at] as HeldClaim
+  #onDecodeError(error: unknown, granted: readonly StoreClaim[], at: number): boolean {
+    const held = granted[at] as StoreClaim
     const delayMs = codecOutageMsOf(error)
     if (delayMs === undefined) {
       this.#onPoison(held, error)
@@ -152,7 +154,7 @@ export class Inbox<T> {
     return false
   }
 
-  #onPoison(held: HeldClaim, cause: unknown): void {
+  #onPoison(held: StoreClaim, cause: unknown): void {
     const { id } = held.claim
     const error = new DecodeError(`message ${shellWord(id)} cannot be decoded: ${describeReason(cause)}`, { cause })
     const { reporter } = this.context
@@ -164,7 +166,7 @@ export class Inbox<T> {
   }
 
   /** A broker delivers a message again after its last attempt has killed the process. */
-  #movesIfSpent(held: HeldClaim): boolean {
+  #movesIfSpent(held: StoreClaim): boolean {
     const { id, attempt, lastAttempt = attempt } = held.claim
     if (attempt <= lastAttempt) return false
     const error = new Error(`the message has come back after attempt ${lastAttempt}, which was its last`)
@@ -174,7 +176,7 @@ export class Inbox<T> {
   }
 
   /** Returns false if the pipeline names no queue for all dead letters. */
-  #tryMove(held: HeldClaim, reason: Error): boolean {
+  #tryMove(held: StoreClaim, reason: Error): boolean {
     const delivery = new DeliveryHandle(held, this.renewals, undefined)
     if (!queueForAll(delivery)) return false
     const moving = makeDeadLetter(delivery, reason).catch((error) => this.context.reporter.onError(error))

@@ -4,9 +4,11 @@
  * A message that kills its process ends the leases of all its neighbours too, and each of them counts an attempt. Nobody can tell
  * which one it was. When each suspect runs alone, only the message at fault becomes a dead letter.
  */
+
 import { waitAtMost } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
-import type { Context, HeldClaim } from '../claims/held-claim.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { Context, StoreClaim } from '../claims/store-claim.js'
 import type { Claimant } from './throttles.js'
 
 /** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
@@ -41,7 +43,7 @@ export class Quarantine {
   }
 
   /** Delivers a suspect when all other work has ended. Fulfils when the suspect has ended too. */
-  async run(suspect: HeldClaim, deliver: () => Promise<void>): Promise<void> {
+  async run(suspect: StoreClaim, deliver: () => Promise<void>): Promise<void> {
     const { workload, reporter } = this.context
     this.#room = 0
     reporter.emit({ type: 'runs-alone', id: suspect.claim.id })

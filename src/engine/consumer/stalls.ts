@@ -1,8 +1,10 @@
 /**
  * Reports a stall: user code holds a message, and nothing was settled for a while. A busy handler or loop is no stall.
  */
+
 import type { Timer } from '../../contract/clock.js'
-import type { Context } from '../claims/held-claim.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { Context } from '../claims/store-claim.js'
 
 /** How soon the first settlement should follow the first value that a pipeline emits. */
 const FIRST_SETTLEMENT_MS = 500
@@ -10,6 +12,7 @@ const FIRST_SETTLEMENT_MS = 500
 export class StallWatch {
   #reportedAt = Number.NEGATIVE_INFINITY
   #firstSettlement: Timer | undefined
+  #skipped: { readonly held: HeldClaim; readonly timer: Timer } | undefined
 
   constructor(readonly context: Context) {}
 
@@ -33,7 +36,19 @@ export class StallWatch {
     })
   }
 
+  /** A loop that settles its deliveries in its body has left this one. The others need not stall before that is reported. */
+  onSkipped(held: HeldClaim): void {
+    const { queue, workload, reporter } = this.context
+    if (held.reporter !== reporter || this.#skipped?.held.isHeld || !workload.isOpen) return
+    this.#skipped?.timer.stop()
+    const report = (): void => {
+      if (held.isLeftAlone) reporter.emit({ type: 'stalled', oldestUnsettledId: held.claim.id })
+    }
+    this.#skipped = { held, timer: queue.clock.after(FIRST_SETTLEMENT_MS, report) }
+  }
+
   stop(): void {
+    this.#skipped?.timer.stop()
     this.#firstSettlement?.stop()
   }
 

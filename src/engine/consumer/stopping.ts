@@ -13,7 +13,7 @@
 import { type Timer, waitAtMost } from '../../contract/clock.js'
 import type { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
-import type { Context } from '../claims/held-claim.js'
+import type { Context } from '../claims/store-claim.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimCalls } from './claim-calls.js'
 import { releaseNewestFirst } from './inbox.js'

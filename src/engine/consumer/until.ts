@@ -2,7 +2,7 @@
  * Ends a source when its queue is empty: the option `until`, and the sink `drain`.
  */
 import type { ClaimReply } from '../../contract/driver.js'
-import type { Context } from '../claims/held-claim.js'
+import type { Context } from '../claims/store-claim.js'
 import type { ClaimCalls } from './claim-calls.js'
 import type { Drain } from './drain.js'
 

@@ -3,7 +3,7 @@
  *
  * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
  */
-import type { Timer } from '../../contract/clock.js'
+import type { Clock, Timer } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../async/deferred.js'
 import type { AnyQueue } from '../claims/context.js'
 
@@ -16,6 +16,10 @@ export class Waiter {
   #timer: Timer | undefined
 
   constructor(readonly queue: AnyQueue) {}
+
+  get clock(): Clock {
+    return this.queue.clock
+  }
 
   /** Messages may be ready. */
   wake(): void {

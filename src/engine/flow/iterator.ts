@@ -9,6 +9,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   readonly #given = new Set<DeliveryHandle<unknown>>()
   #reader: Reader<T> | undefined
   #isLeft = false
+  /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
+  #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
@@ -76,12 +78,20 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     for (const delivery of this.#given) {
       // The body is done with this delivery. After a stop, nobody would settle it any more.
       if (delivery.held.isStopping) delivery.held.release()
-      delivery.held.ackWatch?.finishLater()
-      if (delivery.settled || delivery.held.ackWatch) this.#given.delete(delivery)
+      delivery.root.ackWatch?.finishLater()
+      if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)
       else {
         delivery.held.setInLoop(false)
         this.scope.expectSettlement()
       }
     }
+    const [oldest] = this.#given
+    if (oldest && this.#settlesIn === 'body' && !this.#reader?.hasCredit) this.scope.expectSettlement(oldest.held)
+  }
+
+  #forget(delivery: DeliveryHandle<unknown>): void {
+    this.#given.delete(delivery)
+    if (this.#settlesIn === 'background') return
+    this.#settlesIn = delivery.held.isInLoop ? 'body' : 'background'
   }
 }

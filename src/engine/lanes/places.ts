@@ -74,7 +74,7 @@ export class Places implements ClaimThrottle {
 
   onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
     if (granted[0]) this.#consumers.add(granted[0].reporter)
-    if (granted.some(isSuspect)) this.onSuspect(granted)
+    if (granted.some((held) => isSuspect(held) && !held.isStaged)) this.onSuspect(granted)
   }
 
   onReserve(): void {

@@ -66,7 +66,7 @@ export class Reporter {
   }
 
   /** Code without `afterAbort` has read its signal, and returned after the abort. Only the first call warns. */
-  onReturnedAfterAbort(work: Pick<Failure, 'id' | 'step'>): void {
+  onReturnedAfterAbort(work: Pick<Failure, 'id' | 'step'> & { readonly isCursor?: boolean }): void {
     const event = { type: 'returned-after-abort', ...work } as const
     this.events.emit(event)
     if (!this.#hasWarnedOfReturn) this.warnings.warnNow(event)
@@ -76,6 +76,10 @@ export class Reporter {
   onProgress(id: string, value: unknown): void {
     this.#progressedAt = this.warnings.clock.now()
     this.emit({ type: 'progress', id, value })
+  }
+
+  onPartDone(): void {
+    this.#progressedAt = this.warnings.clock.now()
   }
 
   onSettled(id: string, as: SettledAs, isAfterStop: boolean): void {

@@ -7,6 +7,7 @@
  * With `credit`, so many offers are open at a time. Without it, as many as the readers behind the operator have ever requested at
  * once, and one more whenever all have begun. Several sources before the same readers share them (`lane-share.ts`).
  */
+import type { Subscriber } from 'rxjs'
 import { deferred } from '../async/deferred.js'
 import type { Reader, Result } from '../async/reader.js'
 import { type DeliveryHandle, deliveriesOf } from '../claims/delivery.js'
@@ -14,6 +15,7 @@ import type { HeldClaim } from '../claims/held-claim.js'
 import { MAX_UNSETTLED } from '../consumer/loop-credit.js'
 import type { Outlet, Scope } from '../consumer/scope.js'
 import { LaneShare } from './lane-share.js'
+import { OperatorTail } from './operator-tail.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
 
@@ -31,9 +33,10 @@ export function begin(deliveries: Deliveries): void {
 }
 
 /** `handle` works on these deliveries. Call the returned function when it has ended, or was unsubscribed before that. */
-export function beginHandler(deliveries: Deliveries): (isCancelled: boolean) => void {
+export function beginHandler(deliveries: Deliveries, subscriber: Subscriber<unknown>): (isCancelled: boolean) => void {
   const begun = offersIn(deliveries)
-  for (const offer of begun) offer.offers.onHandlerBegan(offer)
+  for (const offer of begun) offer.offers.onHandlerBegan(offer, subscriber)
+  if (deliveries.length === 0) OperatorTail.onPlainHandle(subscriber)
   return (isCancelled) => {
     for (const { offers } of begun) offers.onHandlerEnded(isCancelled)
   }
@@ -113,15 +116,18 @@ export class Offers<T> implements Reader<T> {
     this.#hasBegun = true
     this.#share.onBegan(offer.claims)
     this.#waiting.delete(offer)
-    if (!this.#isEmitting) for (const { lease, queue } of offer.claims) lease.endWait(queue.clock.now())
+    if (!this.#isEmitting) for (const held of offer.claims) held.endWait()
     this.#update()
   }
 
-  onHandlerBegan(offer: Offer): void {
+  onHandlerBegan(offer: Offer, subscriber: Subscriber<unknown>): void {
+    const [first] = offer.claims
+    const { tail } = this.scope.route
+    if (first && tail instanceof OperatorTail) tail.onHandle(subscriber, first)
     // Each message that `switchMap` cancels would come back and cancel the next, for ever.
     if (this.#wasJustCancelled && (this.#isEmitting || this.#handlers === 0) && !this.#isSwitched) {
       this.#isSwitched = true
-      offer.claims[0]?.reporter.emit({ type: 'held-back', why: 'switched', limit: 1 })
+      first?.reporter.emit({ type: 'held-back', why: this.#isEmitting ? 'switched' : 'cancelled', limit: 1 })
     }
     this.#handlers += 1
     this.onBegan(offer)
@@ -205,7 +211,7 @@ export class Offers<T> implements Reader<T> {
     this.#isEmitting = true
     this.#observer(value)
     this.#isEmitting = false
-    if (this.#waiting.has(offer)) for (const { lease } of claims) lease.beginWait(() => this.#isBehindWork(offer))
+    if (this.#waiting.has(offer)) for (const held of claims) held.beginWait(() => this.#isBehindWork(offer))
     void this.#watch(offer)
     this.#update()
   }

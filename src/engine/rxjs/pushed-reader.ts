@@ -1,13 +1,16 @@
 /**
  * Reads an Observable. Its values wait until a reader requests them, so it shows its demand to the sources before it.
  */
+
 import type { Observable, Subscription } from 'rxjs'
 import { Channel } from '../async/channel.js'
 import type { Reader, Result } from '../async/reader.js'
 import { deliveriesOf, refuseOtherCopy } from '../claims/delivery.js'
 import type { Outlet, Scope } from '../consumer/scope.js'
+import { Tail } from '../consumer/tail.js'
 import { begin } from './offers.js'
 import { ScopedSubscriber, subscribeIn } from './subscribers.js'
+import { hasWork, letComplete, noteWiring } from './wiring.js'
 
 export class PushedReader<T> implements Reader<T>, Outlet {
   isOpen = true
@@ -16,11 +19,16 @@ export class PushedReader<T> implements Reader<T>, Outlet {
   #unread = 0
   readonly #watchers = new Set<() => void>()
   #subscription: Subscription | undefined
+  readonly #tail: Tail
+  readonly scope: Scope
 
   constructor(
     readonly observable: Observable<T>,
-    readonly scope: Scope,
-  ) {}
+    scope: Scope,
+  ) {
+    this.#tail = new Tail('operators', scope.route.tail, scope.tails)
+    this.scope = scope.with({ tail: this.#tail })
+  }
 
   get demand(): number {
     return this.#values.demand
@@ -58,6 +66,7 @@ export class PushedReader<T> implements Reader<T>, Outlet {
   async return(): Promise<void> {
     this.isOpen = false
     this.#subscription?.unsubscribe()
+    this.#tail.end()
     this.#values.end()
     this.#notify()
   }
@@ -91,6 +100,10 @@ export class PushedReader<T> implements Reader<T>, Outlet {
       complete: () => this.#values.end(),
     })
     if (!this.isOpen) return subscriber
+    noteWiring(subscriber)
+    this.#tail.isAtWork = () => hasWork(subscriber)
+    subscriber.add(() => this.#tail.end())
+    this.#tail.onStop = (sourcesCompleted) => letComplete(subscriber, sourcesCompleted)
     return subscribeIn(scope, () => this.observable.subscribe(subscriber))
   }
 }

@@ -49,6 +49,7 @@ export interface Watcher {
 export class Hooks {
   readonly enqueue: readonly Hook<'enqueue'>[] | undefined
   readonly work: readonly Hook<'work'>[] | undefined
+  readonly stageWork: readonly Hook<'work'>[] | undefined
   readonly watchers: readonly Watcher[] | undefined
   /** Takes the errors that no caller can get any more. */
   readonly warn: (error: unknown) => void
@@ -61,6 +62,7 @@ export class Hooks {
     const all = middleware ?? []
     this.enqueue = hooksOf(all, 'enqueue')
     this.work = hooksOf(all, 'work')
+    this.stageWork = hooksOf<'work' | 'stageWork'>(all, 'stageWork') as Hook<'work'>[] | undefined
     this.watchers = orAbsent(all.flatMap((each) => each[WATCHER] ?? []))
     this.warn = (error) => warnings.warn({ type: 'error', error })
   }

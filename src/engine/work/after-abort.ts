@@ -12,11 +12,11 @@ type Deliveries = readonly DeliveryHandle<unknown>[]
  *
  * One aborted member discards a whole batch, because the handler may have used that member's signal for all the work.
  */
-export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption): boolean {
+export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, isCursor = false): boolean {
   if (afterAbort === 'keep' || !deliveries.some(isAborted)) return true
   if (afterAbort === 'discard') return false
   const doubtful = deliveries.find((delivery) => isAborted(delivery) && delivery.isSignalRead && !delivery.settled)
-  doubtful?.held.reporter.onReturnedAfterAbort({ id: doubtful.id })
+  doubtful?.held.reporter.onReturnedAfterAbort({ id: doubtful.id, ...(isCursor && { isCursor }) })
   return true
 }
 

@@ -2,7 +2,7 @@
  * What follows a call of a handler that has failed: another call, or a settlement by the failure policies.
  *
  * An error does not say which member of a batch is at fault, unless it is a `BatchError`. So the handler runs again, and only a
- * message that fails alone counts an attempt. A large batch of n runs in groups of √n first. One bad row in 500 then costs 46 calls,
+ * message that fails alone counts an attempt. A large batch of n runs in groups of √n first. One bad row in 500 then costs 47 calls,
  * and no row runs more than three times. Halving would need 19 calls, but repeat a row ten times, and double the calls in an outage.
  */
 import { abortable } from 'abort-controller-x'
@@ -41,8 +41,8 @@ export class Recovery {
   async onFailure(deliveries: Deliveries, thrown: unknown, run: Run): Promise<void> {
     if (deliveries.length === 0) throw thrown
     // A handler may throw after its commit. Its message is acked then, and must not run again.
-    if (deliveries.some(({ held }) => held.ackWatch))
-      await Promise.all(deliveries.map(({ held }) => held.forgetTransaction()))
+    if (deliveries.some(({ root }) => root.ackWatch))
+      await Promise.all(deliveries.map(({ root }) => root.forgetTransaction()))
     const error = isBatchError(thrown) ? thrown.cause : thrown
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
@@ -79,12 +79,13 @@ export class Recovery {
     // Every group may succeed, and the error must not go unseen then.
     await reportAndPause(members.slice(0, 1), error, 0)
     const size = Math.ceil(Math.sqrt(members.length))
-    let isOutage = false
-    for (let at = 0; at < members.length; at += size) {
-      const group = members.slice(at, at + size)
-      if (isOutage) for (const member of group) await this.#runAgain([member], LAST_RUN)
-      else await this.#runAgain(group, 'group')
-      isOutage = group.every(({ held }) => held.endedAs !== 'acked')
+    let isUp = false
+    for (let at = 0; at < members.length; ) {
+      // In an outage each group would be one more call that fails. So members run alone until one succeeds.
+      const group: Deliveries = members.slice(at, at + (isUp ? size : 1))
+      await this.#runAgain(group, 'group')
+      isUp = group.some(({ held }) => held.endedAs === 'acked')
+      at += group.length
     }
   }
 

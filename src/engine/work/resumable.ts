@@ -20,10 +20,12 @@ interface Job<R> {
 
 /** Releases deliveries that can have no cursor, and returns the error that ends their flow. The messages have no fault. */
 export function refuseToResume(value: unknown, deliveries: readonly DeliveryHandle<unknown>[]): Error | undefined {
-  const backend = Array.isArray(value) ? undefined : deliveries[0]?.held.queue.backend
+  const isWhole = !Array.isArray(value) && !deliveries[0]?.held.parent
+  const backend = isWhole ? deliveries[0]?.held.queue.backend : undefined
   if (backend?.features.cursors) return undefined
   for (const { held } of deliveries) held.release()
   if (backend) return new UnsupportedError(backend.name, 'cursors')
+  if (deliveries[0]?.held.parent) return new PipelineError('the option resumable needs whole messages, and no parts')
   return new PipelineError('the option resumable needs single deliveries. In a batch, call advance() of each delivery')
 }
 
@@ -52,7 +54,7 @@ export async function resume<R>(generator: AnyIterator<R>, job: Job<R>): Promise
 /** Returns whether the value is a cursor. The last page of an API names no next one, and a stop there would repeat that page. */
 function takeCursor<R>({ delivery, options, limit, emit }: Job<R>, value: R): boolean {
   if (value === undefined || value === null) return false
-  if (!limit?.isGraceOver && acceptReturn([delivery], options)) {
+  if (!limit?.isGraceOver && acceptReturn([delivery], options, true)) {
     delivery.advance(value)
     emit(value)
   }

@@ -39,6 +39,7 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
     // A caught error must ack neither the messages of another queue, nor one whose handler a cancel has ended.
     const mayCatch = () => own.length === deliveries.length && !own.some(({ held }) => held.abortReason)
     const running = runHooks(queue.hooks, { queue: queue.name, deliveries: own }, inner, mayCatch)
+    if (own.some(({ held }) => held.parent)) return running.then((result) => (isPassed ? result : refuseToSkip()))
     if (own.length === left.length) return running
     const others = left.filter(({ held }) => held.queue !== queue)
     return running.then((result) => (isPassed ? result : pass(index + 1, others)))
@@ -51,7 +52,7 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
  * unless `mayCatch`.
  */
 export function runHooks(
-  { work: hooks = [], warn }: Hooks,
+  { work: hooks = [], warn }: Pick<Hooks, 'work' | 'warn'>,
   run: HandlerRun,
   handler: () => Promise<unknown>,
   mayCatch: () => boolean,
@@ -73,6 +74,13 @@ export function runHooks(
     return returned === undefined ? result : returned
   }
   return pass(0)
+}
+
+/** All parts have the id of their message. A middleware that skips known ids would ack each part but the first, unhandled. */
+function refuseToSkip(): never {
+  throw new MiddlewareError(
+    'a middleware did not call next() for a part of a message. To skip a message, filter it before it is split',
+  )
 }
 
 /** With `autoAck` the handler must still run, because the message will not come back. */

@@ -9,14 +9,11 @@ import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { SettledAs } from '../../contract/events.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
-import { isRequest, wantsReport } from '../../contract/names.js'
-import { ackWith } from '../claims/ack-with.js'
+import { ackWithResult, isAwaited } from '../claims/ack-with.js'
 import { ACK, RELEASE } from '../claims/commands.js'
-import { type DeliveryHandle, deliveriesOf, mapDeliveries, withOnly } from '../claims/delivery.js'
-import { backoffMs, fail } from '../claims/failure.js'
+import { type DeliveryHandle, deliveriesOf, mapDeliveries, warnIfShared, withOnly } from '../claims/delivery.js'
+import { fail, requeueRefused } from '../claims/failure.js'
 import type { GiveUp } from '../claims/handlers.js'
-import { describeReason } from '../reporting/describe.js'
-import { encodeResultError } from '../store/stored-result.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import { type Deliveries, Recovery, type Run, type Settle } from './recovery.js'
 import { type Stream, streamOf, takeValues } from './results.js'
@@ -39,6 +36,8 @@ export interface WorkObserver<R> {
   onSettling(isOrdered: boolean): void
   /** A delivery has ended. Absent if the operator does not emit ends. */
   readonly onSettled?: ((...end: End<R>) => void) | undefined
+  /** Only a stage has this. It gets the result in place of the ack. */
+  readonly onStaged?: (result: R) => unknown
 }
 
 /** One call of the handler. */
@@ -86,7 +85,12 @@ export class Work<V, R> {
         this.#isGivenUp = true
         resolve()
       }
-      for (const { held } of this.deliveries) held.beginWork(giveUp)
+      for (const { held } of this.deliveries) {
+        warnIfShared(held)
+        held.handlers.isTaken ||= !this.observer.onStaged
+        held.handlers.onGiveUp(giveUp)
+        held.beginWork()
+      }
       this.#attempt(value, this.deliveries, 1).then(end, reject)
     })
   }
@@ -124,7 +128,8 @@ export class Work<V, R> {
     const limit = first && timeoutMs !== undefined ? new TimeLimit(timeoutMs, first) : undefined
     try {
       const input = limit ? mapDeliveries(value, (delivery) => limit.apply(delivery)) : value
-      if (hasWorkHooks(deliveries)) return void (await this.#attemptInHooks(input, deliveries, limit))
+      if (hasWorkHooks(deliveries) && !this.observer.onStaged)
+        return void (await this.#attemptInHooks(input, deliveries, limit))
       const given = limit ? deliveriesOf(input) : deliveries
       const call = this.#call(input, given, limit)
       const result = await call.result
@@ -214,6 +219,8 @@ export class Work<V, R> {
 
   #finish(deliveries: Deliveries, end: Call<R>['kind'], result: R | undefined): Promise<unknown> | undefined {
     if (end === 'cut') return this.#release(deliveries, result)
+    const { onStaged } = this.observer
+    if (onStaged && !deliveries[0]?.settled) return void onStaged(result as R)
     return end === 'value' ? this.#ackAndEmit(deliveries, result as R) : this.#ack(deliveries, result)
   }
 
@@ -238,15 +245,13 @@ export class Work<V, R> {
   }
 
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
-    const ack: Settle = (delivery) => {
-      const { held } = delivery
-      if (held.ackWatch) return held.ackWatch.finish()
+    const ack: Settle = ({ held, root }) => {
+      if (root.ackWatch) return root.ackWatch.finish()
       if (value === undefined) return held.settle(ACK)
       const { storeResult } = this.options
-      if (storeResult || (!this.#isBatch && isAwaited(delivery)))
-        return ackWithResult(delivery, value, { isWanted: true })
-      const isForHistory = storeResult === undefined && !this.#isBatch && held.queue.settings?.history
-      return isForHistory ? ackWithResult(delivery, value, { isWanted: false }) : held.settle(ACK)
+      if (storeResult || (!this.#isBatch && isAwaited(held))) return ackWithResult(held, value, { isWanted: true })
+      const isForHistory = storeResult === undefined && !this.#isBatch && !held.parent && held.queue.settings?.history
+      return isForHistory ? ackWithResult(held, value, { isWanted: false }) : held.settle(ACK)
     }
     return this.#settle(deliveries, ack, value)
   }
@@ -271,43 +276,10 @@ export class Work<V, R> {
     try {
       if (held.isHeld) await settle(delivery)
     } catch (refusal) {
-      await requeueRefused(delivery, refusal)
+      await requeueRefused(held, refusal)
     }
     if (!held.isOver) await held.whenOver()
     this.#onSettled(delivery, value, error)
-  }
-}
-
-/** Whether another process waits for the result of the handler. */
-function isAwaited({ held: { claim } }: DeliveryHandle<unknown>): boolean {
-  return isRequest(claim.id) || wantsReport(claim)
-}
-
-/** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */
-async function ackWithResult(
-  { held, id, attempt }: DeliveryHandle<unknown>,
-  value: unknown,
-  result: { readonly isWanted: boolean },
-): Promise<unknown> {
-  try {
-    return await ackWith(held, value)
-  } catch (error) {
-    if (!held.isHeld) throw error
-    if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
-    return held.settle({ kind: 'ack', result: encodeResultError(error) })
-  }
-}
-
-/** Puts a message back whose settlement the store has refused. */
-async function requeueRefused({ held }: DeliveryHandle<unknown>, refusal: unknown): Promise<void> {
-  if (!held.isHeld) return
-  held.reporter.onError(refusal)
-  const delayMs = backoffMs({}, held.claim.attempt, held.queue.clock.random())
-  try {
-    await held.settle({ kind: 'requeue', delayMs, countAttempt: true, reason: describeReason(refusal) })
-  } catch {
-    // Lets the lease end, which counts the attempt. A release counts none, and would repeat the work for ever.
-    held.lose('expired')
   }
 }
 

@@ -32,8 +32,8 @@ export interface ActivationContext {
 export class RunDelivery extends DeliveryHandle<undefined> {
   readonly #headers: Readonly<Record<string, string>>
 
-  constructor({ held, renewals }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
-    super(held, renewals, undefined)
+  constructor({ root, renewals }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
+    super(root, renewals, undefined)
     this.#headers = headers
   }
 

@@ -1,0 +1,253 @@
+/**
+ * The claim of one message: its lease, and its settlements with the store, also those in a transaction of the user.
+ */
+
+import { hasKeyQueues } from '../../contract/checks.js'
+import type { Timer } from '../../contract/clock.js'
+import type { Settlement } from '../../contract/delivery.js'
+import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
+import { LeaseLostError, MessageCancelledError, SettlementUnknownError } from '../../contract/errors.js'
+import type { SettledAs } from '../../contract/events.js'
+import type { AckState, AckWatch } from './ack-watch.js'
+import { type Command, endOf, forClaim, withNotes } from './commands.js'
+import type { ClaimContext } from './context.js'
+import { HeldClaim } from './held-claim.js'
+import { Lease } from './lease.js'
+import { atRequestTimeout } from './request-timeout.js'
+import type { Workload } from './workload.js'
+
+export type Context = ClaimContext<StoreClaim>
+
+export class StoreClaim extends HeldClaim {
+  readonly lease: Lease
+  readonly #workload: Workload<StoreClaim>
+  /** The store did not confirm the settlement in time. */
+  #isUnknown = false
+  #isAckedInTransaction = false
+  #ackWatch: AckWatch | undefined
+  #payload: unknown
+  readonly #requestTimer: Timer | undefined
+
+  constructor(claim: Claim, context: Context, sentAt: number) {
+    super(claim, context)
+    this.lease = new Lease(context.options, claim, sentAt)
+    this.#workload = context.workload
+    this.#workload.add(this)
+    this.#requestTimer = atRequestTimeout(claim, this.queue.clock, (reason) => this.isHeld && this.abort(reason))
+  }
+
+  get parent(): undefined {
+    return undefined
+  }
+
+  get isStopping(): boolean {
+    return !this.#workload.isOpen
+  }
+
+  get isLeaseOverdue(): boolean {
+    return this.queue.clock.now() >= this.lease.deadline
+  }
+
+  get isHeldBack(): boolean {
+    return this.#workload.cooldowns.holdBack(this, this.queue.clock)
+  }
+
+  get payload(): unknown {
+    return this.#payload
+  }
+
+  override get isSettled(): boolean {
+    return !this.canSettle || this.#isAckedInTransaction || Boolean(this.#ackWatch?.isOpen)
+  }
+
+  /** Follows the last `ackWithin` of this run of the handler. */
+  get ackWatch(): AckWatch | undefined {
+    return this.#ackWatch
+  }
+
+  /** User code has acked the message in its own transaction. The engine does not know yet whether that was committed. */
+  get isAckedInTransaction(): boolean {
+    return this.#isAckedInTransaction
+  }
+
+  onDecoded(payload: unknown): void {
+    this.#payload = payload
+  }
+
+  beginWork(): void {
+    this.handlers.add()
+    this.#workload.onHandlerBegan(this, this.isOver)
+  }
+
+  endWork(): void {
+    this.handlers.remove()
+    this.#workload.onHandlerEnded(this, this.leaveIfDone())
+  }
+
+  // --- settlements
+
+  override settle(command: Command): Promise<Settlement> {
+    if (this.#ackWatch?.isOpen) return this.#ackWatch.settleIfEnded(() => this.settle(command))
+    return super.settle(command)
+  }
+
+  override settleAfter(prepare: () => Promise<Command>): Promise<Settlement> {
+    if (this.#ackWatch?.isOpen) return this.#ackWatch.settleIfEnded(() => this.settleAfter(prepare))
+    return super.settleAfter(prepare)
+  }
+
+  override release(): void {
+    if (!this.isHeld) return
+    if (this.#ackWatch?.isOpen) return void this.#releaseIfEnded(this.#ackWatch)
+    this.reporter.emit({ type: 'released', id: this.claim.id })
+    super.release()
+  }
+
+  // --- transactions of the user
+
+  /** Acks in the caller's own transaction. `Renewals.confirm` finds out later whether that was committed. */
+  settleInTransaction(ack: () => SettleResult): Settlement {
+    if (!this.canSettle) return this.answer()
+    if (ack().state === 'stale') {
+      if (this.#isAckedInTransaction) return 'already-settled'
+      this.lose('taken')
+      return 'stale'
+    }
+    this.#isAckedInTransaction = true
+    return 'settled'
+  }
+
+  onRolledBack(): void {
+    this.#isAckedInTransaction = false
+  }
+
+  /** Acks in a transaction that ends later. The claim stays held until then. */
+  async settleWithin(ack: () => AckWatch): Promise<Settlement> {
+    if (this.isSettled) return this.answer()
+    this.#ackWatch = ack()
+    return (await this.#ackWatch.acking) ? 'settled' : 'stale'
+  }
+
+  onTransactionEnded(state: AckState): void {
+    if (state === 'committed') this.#onSettled('acked', this.isStopping)
+    else if (state === 'stale') this.lose('taken')
+  }
+
+  /** The handler has failed. Waits for the end of its transaction, which must not count against its next run. */
+  async forgetTransaction(): Promise<void> {
+    await this.#ackWatch?.whenEnded()
+    this.#ackWatch = undefined
+  }
+
+  // --- the lease
+
+  beginWait(isBehindWork: () => boolean): void {
+    this.lease.beginWait(isBehindWork)
+  }
+
+  endWait(): void {
+    this.lease.endWait(this.queue.clock.now())
+  }
+
+  onRenewed(result: RenewResult, sentAt: number): void {
+    if (result.state === 'stale') return this.#onStale()
+    this.lease.onRenewed(result, sentAt)
+    if (result.state === 'cancelled') this.abort(new MessageCancelledError(this.claim.id))
+  }
+
+  loseIfOverdue(): boolean {
+    if (!this.isHeld || !this.isLeaseOverdue) return false
+    this.lose(this.lease.isCapped ? 'capped' : 'expired')
+    return true
+  }
+
+  lose(why: LeaseLostError['why']): void {
+    if (this.isOver) return
+    this.end('lost', () => {
+      this.abort(new LeaseLostError(this.claim.id, why))
+      this.reporter.onLost(this.claim.id, why, this.isStopping)
+    })
+  }
+
+  protected get isPrefetched(): boolean {
+    return !this.isSeen && this.lease.isWaiting
+  }
+
+  protected async send(command: Command): Promise<Settlement> {
+    const isAfterStop = this.isStopping
+    if (command.kind === 'release' && command.restMs) this.#beginCooldown(command.restMs)
+    let result: SettleResult
+    try {
+      result = await this.queue.settlements.settle(
+        withNotes(forClaim(command, this.claim, this.queue), this.lease),
+        this.#workload.settleBoundMs?.(),
+      )
+      // User code has left the message, and will not settle it again.
+      if (result.state === 'refused' && this.isRevoked) throw result.error
+    } catch (error) {
+      if (this.isOver) return this.answer()
+      this.#onUnknown(error)
+      throw error
+    }
+    if (this.isOver) return this.answer()
+    if (result.state === 'refused') {
+      this.#onRefused()
+      throw result.error
+    }
+    if (result.state === 'stale') {
+      this.#onStale()
+      return this.answer()
+    }
+    this.#onSettled(endOf(result.state, command), isAfterStop)
+    return 'settled'
+  }
+
+  protected override answer(): Settlement {
+    return this.#isUnknown && !this.isRevoked ? 'already-settled' : super.answer()
+  }
+
+  protected onEnded(isLast: boolean): void {
+    this.#requestTimer?.stop()
+    this.#ackWatch?.enter('stale')
+    this.#workload.onClaimEnded(this, isLast)
+  }
+
+  /** No release can undo the ack in an open transaction. After a later rollback, the end of the lease brings the message back. */
+  async #releaseIfEnded(watch: AckWatch): Promise<void> {
+    await watch.check(this.#workload.settleBoundMs?.())
+    if (watch.isOpen) this.#onUnknown(new SettlementUnknownError('the transaction of an ackWithin() is still open'))
+    else this.release()
+  }
+
+  #beginCooldown(ms: number): void {
+    const { clock, settings } = this.queue
+    const key = settings && hasKeyQueues(settings) ? this.claim.key : undefined
+    this.#workload.cooldowns.begin(this, clock.now() + ms, (other) => key === undefined || other.claim.key === key)
+  }
+
+  #onSettled(as: SettledAs, isAfterStop: boolean): void {
+    this.end(as, () => this.reporter.onSettled(this.claim.id, as, isAfterStop))
+  }
+
+  #onUnknown(error: unknown): void {
+    this.#isUnknown = true
+    this.end('lost', () => {
+      this.abort(new LeaseLostError(this.claim.id, 'expired'))
+      this.reporter.onUnknown(error, this.isStopping)
+    })
+  }
+
+  #onRefused(): void {
+    this.holdAgain()
+    // Delivery at most once: the message must not come back, although the store has refused the ack.
+    if (this.options.autoAck) this.lose('expired')
+    else if (this.#workload.isReleasing) this.release()
+  }
+
+  /** The store says that the claim is not live: the caller's own transaction has acked it, or another consumer has it. */
+  #onStale(): void {
+    if (this.#ackWatch?.isOpen) void this.#ackWatch.check().then(() => this.lose('taken'))
+    else if (this.#isAckedInTransaction && !this.isLeaseOverdue) this.#onSettled('acked', false)
+    else this.lose('taken')
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * The throttle before a stage or a router. It takes the place of the throttles behind them, which count other things than claims.
+ *
+ * It holds claims back only while the handler is paused. The messages that wait for that handler then go back to their queues.
+ * A message that was split stays, because its finished parts would be repeated.
+ */
+import type { Subscription } from 'rxjs'
+import type { HeldClaim } from '../claims/held-claim.js'
+import { releaseNewestFirst } from '../consumer/inbox.js'
+import type { Scope } from '../consumer/scope.js'
+import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
+
+export class Upstream implements ClaimThrottle {
+  readonly allowsSecondClaim = true
+  /** The scope in which to read the source. */
+  readonly scope: Scope
+  /** The throttles that stay behind the stage. */
+  readonly throttlesBehind: readonly ClaimThrottle[]
+  readonly onExhausted: () => void
+  readonly #claimants = new Set<Claimant>()
+  /** The messages that have passed this throttle and not ended, if the handler can pause. */
+  readonly #claims = new Set<HeldClaim>()
+  readonly #pauses: Subscription | undefined
+  #isPaused = false
+
+  /** `lanes` take the messages side by side, and need no order. */
+  constructor(scope: Scope, stage: string, lanes: number, onExhausted: () => void) {
+    const { throttles, paused } = scope.route
+    const passing = throttles.filter(({ passesStages }) => passesStages)
+    this.throttlesBehind = throttles.filter(({ passesStages }) => !passesStages)
+    this.scope = scope.with({ throttles: [this, ...passing], stage, lanes, outlet: undefined })
+    this.onExhausted = onExhausted
+    this.#pauses = paused?.subscribe((isPaused) => this.#setPaused(isPaused))
+  }
+
+  /** No more messages come before those that are held have ended. */
+  get isExhausted(): boolean {
+    for (const { isExhausted } of this.#claimants) if (!isExhausted) return false
+    return this.#claimants.size > 0
+  }
+
+  admit(claimant: Claimant, wanted: number): number {
+    this.#claimants.add(claimant)
+    return this.#isPaused ? 0 : wanted
+  }
+
+  onAnswer(_requested: number, granted: readonly HeldClaim[]): void {
+    if (!this.#pauses) return
+    for (const held of granted.filter(({ parent }) => !parent)) {
+      this.#claims.add(held)
+      void held.whenOver().then(() => this.#claims.delete(held))
+    }
+  }
+
+  /** Behind a `Subject`, a message has not passed this throttle. Its consumer would claim it again at once, so it stays. */
+  releaseIfPaused(held: HeldClaim): void {
+    if (this.#isPaused && this.#claims.has(held)) held.release()
+  }
+
+  stop(): void {
+    this.#pauses?.unsubscribe()
+  }
+
+  #setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return
+    this.#isPaused = isPaused
+    if (isPaused) releaseNewestFirst([...this.#claims].filter(({ isStaged, isSeen }) => isStaged || !isSeen))
+    else for (const claimant of this.#claimants) claimant.resume()
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * Finds a delivery that a pipeline has dropped without settling it.
+ *
+ * From outside, a dropped delivery looks like one that waits in `delay` or `bufferCount`. So a delivery counts as dropped only if
+ * neither much time nor many more messages make the pipeline settle it.
+ */
+import { Encoded } from '../contract/codec.js'
+import type { QueueSource } from '../contract/source.js'
+import { MAX_UNSETTLED } from '../engine/consumer/loop-credit.js'
+import type { TestQueue } from './test-queue.js'
+import type { VirtualTime } from './virtual-time.js'
+
+/** Lets the pipeline run from frame 0 to `lastFrame` at most. Its messages have arrived by `arrivedAt`. Fulfils with an id. */
+export async function findDropped<T>(
+  queue: TestQueue<T>,
+  source: QueueSource<T>,
+  time: VirtualTime,
+  arrivedAt: number,
+  lastFrame: number,
+): Promise<string | undefined> {
+  let stalled: string | undefined
+  source.events.subscribe((event) => {
+    if (event.type === 'stalled') stalled ??= event.oldestUnsettledId
+  })
+  let frame = arrivedAt
+  const playUntil = async (isOver: () => boolean, last: number): Promise<void> => {
+    await time.until(frame)
+    for (let step = 1; !isOver() && frame < last; step *= 2) {
+      frame = Math.min(frame + step, last)
+      await time.until(frame)
+    }
+  }
+  const claimed = () => queue.inspect().messages.find(({ id, state }) => id === stalled && state === 'claimed')
+  await playUntil(() => stalled !== undefined || queue.inspect().stats.claimed === 0, lastFrame / 4)
+  const suspect = claimed()
+  if (!suspect) return undefined
+  const copy = { payload: new Encoded(suspect.bytes) as T, ...(suspect.key !== undefined && { key: suspect.key }) }
+  // In growing steps, because a bounded queue refuses a whole step.
+  for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
+  await playUntil(() => claimed() === undefined, lastFrame)
+  return claimed()?.id
+}

@@ -1,0 +1,53 @@
+/** Mistakes for which the user must get a true hint. */
+import { concatMap, consume, pipe, Queue } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { TestScheduler } from 'rxjs/testing'
+import { describe, expect, it } from 'vitest'
+import { backendOfTest } from '../middleware/kit.js'
+import { numbers, stopAt, wait } from './kit.js'
+
+describe('a loop', () => {
+  const warningsOf = (body, options = {}) => {
+    const warnings: string[] = []
+    const playing = marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 9)
+      const source = queue.source({ ...options, graceMs: 0 })
+      void wait(600).then(() => warnings.push(...seen.warnings) + source.stop())
+      for await (const delivery of source) await body(delivery)
+    })
+    return playing.then(() => warnings)
+  }
+
+  it.each([0, 4, 8])('warns within a second if it skips message %i and settles the others', async (skipped) => {
+    expect(await warningsOf((delivery) => delivery.payload !== skipped && delivery.ack())).toEqual(['MILLRACE_STALLED'])
+  })
+
+  it('does not warn if it settles in the background, in batches, or has a credit', async () => {
+    const inBackground = (delivery) => wait(delivery.payload < 2 ? 1 : 5_000).then(delivery.ack)
+    const held: { ack(): unknown }[] = []
+    const inBatches = (delivery) => held.push(delivery) === 4 && Promise.all(held.splice(0).map(({ ack }) => ack()))
+    expect(await warningsOf((delivery) => void inBackground(delivery))).toEqual([])
+    expect(await warningsOf(inBatches)).toEqual([])
+    expect(await warningsOf((delivery) => delivery.payload !== 4 && delivery.ack(), { credit: 5 })).toEqual([])
+  })
+})
+
+it('a resumable job that yields after the abort is not said to be done', () =>
+  marbles(async ({ testQueue }) => {
+    const texts: string[] = []
+    const queue = testQueue('a', undefined, { onWarning: ({ message }) => texts.push(message) })
+    async function* job({ signal }) {
+      for (let row = 1; !signal.aborted; row += 1) yield await wait(10).then(() => row)
+    }
+    expect(await consume(queue.source(), job, { resumable: true, signal: stopAt(15) })).toMatchObject({ released: 1 })
+    expect(texts).toEqual([expect.stringMatching(/^(?!.*counts as done).*will go on from that cursor/)])
+  }))
+
+it("a source in RxJS's own TestScheduler names marbles()", () => {
+  const texts: string[] = []
+  const queue = new Queue('orders', { backend: backendOfTest(), onWarning: ({ message }) => texts.push(message) })
+  new TestScheduler(() => {}).run(({ expectObservable }) => {
+    expectObservable(pipe(queue.source(), concatMap(String)), '^-!').toBe('')
+  })
+  expect(texts).toEqual([expect.stringContaining('marbles() of millrace/testing')])
+})

@@ -1,0 +1,61 @@
+import {
+  batch,
+  broadcast,
+  type Delivery,
+  type Flow,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  type QueueSource,
+  route,
+} from 'millrace'
+import { of } from 'rxjs'
+import { expectTypeOf, it } from 'vitest'
+
+type Event = { kind: 'click' | 'order'; id: number }
+declare const files: QueueSource<Event[]>
+
+it('infers the payloads through all stages and branches', () => {
+  const flow = pipe(
+    files,
+    flatMapPayload((events) => events),
+    mapPayload(async (event) => ({ ...event, name: 'tea' }), { concurrency: 8 }),
+    route(({ payload }) => payload.kind, {
+      click: (clicks) =>
+        pipe(
+          clicks,
+          batch({ size: 5, withinMs: 1 }),
+          mergeMap((all) => all.length, 2),
+        ),
+      order: broadcast([mergeMap(({ payload }) => payload.name, 4), mergeMap(({ payload }) => payload.id > 0, 1)]),
+    }),
+  )
+  expectTypeOf(flow).toEqualTypeOf<Flow<number | string | boolean>>()
+})
+
+it('takes the items of an async generator', () => {
+  const split = flatMapPayload(async function* (events: Event[]) {
+    yield* events
+  })
+  expectTypeOf(pipe(files, split)).toEqualTypeOf<Flow<Delivery<Event>>>()
+})
+
+it('refuses a missing branch, lanes without a number, and an Observable of parts', () => {
+  const events = pipe(
+    files,
+    flatMapPayload((all) => all),
+  )
+  // @ts-expect-error: an order has no branch.
+  pipe(
+    events,
+    route(({ payload }) => payload.kind, { click: mergeMap(() => {}, 1) }),
+  )
+  // @ts-expect-error: concurrency is missing.
+  pipe(events, mapPayload(String, { timeoutMs: 5 }))
+  // @ts-expect-error: an Observable cannot wait for room.
+  pipe(
+    events,
+    flatMapPayload(() => of(1)),
+  )
+})

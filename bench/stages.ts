@@ -43,7 +43,9 @@ function withStages(job: Job, messages: number): Contender {
       await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
       const { save, signal } = counting(job, count)
       const enriched = pipe(queue.source(), mapPayload(job.enrich, { concurrency: job.lanes }))
-      return timedWith(server, count, () => run(pipe(enriched, batch(BATCH), mergeMap(save, SAVES_AT_ONCE)), { signal }))
+      return timedWith(server, count, () =>
+        run(pipe(enriched, batch(BATCH), mergeMap(save, SAVES_AT_ONCE)), { signal }),
+      )
     })
   }
   return { name: 'millrace', run: runRound }

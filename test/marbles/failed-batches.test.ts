@@ -115,7 +115,10 @@ describe('a batch whose handler throws', () => {
   })
 
   it('gives all waiting groups back after a RetryAfter', async () => {
-    const { calls, ends } = await play(25, ({ length }) => length > 1 && Promise.reject(length === 25 ? BAD : new RetryAfter(60_000)))
+    const { calls, ends } = await play(
+      25,
+      ({ length }) => length > 1 && Promise.reject(length === 25 ? BAD : new RetryAfter(60_000)),
+    )
     expect(calls).toEqual([25, 1, 5])
     expect(ends).toMatchObject({ acked: 1, ready: 24, failed: [] })
   })

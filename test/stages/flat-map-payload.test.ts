@@ -1,4 +1,19 @@
-import { batch, circuitBreaker, collect, concatMap, deadLetter, drain, flatMapPayload, mergeMap, pipe, retryInPlace, retryLater, run, toQueue, type Delivery } from 'millrace'
+import {
+  batch,
+  circuitBreaker,
+  collect,
+  concatMap,
+  type Delivery,
+  deadLetter,
+  drain,
+  flatMapPayload,
+  mergeMap,
+  pipe,
+  retryInPlace,
+  retryLater,
+  run,
+  toQueue,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'

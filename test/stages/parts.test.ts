@@ -1,4 +1,15 @@
-import { concatMap, deadLetter, drain, flatMapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run, type Delivery } from 'millrace'
+import {
+  concatMap,
+  type Delivery,
+  deadLetter,
+  drain,
+  flatMapPayload,
+  mergeMap,
+  pipe,
+  RetryAfter,
+  retryInPlace,
+  run,
+} from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'

@@ -37,9 +37,9 @@ function counting({ save }: Job, count: number): { readonly save: Job['save']; r
 function withStages(job: Job, messages: number): Contender {
   async function runRound(): ReturnType<Contender['run']> {
     await server.clear()
-    await using backend = redisBackend({ ...server.address })
+    const backend = redisBackend({ ...server.address })
     const queue = new Queue<Payload>('bench', { backend })
-    return await warm(messages, async (count) => {
+    const sample = await warm(messages, async (count) => {
       await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
       const { save, signal } = counting(job, count)
       const enriched = pipe(queue.source(), mapPayload(job.enrich, { concurrency: job.lanes }))
@@ -47,6 +47,8 @@ function withStages(job: Job, messages: number): Contender {
         run(pipe(enriched, batch(BATCH), mergeMap(save, SAVES_AT_ONCE)), { signal }),
       )
     })
+    await backend.close()
+    return sample
   }
   return { name: 'millrace', run: runRound }
 }

@@ -24,5 +24,6 @@ export {
 export type { Latencies, Latency } from './latency.js'
 export { type MarbleHelpers, type MarbleOptions, marbles } from './marbles.js'
 export type { ClaimWindow } from './recording-backend.js'
+export { testDelivery, testRun, testRunStatus } from './stand-ins.js'
 export type { CancelWay } from './sweep-checks.js'
 export { type Arrival, TestQueue, type TestQueueOptions } from './test-queue.js'

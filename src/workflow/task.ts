@@ -13,6 +13,11 @@ export type TaskOutcome<O> =
   | { readonly state: 'done'; readonly result: O; readonly resultError?: string }
   | Exclude<Outcome, { readonly state: 'done' }>
 
+/** Returns the result. With `resumable: true`, the handler may also be a generator that yields cursors and returns the result. */
+type TaskHandler<I, O, Resumable extends boolean> = (
+  delivery: Delivery<I>,
+) => O | PromiseLike<O> | (Resumable extends true ? AsyncGenerator<unknown, O> : never)
+
 /**
  * A `Queue` of payloads `I` whose handler returns an `O`. So a step, a request and an outcome have the type of the result.
  *
@@ -27,13 +32,11 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
   declare readonly output?: O
 
   /** As `queue.work`, but `storeResult` is on unless you turn it off. */
-  override work(handler: (delivery: Delivery<I>) => O | PromiseLike<O>, options?: ConsumeOptions): Promise<Summary>
-  override work(
-    handler: (delivery: Delivery<I>) => AsyncGenerator<unknown, O>,
-    options: ConsumeOptions & { readonly resumable: true },
-  ): Promise<Summary>
-  override async work(handler: (delivery: Delivery<I>) => unknown, options: ConsumeOptions = {}): Promise<Summary> {
-    const checked = checkOptions(options, 'work', consumeOptions)
+  override async work<Resumable extends boolean = false>(
+    handler: TaskHandler<I, O, Resumable>,
+    options: ConsumeOptions & { readonly resumable?: Resumable } = {},
+  ): Promise<Summary> {
+    const checked = checkOptions<ConsumeOptions>(options, 'work', consumeOptions)
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }
 

@@ -16,6 +16,7 @@ import type {
   Page,
   Paged,
   PagedHistory,
+  Pauses,
   QueueStats,
   StoredDeadLetter,
   StoredMessage,
@@ -209,6 +210,8 @@ export interface QueueDriver {
   usedBytes?(): Promise<number>
   /** Answers how many messages of a key count towards `perKey.maxLength`. The engine asks only a queue with that setting. */
   lengthOfKey?(key: string): Promise<number>
+  /** Answers which pauses and cooldowns hold now. Without this verb, a message that `prefetch` has claimed starts in a pause too. */
+  findPauses?(keys: readonly string[]): Promise<Pauses>
   /** Answers how a message ended, or that it has not. Never waits. With `watch`, an `outcome` hint follows its end. */
   outcome(id: string, watch: boolean): Promise<StoredOutcome>
   /** Answers where a message is, and why. Never waits. */
@@ -235,6 +238,11 @@ export interface QueueDriver {
   readonly ownTransaction?: OwnTransaction
   /** Present if `features.asyncTransactions` is true. */
   readonly asyncTransactions?: AsyncTransactions
+  /**
+   * The consumer whose claims had this signal has no room, and needs no hint before its next claim. A store that wakes only one
+   * process must wake another.
+   */
+  stopWaiting?(consumer: AbortSignal): void
   /** The consumer whose claims had this signal has settled its last message. Its stop awaits the answer. */
   leave?(consumer: AbortSignal): Promise<void>
   /** What a counted `requeue` of this claim would cause, where a broker has delays and limits of its own. */

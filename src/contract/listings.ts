@@ -256,3 +256,10 @@ interface Tried<Cursor> extends Resumed<Cursor> {
   readonly attempt: number
   readonly lastError?: string
 }
+
+/** The pauses that hold at one instant. A cooldown counts as a pause. */
+export interface Pauses {
+  readonly isQueuePaused: boolean
+  /** For each of the requested keys, whether it has a pause of its own. */
+  readonly areKeysPaused: readonly boolean[]
+}

@@ -34,6 +34,7 @@ export {
   type Page,
   type Paged,
   type PagedHistory,
+  type Pauses,
   type PendingAck,
   type QueueDriver,
   type Renewal,

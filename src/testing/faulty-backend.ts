@@ -7,7 +7,7 @@ import { BackendUnavailableError } from '../contract/errors.js'
 /** A method of the driver that returns a promise. */
 export type Verb = Exclude<
   keyof QueueDriver,
-  'arrivals' | 'leave' | 'foreseeRetry' | 'ownTransaction' | 'asyncTransactions'
+  'arrivals' | 'leave' | 'stopWaiting' | 'foreseeRetry' | 'ownTransaction' | 'asyncTransactions'
 >
 
 /**
@@ -118,6 +118,7 @@ const VERBS: Readonly<Record<Verb, true>> = {
   trimDeadLetters: true,
   usedBytes: true,
   lengthOfKey: true,
+  findPauses: true,
   outcome: true,
   explain: true,
   read: true,
@@ -143,6 +144,7 @@ export function wrappedDriver(driver: QueueDriver, call: Call): QueueDriver {
   return {
     ...Object.fromEntries(verbs),
     arrivals: () => driver.arrivals(),
+    stopWaiting: (consumer) => driver.stopWaiting?.(consumer),
     ...(ownTransaction && { ownTransaction }),
     ...(asyncTransactions && { asyncTransactions }),
   }

@@ -1,9 +1,9 @@
 /**
- * The optional fields of the driver contract, which all our backends have: lost leases, a requested cancel, and heads.
+ * The optional fields of the driver contract, which all our backends have: lost leases, a requested cancel, pauses, and heads.
  *
  * They are no part of the conformance suite, because a driver without them is still right.
  */
-import { type Backend, Queue } from 'millrace'
+import { type Backend, Queue, RetryAfter } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver.js'
 import { STORES } from '../support/differential/stores.js'
@@ -114,6 +114,31 @@ describe.concurrent.each(Object.entries(STORES))('on %s', (_, start) => {
     const requested = { state: 'claimed', cancelRequested: true }
     expect(await shown()).toMatchObject([requested, requested])
     await driver.close()
+  })
+
+  it('finds the pause of a queue', async () => {
+    const queue = await queueWithOne('paused')
+    const driver = driverOf(queue)
+    expect(await driver.findPauses(['a'])).toEqual({ isQueuePaused: false, areKeysPaused: [false] })
+    await queue.pause()
+    expect(await driver.findPauses([])).toEqual({ isQueuePaused: true, areKeysPaused: [] })
+    await driver.close()
+  })
+
+  it('finds the pause of a key, and the cooldowns of a key and of a queue', async ({ skip }) => {
+    skip(!backend.features.claimLimits)
+    const [keyed, plain] = [new Queue('keyed', { backend, perKey: {} }), new Queue('cooling', { backend })]
+    for (const queue of [keyed, plain]) {
+      await queue.enqueue('payload', { key: 'cooling' })
+      await (await queue.receive()).fail(new RetryAfter(LONG_LEASE_MS))
+    }
+    await keyed.pause({ key: 'paused' })
+    const drivers = [keyed, plain].map(driverOf)
+    expect(await Promise.all(drivers.map((driver) => driver.findPauses(['paused', 'open', 'cooling'])))).toEqual([
+      { isQueuePaused: false, areKeysPaused: [true, false, true] },
+      { isQueuePaused: true, areKeysPaused: [false, false, false] },
+    ])
+    await Promise.all(drivers.map((driver) => driver.close()))
   })
 
   it.each([

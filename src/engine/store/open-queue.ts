@@ -197,9 +197,9 @@ export class OpenQueue<T> implements Closable {
   }
 
   /** Reads the settings again if they are old. If the backend does not answer, the known ones stay. */
-  async refreshSettings(signal?: AbortSignal): Promise<void> {
+  async refreshSettings(signal?: AbortSignal, maxAgeMs = SETTINGS_AGE_MS): Promise<void> {
     const now = this.clock.now()
-    if (now - this.#settingsReadAt < SETTINGS_AGE_MS) return
+    if (now - this.#settingsReadAt < maxAgeMs) return
     // Set first, so that many failures at once read them once.
     this.#settingsReadAt = now
     const stored = await this.request((driver) => driver.settings({}), { boundMs: SETTINGS_BOUND_MS, signal }).catch(

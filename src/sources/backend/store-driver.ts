@@ -144,6 +144,10 @@ export class StoreDriver extends BaseDriver implements QueueDriver {
     return this.#read((queue) => lengthOfKey(queue, key))
   }
 
+  findPauses(keys: readonly string[]) {
+    return this.#read((queue) => administration.findPauses(queue, keys))
+  }
+
   list(state: StoredMessage['state'], page: Page) {
     return this.#read((queue) => administration.listMessages(queue, state, page))
   }

@@ -14,6 +14,7 @@ import type {
   InspectedMessage,
   Page,
   Paged,
+  Pauses,
   PurgeState,
   QueueStats,
   SharedSettings,
@@ -88,6 +89,14 @@ export function setPaused(queue: QueueStore, isPaused: boolean, key?: string): v
     keyQueue.isPaused = isPaused
     if (!isPaused) keyQueue.restsUntil = 0
   })
+}
+
+export function findPauses({ isPaused, gate, keyQueues, now }: QueueStore, keys: readonly string[]): Pauses {
+  const pausesKey = (key: string) => {
+    const keyQueue = keyQueues?.read(key)
+    return keyQueue !== undefined && (keyQueue.isPaused || keyQueue.restsUntil > now)
+  }
+  return { isQueuePaused: isPaused || gate.restsUntil > now, areKeysPaused: keys.map(pausesKey) }
 }
 
 export function statsOf(queue: QueueStore): QueueStats {

@@ -119,6 +119,10 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
     return this.#request({ verb, args, decode, token, consumer, messages: max })
   }
 
+  stopWaiting(consumer: AbortSignal): void {
+    this.waiter.stopWaiting(consumer)
+  }
+
   async settle(commands: readonly SettleCommand[], token: RequestToken): Promise<readonly SettleResult[]> {
     const acks = requests.plainAcks(commands, token.session)
     if (!acks) return this.#settleAny(commands, token)
@@ -161,6 +165,14 @@ export class RedisDriver extends BaseDriver implements QueueDriver {
   lengthOfKey(key: string) {
     const decode = (reply: Reply) => numberIn(fieldIn(reply, 'length'))
     return this.#request({ ...generalStep('length_of_key', () => ({ key })), decode })
+  }
+
+  findPauses(keys: readonly string[]) {
+    const decode = (reply: Reply) => ({
+      isQueuePaused: fieldIn(reply, 'isQueuePaused') === 1,
+      areKeysPaused: arrayIn(fieldIn(reply, 'areKeysPaused'), keys.length).map((each) => each === 1),
+    })
+    return this.#request({ ...generalStep('find_pauses', { keys }), decode, messages: keys.length })
   }
 
   async list(state: StoredMessage['state'], page: Page) {

@@ -63,11 +63,13 @@ export class Waiter {
     if (consumer && isFull) this.#waiting.delete(consumer)
   }
 
+  /** The last consumer takes the driver off the list. The server then wakes the next waiter, if it has woken this one in vain. */
+  stopWaiting(consumer: AbortSignal): void {
+    if (this.#waiting.delete(consumer) && this.#waiting.size === 0) this.leave(this.#name)
+  }
+
   #watch(consumer: AbortSignal): void {
     this.#watched.add(consumer)
-    const onStop = (): void => {
-      if (this.#waiting.delete(consumer) && this.#waiting.size === 0) this.leave(this.#name)
-    }
-    consumer.addEventListener('abort', onStop, { once: true })
+    consumer.addEventListener('abort', () => this.stopWaiting(consumer), { once: true })
   }
 }

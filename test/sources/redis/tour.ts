@@ -29,6 +29,7 @@ export const VERBS: Readonly<Record<string, (client: Client, token: RequestToken
   finished: async ({ driver }) => driver.finished?.({ limit: 1 }),
   usedBytes: async ({ driver }) => driver.usedBytes?.(),
   lengthOfKey: async ({ driver }) => driver.lengthOfKey?.('k'),
+  findPauses: async ({ driver }) => driver.findPauses?.(['k']),
   outcome: ({ driver }) => driver.outcome('new', true),
 }
 

@@ -17,6 +17,15 @@ function Administration.set_paused(queue, args)
   queue[WAKES_ALL] = true
 end
 
+function Administration.find_pauses(queue, args)
+  local areKeysPaused = {}
+  for i, key in ipairs(args.keys) do
+    areKeysPaused[i] = QueueStore.has(queue, HAS_KEY_QUEUES) and KeyQueues.is_paused(queue, key) and 1 or 0
+  end
+  local hasCooldown = QueueStore.has(queue, CLAIM_LIMITS) and Gate.of(queue).cooldownEndsAt > now
+  return { isQueuePaused = QueueStore.has(queue, IS_PAUSED) or hasCooldown, areKeysPaused = areKeysPaused }
+end
+
 function Administration.stats_of(queue)
   local oldest, ready = QueueStore.oldest_ready(queue), call('ZCARD', queue[READY_KEY])
   local stats = {

@@ -49,6 +49,12 @@ function KeyQueues.length_of(queue, key)
   return keyQueue.ready + keyQueue.claimed + keyQueue.waiting
 end
 
+-- Whether a key has a pause or a cooldown.
+function KeyQueues.is_paused(queue, key)
+  local keyQueue = read_key_queue(queue, key)
+  return keyQueue.isPaused or keyQueue.cooldownEndsAt > now
+end
+
 local function rate_of_keys(queue)
   local rate = QueueStore.settings(queue).rate
   return rate and rate.perKey and rate

@@ -5,12 +5,15 @@
  *   source.ts      makes a source of an adapter
  *   driver.ts      answers the calls of the engine with those functions
  *   answers.ts     checks the messages and the errors of an adapter
- *   sqs.ts, jet-stream.ts, rabbit-mq.ts   the adapters
+ *   sqs/, jet-stream/, rabbit-mq.ts   the adapters
+ *   pull/          for SQS and JetStream: owns the messages that a request brings, until the driver takes them
  *
  * @packageDocumentation
  */
 export type { Broker, BrokerMessage, DeliveryLimit, ReceiveTerms } from './broker.js'
-export { type JetStreamOptions, jetStream, type NatsClient } from './jet-stream.js'
+export type { NatsClient } from './jet-stream/client.js'
+export { type JetStreamOptions, jetStream } from './jet-stream/jet-stream.js'
 export { type RabbitMqClient, type RabbitMqOptions, rabbitMq } from './rabbit-mq.js'
 export { type BrokerSourceOptions, brokerSource } from './source.js'
-export { type SqsClient, sqs } from './sqs.js'
+export type { SqsClient } from './sqs/client.js'
+export { type SqsOptions, sqs } from './sqs/sqs.js'

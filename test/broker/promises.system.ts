@@ -20,7 +20,11 @@ const WORKER = fileURLToPath(new URL('children/worker.ts', import.meta.url))
 type Filled = (name: string, count: number, leaseMs?: number) => Promise<RigQueue>
 
 /** `kinds` are the first words of the names of queues, by which a rig chooses their type. */
-export async function keepsPromises(rig: Rig, kinds = ['plain']): Promise<{ filled: Filled; port: number }> {
+export async function keepsPromises(
+  rig: Rig,
+  kinds = ['plain'],
+  stops = 40,
+): Promise<{ filled: Filled; port: number }> {
   const server = await rig.start()
   afterAll(() => server.stop())
   const filled: Filled = async (name, count, leaseMs = LONG_LEASE_MS) => {
@@ -46,7 +50,7 @@ export async function keepsPromises(rig: Rig, kinds = ['plain']): Promise<{ fill
   it.each(kinds)(
     'stops at random instants leave no claim in a %s queue, and each message is done once',
     async (kind) => {
-      const instants = fc.sample(fc.noBias(fc.nat(30)), { seed: 1, numRuns: scaled(40) })
+      const instants = fc.sample(fc.noBias(fc.nat(30)), { seed: 1, numRuns: scaled(stops) })
       const count = 25 * instants.length
       const queue = await filled(`${kind}-stops`, count)
       const done: number[] = []

@@ -1,0 +1,96 @@
+/**
+ * The adapter for a pull consumer of NATS JetStream. The consumer's `ack_wait` is the lease.
+ *
+ * It speaks JetStream's wire API on the plain connection. The client's `fetch` would wait a second for a batch that is not full,
+ * and the client's messages cannot repeat an ack after an outage.
+ */
+import { randomUUID } from 'node:crypto'
+import { InvalidOptionError } from '../../contract/errors.js'
+import { checkOptions, has, name, oneOf, type Rule, type Rules } from '../../contract/options.js'
+import { batched } from '../batched.js'
+import type { Broker } from '../broker.js'
+import { Intake, type LeaseVerbs } from '../pull/intake.js'
+import { Pullers } from '../pull/pullers.js'
+import { judged, NANOS_PER_MS, type NatsClient, request } from './client.js'
+import { Consumer } from './consumer.js'
+import { JetStreamPuller, parseReceipt } from './puller.js'
+
+export interface JetStreamOptions {
+  readonly stream: string
+  /** A durable pull consumer with explicit acks. Its `ack_wait` must be at least the `leaseMs` of the source. */
+  readonly consumer: string
+  /** `'terminate'` ends the deliveries of a dead letter, and a work queue then deletes the message. Default: the message comes back. */
+  readonly deadLetters?: 'terminate'
+  /** For a domain, or an imported account. Default `'$JS.API'`. */
+  readonly apiPrefix?: string
+  /** As the option of your connection. Default `'_INBOX'`. */
+  readonly inboxPrefix?: string
+}
+
+const token: Rule = (value, field) => {
+  if (typeof value !== 'string' || !/^[^\s.*>]+$/.test(value))
+    throw new InvalidOptionError(field, value, 'a name without spaces, dots and wildcards')
+}
+const RULES = {
+  stream: token,
+  consumer: token,
+  deadLetters: oneOf('terminate'),
+  apiPrefix: name,
+  inboxPrefix: name,
+} satisfies Rules<JetStreamOptions>
+
+/**
+ * Reads a consumer of JetStream. The sequence number of a message is its `id`, and the header `nats-subject` has its subject.
+ * `delivery.raw` is the `Msg` of the client. Never answer that message, because JetStream takes an answer for an ack.
+ *
+ * @example
+ * ```ts
+ * const orders = brokerSource('orders', jetStream(connection, { stream: 'ORDERS', consumer: 'shipping' }))
+ * ```
+ */
+export function jetStream(client: NatsClient, options: JetStreamOptions): Broker<string> {
+  has('a connection to NATS', 'publish', 'request', 'subscribe', 'isClosed')(client, 'jetStream.client')
+  for (const field of ['stream', 'consumer'] as const) token(options?.[field], `jetStream.${field}`)
+  const {
+    stream,
+    consumer: consumerName,
+    deadLetters,
+    apiPrefix = '$JS.API',
+    inboxPrefix = '_INBOX',
+  } = checkOptions(options, 'jetStream', RULES)
+  const consumer = new Consumer(client, (verb) => `${apiPrefix}.CONSUMER.${verb}.${stream}.${consumerName}`)
+
+  // A consumer takes its acks in order, so the answer to the last one confirms all.
+  const add = batched(1_000, async (acks: readonly [subject: string, kind: string][]) => {
+    for (const ack of acks.slice(0, -1)) client.publish(...ack)
+    await request(client, ...(acks.at(-1) as [string, string]))
+  })
+  const send = (receipt: string, kind: string): Promise<unknown> =>
+    add([receipt, kind]).catch((error) => Promise.reject(judged(client, error)))
+
+  const verbs: LeaseVerbs = {
+    release(receipt, delayMs) {
+      if (delayMs <= 0) return send(receipt, '-NAK')
+      const nanos = consumer.nakDelayMs(parseReceipt(receipt).deliveryCount, delayMs) * NANOS_PER_MS
+      return send(receipt, `-NAK {"delay":${Math.round(nanos)}}`)
+    },
+    extend: (receipt) => send(receipt, '+WPI'),
+  }
+  const pullers = new Pullers(
+    (leaseMs) => new JetStreamPuller(consumer, new Intake(verbs, leaseMs), `${inboxPrefix}.${randomUUID()}`),
+  )
+
+  return {
+    ...verbs,
+    hasFixedLease: true,
+    receive: (max, terms) => pullers.receive(max, terms),
+    ack: (receipt) => send(receipt, '+ACK'),
+    // Without the reason, because older servers would ignore the whole ack.
+    ...(deadLetters && { deadLetter: (receipt: string) => send(receipt, '+TERM') }),
+    deliveryLimit() {
+      const deliveries = consumer.info?.maxDeliver
+      return deliveries === undefined ? undefined : { deliveries }
+    },
+    close: () => pullers.close(),
+  }
+}

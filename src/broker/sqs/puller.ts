@@ -1,0 +1,138 @@
+/**
+ * Sends the receives of one consumer. SQS bills each request, so their number grows only while messages come.
+ *
+ *     idle ──a message comes──▶ backlog ──a request finds nothing──▶ idle
+ *
+ * While idle, one long poll waits for one message. In a backlog, short polls run side by side, and each answer allows one more.
+ */
+import { REAL_CLOCK as clock } from '../../contract/clock.js'
+import type { ReceiveTerms } from '../broker.js'
+import type { Intake, Message } from '../pull/intake.js'
+import type { Puller } from '../pull/pullers.js'
+import type { Claims } from './claims.js'
+import { afterSilence, judged, MAX_BATCH, SILENCE_MS, type SqsClient, type SqsMessage, seconds } from './client.js'
+
+/** A silent request may still bring messages, so it stays open this long. Then it must free its socket. */
+const ABORT_MS = 60_000
+
+export interface SqsQueue {
+  readonly client: SqsClient
+  readonly url: string
+  readonly waitMs: number
+  readonly claims: Claims
+}
+
+export class SqsPuller implements Puller {
+  readonly #isFifo: boolean
+  /** How many short polls may be open. 0 while idle. */
+  #width = 0
+  #openRequests = 0
+  /** How many messages the open requests may bring. */
+  #requested = 0
+  #lanes = 0
+  #lastGroup: string | undefined
+
+  constructor(
+    readonly queue: SqsQueue,
+    readonly intake: Intake,
+  ) {
+    this.#isFifo = queue.url.endsWith('.fifo')
+  }
+
+  receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
+    this.#lanes = Math.max(this.#lanes, max)
+    if (this.intake.isEmpty) this.#request(max, terms)
+    return this.intake.receive(max, terms)
+  }
+
+  stop(): Promise<void> {
+    return this.intake.stop()
+  }
+
+  #request(max: number, { waitMs }: ReceiveTerms): void {
+    // A short poll asks only some servers of SQS, so only a long poll shows that the queue is empty.
+    if (this.#width > 0 && waitMs === 0)
+      while (this.#requested < max && this.#openRequests < this.#width)
+        this.#send(this.#sizeFor(max - this.#requested), 0)
+    else if (this.#openRequests === 0) this.#send(1, Math.max(waitMs, this.queue.waitMs))
+  }
+
+  /**
+   * Quick handlers free their lanes one by one, and a request for each lane would cost up to ten times as much. So a request asks
+   * for as many messages as the lanes have finished in the last second, and the intake keeps those that have no lane yet.
+   */
+  #sizeFor(wanted: number): number {
+    // One answer of a FIFO queue can hold several messages of a group. If one failed, the others would lose a delivery too.
+    if (this.#isFifo) return 1
+    return Math.min(MAX_BATCH, Math.max(wanted, Math.min(this.queue.claims.pace, this.#lanes)))
+  }
+
+  #send(size: number, waitMs: number): void {
+    const request = this.intake.open(waitMs)
+    const controller = new AbortController()
+    let isOpen = true
+    const close = (messages: readonly Message[]): void => {
+      if (!isOpen) return
+      isOpen = false
+      silence.stop()
+      this.#openRequests -= 1
+      this.#requested -= size
+      this.#adapt(messages)
+    }
+    const fail = (error: Error): void => {
+      if (isOpen) request.fail(judged(error))
+      close([])
+    }
+    const silence = afterSilence(waitMs + SILENCE_MS, fail)
+    const abort = clock.after(waitMs + ABORT_MS, () => controller.abort(), { unref: true })
+    this.#openRequests += 1
+    this.#requested += size
+    void this.#call(size, waitMs, controller.signal)
+      .then((messages) => {
+        close(messages)
+        request.end(messages)
+      }, fail)
+      .finally(abort.stop)
+  }
+
+  async #call(size: number, waitMs: number, abortSignal: AbortSignal): Promise<Message[]> {
+    const { Messages = [] } = await this.queue.client.receiveMessage(
+      {
+        QueueUrl: this.queue.url,
+        MaxNumberOfMessages: size,
+        VisibilityTimeout: seconds(this.intake.leaseMs),
+        WaitTimeSeconds: seconds(waitMs),
+        MessageSystemAttributeNames: ['All'],
+        // An older SDK drops the field above without a word.
+        AttributeNames: ['All'],
+        MessageAttributeNames: ['All'],
+      },
+      { abortSignal },
+    )
+    for (const { ReceiptHandle } of Messages) this.queue.claims.onReceived(ReceiptHandle as string)
+    return Messages.map(messageOf)
+  }
+
+  /** A FIFO queue holds a group back while one of its messages is claimed. So only a second group shows a backlog. */
+  #adapt([first]: readonly Message[]): void {
+    if (!first) this.#width = 0
+    else if (!this.#isFifo || first.key !== (this.#lastGroup ?? first.key)) this.#width += 1
+    this.#lastGroup = first?.key ?? this.#lastGroup
+  }
+}
+
+function messageOf(raw: SqsMessage): Message {
+  const { MessageId, ReceiptHandle, Body = '', Attributes = {}, MessageAttributes = {} } = raw
+  const { ApproximateReceiveCount = 1, SentTimestamp, MessageGroupId } = Attributes
+  const attributes = Object.entries(MessageAttributes).map(([header, { StringValue }]) => [header, StringValue])
+  return {
+    id: MessageId as string,
+    receipt: ReceiptHandle as string,
+    bytes: Buffer.from(Body),
+    deliveryCount: Number(ApproximateReceiveCount),
+    enqueuedAt: SentTimestamp === undefined ? undefined : Number(SentTimestamp),
+    key: MessageGroupId,
+    headers: Object.fromEntries(attributes.filter(([, text]) => text !== undefined)),
+    raw,
+  }
+}

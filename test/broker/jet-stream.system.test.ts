@@ -1,12 +1,33 @@
-import { BackendError, consume } from 'millrace'
-import { brokerSource } from 'millrace/broker'
-import { expect, it } from 'vitest'
+import { connect } from 'node:net'
+import { BackendError, consume, type Delivery, deadLetter, mergeMap, pipe, Queue, retryLater, run } from 'millrace'
+import { brokerSource, jetStream } from 'millrace/broker'
+import { memoryBackend } from 'millrace/memory'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { block, pause } from '../support/real-time.js'
+import { startSlowLink } from '../support/servers/slow-link.js'
+import { gate, until } from '../support/wait.js'
+import { clients } from './clients/index.js'
+import { runsPage } from './pages.system.js'
 import { givesUp, keepsPromises, SHORT_LEASE_MS } from './promises.system.js'
-import { natsRig } from './rigs/nats.js'
+import { type NatsQueue, natsRig, openNats } from './rigs/nats.js'
+import { numbers } from './rigs/rig.js'
 
-const { filled } = await keepsPromises(natsRig)
+const { filled, port } = await keepsPromises(natsRig)
+
+/** No test lasts as long, so a claim that is left never comes back. */
+const LONG_LEASE_MS = 600_000
+const NANOS_PER_MS = 1_000_000
+const untilEmpty = { until: 'empty' } as const
+const fails = () => Promise.reject(new Error('no'))
+
+async function open(stream: string, config = {}, through = port): Promise<NatsQueue> {
+  const queue = await openNats(through, stream, LONG_LEASE_MS, config)
+  onTestFinished(queue.close)
+  return queue
+}
 
 givesUp(filled)
+runsPage('docs/manual/nats.md', async () => ({ NATS_URL: `127.0.0.1:${port}` }))
 
 it('refuses a lease that is longer than ack_wait', async () => {
   const { broker } = await filled('short', 1, SHORT_LEASE_MS)
@@ -16,4 +37,133 @@ it('refuses a lease that is longer than ack_wait', async () => {
 it('ends with a BackendError when the connection has closed for good', async () => {
   const { broker, close } = await filled('closed', 1)
   await expect(consume(brokerSource('closed', broker), close)).rejects.toThrow(BackendError)
+})
+
+describe('a message that JetStream has sent', () => {
+  /** Sixteen messages take four seconds. */
+  async function behindSlowLink(stream: string): Promise<{ near: NatsQueue; far: NatsQueue }> {
+    const link = await startSlowLink(port, 400)
+    onTestFinished(link.stop)
+    const near = await open(stream)
+    await near.send(numbers(16).map((body) => body.padEnd(100_000)))
+    return { near, far: await open(stream, {}, link.port) }
+  }
+
+  it('is handled on a slow link, as the first attempt', async () => {
+    const { far } = await behindSlowLink('slow')
+    const attempts: number[] = []
+    const source = brokerSource('slow', far.broker, untilEmpty)
+    await consume(source, ({ attempt }) => attempts.push(attempt), { concurrency: 16 })
+    expect(attempts).toEqual(Array(16).fill(1))
+  })
+
+  it('is released if it is still on a slow link at the stop', async () => {
+    const { near, far } = await behindSlowLink('slow-stop')
+    const source = brokerSource('slow', far.broker, { graceMs: 60_000 })
+    const first = await consume(source, () => void source.stop(), { concurrency: 16 })
+    await far.close()
+    const rest = await consume(brokerSource('rest', near.broker, untilEmpty), () => {}, { concurrency: 16 })
+    expect({ done: first.acked + rest.acked, abandoned: first.abandoned }).toEqual({ done: 16, abandoned: 0 })
+  })
+
+  it('is handled after a handler has blocked the event loop', async () => {
+    const [queue, producer] = [await open('blocks'), await open('blocks')]
+    await queue.send(['0'])
+    async function handle({ payload }: Delivery<number>): Promise<void> {
+      if (payload !== 0) return
+      // The other lane waits in a pull by then.
+      await pause(300)
+      producer.connection.publish('blocks', '1')
+      await undefined
+      block(3_500)
+    }
+    const source = brokerSource<number>('blocks', queue.broker, untilEmpty)
+    expect(await consume(source, handle, { concurrency: 2 })).toMatchObject({ acked: 2 })
+  })
+
+  it('is handled if the client cannot read its headers', async () => {
+    const queue = await open('odd')
+    const headers = 'NATS/1.0\r\nodd name: 1\r\n\r\n'
+    const socket = connect(port, '127.0.0.1').resume()
+    socket.write(`CONNECT {"headers":true}\r\nHPUB odd ${headers.length} ${headers.length + 1}\r\n${headers}7\r\n`)
+    await expect.poll(queue.left).toBe(1)
+    socket.destroy()
+    const handle = vi.fn(({ payload, headers }) => ({ payload, headers }))
+    await consume(brokerSource('odd', queue.broker, untilEmpty), handle)
+    expect(handle).toHaveReturnedWith({ payload: 7, headers: { 'nats-subject': 'odd' } })
+  })
+
+  it('reaches the handler as delivery.raw, with each value of a header', async () => {
+    const queue = await open('raw')
+    const headers = clients.natsHeaders()
+    for (const tag of ['a', 'b']) headers.append('tag', tag)
+    await clients.jetstream(queue.connection).publish('raw', '1', { headers })
+    const tags = vi.fn(({ raw }) => raw.headers.values('tag'))
+    await consume(brokerSource('raw', queue.broker, untilEmpty), tags)
+    expect(tags).toHaveReturnedWith(['a', 'b'])
+  })
+})
+
+describe('the settings of a consumer', () => {
+  it('do not lengthen the delay of a retry by their backoff', async () => {
+    const queue = await open('backoff', {
+      backoff: [3_000 * NANOS_PER_MS, LONG_LEASE_MS * NANOS_PER_MS],
+      max_deliver: 9,
+    })
+    await queue.send(['1'])
+    const source = brokerSource('backoff', queue.broker, { leaseMs: 3_000 })
+    const times: number[] = []
+    const handle = () => (times.push(performance.now()) < 3 ? fails() : void source.stop())
+    await run(
+      pipe(
+        source,
+        retryLater(() => 200),
+        mergeMap(handle, 1),
+      ),
+    )
+    expect(times[2] - times[1]).toBeGreaterThanOrEqual(200)
+  })
+
+  it('are refused if their backoff is shorter than any lease, and the error names the cause', async () => {
+    const { broker } = await open('early', { backoff: [1_000 * NANOS_PER_MS], max_deliver: 9 })
+    await expect(consume(brokerSource('early', broker), fails)).rejects.toThrow(/backoff of 1000 ms.* Remove backoff/)
+  })
+
+  it('let deadLetter move a message before max_deliver ends its deliveries', async () => {
+    const queue = await open('limit', { max_deliver: 3 })
+    await queue.send(['1'])
+    const to = new Queue('failed', { backend: memoryBackend() })
+    const source = brokerSource('limit', queue.broker, untilEmpty)
+    await run(
+      pipe(
+        source,
+        deadLetter({ to }),
+        retryLater(() => 0),
+        mergeMap(fails, 1),
+      ),
+    )
+    expect(await to.tryTake()).toBe(1)
+  })
+
+  it('do not make a queue look empty that waits at max_ack_pending', async () => {
+    const { connection, send } = await open('full', { max_ack_pending: 2 })
+    await send(['{', '{', '1'])
+    const warned = gate()
+    const onWarning = ({ message }: Error) => message.includes('max_ack_pending of 2') && warned.open()
+    const broker = jetStream(connection, { stream: 'full', consumer: 'worker' })
+    const source = brokerSource('full', broker, { ...untilEmpty, leaseMs: LONG_LEASE_MS, onWarning })
+    const working = consume(source, () => {})
+    expect(await Promise.race([working, warned.promise])).toBeUndefined()
+    await (await clients.jetstreamManager(connection)).consumers.update('full', 'worker', { max_ack_pending: 3 })
+    expect(await working).toMatchObject({ acked: 1 })
+  })
+})
+
+it('has one subscription from the start to the stop', async () => {
+  const { broker, connection, send } = await open('leaves')
+  await send(numbers(3))
+  const subscribe = vi.spyOn(connection, 'subscribe')
+  await consume(brokerSource('leaves', broker, untilEmpty), () => {})
+  await until('the subscriptions have ended', () => subscribe.mock.results.every(({ value }) => value.isClosed()))
+  expect(subscribe).toHaveBeenCalledOnce()
 })

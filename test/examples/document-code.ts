@@ -1,11 +1,14 @@
 /** The TypeScript in the documents: each block is a whole program. */
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll } from 'vitest'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+/** Only the system tests install these clients. */
+const NEEDS_BROKER = /from '(amqplib|@aws-sdk\/|@nats-io\/)/
 
 export interface Program {
   /** Its document and its number there, such as `failures-2`. */
@@ -17,15 +20,28 @@ export interface Program {
   readonly file: URL
 }
 
-/** Writes the programs of these documents to a new folder. Removes it after the tests. */
-export function writePrograms(documents: readonly string[]): { folder: string; programs: Program[] } {
-  const folder = mkdtempSync(join(tmpdir(), 'millrace-documents-'))
-  afterAll(() => rmSync(folder, { recursive: true, force: true }))
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
+/**
+ * Writes the programs of these documents to a new folder. Removes it after the tests.
+ *
+ * @param withBrokers Takes the programs that need the client of a broker, instead of the others.
+ */
+export function writePrograms(
+  documents: readonly string[],
+  { withBrokers = false } = {},
+): { folder: string; programs: Program[] } {
+  const parent = mkdtempSync(join(tmpdir(), 'millrace-documents-'))
+  afterAll(() => rmSync(parent, { recursive: true, force: true }))
+  symlinkSync(join(ROOT, 'node_modules'), join(parent, 'node_modules'), 'junction')
+  const folder = withBrokers ? join(parent, 'brokers') : parent
+  if (withBrokers) {
+    mkdirSync(folder)
+    symlinkSync(join(ROOT, 'test/broker/clients/node_modules'), join(folder, 'node_modules'), 'junction')
+  }
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(compilerSettings()))
   const programs = documents.flatMap((document) =>
-    blocksOf(readFileSync(join(ROOT, document), 'utf8'), 'ts').map((code, index) => {
+    blocksOf(readFileSync(join(ROOT, document), 'utf8'), 'ts').flatMap((code, index) => {
+      if (NEEDS_BROKER.test(code) !== withBrokers) return []
       const name = `${basename(document, '.md')}-${index + 1}`
       writeFileSync(join(folder, `${name}.ts`), code)
       return { name, code, output: outputOf(code), file: pathToFileURL(join(folder, `${name}.ts`)) }

@@ -7,6 +7,17 @@ import { DEFAULT_SETTINGS, MAX_PRIORITY } from '../../../contract/settings.js'
 import { IN_CALLERS_TRANSACTION } from './fragments.js'
 import { LAST_WAITER } from './waking.js'
 
+/**
+ * Removes the `enqueue` of revision 2, beside which each call would be ambiguous. A view or a function of the user may depend on it,
+ * and then goes on calling it under another name.
+ */
+export const OLD_ENQUEUE = `
+BEGIN
+  DROP FUNCTION IF EXISTS enqueue(text, jsonb, text, float8, int, text, boolean);
+EXCEPTION WHEN dependent_objects_still_exist THEN
+  ALTER FUNCTION enqueue(text, jsonb, text, float8, int, text, boolean) RENAME TO enqueue_of_revision_2;
+END;`
+
 export const ENQUEUE_FUNCTIONS = `
 CREATE OR REPLACE FUNCTION check_argument(is_valid boolean, field text, expected text, given text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN
   IF is_valid THEN RETURN; END IF;
@@ -19,7 +30,8 @@ CREATE OR REPLACE FUNCTION check_name(field text, given text, reserved text[]) R
 END $$;
 
 CREATE OR REPLACE FUNCTION enqueue(queue text, payload jsonb, id text DEFAULT NULL, delay_ms float8 DEFAULT NULL,
-  priority int DEFAULT NULL, key text DEFAULT NULL, notify boolean DEFAULT NULL) RETURNS text LANGUAGE plpgsql ${IN_CALLERS_TRANSACTION} AS $$
+  priority int DEFAULT NULL, key text DEFAULT NULL, notify boolean DEFAULT NULL,
+  if_exists text DEFAULT NULL, max_delay_ms float8 DEFAULT NULL) RETURNS text LANGUAGE plpgsql ${IN_CALLERS_TRANSACTION} AS $$
 DECLARE
   stored_name text := replace(queue, chr(92), repeat(chr(92), 2));
   stored json := (SELECT settings FROM queues WHERE name = stored_name);
@@ -31,6 +43,8 @@ BEGIN
   IF key IS NOT NULL THEN PERFORM check_name('key', key, '{}'); END IF;
   PERFORM check_argument(payload IS NOT NULL, 'payload', 'a JSON value', NULL),
     check_argument(abs(delay_ms) < 'Infinity', 'delay_ms', 'a finite number', delay_ms::text),
+    check_argument(coalesce(max_delay_ms >= 0 AND max_delay_ms < 'Infinity', true), 'max_delay_ms', 'a finite number from 0', max_delay_ms::text),
+    check_argument(coalesce(if_exists IN ('keep', 'replace', 'again'), true), 'if_exists', 'keep, replace or again', if_exists),
     check_argument(priority BETWEEN 0 AND ${MAX_PRIORITY}, 'priority', 'from 0 to ${MAX_PRIORITY}', priority::text),
     check_argument(coalesce(stored->>'codec', 'json') = 'json', 'the codec of the queue', 'json', stored->>'codec'),
     check_argument(length(bytes) <= max_bytes, 'the size of the payload', format('within maxPayloadBytes (%s)', max_bytes), length(bytes)::text);
@@ -43,7 +57,7 @@ BEGIN
     notice := notice_of(stored_name, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]));
   END IF;
   message := json_strip_nulls(json_build_object('id', id, 'priority', priority, 'delayMs', delay_ms, 'key', key,
-    'bytes', json_build_object('base64', ARRAY[encode(bytes, 'base64')])));
+    'ifExists', if_exists, 'maxDelayMs', max_delay_ms, 'bytes', json_build_object('base64', ARRAY[encode(bytes, 'base64')])));
   PERFORM enqueue_within(stored_name, format('{"messages":[%s],"proposed":{"codec":"json"}}', message), 'null', notice);
   RETURN id;
 END $$;`

@@ -20,7 +20,7 @@
 import { BOUND_COLUMNS, BOUND_FUNCTIONS } from './bounds.js'
 import { CHANGE_FUNCTIONS } from './changes.js'
 import { CLEAN_UP_FUNCTIONS } from './clean-up.js'
-import { ENQUEUE_FUNCTIONS } from './enqueue.js'
+import { ENQUEUE_FUNCTIONS, OLD_ENQUEUE } from './enqueue.js'
 import { GRANT_VARIABLES, PASS_ON_GRANTS, REMEMBER_GRANTS } from './grants.js'
 import { INBOX_FUNCTIONS } from './inbox.js'
 import { LOAD_FUNCTIONS } from './load.js'
@@ -39,7 +39,11 @@ export const FORMAT = 1
  * The changes of the tables. Each revision runs once, beside running workers, so it only adds. Never change a revision after its
  * release. A release that changes only functions appends an empty revision.
  */
-export const REVISIONS: readonly string[] = [TABLES, `${WAITERS}\n${KEY_ROOM}\n${BOUND_COLUMNS}`, ESCAPED_INDEX]
+export const REVISIONS: readonly string[] = [
+  TABLES,
+  `${WAITERS}\n${KEY_ROOM}\n${BOUND_COLUMNS}`,
+  `${ESCAPED_INDEX}\n${OLD_ENQUEUE}`,
+]
 
 /** Each migration replaces all functions. So they must still take the calls and the inbox entries of earlier releases. */
 function functionsOf(name: string): string {

@@ -40,6 +40,35 @@ it('takes an id, a delay, a priority and a key, and drops a duplicate', async ()
   expect([row.id, delivery.id, delivery.key, delivery.payload]).toEqual(['a\\b', 'a\\b', 'k', null])
 })
 
+it('with if_exists, the last change of a row wins, and max_delay_ms bounds its delay', async () => {
+  const change = (value, delays = '') =>
+    server.query(`SELECT millrace.enqueue('changes', '${value}', id => 'row', if_exists => 'again' ${delays})`)
+  const queue = open('changes')
+  await Promise.all([change(1), change(1)])
+  await change(2)
+  const claimed = await queue.receive()
+  await change(3)
+  await claimed.ack()
+  expect([claimed.payload, await queue.take()]).toEqual([2, 3])
+  await change(4, ', delay_ms => 6e5')
+  await expectStats(queue, { ready: 0, delayed: 1 })
+  await change(5, ', delay_ms => 6e5, max_delay_ms => 1')
+  expect(await queue.take()).toBe(5)
+})
+
+it.each(['SELECT 1', "CREATE VIEW old.uses AS SELECT old.enqueue('q', '1')"])(
+  'a migration replaces the function of revision 2, after %s',
+  async (use) => {
+    await server.query(`DROP SCHEMA IF EXISTS old CASCADE; ${postgresSchema('old')};
+      DROP FUNCTION old.enqueue; UPDATE old.format SET revision = 2;
+      CREATE FUNCTION old.enqueue(queue text, payload jsonb, id text DEFAULT NULL, delay_ms float8 DEFAULT NULL,
+        priority int DEFAULT NULL, key text DEFAULT NULL, notify boolean DEFAULT NULL) RETURNS text LANGUAGE sql AS 'SELECT id';
+      ${use}; ${postgresSchema('old')}`)
+    await server.query(`SELECT old.enqueue('q', '1', 'a'), old.enqueue('q', '2', 'a', if_exists => 'replace')`)
+    expect(await server.query('SELECT FROM old.inbox')).toHaveLength(2)
+  },
+)
+
 it('makes a dead letter of each message whose key is full', async () => {
   const queue = open('keyed', { perKey: { maxLength: 2 } })
   await queue.enqueue(0, { key: 'a\\', delayMs: 600_000 })
@@ -55,6 +84,8 @@ it.each([
   [`'q', '1', id => '@step/1'`, /id must .* not begin with @step/],
   [`'q', '1', key => ''`, /key must be/],
   [`'q', '1', delay_ms => 'NaN'`, /delay_ms must be a finite number/],
+  [`'q', '1', max_delay_ms => -1`, /max_delay_ms must be a finite number from 0/],
+  [`'q', '1', if_exists => 'yes'`, /if_exists must be keep, replace or again/],
   [`'q', '1', priority => -1`, /priority must be from 0 to 65535/],
   [`'q', to_jsonb(repeat('x', 1048575))`, /maxPayloadBytes \(1048576\)/],
 ])('refuses enqueue(%s)', async (values, message) => {

@@ -32,6 +32,13 @@ export interface NewMessage {
   readonly priority: number
   /** With 0 it is ready at once. */
   readonly delayMs: number
+  /**
+   * As `EnqueueOptions.maxDelayMs`. If the message replaces one that no consumer has had, it keeps the `enqueuedAt` of that one.
+   * Only a backend with `features.maxDelays` gets it.
+   */
+  readonly maxDelayMs?: number
+  /** A message without a delay takes the position of one that has arrived so much earlier. A driver may ignore it. */
+  readonly headStartMs?: number
   readonly key?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly ttlMs?: number

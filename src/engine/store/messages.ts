@@ -60,7 +60,7 @@ function likelyCodec<T>(payload: T): Codec<T> {
 
 type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'key' | 'headers' | 'ttlMs'
 type KnownEntry = AllFields<Entry<unknown>, Passed | 'payload' | 'signal'>
-type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'whenExpired' | 'isCopy'>
+type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'maxDelayMs' | 'headStartMs' | 'whenExpired' | 'isCopy'>
 
 export function checkSize<T>({ options, settings }: OpenQueue<T>, encoded: Uint8Array): void {
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes

@@ -131,7 +131,7 @@ export function byQueue(carried: readonly CarriedMessage[]): Map<string, NewMess
 
 type Kept = 'id' | 'priority' | 'bytes' | 'key' | 'headers' | 'ttlMs' | 'whenExpired'
 /** The enqueue acts on these, and does not store them. */
-type Used = 'delayMs' | 'ifExists' | 'isCopy'
+type Used = 'delayMs' | 'maxDelayMs' | 'headStartMs' | 'ifExists' | 'isCopy'
 
 /** A message as it arrives, before it has a place. */
 export function newMessage(source: AllFields<NewMessage, Kept | Used>, now: number): Message {
@@ -159,6 +159,11 @@ export function newMessage(source: AllFields<NewMessage, Kept | Used>, now: numb
     claim: undefined,
     ending: undefined,
   }
+}
+
+/** With `maxDelayMs`, a message carries on the wait of one that it replaces before any consumer has had it. */
+export function carriesOnWait({ maxDelayMs }: NewMessage, replaced: Message | undefined): replaced is Message {
+  return maxDelayMs !== undefined && replaced?.deliveryCount === 0 && !replaced.ending
 }
 
 /** When a ready message expires. The first claim ends a time to live, but not the timeout of a request. */

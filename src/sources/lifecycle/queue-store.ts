@@ -33,6 +33,7 @@ import { keepFinished } from './history.js'
 import { moveInKeyQueue, type Role, rearrangeKeyQueues, roleOf } from './key-queues.js'
 import {
   type ClaimRecord,
+  carriesOnWait,
   cutReason,
   type Ending,
   type EndState,
@@ -115,9 +116,13 @@ export abstract class QueueStore extends QueueStorage {
   /** Stores a new message. `replaced` is the message or outcome that had its id. */
   add(source: NewMessage, replaced?: Message): void {
     if (replaced) this.forget(replaced)
-    const message = newMessage(source, this.now)
-    if (isFollowUp(source)) this.#holdBack(message, source.delayMs)
-    else this.#place(message, source.delayMs)
+    const message = newMessage(source, carriesOnWait(source, replaced) ? replaced.enqueuedAt : this.now)
+    const leftMs = message.enqueuedAt + (source.maxDelayMs ?? NEVER) - this.now
+    const delayMs = Math.min(source.delayMs, leftMs)
+    // An overdue message keeps its position, or a backlog could hold it up for ever. But a time to live counts from the arrival.
+    const headStartMs = message.ttlMs ? 0 : (source.headStartMs ?? Math.max(0, Math.floor(-leftMs)))
+    if (isFollowUp(source)) this.#holdBack(message, delayMs)
+    else this.#place(message, delayMs, headStartMs)
     countMessage(this.counters, message, 1)
     this.insert(message)
     this.#updateKeyQueue(message)
@@ -241,7 +246,7 @@ export abstract class QueueStore extends QueueStorage {
   }
 
   /** Gives a message the position of one that arrives now, or at the end of the delay. */
-  #place(message: Message, delayMs: number): void {
+  #place(message: Message, delayMs: number, headStartMs = 0): void {
     const { counters } = this
     counters.arrivals += 1
     message.arrival = counters.arrivals
@@ -254,7 +259,7 @@ export abstract class QueueStore extends QueueStorage {
     } else {
       // A clock that was set back must not let new messages overtake old ones.
       counters.latestArrivalAt = Math.max(counters.latestArrivalAt, this.now)
-      message.arrivedAt = counters.latestArrivalAt
+      message.arrivedAt = counters.latestArrivalAt - headStartMs
       this.#makeReady(message)
       this.changes.isReady = true
       this.#updateNextDueAt(message.dueAt)

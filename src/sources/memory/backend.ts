@@ -29,6 +29,7 @@ const FEATURES: DriverFeatures = {
   topics: true,
   ephemeral: true,
   followUps: true,
+  maxDelays: true,
   storageLimits: true,
   history: true,
   cursors: true,

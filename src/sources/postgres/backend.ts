@@ -59,6 +59,7 @@ const FEATURES: DriverFeatures = {
   topics: true,
   ephemeral: false,
   followUps: true,
+  maxDelays: true,
   storageLimits: true,
   history: true,
   cursors: true,

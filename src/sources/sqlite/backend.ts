@@ -103,6 +103,7 @@ function featuresOf(target: Target): DriverFeatures {
     topics: true,
     ephemeral: false,
     followUps: true,
+    maxDelays: true,
     storageLimits: true,
     upgradesOnUse: true,
     history: true,

@@ -5,9 +5,10 @@
  * terms of the queue are unchanged. It then adds to the counters, gives the rows their numbers and times, and updates the key queues.
  */
 import { hasKeyQueues, limitsDeadLetters } from '../../../contract/checks.js'
+import type { NewMessage } from '../../../contract/driver.js'
 import type { HistoryStore } from '../../lifecycle/history.js'
 import { NO_KEY, type Role, roleOf } from '../../lifecycle/key-queues.js'
-import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
+import { type ClaimRecord, carriesOnWait, FOLLOW_UP_DUE_AT, type Message } from '../../lifecycle/message.js'
 import { maxKeyLengthOf } from '../../lifecycle/room.js'
 import { FAR_MS } from '../hints.js'
 import { append, type CopyHost, endsClaim, QueueCopy } from './queue-copy.js'
@@ -107,6 +108,12 @@ export class QuickCopy extends QueueCopy {
 
   remove(): void {
     this.#lookFurther(undefined)
+  }
+
+  override add(source: NewMessage, replaced?: Message): void {
+    // The rest of a wait depends on the time of the server.
+    if (carriesOnWait(source, replaced)) this.#lookFurther(undefined)
+    super.add(source, replaced)
   }
 
   override restore(message: Message): void {

@@ -105,6 +105,8 @@ type Sent =
   | 'bytes'
   | 'priority'
   | 'delayMs'
+  | 'maxDelayMs'
+  | 'headStartMs'
   | 'key'
   | 'headers'
   | 'ttlMs'
@@ -114,10 +116,11 @@ type Sent =
 
 /** A message for the script. */
 export function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object {
-  const { bytes, key: _, headers, delayMs, ttlMs, ...others } = message
+  const { bytes, key: _, headers, delayMs, maxDelayMs, ttlMs, ...others } = message
   return Object.assign(others, {
     payload: attach(bytes),
     delayMs: delayMs > 0 ? whole(delayMs) : undefined,
+    maxDelayMs: maxDelayMs && whole(maxDelayMs),
     ttlMs: ttlMs ? whole(ttlMs) : undefined,
     meta: metaOf(message),
     headerSize: headers && sizeOf(message) - bytes.byteLength,

@@ -147,6 +147,17 @@ local function reject_copy(queue, message, limit)
   QueueStore.dead_letter(queue, message, 'the queue had no room for it within ' .. limit, 0)
 end
 
+-- With `maxDelayMs`, a message carries on the wait of one that it replaces. Once it is overdue, it keeps its position.
+local function add(queue, source, replaced)
+  local message, delayMs, headStartMs = Message.new_message(source), source.delayMs or 0, source.headStartMs
+  if source.maxDelayMs then
+    if replaced and replaced.kind == LIVE and replaced.deliveries == 0 then message.enqueuedAt = replaced.enqueuedAt end
+    local leftMs = source.maxDelayMs - (now - message.enqueuedAt)
+    delayMs, headStartMs = math.min(delayMs, leftMs), headStartMs or math.max(0, -leftMs)
+  end
+  QueueStore.add(queue, message, delayMs, replaced, source.isFollowUp, headStartMs)
+end
+
 -- Stores a batch in order, as its statuses say. With `exceededLimit` it rejects each message. Returns the reply.
 local function store_all(queue, batch, statuses, oldest, exceededLimit)
   if QueueStore.has(queue, IS_IDLE) then Transient.end_idle(queue) end
@@ -159,7 +170,7 @@ local function store_all(queue, batch, statuses, oldest, exceededLimit)
       if present and present.kind == DEAD then QueueStore.count(queue, 'purged') end
       if present and present.kind >= DONE then outcomes[#outcomes + 1] = present end
       if source.isFollowUp then FollowUps.plan_check(queue) end
-      QueueStore.add(queue, Message.new_message(source), source.delayMs or 0, present, source.isFollowUp)
+      add(queue, source, present)
     end
     isUsual = isUsual and status == 'enqueued'
   end

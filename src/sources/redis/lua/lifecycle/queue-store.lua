@@ -199,11 +199,12 @@ end
 
 -- Moves a message behind all others of its priority, now or after a delay. Equal delays keep the order. Only the
 -- arrival of a follow-up has the end of its delay, because time does not make it ready.
-function QueueStore.arrive(queue, message, delayMs, isFollowUp)
+function QueueStore.arrive(queue, message, delayMs, isFollowUp, headStartMs)
   local arrivedAt = math.max(now, queue[LAST_ARRIVAL] + ARRIVAL_STEP)
   queue[LAST_ARRIVAL] = arrivedAt
   -- A clock that was set back must not make delays longer.
-  if delayMs > 0 then arrivedAt = math.min(nowRoundedUp + delayMs + math.min(arrivedAt - now, 1000), NEVER) end
+  if delayMs > 0 then arrivedAt = math.min(nowRoundedUp + delayMs + math.min(arrivedAt - now, 1000), NEVER)
+  elseif headStartMs and not message.more.ttl then arrivedAt = arrivedAt - headStartMs end
   message.leftArrival, message.arrival = message.arrival, pack_struct(ARRIVAL_LAYOUT, arrivedAt)
   QueueStore.write(queue, message)
   if isFollowUp then return QueueStore.restore_later(queue, message, FOLLOW_UP_DUE_AT) end
@@ -212,7 +213,7 @@ function QueueStore.arrive(queue, message, delayMs, isFollowUp)
 end
 
 -- Stores a new message. `replaced` is the waiting message, the dead letter or the outcome that had its id, if there is one.
-function QueueStore.add(queue, message, delayMs, replaced, isFollowUp)
+function QueueStore.add(queue, message, delayMs, replaced, isFollowUp, headStartMs)
   if replaced and replaced.kind == DEAD then call('ZREM', queue[DEAD_KEY], replaced.id) end
   if replaced and replaced.kind == LIVE then
     QueueStore.detach(queue, replaced)
@@ -220,7 +221,7 @@ function QueueStore.add(queue, message, delayMs, replaced, isFollowUp)
     queue[BYTES] = queue[BYTES] - replaced.size
   end
   queue[BYTES] = queue[BYTES] + message.size
-  QueueStore.arrive(queue, message, delayMs, isFollowUp)
+  QueueStore.arrive(queue, message, delayMs, isFollowUp, headStartMs)
 end
 
 -- Deletes the record of a detached message. If it is a request, its requester gets a hint, with the result if that is short.

@@ -1,8 +1,8 @@
 /**
  * The part of a worker that offers places to queued runs. The store decides which ticket is next: see `turns.ts`.
  *
- * A worker offers only as many places as it has room for. Otherwise the backlog of one key would move from the tickets, where keys
- * take turns, to the activations, where they do not.
+ * A worker offers only as many places as it has room for. Otherwise a whole backlog would begin at once. While runs wait for its
+ * lanes, the worker looks at one ticket for each of their turns, so that a queued run of another key gets its turn among them.
  */
 import { abortable } from 'abort-controller-x'
 import { sleep, waitAtMost } from '../contract/clock.js'
@@ -26,17 +26,21 @@ const MAX_OPEN_OFFERS = 4
 /** Each offer that lapses counts as an attempt. A ticket begins anew long before it would become a dead letter. */
 const MAX_LAPSES = 100
 const RETRY_MS = 1_000
+/** How often a stopping worker looks whether an activation is still at work on its offer. */
+const WITHDRAW_POLL_MS = 20
 const MAX_CHECK_MS = 3_600_000
 /** A record may have a megabyte. */
 const PLACES_PER_PAGE = 25
 
 export class Admission implements Member {
   readonly #stopping = new AbortController()
-  /** Ends the storing of an offer. It goes on during a stop, because the place would otherwise stay taken for a lease. */
+  /** Ends the storing and the withdrawal of an offer. Both go on during a stop, because the place would otherwise stay taken for a lease. */
   readonly #calls = new AbortController()
   readonly #offers = new Set<Promise<unknown>>()
   readonly #watch: OutcomeWatch<unknown>
   readonly #ended: Promise<unknown>
+  /** The turn of the lanes in which the worker has last put a ticket back. */
+  #refusedInTurn = -1
 
   constructor(
     readonly host: Host,
@@ -87,8 +91,7 @@ export class Admission implements Member {
   async #offerNext(): Promise<void> {
     const { records, turns } = this.host
     const { signal } = this.#stopping
-    while (this.#offers.size >= Math.min(MAX_OPEN_OFFERS, this.lanes.spare))
-      await abortable(signal, Promise.race([this.lanes.whenChanged(), ...this.#offers]))
+    while (!this.#wantsTicket) await abortable(signal, Promise.race([this.lanes.whenChanged(), ...this.#offers]))
     const delivery = await receiveOne(turns.queue, { signal, take: false, leavesProcess: true })
     if (!delivery) return
     const { id, bytes, priority, key, token, fence, leaseMs } = delivery.held.claim
@@ -99,13 +102,42 @@ export class Admission implements Member {
     }
     // From here on, a renewal or a release by this worker could take the place away from a run that has begun.
     delivery.held.handOver()
-    const message = offerMessage(delivery.payload as string, { ticket: id, token }, fence)
+    const { spare, waiting, options } = this.lanes
+    if (spare <= 0 && !waiting.admits({ key, priority: priority - 1 }, options.concurrency)) {
+      this.#refusedInTurn = waiting.turns
+      return turns.release(id, token, this.#calls.signal)
+    }
+    const run = delivery.payload as string
+    const message = offerMessage(run, { ticket: id, token }, fence)
     const offer: Promise<unknown> = records
       .insert(message, { signal: this.#calls.signal })
       .then(() => outcomeOf(this.#watch, message.id, { signal, timeoutMs: leaseMs }))
+      .catch((error) => (signal.aborted ? this.#withdraw(run, message.id, id, token) : Promise.reject(error)))
       .catch((error) => this.#warn(error))
       .finally(() => this.#offers.delete(offer))
     this.#offers.add(offer)
+  }
+
+  get #wantsTicket(): boolean {
+    const { spare, waiting } = this.lanes
+    if (spare > 0) return this.#offers.size < Math.min(MAX_OPEN_OFFERS, spare)
+    return this.#offers.size === 0 && waiting.size > 0 && waiting.turns !== this.#refusedInTurn
+  }
+
+  /** Takes an open offer back at a stop. Its ticket would otherwise stay claimed for a lease, although no worker may run. */
+  async #withdraw(run: string, offer: string, ticket: string, token: string): Promise<void> {
+    const { records, turns } = this.host
+    const { signal } = this.#calls
+    for (;;) {
+      const { state } = await records.queue.request((driver) => driver.explain(offer), { signal })
+      if (state === 'unknown') break
+      if (state === 'claimed') await sleep(records.queue.clock, WITHDRAW_POLL_MS, { signal })
+      else if ((await records.queue.request((driver, call) => driver.cancel(offer, call), { signal })) !== 'cancelling')
+        break
+    }
+    // Without the offer no activation can give the run this place, so the record has the last word.
+    const [record] = await records.read<RunRecord>([run], signal)
+    if (record?.turn?.ticket !== ticket || !record.turn.hasPlace) await turns.release(ticket, token, signal)
   }
 
   /** A worker of version 0.4.0 ends a run without freeing its place. Fulfils with whether a place may have been left so. */

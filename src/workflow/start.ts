@@ -15,7 +15,15 @@ import { updateEntry } from './listing/run-index.js'
 import { readRecord } from './reading/read-record.js'
 import type { Host } from './stored/host.js'
 import { runId } from './stored/limits.js'
-import { againMessage, firstRecord, hasBegun, messageForRun, type RunRecord, recordPriority } from './stored/record.js'
+import {
+  againMessage,
+  firstRecord,
+  hasBegun,
+  latestGeneration,
+  messageForRun,
+  type RunRecord,
+  recordPriority,
+} from './stored/record.js'
 import { ticketMessage } from './turns.js'
 import { storeValue } from './values.js'
 
@@ -30,11 +38,15 @@ export interface StartOptions {
   readonly priority?: number
   /** Milliseconds until the run may begin. Default 0. */
   readonly delayMs?: number
+  /** Bounds the delay of starts that replace each other by `ifExists: 'again'`. It counts from the first of them. Default: no bound. */
+  readonly maxDelayMs?: number
   /**
    * Decides between this run and one that has its id. Default `'keep'`: the old one stays.
    *
    * With `'again'` the new run replaces one that has not begun, with its own input and delay, which debounces. It follows one that
    * is open, and deletes one that has ended. So the last input is always handled, and never beside an earlier one.
+   *
+   * A later `cancel` ends both runs. A later value goes to the new run, unless the open run takes it.
    */
   readonly ifExists?: 'keep' | 'again'
 }
@@ -58,6 +70,7 @@ export const START_RULES = {
   key,
   priority,
   delayMs,
+  maxDelayMs: duration(0),
   ifExists: oneOf('keep', 'again'),
 } satisfies Rules<StartOptions>
 
@@ -77,7 +90,8 @@ export async function startRun(host: Host, input: unknown, options: StartOptions
     }
     if (status === 'enqueued' || options.ifExists !== 'again') return status
     const present = await readRecord(records, id)
-    const [again] = await records.store(passed([againMessage(id, given)]))
+    const generation = present && latestGeneration(present) + 1
+    const [again] = await records.store(passed([againMessage(id, { ...given, generation })]))
     return again === 'replaced' || (present && !hasBegun(present)) ? 'replaced' : 'enqueued'
   }
   for (;;) {

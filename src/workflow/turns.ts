@@ -9,7 +9,7 @@
  * places, and `runs/places.ts` takes and leaves them.
  */
 import type { NewMessage, Rate, SharedSettings } from '../contract/driver.js'
-import { UnsupportedError } from '../contract/errors.js'
+import { describeValue, InvalidOptionError, UnsupportedError } from '../contract/errors.js'
 import { RUN, TURNS, WORKFLOW } from '../contract/names.js'
 import { integer, options, type Rules } from '../contract/options.js'
 import { orNull, queueRules } from '../contract/rules.js'
@@ -60,6 +60,8 @@ export interface Offer {
 }
 
 export const PLACE_LEASE_MS = MAX_RECORD_DELAY_MS
+/** Puts a run that has stepped aside before the new runs of its key. A better priority would also put it before all other keys. */
+export const HEAD_START_MS = 365 * 86_400_000
 
 /** Tells the workers that were started before a workflow got its first limit. It goes from worker to worker. */
 export const NOTICE = `${RUN}notice`
@@ -139,6 +141,7 @@ export class Turns {
     const { records } = this
     await records.queue.ready()
     const wasMarked = isMarked(records.queue.settings)
+    await this.#refuseForeignQueue()
     // Keys always take turns, so `null` only lifts their limit.
     const ofKeys = perKey !== undefined && { perKey: perKey ?? { concurrency: null } }
     await this.queue.configure({ ...ofKeys, ...(rate !== undefined && { rate }), ...limitsOf(limits) })
@@ -151,6 +154,12 @@ export class Turns {
     const renewals = [{ id: ticket, token, leaseMs: PLACE_LEASE_MS }]
     const [result] = await callWhileHeld(this.queue, (driver) => driver.renew(renewals), context)
     return result?.state === 'renewed'
+  }
+
+  /** Puts an offered ticket back into its position. Call it only if no run can take the offer any more. */
+  async release(ticket: string, token: string, signal: AbortSignal): Promise<void> {
+    const commands = [{ kind: 'release', id: ticket, token, delivered: false }] as const
+    await this.queue.request((driver, request) => driver.settle(commands, request), { signal })
   }
 
   /** Deletes a ticket in any state. A repeat does no harm, because no run uses the id of a ticket twice. */
@@ -166,10 +175,27 @@ export class Turns {
 
   async #open(signal: AbortSignal): Promise<void> {
     const { queue } = this.records
-    await Promise.all([queue.ready(signal), this.queue.ready(signal)])
+    await queue.ready(signal)
+    await this.#refuseForeignQueue(signal)
+    await this.queue.ready(signal)
     const limits: MarkedLimits = { ...(queue.settings as SharedSettings).limits, hasTurns: true }
     if (!isMarked(queue.settings)) await queue.request((driver) => driver.configure({ limits }), { signal })
     this.#isOpen = true
+  }
+
+  /** The name was free until version 0.5.0. A worker would take the messages of such a queue for tickets, and delete them. */
+  async #refuseForeignQueue(signal?: AbortSignal): Promise<void> {
+    if (isMarked(this.records.queue.settings)) return
+    const { queue } = this
+    const { enqueuedTotal } = await queue.request((driver) => driver.stats(), { signal })
+    if (enqueuedTotal === 0) return
+    const { retention, perKey } = await queue.request((driver) => driver.settings({}), { signal })
+    if (!perKey || retention.maxOutcomes > 0)
+      throw new InvalidOptionError(
+        'workflow name',
+        this.records.name.slice(WORKFLOW.length),
+        `a name whose turns can use the queue ${describeValue(queue.name)}, which has other messages`,
+      )
   }
 }
 
@@ -177,20 +203,21 @@ export function turnsQueueOf(workflowQueue: string): string {
   return TURNS + workflowQueue.slice(WORKFLOW.length)
 }
 
-/** The priority 0 is for the runs that have had a place before, so the other priorities move by one. */
+/** The priority 0 is for a place that is passed on, so the other priorities move by one. */
 export function ticketMessage(run: string, { turn, key, priority = 0 }: RunRecord, delayMs = 0): NewMessage {
   return {
     id: turn?.ticket as string,
     bytes: Buffer.from(JSON.stringify(run)),
-    priority: turn?.isUnderWay ? 0 : Math.min(priority + 1, MAX_PRIORITY),
+    priority: Math.min(priority + 1, MAX_PRIORITY),
     delayMs,
+    ...(turn?.isUnderWay && { headStartMs: HEAD_START_MS }),
     ...(key !== undefined && { key }),
   }
 }
 
 /** The ticket of a run to which another run passes its place. */
 export function passedPlaceMessage(run: string, record: RunRecord): NewMessage {
-  return { ...ticketMessage(run, record), priority: 0 }
+  return { ...ticketMessage(run, record), priority: 0, headStartMs: 0 }
 }
 
 /** Each claim has an offer of its own. Otherwise the store would take a new offer for a duplicate of one that has lapsed. */

@@ -4,41 +4,65 @@
  *   the run has not begun   it gets the new input and options, and keeps the values that it has received
  *   the run is open         the start waits as the message `NEXT`, and a later start replaces it
  *   the run has ended       it is deleted, and the new run takes its id
+ *
+ * Starts and cancels overtake values, and a run may be open long after the next start. So the starts of an id have numbers, their
+ * *generations*, and each value and cancel names the last start that its sender has seen. No run takes a value of an earlier run.
+ * An open run may take a value of a later one, because it may need that value to end. Otherwise the later run inherits the value.
  */
 import type { Delivery } from '../../contract/delivery.js'
 import type { CarriedMessage } from '../../contract/driver.js'
 import type { Activation } from '../activation/activation.js'
 import { deleteRun } from '../activation/cleanup.js'
 import type { Records } from '../records.js'
-import { AGAIN, againMessage, hasBegun, messageForRun, NEXT, type RunRecord } from '../stored/record.js'
+import {
+  AGAIN,
+  againMessage,
+  generationAfter,
+  generationOfCancel,
+  hasBegun,
+  isForLaterRun,
+  messageForRun,
+  NEXT,
+  type RunRecord,
+} from '../stored/record.js'
 import { leavePlace, RECHECK_MS } from './places.js'
 
 export function isStartAgain(id: string): boolean {
   return id.startsWith(AGAIN) || id.startsWith(NEXT)
 }
 
-export function onStartAgain(activation: Activation, delivery: Delivery<unknown>): void {
-  const { record, editor } = activation
-  const first = firstRecordIn(delivery)
+export async function onStartAgain(activation: Activation, delivery: Delivery<unknown>): Promise<void> {
+  const { record, editor, run, now } = activation
   if (hasBegun(record)) {
+    const [waiting] = record.hasNext ? await activation.read<RunRecord>([NEXT + run]) : []
     editor.setHasNext(true)
     // A worker of version 0.4.0 ends the run without a look at `hasNext`. So the message also comes by itself.
-    carryNext(activation, first, RECHECK_MS)
-  } else {
-    leavePlace(activation)
-    editor.replaceStart(first)
+    return carryNext(activation, firstRecordIn(delivery, record, waiting), RECHECK_MS)
   }
+  const first = firstRecordIn(delivery, record, record)
+  // An overdue run keeps its ticket. Otherwise each start would put it behind the backlog again.
+  const isOverdue = Number(first.latestBeginAt) <= now && Number(record.latestBeginAt) <= now
+  if (isOverdue && first.key === record.key && first.priority === record.priority)
+    return editor.replaceStart({ ...first, turn: record.turn })
+  leavePlace(activation)
+  editor.replaceStart(first)
 }
 
 /** Fulfils with the messages that replace an ended run. */
 export async function replaceEndedRun(activation: Activation, delivery: Delivery<unknown>): Promise<CarriedMessage[]> {
+  const { record, host } = activation
   if (delivery.id.startsWith(AGAIN)) await dropNext(activation)
-  return [...(await deleteRun(activation)), newRun(activation.host.records, delivery)]
+  const inherited = [...(await activation.history()).unread.values()]
+    .filter((value) => isForLaterRun(record, value))
+    .map(({ id, name, kind, generation, isOnlyForIt }) => ({ id, name, kind, generation, isOnlyForIt }))
+  const first = { ...firstRecordIn(delivery, record), firstGeneration: (record.generation ?? 0) + 1, inherited }
+  const cleanups = await deleteRun(activation, new Set(inherited.map(({ id }) => id)))
+  return [...cleanups, newRun(host.records, delivery, first)]
 }
 
-export function newRun(records: Records, delivery: Delivery<unknown>): CarriedMessage {
+export function newRun(records: Records, delivery: Delivery<unknown>, first = firstRecordIn(delivery)): CarriedMessage {
   const { key: run = '' } = delivery
-  return { queue: records.name, message: { ...messageForRun(run, run, firstRecordIn(delivery)), ifExists: 'replace' } }
+  return { queue: records.name, message: { ...messageForRun(run, run, first), ifExists: 'replace' } }
 }
 
 /** Call it when the run has ended. */
@@ -47,7 +71,12 @@ export async function wakeNext(activation: Activation): Promise<void> {
   if (first) carryNext(activation, first, 0)
 }
 
-export async function dropNext({ record, editor, host, run, context }: Activation): Promise<void> {
+export async function cancelLaterStarts(activation: Activation, cancelId: string): Promise<void> {
+  await dropNext(activation)
+  activation.editor.endGeneration(generationOfCancel(cancelId))
+}
+
+async function dropNext({ record, editor, host, run, context }: Activation): Promise<void> {
   if (!record.hasNext) return
   await host.records.deleteAll([NEXT + run], context)
   editor.setHasNext(false)
@@ -59,12 +88,20 @@ function carryNext(activation: Activation, first: RunRecord, delayMs: number): v
   activation.carry({ queue: host.records.name, message })
 }
 
-/** The delay counts from the start, however long that has waited. */
-function firstRecordIn({ payload, enqueuedAt, headers }: Delivery<unknown>): RunRecord {
-  const { delayMs, ...first } = payload as RunRecord
+/** The delay counts from the start, however long that has waited. Its bound counts from the start that it replaces. */
+function firstRecordIn(
+  { payload, enqueuedAt, headers }: Delivery<unknown>,
+  before?: RunRecord,
+  replaced?: RunRecord,
+): RunRecord {
+  const { delayMs, maxDelayMs, ...first } = payload as RunRecord
+  const { latestBeginAt: earlierBound = Number.POSITIVE_INFINITY } = replaced ?? {}
+  const latestBeginAt = maxDelayMs === undefined ? undefined : Math.min(enqueuedAt + maxDelayMs, earlierBound)
   return {
     ...first,
-    ...(delayMs && { beginsAt: enqueuedAt + delayMs }),
+    generation: generationAfter(before, first),
+    ...(latestBeginAt !== undefined && { latestBeginAt }),
+    ...(delayMs && { beginsAt: Math.min(enqueuedAt + delayMs, latestBeginAt ?? Number.POSITIVE_INFINITY) }),
     ...(Object.keys(headers).length > 0 && { headers }),
   }
 }

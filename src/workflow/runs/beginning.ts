@@ -10,19 +10,23 @@ import { isQueued, openMarker, type RunRecord } from '../stored/record.js'
 import { isStartAgain } from './again.js'
 import { setInput } from './ending.js'
 
-/** Adds what only the message of a first record knows: its headers, and the end of its delay. */
+/** Adds what only the message of a first record knows: its headers, and the end and the bound of its delay. */
 export async function completeFirstRecord(
   { records }: Host,
   record: RunRecord,
-  { id, key: run = '', headers }: Claim,
+  claim: Claim,
   signal: AbortSignal,
 ): Promise<RunRecord> {
-  if (id === run || !isQueued(record)) return id === run && headers ? { ...record, headers } : record
-  const own = await records.queue.request((driver) => driver.inspect(run), { signal })
+  const { id, key: run = '' } = claim
+  if (id !== run && !isQueued(record)) return record
+  const stored = id === run ? undefined : await records.queue.request((driver) => driver.inspect(run), { signal })
+  const { headers, enqueuedAt } = (id === run ? claim : stored) ?? {}
+  const { maxDelayMs } = record
   return {
     ...record,
-    ...(own?.headers && { headers: own.headers }),
-    ...(own?.state === 'delayed' && { beginsAt: own.dueAt }),
+    ...(headers && { headers }),
+    ...(stored?.state === 'delayed' && { beginsAt: stored.dueAt }),
+    ...(maxDelayMs !== undefined && enqueuedAt !== undefined && { latestBeginAt: enqueuedAt + maxDelayMs }),
   }
 }
 
@@ -44,6 +48,7 @@ export function beginRun(activation: Activation, startedAt: number): void {
 export function beginHistory(activation: Activation): void {
   const { editor, run } = activation
   editor.beginHistory()
+  for (const value of editor.takeInherited()) activation.append({ ...value, type: 'received' })
   for (const event of editor.takeOldPast(run)) {
     activation.append(event)
     if (event.type === 'ended') markEndOfWait(activation, event.step)

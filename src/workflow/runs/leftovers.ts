@@ -6,6 +6,8 @@ import { describeValue } from '../../contract/errors.js'
 import type { Activation } from '../activation/activation.js'
 import { StepError } from '../errors.js'
 import type { Replay } from '../replay/replay.js'
+import type { Received } from '../stored/events.js'
+import { isForLaterRun } from '../stored/record.js'
 
 const MAX_NAMES_IN_WARNING = 5
 
@@ -34,7 +36,11 @@ export function reportIgnoredValues(
   )
 }
 
-export function reportUnreadValues(activation: Activation, values: readonly { readonly name: string }[]): void {
+export function reportUnreadValues(
+  activation: Activation,
+  unread: readonly Pick<Received, 'name' | 'generation'>[],
+): void {
+  const values = unread.filter((value) => !isForLaterRun(activation.record, value))
   if (values.length > 0)
     activation.warn('MILLRACE_VALUE_UNUSED', `has ended without waiting for these values: ${namesOf(values)}`)
 }

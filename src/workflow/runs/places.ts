@@ -17,7 +17,7 @@ import type { Call } from '../replay/calls.js'
 import type { Host } from '../stored/host.js'
 import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.js'
 import { hasEffects } from '../stored/step.js'
-import { type Offer, offerMessage, ticketMessage } from '../turns.js'
+import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.js'
 
 /** A waiting run wakes so often. It then replaces a deleted ticket, and a worker of version 0.4.0 lets it go on. */
 export const RECHECK_MS = 3_600_000
@@ -97,7 +97,9 @@ export function isUnderWay({ turn }: RunRecord): boolean {
 export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
-  activation.carry({ queue: host.turns.queue.name, message: ticketMessage(run, record, delayMs) })
+  const wasLent = record.turn?.isUnderWay && host.whenWaiting === 'keep'
+  const message = wasLent ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs)
+  activation.carry({ queue: host.turns.queue.name, message })
   if (delayMs === 0) wakeParent(activation)
 }
 

@@ -13,7 +13,7 @@ import type { Report } from '../../engine/claims/report.js'
 import type { StoredValue } from '../../engine/store/stored-result.js'
 import { type HistoryEvent, sizeOf } from './events.js'
 import { MAX_INLINE_BYTES } from './limits.js'
-import type { Canceller, Restart, RunRecord, RunState, RunTimer, TimerName, Turn } from './record.js'
+import type { Canceller, KeptValue, Restart, RunRecord, RunState, RunTimer, TimerName, Turn } from './record.js'
 import type { Step } from './step.js'
 import { eventsOfOldRecord, type OldRecord } from './upgrade-record.js'
 
@@ -60,6 +60,18 @@ export class RecordEditor {
   replaceStart(first: RunRecord): void {
     const { input, isInputEncoded, digest, timeoutMs, key, priority, beginsAt, headers, turn } = first
     this.#set({ input, isInputEncoded, digest, timeoutMs, key, priority, beginsAt, turn, ...(headers && { headers }) })
+    this.#set({ latestBeginAt: first.latestBeginAt, generation: first.generation })
+  }
+
+  /** The later starts up to this one are cancelled, so their values go to no further run. */
+  endGeneration(generation: number): void {
+    if (generation > (this.#record.generation ?? 0)) this.#record.generation = generation
+  }
+
+  takeInherited(): readonly KeptValue[] {
+    const { inherited = [] } = this.#record
+    this.#clear('inherited')
+    return inherited
   }
 
   setHasNext(hasNext: boolean): void {

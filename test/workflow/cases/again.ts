@@ -1,10 +1,31 @@
 /** Starts with `delayMs`, and with `ifExists: 'again'`. */
+import type { Run, RunLimits } from 'millrace/workflow'
 import { expect } from 'vitest'
 import { all, type Case, DAY, until, untilQueued, untilStep } from '../world.js'
 
 const AGAIN = { id: 'r', ifExists: 'again' } as const
 
-function casesWith(suffix: string, options: { readonly perKey?: { readonly concurrency: number } }) {
+function aroundStarts(options: RunLimits, { hasBegun = false, isLastCancelled = false }): Case {
+  return async ({ flow, deploy, note, log, forgetRuns }) => {
+    const work = async (run: Run, input: string) => run.do('remind', note(`${input} ${await run.receive('go')}`))
+    const order = flow<string, unknown>(undefined, options)
+    await order.start('first', AGAIN)
+    if (hasBegun) await untilStep(order, 'go').finally(deploy(order, work))
+    for (const input of ['second', 'third']) {
+      await order.post('r', 'go', `before ${input}`)
+      await order.cancel('r')
+      await order.start(input, AGAIN)
+    }
+    await order.post('r', 'go', 'last')
+    if (isLastCancelled) await order.cancel('r')
+    deploy(order, work)
+    const end = await order.outcome('r', { timeoutMs: 10_000 })
+    expect([end.state, log]).toEqual(isLastCancelled ? ['cancelled', []] : ['done', ['third last']])
+    await forgetRuns(order)
+  }
+}
+
+function casesWith(suffix: string, options: RunLimits) {
   const cases: Record<string, Case> = {
     async 'a delayed run is listed, takes a value without beginning, and a later start replaces it'(world) {
       const { flow, statsOf, ticketsOf, forgetRuns } = world
@@ -65,6 +86,44 @@ function casesWith(suffix: string, options: { readonly perKey?: { readonly concu
       expect((await order.status('r'))?.input).toBe(1)
       await forgetRuns(order)
     },
+
+    async 'the values that follow a start reach its run, if the open run does not use them'(world) {
+      const { flow, task, quiet, forgetRuns } = world
+      const held = task<null, null>()
+      const order = flow<number, unknown>(async (run, input) => {
+        const values = [await run.waitFor('go'), await run.receive('note'), await run.receive('note')]
+        if (input === 1) await run.step('held', held, null)
+        return values
+      }, options)
+      const give = async (value: string) => [
+        await order.send('r', 'go', value),
+        await order.post('r', 'note', `${value} 1`, { id: 'same' }),
+        await order.post('r', 'note', `${value} 2`, { id: value }),
+      ]
+      await order.start(1, AGAIN)
+      await give('old')
+      await untilStep(order, 'held')
+      await order.post('r', 'note', 'too many')
+      await order.start(2, AGAIN)
+      expect([await give('new'), await give('new')]).toEqual([Array(3).fill('sent'), Array(3).fill('duplicate')])
+      await until(async () => (await order.status('r'))?.unusedValues.length === 4)
+      void held.work(() => null, quiet)
+      expect(await order.outcome('r', { timeoutMs: 10_000 })).toEqual({
+        state: 'done',
+        result: ['new', 'new 1', 'new 2'],
+      })
+      await forgetRuns(order)
+    },
+
+    'without a worker, a second cancel ends the second start': aroundStarts(options, { isLastCancelled: true }),
+    'without a worker, a second cancel ends the start behind an open run': aroundStarts(options, {
+      hasBegun: true,
+      isLastCancelled: true,
+    }),
+    'without a worker, a start gets no value of the cancelled starts before it': aroundStarts(options, {}),
+    'without a worker, a start behind an open run gets no value of a cancelled one': aroundStarts(options, {
+      hasBegun: true,
+    }),
   }
   return Object.fromEntries(Object.entries(cases).map(([title, test]) => [title + suffix, test]))
 }

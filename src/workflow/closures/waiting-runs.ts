@@ -1,0 +1,109 @@
+/**
+ * The runs that wait for a lane of one worker. They go by priority, and then their keys take turns, as the tickets in the store do.
+ */
+import type { Clock } from '../../contract/clock.js'
+import type { RunRecord } from '../stored/record.js'
+
+/** So long a lane is owed to a run that was woken for it. Another worker may take that run, and this one never learns of it. */
+const OWED_MS = 1_000
+
+export type Rank = Pick<RunRecord, 'key' | 'priority'>
+
+interface Waiting {
+  readonly key: string | undefined
+  readonly priority: number
+}
+
+/** The runs of one priority. */
+interface Level {
+  /** The keys in the order of their turns, each with its oldest run first. */
+  readonly keys: Map<string | undefined, Set<string>>
+  /** The runs that have got a place, and have had no lane since. */
+  readonly newcomers: Set<string>
+}
+
+export class WaitingRuns {
+  /** How many runs have had their turn. */
+  turns = 0
+  readonly #runs = new Map<string, Waiting>()
+  readonly #levels = new Map<number, Level>()
+  readonly #woken = new Map<string, Waiting & { readonly until: number }>()
+
+  constructor(readonly clock: Clock) {}
+
+  get size(): number {
+    return this.#runs.size
+  }
+
+  /** A run that waits already keeps its position. */
+  add(run: string, { key, priority = 0 }: Rank, isNewcomer: boolean): void {
+    if (this.#runs.has(run)) return
+    const level: Level = this.#levels.get(priority) ?? { keys: new Map(), newcomers: new Set() }
+    this.#woken.delete(run)
+    this.#runs.set(run, { key, priority })
+    this.#levels.set(priority, level)
+    level.keys.set(key, (level.keys.get(key) ?? new Set<string>()).add(run))
+    if (isNewcomer) level.newcomers.add(run)
+  }
+
+  delete(run: string): void {
+    const waiting = this.#runs.get(run)
+    this.#woken.delete(run)
+    if (!waiting) return
+    const { keys, newcomers } = this.#levels.get(waiting.priority) as Level
+    const ofKey = keys.get(waiting.key) as Set<string>
+    this.#runs.delete(run)
+    ofKey.delete(run)
+    newcomers.delete(run)
+    if (ofKey.size === 0) keys.delete(waiting.key)
+    if (keys.size === 0) this.#levels.delete(waiting.priority)
+  }
+
+  /** Returns the run whose turn it is. Call it only if a run waits. */
+  takeNext(): string {
+    const priority = this.#bestPriority()
+    const { keys } = this.#levels.get(priority) as Level
+    const [key, runs] = keys.entries().next().value as [string | undefined, Set<string>]
+    const run = runs.values().next().value as string
+    keys.delete(key)
+    keys.set(key, runs)
+    this.delete(run)
+    this.#forgetWoken()
+    this.#woken.set(run, { key, priority, until: this.clock.now() + OWED_MS })
+    this.turns += 1
+    return run
+  }
+
+  /** Whether a run that takes one of the free lanes takes it from a run of a better priority, or of another key. */
+  isOvertaking({ key, priority = 0 }: Rank, freeLanes: number): boolean {
+    this.#forgetWoken()
+    if (freeLanes > this.#runs.size + this.#woken.size) return false
+    const keys = this.#levels.get(priority)?.keys
+    if (this.#bestPriority() < priority || (keys && keys.size > Number(keys.has(key)))) return true
+    return [...this.#woken.values()].some(
+      (woken) => woken.priority < priority || (woken.priority === priority && woken.key !== key),
+    )
+  }
+
+  /**
+   * Whether a queued run may join. Only one newcomer waits at a time, or a whole backlog would begin before its runs can work. But
+   * each lane may have one that keeps it from a worse priority.
+   */
+  admits({ key, priority = 0 }: Rank, lanes: number): boolean {
+    const level = this.#levels.get(priority)
+    if (this.#bestPriority() < priority) return false
+    if (!level || (level.newcomers.size === 0 && !level.keys.has(key))) return true
+    return this.#levels.size > 1 && level.newcomers.size < lanes
+  }
+
+  #bestPriority(): number {
+    return Math.min(...this.#levels.keys())
+  }
+
+  #forgetWoken(): void {
+    for (const [run, { until }] of this.#woken) {
+      if (until > this.clock.now()) return
+      this.#woken.delete(run)
+    }
+  }
+}

@@ -1,0 +1,86 @@
+/** The order in which runs get the lanes of a worker, and what a stop leaves of its offers. */
+import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
+import { describe, expect, it } from 'vitest'
+import { all, inVirtualTime, range, until, viewOf, type World, wait } from './world.js'
+
+const LANES = 2
+const ANNAS = range(24).map((n) => `anna ${n}`)
+
+/** Anna's runs wait for an answer. Fulfils when they have it, and a few have worked. */
+async function withAnnaAtWork({ flow, deploy, log }: World, options: Partial<WorkflowOptions>, workMs = 1_000) {
+  const order = flow<'asks' | null, unknown>(undefined, options)
+  const work = async (run: Run, input: 'asks' | null) => {
+    if (input) await run.waitFor('answer')
+    await run.do('work', () => log.push(run.id) && wait(workMs))
+  }
+  deploy(order, work, { concurrency: LANES })
+  for (const id of ANNAS) await order.start('asks', { id, key: 'anna', priority: 1 })
+  await order.start('asks', { id: 'ben asks', key: 'ben', priority: 1 })
+  await until(async () => (await all(order.list({ queued: true }))).length === 0)
+  await wait(10)
+  await Promise.all(ANNAS.map((id) => order.send(id, 'answer')))
+  await until(() => log.length > LANES)
+  return order
+}
+
+describe.each(['keep', 'free'] as const)(
+  "with whenWaiting: '%s', while the resumed runs of one key work",
+  (whenWaiting) => {
+    it.each([1_000, 20])('a new run and a resumed run of another key each get a turn, with closures of %i ms', (ms) =>
+      inVirtualTime(async (world) => {
+        const order = await withAnnaAtWork(world, { whenWaiting }, ms)
+        for (const n of range(5)) await order.start(null, { id: `anna later ${n}`, key: 'anna', priority: 1 })
+        const passed = async (id: string, call: Promise<unknown>): Promise<number> => {
+          const before = world.log.length
+          await call.then(() => order.outcome(id))
+          return world.log.indexOf(id) - before
+        }
+        const ofNew = await passed('ben', order.start(null, { id: 'ben', key: 'ben', priority: 1 }))
+        const ofResumed = await passed('ben asks', order.send('ben asks', 'answer'))
+        expect(Math.max(ofNew, ofResumed)).toBeLessThanOrEqual(2 * LANES)
+        await order.outcome('anna later 4')
+        expect(world.log.slice(-5).every((id) => id.includes('later'))).toBe(true)
+      }),
+    )
+
+    it('runs of a better priority go first, and a run of a worse one goes last', () =>
+      inVirtualTime(async (world) => {
+        const order = await withAnnaAtWork(world, { whenWaiting })
+        const before = world.log.length
+        await order.start(null, { id: 'idle', key: 'carl', priority: 2 })
+        for (const n of range(4)) await order.start(null, { id: `urgent ${n}`, key: 'ben' })
+        await order.outcome('idle')
+        expect(world.log.indexOf('urgent 3') - before).toBeLessThanOrEqual(4 + LANES)
+        expect(world.log.at(-1)).toBe('idle')
+      }))
+  },
+)
+
+it('under maxRunning, resumed runs take turns with the new runs of another key', () =>
+  inVirtualTime(async (world) => {
+    const order = await withAnnaAtWork(world, { whenWaiting: 'free', limits: { maxRunning: 1 } })
+    const before = world.log.length
+    await order.start(null, { id: 'ben', key: 'ben', priority: 1 })
+    await order.outcome('ben')
+    expect(world.log.indexOf('ben') - before).toBeLessThanOrEqual(2)
+  }))
+
+it.each(['signal', 'close'])('a stop by %s at any call leaves no ticket with a lease', async (how) => {
+  for (const stopAt of range(24))
+    await inVirtualTime(async ({ backend: store, flow, deploy }) => {
+      const order = flow<null, unknown>(undefined, { limits: { maxRunning: 2 } })
+      for (const id of ['a', 'b', 'c']) await order.start(null, { id })
+      const backend = viewOf(store, (_, call) => wait(1).then(call))
+      const worker = new Workflow<null, unknown>(order.name, { backend })
+      const stop = new AbortController()
+      const working = worker.work(async () => null, { signal: stop.signal }).catch((error) => error.name)
+      await wait(stopAt)
+      await (how === 'close' ? worker.close() : stop.abort())
+      await working
+      const tickets = store.open(`@turns/${order.name}`, { close: async () => {} })
+      const { items } = await tickets.list('claimed', { limit: 10 })
+      expect(items.filter(({ leaseExpiresAt = 0 }) => leaseExpiresAt < 86_400_000)).toEqual([])
+      deploy(order, async () => null)
+      for (const id of ['a', 'b', 'c']) expect((await order.outcome(id, { timeoutMs: 10 })).state).toBe('done')
+    })
+})

@@ -3,7 +3,7 @@
  */
 import { existsSync } from 'node:fs'
 import { abortable } from 'abort-controller-x'
-import { holdsRecords, WORKFLOW } from '../contract/names.js'
+import { holdsRecords, TURNS, WORKFLOW } from '../contract/names.js'
 import { printable, shellWord } from '../contract/safe-text.js'
 import { exists, onDriver, openQueue } from '../diagnosis/open.js'
 import type { Backend, Queue, SharedSettings } from '../index.js'
@@ -112,7 +112,9 @@ export async function checkQueue(backend: Backend, name: string, hint = ''): Pro
     const others = queues.slice(0, MAX_SUGGESTIONS).map(shellWord).join(', ') || 'no queues'
     throw new Error(`there is no queue ${shellWord(name)}. The store has: ${others}${hint}`)
   }
-  if (holdsRecords(name)) throw new Error(`${shellWord(name)} is no queue. The verbs runs and schedules show it`)
+  const isOwnQueue = name.startsWith(TURNS) && !(await exists(backend, WORKFLOW + name.slice(TURNS.length)))
+  if (holdsRecords(name) && !isOwnQueue)
+    throw new Error(`${shellWord(name)} is no queue. The verbs runs and schedules show it`)
 }
 
 function backendOf(url: string, mayCreate: boolean, hint: string): Backend {

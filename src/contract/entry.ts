@@ -35,6 +35,12 @@ export interface EnqueueOptions {
   readonly priority?: number
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
   readonly delayMs?: number
+  /**
+   * Bounds the delay of messages that replace each other by `ifExists`. It counts from the first of them, whose `enqueuedAt` the
+   * last one keeps. With `delayMs: 5_000, maxDelayMs: 60_000`, a page that changes each second is ready after a minute. It counts
+   * anew after a claim, and when a follow-up takes its place. Default: no bound.
+   */
+  readonly maxDelayMs?: number
   /** A text such as a customer's number. Deliveries and listings carry it. `QueueOptions.perKey` gives each key its turn. */
   readonly key?: string
   /**

@@ -113,11 +113,14 @@ const id: Rule = (value, field) => {
   if (reserved) throw new InvalidOptionError(field, value, `an id that does not begin with ${reserved}`)
 }
 
-/** A purge, a consumer or another setting would destroy the records of schedules and workflows. */
+/**
+ * A purge, a consumer or another setting would destroy the records of schedules and workflows. Version 0.4.0 let a queue have the
+ * name of a workflow's tickets, so such a queue still opens.
+ */
 export const queueName: Rule = (value, field) => {
   name(value, field)
-  if (holdsRecords(value as string))
-    throw new InvalidOptionError(field, value, `a name that begins with none of ${SCHEDULES}, ${WORKFLOW} and ${TURNS}`)
+  if (holdsRecords(value as string) && !(value as string).startsWith(TURNS))
+    throw new InvalidOptionError(field, value, `a name that begins with neither ${SCHEDULES} nor ${WORKFLOW}`)
 }
 
 export const middleware: Rule = (value, field) => {
@@ -187,6 +190,7 @@ export const enqueueOptions = {
   ifExists: oneOf('keep', 'replace', 'again'),
   priority: integer(0, MAX_PRIORITY),
   delayMs: delay,
+  maxDelayMs: duration(0),
   key: name,
   headers,
   ttlMs: duration(1),

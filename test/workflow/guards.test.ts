@@ -19,7 +19,6 @@ describe('a workflow refuses', () => {
     ['an empty key', (flow) => flow.start(1, { key: '' }), invalid('start.key')],
     ['a negative priority', (flow) => flow.start(1, { priority: -1 }), invalid('start.priority')],
     ['to replace a run', (flow) => flow.start(1, bad({ ifExists: 'replace' })), invalid('start.ifExists')],
-    ['to have its tickets opened', (_, backend) => new Queue('@turns/a', { backend }), invalid('queue name')],
     ['an input that is no JSON', (flow) => flow.start({ at: new Date() }), { name: 'PayloadError', field: 'input.at' }],
     ['a large input', (flow) => flow.start('x'.repeat(1 << 20)), { name: 'LimitError' }],
     ['a long id', (flow) => flow.start(1, { id: 'x'.repeat(201) }), invalid('start.id')],

@@ -1,4 +1,5 @@
 /** Fairness, time and cost of the turns of runs. `cases/turns.ts` has the rules that each backend must keep. */
+import { Queue } from 'millrace'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { counted, DAY, inVirtualTime, range, until, untilQueued, untilStep, viewOf, wait } from './world.js'
@@ -125,4 +126,47 @@ it('middleware sees the headers of a run whose turn comes before its record', ()
     deploy(order, async () => null, { concurrency: 1 })
     for (const { id } of started) await order.outcome(id)
     expect([...seen]).toEqual(['abc'])
+  }))
+
+it.each(['is open', 'has ended', 'is new'])(
+  'starts that never pause begin a run within maxDelayMs, if the run %s',
+  (state) =>
+    inVirtualTime(async ({ flow }) => {
+      const begins: number[] = []
+      const order = flow<number, unknown>(async (run, input) => {
+        await run.do('note', () => input >= 0 && begins.push(input))
+        if (input < 0 && state === 'is open') await run.sleep('nap', 5_500)
+      })
+      if (state !== 'is new') await order.start(-1, { id: 'r' }).then(() => untilStep(order, 'note'))
+      for (const second of range(25)) {
+        await order.start(second, { id: 'r', ifExists: 'again', delayMs: 5_000, maxDelayMs: 9_500 })
+        await wait(1_000)
+      }
+      await order.outcome('r')
+      expect(begins).toEqual([9, 19, 24])
+    }),
+)
+
+it('a run that is past its maxDelayMs keeps its turn, however often it is started again', () =>
+  inVirtualTime(async ({ flow, log }) => {
+    const work = (run: Run) => run.do('work', () => log.push(run.id) && wait(10_000))
+    const order = flow(work, { limits: { maxRunning: 1 } })
+    for (const second of range(60)) {
+      await order.start(null, { id: `other ${second}` })
+      await order.start(null, { id: 'r', ifExists: 'again', delayMs: 5_000, maxDelayMs: 2_500 })
+      await wait(1_000)
+    }
+    expect(log.slice(0, 4)).toEqual(['other 0', 'other 1', 'other 2', 'r'])
+  }))
+
+it('a queue that has the name of tickets opens, and no workflow takes its messages for tickets', () =>
+  inVirtualTime(async ({ backend }) => {
+    const queue = new Queue<string>('@turns/own', { backend })
+    await queue.enqueue('mine')
+    const refusal = { name: 'InvalidOptionError', field: 'workflow name' }
+    await expect(new Workflow('own', { backend }).configure({ limits: { maxRunning: 1 } })).rejects.toMatchObject(
+      refusal,
+    )
+    await expect(new Workflow('own', { backend }).start(null, { key: 'k' })).rejects.toMatchObject(refusal)
+    expect(await queue.take()).toBe('mine')
   }))

@@ -58,9 +58,9 @@ function likelyCodec<T>(payload: T): Codec<T> {
   return (payload instanceof Uint8Array ? bytes() : json()) as Codec<T>
 }
 
-type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'key' | 'headers' | 'ttlMs'
+type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'maxDelayMs' | 'key' | 'headers' | 'ttlMs'
 type KnownEntry = AllFields<Entry<unknown>, Passed | 'payload' | 'signal'>
-type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'maxDelayMs' | 'headStartMs' | 'whenExpired' | 'isCopy'>
+type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'headStartMs' | 'whenExpired' | 'isCopy'>
 
 export function checkSize<T>({ options, settings }: OpenQueue<T>, encoded: Uint8Array): void {
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes
@@ -71,14 +71,16 @@ export function checkSize<T>({ options, settings }: OpenQueue<T>, encoded: Uint8
 function messageOf<T>(queue: OpenQueue<T>, entry: KnownEntry, encoded: Uint8Array): KnownMessage {
   const { options } = queue
   checkSize(queue, encoded)
-  const { ifExists, priority = 0, delayMs = 0, key, headers, ttlMs = options.ttlMs } = entry
+  const { ifExists, priority = 0, delayMs = 0, maxDelayMs, key, headers, ttlMs = options.ttlMs } = entry
   if (ifExists === 'again') requireFeature(queue.backend, 'followUps')
+  if (maxDelayMs !== undefined) requireFeature(queue.backend, 'maxDelays')
   const id = entry.id ?? queue.session.nextId()
   return {
     id,
     bytes: encoded,
     priority,
     delayMs: Math.max(delayMs, 0),
+    ...(maxDelayMs !== undefined && { maxDelayMs }),
     ...(ifExists && { ifExists }),
     ...(key !== undefined && { key }),
     ...(headers !== undefined && { headers: frozenCopyOf(headers) }),

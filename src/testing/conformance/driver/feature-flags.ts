@@ -111,6 +111,11 @@ export const featureFlags: Concern = {
       lacking('followUps'),
     ),
     scenario(
+      'a backend without bounds on delays refuses maxDelayMs with an error that names the feature',
+      (bench) => assert.rejects(bench.queue().enqueue('a', { maxDelayMs: 1 }), unsupported('maxDelays')),
+      lacking('maxDelays'),
+    ),
+    scenario(
       'a backend without topics refuses them with an error that names the feature',
       async (bench) => assert.throws(() => bench.topic(), unsupported('topics')),
       lacking('topics'),

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { QueueFullError } from '../../../contract/errors.js'
 import type { Queue } from '../../../queue.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
 import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
 import { all } from '../wait.js'
 
@@ -22,6 +22,37 @@ async function waiting(bench: Bench, delayMs = 0): Promise<Queue<string>> {
   const queue = bench.queue()
   await queue.enqueue('old', { id: 'a', delayMs, key: 'old key', headers: { old: 'header' } })
   return queue
+}
+
+const BOUNDED = { ...REPLACE, delayMs: 600_000 } as const
+
+async function dueAtOf(queue: Queue<string>): Promise<number> {
+  const found = await queue.explain('a')
+  return found.state === 'delayed' ? found.dueAt : Number.NaN
+}
+
+async function boundsDelays(bench: WaitingBench): Promise<void> {
+  const queue = bench.queue()
+  await queue.enqueue('first', { ...BOUNDED, maxDelayMs: 60_000 })
+  const dueAt = await dueAtOf(queue)
+  for (const payload of ['second', 'third']) {
+    await bench.pass(30)
+    await queue.enqueue(payload, { ...BOUNDED, maxDelayMs: 60_000 })
+    const movedMs = (await dueAtOf(queue)) - dueAt
+    assert.ok(Math.abs(movedMs) < 20, `the end of the delay has moved by ${movedMs} ms`)
+  }
+  await queue.enqueue('other')
+  await queue.enqueue('last', { ...BOUNDED, maxDelayMs: 1 })
+  assert.deepEqual(await drainPayloads(queue), ['last', 'other'])
+}
+
+async function boundsAnewAfterClaim(bench: WaitingBench): Promise<void> {
+  const queue = await waiting(bench)
+  await (await nextNow(queue)).requeue()
+  await bench.pass(30)
+  await queue.enqueue('other')
+  await queue.enqueue('new', { ...REPLACE, maxDelayMs: 1 })
+  assert.deepEqual(await drainPayloads(queue), ['other', 'new'])
 }
 
 export const replacing: Concern = {
@@ -51,6 +82,13 @@ export const replacing: Concern = {
         bench.assertTook(clock(), bench.briefMs)
       }),
     ),
+
+    waitingScenario(
+      'maxDelayMs counts from the first message, and an overdue one keeps its position',
+      boundsDelays,
+      having('maxDelays'),
+    ),
+    waitingScenario('maxDelayMs counts anew after a claim', boundsAnewAfterClaim, having('maxDelays')),
 
     scenario('a replacing message comes behind the messages that wait already', async (bench) => {
       const queue = await waiting(bench)

@@ -131,6 +131,19 @@ describe('a message that SQS has granted', () => {
     expect(queue.hidden()).toEqual([])
   })
 
+  inFakeTime('is released if a long wait brings it during the stop', async () => {
+    const queue = fakeSqs(0)
+    const source = queue.source({}, 20_000)
+    const working = consume(source, never)
+    await pass(1_500)
+    const stopping = source.stop().then(() => [...queue.messages.values()].map((message) => ({ ...message })))
+    await pass(17_000)
+    queue.send()
+    expect(await stopping).toMatchObject([{ deliveries: 1 }])
+    expect(queue.hidden()).toEqual([])
+    await working
+  })
+
   inFakeTime('ends a long wait, so the source does not take the queue for empty before', async () => {
     const queue = fakeSqs(0)
     const working = consume(queue.source({ until: 'empty' }, 20_000), () => {})

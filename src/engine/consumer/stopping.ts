@@ -65,8 +65,9 @@ export class Stopping {
     workload.settleBoundMs = () => this.#settleBoundMs
     releaseNewestFirst(workload.claims)
     if (this.calls.isBusy) await this.#wait(undefined)
-    const { driver, clock } = this.context.queue
-    if (driver.leave) await waitAtMost(clock, this.#settleBoundMs, driver.leave(this.calls.withdrawal))
+    const { driver, clock, backend } = this.context.queue
+    const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
+    if (driver.leave) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
     close()
   }
 

@@ -1,0 +1,97 @@
+// The receives that SQS would bill, beside those of sqs-consumer: idle, and in backlogs of standard and FIFO queues.
+import { execFileSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { consume } from 'millrace'
+import { brokerSource, sqs } from 'millrace/broker'
+import { numbers } from '../test/broker/rigs/rig.js'
+import type { SqsQueue } from '../test/broker/rigs/sqs.js'
+import { runBench } from './runner.js'
+import type { Contender, Scenario } from './scenario.js'
+import { chosen, scaled } from './trial.js'
+
+execFileSync(process.execPath, ['scripts/setup.mjs', '--brokers'], { stdio: 'inherit' })
+const { openSqs, sqsRig } = await import('../test/broker/rigs/sqs.js')
+
+type Handler = (payload: number) => Promise<unknown>
+type Work = (queue: SqsQueue, count: number, handle: Handler) => Promise<void>
+
+interface Load {
+  readonly count: number
+  readonly handle: Handler
+  /** Makes a FIFO queue. */
+  readonly groups?: number
+  /** The messages come only after this time. */
+  readonly idleMs?: number
+}
+
+const LANES = 10
+/** The default of sqs-consumer. */
+const WAIT_MS = 20_000
+const even: Handler = () => sleep(10)
+const LOADS: Readonly<Record<string, Load>> = {
+  'idle for 30 s, and then one message': { count: 1, handle: even, idleMs: scaled(30_000) },
+  'standard queue, empty handlers': { count: scaled(1_000), handle: async () => {} },
+  'standard queue, even handlers of 10 ms': { count: scaled(1_000), handle: even },
+  'standard queue, uneven handlers of 5 ms, and each tenth of 50 ms': {
+    count: scaled(1_000),
+    handle: (payload) => sleep(payload % 10 === 0 ? 50 : 5),
+  },
+  'FIFO queue, one group': { count: scaled(200), handle: even, groups: 1 },
+  'FIFO queue, 100 groups': { count: scaled(1_000), handle: even, groups: 100 },
+}
+const server = await sqsRig.start()
+
+const withMillrace: Work = async ({ client, url }, count, handle) => {
+  const source = brokerSource<number>('bench', sqs(client, url, { waitMs: WAIT_MS }))
+  let left = count
+  await consume(source, ({ payload }) => handle(payload).then(() => --left === 0 && void source.stop()), {
+    concurrency: LANES,
+  })
+}
+
+function contender(name: string, work: Work, { count, handle, groups, idleMs }: Load): Contender {
+  return {
+    name,
+    async run() {
+      const queue = await openSqs(server.port, `${groups ? 'fifo' : 'standard'}-${randomUUID()}`, groups)
+      let receives = 0
+      queue.client.middlewareStack.add(
+        (next, { commandName }) =>
+          (call) => {
+            if (commandName === 'ReceiveMessageCommand') receives += 1
+            return next(call)
+          },
+        { step: 'initialize' },
+      )
+      const sending = sleep(idleMs ?? 0).then(() => queue.send(numbers(count)))
+      if (idleMs === undefined) await sending
+      await Promise.all([sending, work(queue, count, handle)])
+      await queue.close()
+      return { amounts: { receives } }
+    },
+  }
+}
+
+function scenarioOf([title, load]: [string, Load]): Scenario {
+  return {
+    title,
+    baseline: 'sqs-consumer',
+    isCold: true,
+    contenders: [
+      contender('millrace', withMillrace, load),
+      contender('sqs-consumer', (queue, count, handle) => queue.plainLoop(count, LANES, handle), load),
+    ],
+  }
+}
+
+await runBench({
+  title: 'receives on SQS',
+  payload: 'a number',
+  durability: 'none, on an emulator',
+  packages: ['millrace'],
+  notes: [`${LANES} lanes, and waits of ${WAIT_MS} ms. sqs-consumer runs the messages of one FIFO group side by side.`],
+  rounds: 1,
+  scenarios: chosen(Object.entries(LOADS).map(scenarioOf)),
+})
+await server.stop()

@@ -1,0 +1,36 @@
+import { devNull } from 'node:os'
+import { it, onTestFinished } from 'vitest'
+import { isMissing, MOTO } from '../../scripts/programs.js'
+import { runsPage } from './pages.system.js'
+import { keepsPromises } from './promises.system.js'
+import { motoRig, openSqs } from './rigs/sqs.js'
+import { passesSqsCases } from './sqs-cases.system.js'
+
+/** Each call of moto walks the whole queue, so the queue of the stops must be short. */
+const STOPS = 5
+
+if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
+else {
+  const { port } = await keepsPromises(motoRig, ['standard', 'fifo'], STOPS)
+  passesSqsCases(port)
+  runsPage('docs/manual/sqs.md', async ({ name, code }) => {
+    const queues = [await openSqs(port, name), await openSqs(port, `${name}-replies`)]
+    for (const { close } of queues) onTestFinished(close)
+    if (code.includes('SIGTERM')) await queues[0].send(['{"sku":"tea"}'])
+    // The SDK takes its host from the URL of the queue. With all of these, it asks no address but the emulator's.
+    const endpoint = `http://127.0.0.1:${port}`
+    const [QUEUE_URL, REPLY_URL] = queues.map(({ url }) => endpoint + new URL(url).pathname)
+    return {
+      QUEUE_URL,
+      REPLY_URL,
+      AWS_ENDPOINT_URL: endpoint,
+      AWS_ACCESS_KEY_ID: 'test',
+      AWS_SECRET_ACCESS_KEY: 'test',
+      AWS_REGION: 'us-east-1',
+      AWS_DEFAULTS_MODE: 'standard',
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_CONFIG_FILE: devNull,
+      AWS_SHARED_CREDENTIALS_FILE: devNull,
+    }
+  })
+}

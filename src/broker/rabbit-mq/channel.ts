@@ -1,0 +1,117 @@
+/**
+ * One channel to RabbitMQ, which has no leases and no delays. The channel owns each of its messages until it settles that message:
+ *
+ *     arrived ──claim──▶ claimed ──release with a delay──▶ delayed
+ *
+ * A message goes back to the queue when its lease or its delay is over. One that has only arrived waits without a limit.
+ */
+import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/clock.js'
+import type { Load } from '../load.js'
+import type { AmqpChannel, AmqpMessage } from './client.js'
+
+/** From RabbitMQ 4.3 on, only a `'retry'` counts towards the delivery limit of a quorum queue. */
+export type Requeue = 'release' | 'retry'
+
+export class RabbitChannel {
+  readonly #unsettled = new Set<AmqpMessage>()
+  readonly #leases = new Map<AmqpMessage, number>()
+  readonly #delays = new Map<AmqpMessage, Timer>()
+  readonly #alarm = new Alarm(clock, () => this.#endLeases())
+  #closedBy: Error | undefined
+
+  constructor(
+    readonly amqp: AmqpChannel,
+    readonly delayed: Load,
+    readonly onClosed: () => void,
+  ) {
+    amqp.on('error', (error) => this.#forgetAll(error))
+    amqp.on('close', () => this.#forgetAll())
+  }
+
+  get closedBy(): Error | undefined {
+    return this.#closedBy
+  }
+
+  /** How many messages RabbitMQ counts against the prefetch. */
+  get unsettled(): number {
+    return this.#unsettled.size
+  }
+
+  onArrived(message: AmqpMessage): void {
+    this.#unsettled.add(message)
+  }
+
+  /** Each of these calls returns false if the channel does not own the message any more. */
+  claim(message: AmqpMessage, leaseMs: number): boolean {
+    if (!this.#unsettled.has(message)) return false
+    const endsAt = clock.now() + leaseMs
+    this.#leases.set(message, endsAt)
+    this.#alarm.setTo(endsAt)
+    return true
+  }
+
+  extend(message: AmqpMessage, leaseMs: number): boolean {
+    return this.#leases.has(message) && this.claim(message, leaseMs)
+  }
+
+  settle(message: AmqpMessage, how: 'ack' | 'dead-letter'): boolean {
+    return this.#leases.delete(message) && this.send(message, how)
+  }
+
+  requeue(message: AmqpMessage, delayMs: number, how: Requeue): boolean {
+    if (!this.#leases.delete(message)) return false
+    if (delayMs <= 0) return this.send(message, how)
+    const onDue = (): void => {
+      this.#endDelay(message)
+      this.send(message, how)
+    }
+    this.#delays.set(message, clock.after(delayMs, onDue))
+    this.delayed.add(message.content)
+    return true
+  }
+
+  send(message: AmqpMessage, how: Requeue | 'ack' | 'dead-letter'): boolean {
+    if (!this.#unsettled.delete(message)) return false
+    try {
+      if (how === 'ack') this.amqp.ack(message)
+      else if (how === 'retry' && this.amqp.reject) this.amqp.reject(message, true)
+      else this.amqp.nack(message, false, how !== 'dead-letter')
+      return true
+    } catch {
+      // The channel is closing, which ends the claim.
+      return false
+    }
+  }
+
+  /** RabbitMQ requeues all messages of a closed channel. Never rejects, because a channel that cannot close is lost already. */
+  async close(): Promise<void> {
+    if (this.#closedBy) return
+    this.#forgetAll()
+    try {
+      await this.amqp.close()
+    } catch {}
+  }
+
+  #endLeases(): void {
+    const now = clock.now()
+    for (const [message, endsAt] of this.#leases) {
+      if (endsAt > now) this.#alarm.setTo(endsAt)
+      else this.requeue(message, 0, 'retry')
+    }
+  }
+
+  #endDelay(message: AmqpMessage): void {
+    this.#delays.get(message)?.stop()
+    this.#delays.delete(message)
+    this.delayed.remove(message.content)
+  }
+
+  #forgetAll(error = new Error('the channel to RabbitMQ has closed')): void {
+    this.#closedBy ??= error
+    for (const message of this.#delays.keys()) this.#endDelay(message)
+    this.#unsettled.clear()
+    this.#leases.clear()
+    this.#alarm.stop()
+    this.onClosed()
+  }
+}

@@ -1,0 +1,81 @@
+/** The parts of `amqplib` that the adapter uses, and what its errors mean. */
+import { InvalidOptionError } from '../../contract/errors.js'
+import { refusal } from '../answers.js'
+
+/** The part of a connection of `amqplib` that the adapter uses. */
+export interface RabbitMqClient {
+  createChannel(): PromiseLike<AmqpChannel>
+}
+
+export interface AmqpMessage {
+  readonly content: Uint8Array
+  readonly fields: { readonly redelivered: boolean; readonly routingKey: string }
+  readonly properties: {
+    readonly messageId?: string
+    readonly timestamp?: number
+    readonly headers?: Readonly<Record<string, unknown>> | undefined
+  }
+}
+
+export interface AmqpChannel {
+  prefetch(count: number): PromiseLike<unknown>
+  consume(
+    queue: string,
+    onMessage: (message: AmqpMessage | null) => void,
+    options?: { arguments: object },
+  ): PromiseLike<{ consumerTag: string }>
+  cancel(consumerTag: string): PromiseLike<unknown>
+  get?(queue: string): PromiseLike<AmqpMessage | false>
+  checkQueue?(queue: string): PromiseLike<{ messageCount: number }>
+  ack(message: AmqpMessage): void
+  nack(message: AmqpMessage, allUpTo: boolean, requeue: boolean): void
+  reject?(message: AmqpMessage, requeue: boolean): void
+  close(): PromiseLike<unknown>
+  on(event: string, listener: (error?: Error) => void): unknown
+}
+
+const CALLS = ['prefetch', 'consume', 'cancel', 'ack', 'nack', 'close', 'on'] as const
+/** A queue on a node that is down gives a `NOT_FOUND` too, with other words. */
+const REFUSED = /ACCESS.REFUSED|NOT_FOUND - no queue|RESOURCE.LOCKED|NOT.ALLOWED|invalid arg|^Connection closed($| \()/
+
+/**
+ * Refuses the channels of other clients, and of the callback API. A wrapper such as `amqp-connection-manager` replaces a lost
+ * channel in silence, so an ack could reach another message with the same tag.
+ */
+export async function openChannel(client: RabbitMqClient): Promise<AmqpChannel> {
+  const opening = client.createChannel()
+  const channel = await opening
+  if (CALLS.every((call) => typeof channel?.[call] === 'function') && !isOfCallbacks(channel)) return channel
+  try {
+    channel.on?.('error', () => {})
+    await channel.close()
+  } catch {
+    // The error below says more.
+  }
+  const wanted =
+    "a connection of amqplib's promise API, without a wrapper. To reconnect, give connect() { recovery: true }"
+  throw new InvalidOptionError('rabbitMq.client', client.constructor?.name, wanted)
+}
+
+/** `cancel` has a second parameter only in the callback API. */
+function isOfCallbacks(channel: AmqpChannel): boolean {
+  return channel.cancel.length > 1
+}
+
+/** Returns the error that ends the source if RabbitMQ would refuse a repeat too. Any other error counts as an outage. */
+export function judge(error: unknown, queue: string): unknown {
+  const text = String((error as Error | undefined)?.message)
+  if (text.includes('rabbit_stream_queue'))
+    return new InvalidOptionError(
+      'rabbitMq.queue',
+      queue,
+      'a classic or a quorum queue: a stream never delivers a failed message again',
+    )
+  return REFUSED.test(text) ? refusal('RabbitMQ', error) : error
+}
+
+/** The first number of the server's version, or `NaN`. */
+export function majorVersionOf(channel: AmqpChannel): number {
+  const { connection } = channel as { connection?: { serverProperties?: { version?: string } } }
+  return Number.parseInt(connection?.serverProperties?.version ?? '', 10)
+}

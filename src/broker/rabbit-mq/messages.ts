@@ -1,0 +1,59 @@
+/** Reads the fields of a message of RabbitMQ, and counts its deliveries. */
+import { createHash, randomUUID } from 'node:crypto'
+import type { BrokerMessage } from '../broker.js'
+import { MAX_WAITING } from '../load.js'
+import type { AmqpMessage } from './client.js'
+
+export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryCount: number): BrokerMessage<Receipt> {
+  const { content, fields, properties } = raw
+  const { messageId, timestamp } = properties
+  const headers: Record<string, string> = {}
+  for (const [header, value] of Object.entries(properties.headers ?? {}))
+    if (typeof value !== 'object') headers[header] = String(value)
+  headers['amqp-routing-key'] = fields.routingKey
+  return {
+    // Not the digest, because a forward would then drop the second of two equal messages.
+    id: messageId ? String(messageId) : randomUUID(),
+    receipt,
+    bytes: content,
+    deliveryCount,
+    // AMQP asks for seconds, but many producers send `Date.now()`.
+    enqueuedAt: typeof timestamp === 'number' ? timestamp * (timestamp < 1e11 ? 1_000 : 1) : undefined,
+    headers,
+    raw,
+  }
+}
+
+/** How often a quorum queue has delivered the message before. On a first delivery, the header can only be the producer's. */
+export function countOfQuorum({ fields, properties }: AmqpMessage): number | undefined {
+  const count = fields.redelivered && properties.headers?.['x-delivery-count']
+  return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : undefined
+}
+
+/** A classic queue only marks a message as redelivered. Without a count, no backoff would grow and no limit would be reached. */
+export class DeliveryCounts {
+  /** Messages with the same id and body share an entry. */
+  readonly #released = new Map<string, number[]>()
+
+  keep(message: AmqpMessage, count: number): void {
+    const digest = digestOf(message)
+    const counts = this.#released.get(digest) ?? []
+    if (counts.push(count) > MAX_WAITING) counts.shift()
+    this.#released.set(digest, counts)
+    const [oldest = ''] = this.#released.keys()
+    if (this.#released.size > 2 * MAX_WAITING) this.#released.delete(oldest)
+  }
+
+  take(message: AmqpMessage): number {
+    if (!message.fields.redelivered) return 1
+    const digest = digestOf(message)
+    const counts = this.#released.get(digest) ?? []
+    const here = counts.shift() ?? 1
+    if (counts.length === 0) this.#released.delete(digest)
+    return 1 + (countOfQuorum(message) || here)
+  }
+}
+
+function digestOf({ content, properties }: AmqpMessage): string {
+  return createHash('sha256').update(`${properties.messageId}\n`).update(content).digest('base64')
+}

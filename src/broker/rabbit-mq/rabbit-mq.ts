@@ -1,0 +1,113 @@
+/**
+ * The adapter for RabbitMQ. It opens a subscription on a channel of its own, and another one when that channel is lost.
+ *
+ *   subscription.ts   gets the messages, and keeps them until a lane is free
+ *   channel.ts        keeps their leases and delays, and settles them
+ *   messages.ts       reads their fields, and counts their deliveries
+ *   client.ts         the parts of `amqplib` that all these use
+ */
+import { checkOptions, has, integer, name, oneOf, type Rules } from '../../contract/options.js'
+import type { Broker, BrokerMessage } from '../broker.js'
+import type { Requeue } from './channel.js'
+import { judge, majorVersionOf, openChannel, type RabbitMqClient } from './client.js'
+import { countOfQuorum, DeliveryCounts, messageOf } from './messages.js'
+import { type Arrived, Subscription } from './subscription.js'
+
+export interface RabbitMqOptions {
+  /**
+   * `'reject'` says that the queue has a dead letter exchange, and sends each dead letter there. A queue without one deletes the
+   * message. Default: the message comes back.
+   */
+  readonly deadLetters?: 'reject'
+  /**
+   * The `delivery-limit` of a quorum queue, which AMQP does not show, or -1 for none. RabbitMQ delivers a message once more than
+   * this number. Default: 20 for a quorum queue from RabbitMQ 4 on, and otherwise none.
+   */
+  readonly deliveryLimit?: number
+  /**
+   * How many unsettled messages RabbitMQ pushes, up to 65,535. Each further message costs a round trip. Default: the number of
+   * lanes. Set it if that number changes, or if stages hold more messages.
+   */
+  readonly prefetch?: number
+}
+
+interface Receipt extends Arrived {
+  readonly deliveryCount: number
+}
+
+const MAX_PREFETCH = 65_535
+const DEFAULT_LIMIT_OF_4 = 20
+const RULES = {
+  deadLetters: oneOf('reject'),
+  deliveryLimit: integer(-1),
+  prefetch: integer(1, MAX_PREFETCH),
+} satisfies Rules<RabbitMqOptions>
+
+/**
+ * Reads a classic or a quorum queue of RabbitMQ. The `messageId` of a message is its `id`, and the header `amqp-routing-key` has its
+ * routing key. `delivery.raw` is the message of `amqplib`.
+ *
+ * Connect with `recovery`, or the source ends with the connection, and listen for the connection's `'error'`. The source fails at its
+ * start with an `InvalidOptionError` for a stream, and for a client that wraps its channels, such as `amqp-connection-manager`.
+ *
+ * @example
+ * ```ts
+ * const orders = brokerSource('orders', rabbitMq(await connect(url, { recovery: true, noDelay: true }), 'orders'))
+ * ```
+ */
+export function rabbitMq(client: RabbitMqClient, queue: string, options: RabbitMqOptions = {}): Broker {
+  has('a connection of amqplib', 'createChannel')(client, 'rabbitMq.client')
+  name(queue, 'rabbitMq.queue')
+  const { deadLetters, deliveryLimit, prefetch } = checkOptions(options, 'rabbitMq', RULES)
+  const counts = new DeliveryCounts()
+  let limit = deliveryLimit
+  let opened: Promise<Subscription> | undefined
+
+  async function open(lanes: number): Promise<Subscription> {
+    return new Subscription(client, await openChannel(client), queue, prefetch ?? Math.min(lanes, MAX_PREFETCH))
+  }
+
+  async function close(closing = opened): Promise<void> {
+    if (opened === closing) opened = undefined
+    await closing?.then(
+      (subscription) => subscription.close(),
+      () => {},
+    )
+  }
+
+  function accept({ channel, message }: Arrived): BrokerMessage<Receipt> {
+    // Only a redelivery shows the type of the queue.
+    if (countOfQuorum(message) !== undefined && majorVersionOf(channel.amqp) >= 4) limit ??= DEFAULT_LIMIT_OF_4
+    const deliveryCount = counts.take(message)
+    return messageOf(message, { channel, message, deliveryCount }, deliveryCount)
+  }
+
+  function requeue({ channel, message, deliveryCount }: Receipt, delayMs: number, how: Requeue): boolean {
+    counts.keep(message, deliveryCount)
+    return channel.requeue(message, delayMs, how)
+  }
+
+  const broker: Broker<Receipt> = {
+    async receive(max, terms) {
+      opened ??= open(Math.max(max, terms.lanes ?? 1))
+      const opening = opened
+      let subscription: Subscription | undefined
+      try {
+        subscription = await opening
+        return (await subscription.take(max, terms)).map(accept)
+      } catch (error) {
+        if (!subscription || subscription.channel.closedBy) void close(opening)
+        throw judge(error, queue)
+      }
+    },
+    ack: ({ channel, message }) => channel.settle(message, 'ack'),
+    release: (receipt, delayMs) => requeue(receipt, delayMs, 'release'),
+    retry: (receipt, delayMs) => requeue(receipt, delayMs, 'retry'),
+    extend: ({ channel, message }, leaseMs) => channel.extend(message, leaseMs),
+    ...(deadLetters && { deadLetter: ({ channel, message }: Receipt) => channel.settle(message, 'dead-letter') }),
+    deliveryLimit: () =>
+      limit === undefined || limit < 0 ? undefined : { deliveries: limit + 1, keepsMessage: deadLetters !== undefined },
+    close: () => close(),
+  }
+  return broker
+}

@@ -1,0 +1,184 @@
+/**
+ * The one subscription of an adapter, from its first receive to the stop of its last consumer. A cancel in between could delete an
+ * auto-delete queue, or hand a queue with a single active consumer to the standby.
+ *
+ * RabbitMQ fixes the prefetch of a subscription at its start. So while waiting messages fill the prefetch and lanes are free, a second
+ * channel fetches messages one by one. That needs its own channel, because some queues refuse a fetch by closing the channel.
+ */
+import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
+import { type Deferred, deferred } from '../../engine/async/deferred.js'
+import type { ReceiveTerms } from '../broker.js'
+import { Load } from '../load.js'
+import { RabbitChannel } from './channel.js'
+import { type AmqpChannel, type AmqpMessage, openChannel, type RabbitMqClient } from './client.js'
+
+/** A message with its channel, because its tag would mean another message on any other channel. */
+export interface Arrived {
+  readonly channel: RabbitChannel
+  readonly message: AmqpMessage
+}
+
+/** The push that follows an ack needs a moment. */
+const MIN_WAIT_MS = 10
+/** No push announces the messages behind a full prefetch. */
+const POLL_MS = 200
+/** Each fetch is a round trip, during which the earlier messages wait. */
+const MAX_FETCHES = 10
+/** The default priority changes nothing. But a stream refuses the argument, and so shows its type before it delivers a message. */
+const NO_STREAM = { arguments: { 'x-priority': 0 } }
+
+export class Subscription {
+  readonly channel: RabbitChannel
+  readonly #delayed = new Load()
+  readonly #arrived: Arrived[] = []
+  readonly #consumers = new Set<AbortSignal>()
+  #subscribing: Promise<void> | undefined
+  #tag: string | undefined
+  #fetcher: Promise<RabbitChannel> | 'refused' | undefined
+  #change: Deferred<void> | undefined
+
+  constructor(
+    readonly client: RabbitMqClient,
+    amqp: AmqpChannel,
+    readonly queue: string,
+    readonly prefetch: number,
+  ) {
+    this.channel = this.#own(amqp)
+  }
+
+  async take(max: number, terms: ReceiveTerms): Promise<Arrived[]> {
+    const { leaseMs, waitMs, signal } = terms
+    if (signal.aborted) return []
+    this.#join(signal)
+    this.#subscribing ??= this.#subscribe()
+    if (this.#tag === undefined) await this.#subscribing
+    const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
+    while (this.#mustWait(signal) && clock.now() < endsAt) {
+      if (this.#isFull) await this.#fetch(max, terms)
+      if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
+    }
+    if (this.channel.closedBy) throw this.channel.closedBy
+    // The server has ended the subscription, because the queue was deleted, say. The next receive finds out.
+    if (this.#tag === undefined) terms.onWaiting?.()
+    return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
+  }
+
+  async close(): Promise<void> {
+    const fetcher = this.#fetcher
+    this.#fetcher = 'refused'
+    const closeFetcher =
+      typeof fetcher === 'object' &&
+      fetcher.then(
+        (channel) => channel.close(),
+        () => {},
+      )
+    await Promise.all([this.channel.close(), closeFetcher])
+  }
+
+  get #isFull(): boolean {
+    return this.channel.unsettled >= this.prefetch
+  }
+
+  #mustWait(consumer: AbortSignal): boolean {
+    return this.#arrived.length === 0 && this.#tag !== undefined && !consumer.aborted && !this.channel.closedBy
+  }
+
+  #own(amqp: AmqpChannel): RabbitChannel {
+    return new RabbitChannel(amqp, this.#delayed, () => this.#onChange())
+  }
+
+  #join(consumer: AbortSignal): void {
+    if (this.#consumers.has(consumer)) return
+    this.#consumers.add(consumer)
+    consumer.addEventListener('abort', () => {
+      this.#consumers.delete(consumer)
+      this.#cancelIfUnused()
+      this.#onChange()
+    })
+  }
+
+  async #subscribe(): Promise<void> {
+    const { channel } = this
+    const onMessage = (message: AmqpMessage | null): void =>
+      message ? this.#onArrived(channel, message) : this.#forgetTag()
+    try {
+      await channel.amqp.prefetch(this.prefetch)
+      this.#tag = (await channel.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag
+      this.#cancelIfUnused()
+    } catch (error) {
+      await channel.close()
+      throw error
+    }
+  }
+
+  /** Cancels at the start of a stop. Otherwise each ack of the drain would bring one more message, and cost that one a delivery. */
+  #cancelIfUnused(): void {
+    const tag = this.#tag
+    if (tag === undefined || this.#consumers.size > 0) return
+    this.#forgetTag()
+    const giveBack = (): void => {
+      if (this.#consumers.size > 0) return
+      for (const { channel, message } of this.#arrived.splice(0)) channel.send(message, 'release')
+    }
+    const cancel = async (): Promise<unknown> => this.channel.amqp.cancel(tag)
+    cancel().then(giveBack, () => {})
+  }
+
+  #forgetTag(): void {
+    this.#tag = undefined
+    this.#subscribing = undefined
+    this.#onChange()
+  }
+
+  async #fetch(max: number, { waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
+    const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch(Math.min(max, MAX_FETCHES), signal))
+    if (obstacle === undefined || waitMs === 0) return
+    const queue = await this.channel.amqp.checkQueue?.(this.queue)
+    if (queue?.messageCount !== 0) onBlocked?.(obstacle)
+  }
+
+  /** Says why, if the queue allows no fetch. A quorum queue with a single active consumer does not. */
+  async #tryFetch(max: number, signal: AbortSignal): Promise<string | undefined> {
+    if (this.#fetcher === 'refused' || !this.channel.amqp.get)
+      return `${this.prefetch} unsettled messages fill the prefetch. Give rabbitMq a larger prefetch`
+    this.#fetcher ??= openChannel(this.client).then((amqp) => this.#own(amqp))
+    const fetcher = this.#fetcher
+    try {
+      const channel = await fetcher
+      while (this.#arrived.length < max && this.#isFull && !signal.aborted) {
+        const message = await channel.amqp.get?.(this.queue)
+        if (!message) break
+        this.#onArrived(channel, message)
+      }
+      return undefined
+    } catch (error) {
+      const isRefused = /RESOURCE.LOCKED/.test((error as Error).message)
+      if (this.#fetcher === fetcher) this.#fetcher = isRefused ? 'refused' : undefined
+      await fetcher.then(
+        (channel) => channel.close(),
+        () => {},
+      )
+      if (!isRefused) throw error
+      return this.#tryFetch(max, signal)
+    }
+  }
+
+  #onArrived(channel: RabbitChannel, message: AmqpMessage): void {
+    channel.onArrived(message)
+    this.#arrived.push({ channel, message })
+    this.#onChange()
+  }
+
+  async #awaitChange(ms: number): Promise<void> {
+    this.#change ??= deferred()
+    const change = this.#change
+    await waitAtMost(clock, ms, change.promise)
+    // Otherwise the promise would gather a callback for each empty wait.
+    if (this.#change === change) this.#onChange()
+  }
+
+  #onChange(): void {
+    this.#change?.resolve()
+    this.#change = undefined
+  }
+}

@@ -1,0 +1,257 @@
+/** What a source does with the deliveries that a broker counts, and with a message that is odd or poison. */
+import {
+  bytes,
+  circuitBreaker,
+  consume,
+  type Delivery,
+  deadLetter,
+  filter,
+  mergeMap,
+  pipe,
+  Queue,
+  RetryAfter,
+  retryLater,
+  run,
+  toQueue,
+} from 'millrace'
+import { type Broker, type BrokerMessage, type BrokerSourceOptions, brokerSource } from 'millrace/broker'
+import { memoryBackend } from 'millrace/memory'
+import { describe, expect, it, vi } from 'vitest'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
+
+const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
+const fails = () => Promise.reject(new Error('no'))
+const newQueue = (options = {}) => new Queue('dead', { backend: memoryBackend(), codec: bytes(), ...options })
+const retry = { retry: () => 10, onFailure: () => {} }
+
+/** A broker with leases and long polls, which deletes a message after `limit` deliveries. */
+function setUp(given: Partial<BrokerMessage>[], limit = 21, options: BrokerSourceOptions<string> = {}, more = {}) {
+  const stored = given.map((fields, index) => ({
+    id: `${index}`,
+    bytes: Buffer.from('"a"'),
+    count: 0,
+    at: 0,
+    ...fields,
+  }))
+  type Stored = (typeof stored)[number]
+  const acked: Stored[] = []
+  const isLeft = (each: Stored) => !acked.includes(each) && (each.count < limit || each.at > Date.now())
+  const hide = (each: Stored, ms: number) => Object.assign(each, { at: Date.now() + ms })
+  const ready = () => stored.filter((each) => each.at <= Date.now() && isLeft(each))
+  const broker = {
+    async receive(max, { leaseMs, waitMs }) {
+      for (let waited = 0; waited < waitMs && ready().length === 0; waited += 50) await pass(50)
+      return ready()
+        .slice(0, max)
+        .map((each) => ({ deliveryCount: ++hide(each, leaseMs).count, ...each, receipt: each }))
+    },
+    ack: (each) => acked.push(each),
+    release: vi.fn(hide),
+    extend: vi.fn(hide),
+    deliveryLimit: () => ({ deliveries: limit }),
+    ...more,
+  } satisfies Broker<Stored>
+  const warnings: string[] = []
+  const onWarning = ({ code, message }) => warnings.push(`${code}: ${message}`)
+  const source = brokerSource<string>('orders', broker, { onWarning, ...options })
+  const stopAfter = async (ms: number, work: Promise<unknown>) => {
+    await pass(ms)
+    await Promise.all([source.stop(), work])
+  }
+  return { broker, source, stored, acked, warnings, stopAfter }
+}
+
+describe('a wait that counts no attempt', () => {
+  for (const [lease, more] of Object.entries({ 'can grow': {}, 'is fixed': { hasFixedLease: true } }))
+    inFakeTime(`costs no delivery, also when it outlasts a lease that ${lease}`, async () => {
+      const { source, stored, acked, stopAfter } = setUp([{}], 3, { leaseMs: 3_000 }, more)
+      const runs: Delivery<string>[] = []
+      const work = (delivery: Delivery<string>) => runs.push(delivery) <= 5 && Promise.reject(new RetryAfter(10_000))
+      await stopAfter(51_000, consume(source, work, { concurrency: 2 }))
+      expect(runs.map(({ attempt, deliveryCount }) => `${attempt}/${deliveryCount}`).join()).toBe(
+        '1/1,1/2,1/3,1/4,1/5,1/6',
+      )
+      expect([acked.length, stored[0]?.count]).toEqual([1, 1])
+    })
+
+  inFakeTime('ends on time while a long poll is open, and the message of that poll is handled too', async () => {
+    const { source, stored, acked, stopAfter } = setUp([{}, { at: Date.now() + 600 } as object])
+    const beganAt: number[] = []
+    const work = () => beganAt.push(Date.now()) === 1 && Promise.reject(new RetryAfter(120))
+    await stopAfter(900, consume(source, work, { concurrency: 2 }))
+    expect(beganAt.map((at) => at - (beganAt[0] ?? 0)).slice(0, 2)).toEqual([0, 120])
+    expect([acked.length, ...stored.map(({ count }) => count)]).toEqual([2, 1, 1])
+  })
+
+  inFakeTime('goes on at the broker after a stop', async () => {
+    const { source, broker, stopAfter } = setUp([{}])
+    await stopAfter(
+      20_000,
+      consume(source, () => Promise.reject(new RetryAfter(60_000))),
+    )
+    expect(broker.release.mock.calls.map(([, ms]) => Math.round(ms / 10_000))).toEqual([4])
+  })
+
+  inFakeTime('is forgotten when the claim ends meanwhile', async () => {
+    const { source, broker, stopAfter } = setUp([{}])
+    broker.extend.mockReturnValue(false as never)
+    const work = vi.fn(() => Promise.reject(new RetryAfter(1_000)))
+    await stopAfter(5_000, consume(source, work))
+    expect([work.mock.calls.length, broker.release.mock.calls.length]).toEqual([1, 0])
+  })
+
+  inFakeTime('costs no delivery for a message that an open circuit holds back', async () => {
+    const { source, stored, acked, stopAfter } = setUp([{}, { at: Date.now() + 300 } as object])
+    const circuit = circuitBreaker({ failures: 1, windowMs: 1, halfOpenAfterMs: 45_000 })
+    const work = ({ id, attempt }: Delivery<string>) => id === '0' && attempt === 1 && pass(100).then(fails)
+    await stopAfter(50_000, run(pipe(source, circuit, mergeMap(work, 2))))
+    expect([acked.length, ...stored.map(({ count }) => count)]).toEqual([2, 2, 1])
+  })
+
+  inFakeTime('goes through the broker if another consumer may want the message, but not up to its limit', async () => {
+    const { source, stored, stopAfter } = setUp([{}])
+    const refuses = vi.fn(() => false)
+    await stopAfter(60_000, run(pipe(source, filter(refuses, { otherwise: 'requeue' }), mergeMap(fails, 1))))
+    expect(refuses.mock.calls.length).toBeGreaterThan(21)
+    expect(stored[0]?.count).toBe(11)
+  })
+
+  inFakeTime('pauses the source while the waiting messages fill their memory', async () => {
+    const large = { bytes: Buffer.alloc(64 * 1_024 * 1_024) }
+    const codec = { name: 'none', encode: () => large.bytes, decode: () => '' }
+    const { source, stored, warnings, stopAfter } = setUp([large, large, {}], 21, { codec, until: 'empty' })
+    await stopAfter(
+      5_000,
+      consume(source, () => Promise.reject(new RetryAfter(60_000))),
+    )
+    expect(stored.map(({ count }) => count)).toEqual([1, 1, 0])
+    expect(warnings).toContainEqual(expect.stringMatching(/MILLRACE_BLOCKED.*2 messages/))
+  })
+})
+
+describe("the broker's limit", () => {
+  inFakeTime('lets deadLetter({ to }) move a failing message before the broker deletes it', async () => {
+    const { source, stored, warnings, stopAfter } = setUp([{}])
+    const to = newQueue({ codec: undefined })
+    await stopAfter(5_000, consume(source, fails, { ...retry, deadLetter: { to } }))
+    expect([(await to.stats()).ready, stored[0]?.count, warnings]).toEqual([1, 20, []])
+  })
+
+  inFakeTime('does not end a message while the queue for dead letters is full', async () => {
+    const { source, acked, stopAfter } = setUp([{}, { bytes: Buffer.from('{') }], 2)
+    const to = newQueue({ limits: { maxLength: 2 } })
+    await to.enqueueAll([{ payload: Buffer.from('x') }, { payload: Buffer.from('y') }])
+    const working = consume(source, fails, { ...retry, deadLetter: { to, all: true } })
+    await pass(200_000)
+    await to.purge()
+    await stopAfter(40_000, working)
+    expect([(await to.stats()).ready, acked.length]).toEqual([2, 2])
+  })
+
+  inFakeTime('does not cut a higher maxDeliveries short, but the source warns', async () => {
+    const { source, warnings, stopAfter } = setUp([{}], 3, { maxDeliveries: 6 })
+    const to = newQueue({ codec: undefined })
+    const work = vi.fn(fails)
+    await stopAfter(5_000, consume(source, work, { ...retry, deadLetter: { to } }))
+    expect([(await to.stats()).ready, work.mock.calls.length]).toEqual([1, 6])
+    expect(warnings).toEqual([expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*only 3 times/)])
+  })
+
+  for (const [next, keepsMessage] of [
+    ['none', false],
+    ['dead-letter', true],
+  ] as const)
+    inFakeTime(`ends a message without such a route, and onFailure says '${next}'`, async () => {
+      const { source, warnings, stopAfter } = setUp(
+        [{}],
+        2,
+        {},
+        { deliveryLimit: () => ({ deliveries: 2, keepsMessage }) },
+      )
+      const onFailure = vi.fn()
+      await stopAfter(5_000, consume(source, fails, { ...retry, onFailure }))
+      expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry' }], [{ next }]])
+      expect(warnings).toEqual(keepsMessage ? [] : [expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*may delete/)])
+    })
+
+  inFakeTime('makes a route warn on an empty queue, if neither the adapter nor the source knows one', async () => {
+    const { source, warnings, stopAfter } = setUp([], 21, {}, { deliveryLimit: undefined })
+    await stopAfter(200_000, consume(source, fails, { deadLetter: { to: newQueue() } }))
+    expect(warnings).toEqual([expect.stringMatching(/MILLRACE_DELIVERY_LIMIT.*maxDeliveries/)])
+  })
+})
+
+inFakeTime(
+  'onFailure gets the delay that the broker keeps, and a failure goes to the retry of the adapter',
+  async () => {
+    const more = { trueDelayMs: (_, ms: number) => Math.min(ms, 7_000), retry: vi.fn() }
+    const { source, broker, stopAfter } = setUp([{}], 21, {}, more)
+    const onFailure = vi.fn()
+    await stopAfter(
+      100,
+      run(
+        pipe(
+          source,
+          retryLater(() => 9_000),
+          mergeMap(fails, 1),
+        ),
+        { onFailure },
+      ),
+    )
+    expect(onFailure.mock.calls).toMatchObject([[{ next: 'retry', delayMs: 7_000 }]])
+    expect([more.retry.mock.calls.length, broker.release.mock.calls.length]).toEqual([1, 0])
+  },
+)
+
+describe('one odd message', () => {
+  inFakeTime(
+    'ends in the queue for all dead letters if it does not decode, or comes beyond its last attempt',
+    async () => {
+      const messages = [{ bytes: Buffer.from('text') }, { bytes: Buffer.from('"killer"'), count: 3 } as object, {}]
+      const { source, acked, stopAfter } = setUp(messages, 21, { maxDeliveries: 3 })
+      const to = newQueue()
+      const work = vi.fn()
+      await stopAfter(100, run(pipe(source, deadLetter({ to, all: true }), mergeMap(work, 1))))
+      expect([await to.tryTake(), await to.tryTake()].map((body) => `${Buffer.from(body ?? [])}`)).toEqual([
+        'text',
+        '"killer"',
+      ])
+      expect([work.mock.calls.length, acked.length]).toEqual([1, 3])
+    },
+  )
+
+  inFakeTime('reaches the handler, whatever its id, key and time', async () => {
+    const long = 'x'.repeat(600)
+    const odd = [{ id: `${long}1` }, { id: `${long}2` }, { id: '\uD800' }, { id: '\uD801' }, { id: '' }, { id: '' }]
+    const { source, acked } = setUp([...odd, { key: long }, { enqueuedAt: -1 }, { enqueuedAt: 1e19 }], 21, {
+      until: 'empty',
+    })
+    const queue = newQueue({ codec: undefined })
+    await toQueue(source, queue)
+    expect([(await queue.stats()).ready, acked.length]).toEqual([9, 9])
+  })
+})
+
+inFakeTime("a handler gets the broker's own message as delivery.raw", async () => {
+  const raw = { replyTo: 'me' }
+  const work = vi.fn((delivery: Delivery<string>) => delivery.raw)
+  await consume(setUp([{ raw }], 21, { until: 'empty' }).source, work)
+  expect(work).toHaveReturnedWith(raw)
+})
+
+for (const [call, codes] of [
+  ['onBlocked', ['MILLRACE_BLOCKED']],
+  ['onWaiting', []],
+] as const)
+  inFakeTime(`until: 'empty' goes on after an empty answer with ${call}`, async () => {
+    const elapsedMs = stopwatch()
+    const receive = async (_, terms) => {
+      await pass(terms.waitMs)
+      if (elapsedMs() < 5_000) terms[call]('too many messages are unsettled')
+      return []
+    }
+    const { source, warnings } = setUp([], 21, { until: 'empty' }, { receive, deliveryLimit: undefined })
+    await consume(source, fails)
+    expect(elapsedMs()).toBeGreaterThanOrEqual(5_000)
+    expect(warnings.map((warning) => warning.split(':')[0])).toEqual(codes)
+  })

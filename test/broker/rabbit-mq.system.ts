@@ -1,0 +1,303 @@
+/** The tests of the adapter for RabbitMQ, which run on each version of the server. */
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import {
+  BackendError,
+  batch,
+  bytes,
+  consume,
+  type Delivery,
+  InvalidOptionError,
+  merge,
+  mergeMap,
+  pipe,
+  Queue,
+  RetryAfter,
+  run,
+  toQueue,
+} from 'millrace'
+import { type BrokerSourceOptions, brokerSource, type RabbitMqOptions, rabbitMq } from 'millrace/broker'
+import { memoryBackend } from 'millrace/memory'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { gate, until } from '../support/wait.js'
+import { clients } from './clients/index.js'
+import { givesUp, keepsPromises } from './promises.system.js'
+import { numbers, type Rig } from './rigs/rig.js'
+
+const QUORUM = { 'x-queue-type': 'quorum' }
+const KINDS = { classic: {}, quorum: QUORUM }
+const SINGLE = { 'x-single-active-consumer': true }
+/** Longer than a wait of the source, after which a pushed message must still be there. */
+const BUSY_MS = 1_500
+
+const fails = () => Promise.reject(new Error('no'))
+const quietly = { retry: () => 1, onFailure: () => {} }
+const newQueue = (options = {}) => new Queue('dead', { backend: memoryBackend(), ...options })
+
+export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
+  const { filled, port } = await keepsPromises(rig, ['classic', 'quorum'])
+  const url = `amqp://127.0.0.1:${port}`
+  const connection = await clients.connectAmqp(url, { recovery: { maxDelay: 300 }, noDelay: true })
+  connection.on('error', () => {})
+  afterAll(() => connection.close())
+
+  /** Declares a queue, fills it, and makes sources that count their subscriptions and keep their warnings. */
+  async function declare(bodies: readonly string[], args: object = {}, declared: object = {}) {
+    const name = randomUUID()
+    const channel = await connection.createConfirmChannel()
+    onTestFinished(() => channel.close())
+    await channel.assertQueue(name, { arguments: args, ...declared })
+    for (const body of bodies) channel.sendToQueue(name, Buffer.from(body))
+    await channel.waitForConfirms()
+    const subscribes = vi.fn()
+    const warnings: string[] = []
+    async function createChannel() {
+      const opened = await connection.createChannel()
+      const subscribe = opened.consume.bind(opened)
+      const counted = (...call) => {
+        subscribes()
+        return subscribe(...call)
+      }
+      return Object.assign(opened, { consume: counted })
+    }
+    function sourceOf(options: BrokerSourceOptions<number> = {}, ofAdapter: RabbitMqOptions = {}) {
+      const onWarning = ({ code }) => warnings.push(code)
+      const source = brokerSource<number>(name, rabbitMq({ createChannel }, name, ofAdapter), { onWarning, ...options })
+      onTestFinished(async () => void (await source.stop()))
+      return source
+    }
+    const ready = async () => (await channel.checkQueue(name)).messageCount
+    return { name, channel, subscribes, warnings, sourceOf, ready }
+  }
+
+  givesUp(filled)
+
+  describe('the one subscription', () => {
+    it.each([
+      ['an auto-delete queue', {}, { autoDelete: true }],
+      ['a quorum queue that allows one redelivery', { ...QUORUM, 'x-delivery-limit': 1 }, {}],
+    ])('keeps the pushed messages of %s while a merged queue has the lanes', async (_, args, declared) => {
+      const { sourceOf, subscribes } = await declare(numbers(30), args, declared)
+      const other = newQueue()
+      const attempts: number[] = []
+      const work = async ({ queue, attempt }: Delivery<unknown>) => {
+        if (queue === other.name) return sleep(BUSY_MS)
+        if (attempts.push(attempt) === 5) await other.enqueueAll(numbers(4).map((payload) => ({ payload })))
+      }
+      const stop = new AbortController()
+      const flow = pipe(merge([[sourceOf()], [other.source(), { weight: 1_000 }]]), mergeMap(work, 4))
+      const working = run(flow, { signal: stop.signal, drainMs: BUSY_MS })
+      await Promise.race([working, until('all messages have run', () => attempts.length === 30)])
+      stop.abort()
+      await working
+      expect([new Set(attempts), subscribes.mock.calls.length]).toEqual([new Set([1]), 1])
+    })
+
+    it.each(Object.entries(KINDS))(
+      'lets other messages of a %s queue pass those that wait for a retry',
+      async (_, args) => {
+        const { sourceOf, subscribes } = await declare(numbers(60), args)
+        const work = ({ payload }: Delivery<number>) => payload < 50 && fails()
+        const summary = await consume(sourceOf({ until: 'empty' }), work, {
+          ...quietly,
+          retry: () => 600_000,
+          concurrency: 2,
+        })
+        expect([summary.requeued, summary.acked, subscribes.mock.calls.length]).toEqual([50, 10, 1])
+      },
+    )
+
+    it.each(Object.entries(KINDS))('leaves the standby of a %s queue idle until the stop', async (_, args) => {
+      const { sourceOf, subscribes } = await declare(numbers(12), { ...args, ...SINGLE })
+      const [first, standby] = [sourceOf(), sourceOf()]
+      const work = vi.fn(({ payload }: Delivery<number>) => sleep(payload === 1 ? BUSY_MS : 0))
+      const takesOver = vi.fn()
+      const working = run(pipe(first, mergeMap(work, 3, { ordered: true })))
+      await until('the first worker runs', () => work.mock.calls.length > 0)
+      const waiting = consume(standby, takesOver)
+      await until('all messages have run', () => work.mock.calls.length + takesOver.mock.calls.length >= 12)
+      await Promise.all([first.stop({ drainMs: BUSY_MS }), standby.stop(), working, waiting])
+      expect([takesOver.mock.calls.length, subscribes.mock.calls.length]).toEqual([0, 2])
+    })
+
+    it('warns, and does not take the queue for empty, if retries fill the prefetch of a queue that allows no fetch', async () => {
+      const { sourceOf, warnings, subscribes } = await declare(numbers(3), { ...QUORUM, ...SINGLE })
+      const work = ({ payload, attempt }: Delivery<number>) => payload === 0 && attempt === 1 && fails()
+      const summary = await consume(sourceOf({ until: 'empty' }), work, { ...quietly, retry: () => 2 * BUSY_MS })
+      expect([summary.acked, subscribes.mock.calls.length]).toEqual([3, 1])
+      expect(warnings).toContain('MILLRACE_BLOCKED')
+    })
+
+    it('fills a batch that is larger than the prefetch', async () => {
+      const { sourceOf } = await declare(numbers(25))
+      const sizes: number[] = []
+      const source = sourceOf({ until: 'empty' }, { prefetch: 2 })
+      await run(
+        pipe(
+          source,
+          batch({ size: 25, withinMs: 600_000 }),
+          mergeMap((all) => sizes.push(all.length), 1),
+        ),
+      )
+      expect(sizes).toEqual([25])
+    })
+
+    it('takes as many messages as the worker has lanes, and none during a drain', async () => {
+      const { sourceOf, ready } = await declare(numbers(20), QUORUM)
+      const source = sourceOf()
+      const mayEnd = gate()
+      const work = vi.fn(() => mayEnd.promise)
+      const working = consume(source, work, { concurrency: 5 })
+      await until('all lanes work', () => work.mock.calls.length === 5)
+      await expect.poll(ready).toBe(15)
+      const stopping = source.stop({ drainMs: 600_000 })
+      mayEnd.open()
+      await Promise.all([stopping, working])
+      const attempts: number[] = []
+      await consume(sourceOf({ until: 'empty' }), ({ attempt }) => attempts.push(attempt), { concurrency: 5 })
+      expect(attempts).toEqual(Array(15).fill(1))
+    })
+
+    it('sends no ack of a lost channel on the next channel', async () => {
+      const { broker, left } = await filled(randomUUID(), 1)
+      const terms = { leaseMs: 600_000, waitMs: 60_000, signal: new AbortController().signal }
+      const [old] = await broker.receive(1, terms)
+      await broker.close?.()
+      await broker.receive(1, terms)
+      expect(broker.ack(old?.receipt)).toBe(false)
+      await broker.close?.()
+      await expect.poll(left).toBe(1)
+    })
+  })
+
+  describe('the delivery limit of a quorum queue', () => {
+    /** RabbitMQ 4 has this limit by default. */
+    const limited = major >= 4 ? QUORUM : { ...QUORUM, 'x-delivery-limit': 20 }
+    const told = major >= 4 ? {} : { deliveryLimit: 20 }
+
+    it.each([
+      ['RetryAfter', () => Promise.reject(new RetryAfter(1)), 1],
+      ['a requeue that counts no attempt', ({ requeue }) => requeue({ countAttempt: false }), 11],
+    ])('outlasts 25 waits by %s', async (_, wait, lastAttempt) => {
+      const { sourceOf } = await declare(['1'], limited)
+      const attempts: number[] = []
+      const work = (delivery: Delivery<number>) => attempts.push(delivery.attempt) <= 25 && wait(delivery)
+      expect(await consume(sourceOf({ until: 'empty' }, told), work)).toMatchObject({ acked: 1 })
+      expect(attempts.at(-1)).toBe(lastAttempt)
+    })
+
+    it('lets deadLetter({ to }) move a failing message in time', async () => {
+      const { sourceOf } = await declare(['1'], limited)
+      const to = newQueue()
+      const summary = await consume(sourceOf({ until: 'empty' }, told), fails, { ...quietly, deadLetter: { to } })
+      expect([summary.requeued, await to.tryTake()]).toEqual([19, 1])
+    })
+
+    it('is reported if the pipeline names no place for the message', async () => {
+      const { sourceOf, warnings } = await declare(['1'], limited)
+      const onFailure = vi.fn()
+      await consume(sourceOf({ until: 'empty' }, told), fails, { ...quietly, onFailure })
+      expect(onFailure.mock.calls.map(([{ next }]) => next)).toEqual([...Array(20).fill('retry'), 'none'])
+      expect(warnings).toEqual(['MILLRACE_DELIVERY_LIMIT'])
+    })
+
+    it('still sends a failing message to the dead letter exchange', async () => {
+      const dead = await declare([])
+      const exchange = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead.name }
+      const { sourceOf } = await declare(['1'], { ...QUORUM, 'x-delivery-limit': 2, ...exchange })
+      await consume(sourceOf({ until: 'empty' }), fails, quietly)
+      const work = vi.fn(({ raw }) => raw.properties.headers['x-death'][0].reason)
+      await consume(dead.sourceOf({ until: 'empty' }), work)
+      expect(work).toHaveReturnedWith('delivery_limit')
+    })
+  })
+
+  describe('poison', () => {
+    it('does not stop the queue, also with 1,100 bodies that do not decode', async () => {
+      const { sourceOf } = await declare([...Array(1_100).fill('text'), '1'])
+      const source = sourceOf({ until: 'empty', leaseMs: 600_000 })
+      expect(await consume(source, () => {}, { concurrency: 10 })).toMatchObject({ acked: 1 })
+    })
+
+    it('ends in the queue for all dead letters, also if it has outlived its workers', async () => {
+      const { name, sourceOf, ready } = await declare(['1', 'text'], QUORUM)
+      for (let kills = 0; kills < 2; kills += 1) {
+        await expect.poll(ready).toBe(2)
+        const doomed = await connection.createChannel()
+        await new Promise((resolve) => doomed.consume(name, resolve))
+        await doomed.close()
+      }
+      const to = newQueue({ codec: bytes() })
+      const work = vi.fn()
+      await consume(sourceOf({ until: 'empty', maxDeliveries: 2 }), work, { deadLetter: { to, all: true } })
+      expect([work.mock.calls.length, (await to.stats()).ready, await ready()]).toEqual([0, 2, 0])
+    })
+
+    it('is not made of odd properties', async () => {
+      const { name, channel, sourceOf } = await declare([])
+      // Each byte that is no UTF-8 becomes three. The client sends only text, so the test changes the frame.
+      const { muxer } = channel.connection
+      const write = muxer.out.write.bind(muxer.out)
+      const spoil = vi.spyOn(muxer.out, 'write').mockImplementation((frame: Buffer) => {
+        const at = frame.indexOf('#'.repeat(250))
+        return write(at < 0 ? frame : frame.fill(0xff, at, at + 250))
+      })
+      const odd = [
+        { messageId: '#'.repeat(250) },
+        { timestamp: 2 ** 62 },
+        { headers: { 'x-delivery-count': 'x', a: [1] } },
+      ]
+      for (const properties of odd) channel.sendToQueue(name, Buffer.from('1'), properties)
+      await channel.waitForConfirms().finally(() => spoil.mockRestore())
+      const queue = newQueue()
+      await toQueue(sourceOf({ until: 'empty' }), queue)
+      expect(await queue.stats()).toMatchObject({ ready: 3 })
+    })
+
+    it('reaches maxDeliveries on a classic queue, also in several equal messages', async () => {
+      const { sourceOf } = await declare(['1', '1', '1'])
+      const source = sourceOf({ until: 'empty', maxDeliveries: 4 }, { deadLetters: 'reject' })
+      const summary = await consume(source, fails, { ...quietly, concurrency: 3 })
+      expect(summary).toMatchObject({ requeued: 9, deadLettered: 3 })
+    })
+  })
+
+  it('gives a handler the properties of the message', async () => {
+    const { name, channel, sourceOf } = await declare([])
+    const properties = { replyTo: 'answers', correlationId: '7', type: 'order', contentType: 'application/json' }
+    channel.sendToQueue(name, Buffer.from('1'), properties)
+    await channel.waitForConfirms()
+    const work = vi.fn()
+    await consume(sourceOf({ until: 'empty' }), work)
+    expect(work.mock.calls[0]?.[0].raw).toMatchObject({ properties })
+  })
+
+  describe('the source ends', () => {
+    it('at its start on a stream', async () => {
+      const { sourceOf } = await declare(['1'], { 'x-queue-type': 'stream' })
+      const working = consume(sourceOf({ until: 'empty' }), fails)
+      await expect(working).rejects.toThrow(InvalidOptionError)
+      await expect(working).rejects.toThrow('a classic or a quorum queue')
+    })
+
+    it('when its queue is deleted', async () => {
+      const { name, channel, sourceOf } = await declare(['1'])
+      await expect(consume(sourceOf(), () => channel.deleteQueue(name))).rejects.toThrow(/refused.*no queue/)
+    })
+
+    it('when the server refuses the login', async () => {
+      const createChannel = async () => (await clients.connectAmqp(url.replace('//', '//guest:wrong@'))).createChannel()
+      await expect(consume(brokerSource('login', rabbitMq({ createChannel }, 'login')), fails)).rejects.toThrow(
+        BackendError,
+      )
+    })
+
+    it('when a connection without recovery has closed', async () => {
+      const { name } = await declare(['1'])
+      const plain = await clients.connectAmqp(url)
+      await expect(consume(brokerSource(name, rabbitMq(plain, name)), () => plain.close())).rejects.toThrow(
+        BackendError,
+      )
+    })
+  })
+}

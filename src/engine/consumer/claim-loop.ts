@@ -55,7 +55,7 @@ export class ClaimLoop {
     }
     this.#isRunning = false
     claimant.admit(0)
-    if (workload.isOpen) return
+    if (workload.isOpen) return this.#stopWaiting()
     waiter.passHintOn()
     this.listener.onEnded()
   }
@@ -68,8 +68,10 @@ export class ClaimLoop {
     if (calls.wanted <= 0) return
     const { pauseMs } = calls.inbox
     const max = calls.claimant.admit(pauseMs > 0 ? 0 : this.#share)
-    if (pauseMs > 0) return calls.waiter.pause(pauseMs)
-    if (max === 0) return calls.waiter.untilThrottleOpens()
+    if (max === 0) {
+      this.#stopWaiting()
+      return pauseMs > 0 ? calls.waiter.pause(pauseMs) : calls.waiter.untilThrottleOpens()
+    }
     const hintsBefore = queue.hints.count
     until.onClaim()
     calls.claimant.onClaim(max)
@@ -82,6 +84,11 @@ export class ClaimLoop {
     // A hint may have come meanwhile, or the last message of a source with `until` may have ended.
     if (queue.hints.count !== hintsBefore || (until.isWatching && !wasWatching)) return
     if (workload.isOpen) await calls.waiter.untilHint({ polls: until.isWatching })
+  }
+
+  /** Otherwise the store could send the hint for a message to this process alone, where no consumer claims. */
+  #stopWaiting(): void {
+    this.context.queue.driver.stopWaiting?.(this.calls.withdrawal)
   }
 
   /** If a second claim is about to follow, it takes the other half. */

@@ -1,7 +1,7 @@
 /** The cases of many idle workers on one queue. They run on a single server, on a cluster and behind Sentinel. */
-import type { Backend, Queue, QueueOptions } from 'millrace'
+import type { Backend, ConsumeOptions, Queue, QueueOptions } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
-import { tap } from 'rxjs'
+import { BehaviorSubject, tap } from 'rxjs'
 import { expect, it, onTestFinished } from 'vitest'
 import type { ClaimReply, Hint } from '../../../src/contract/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
@@ -57,12 +57,15 @@ export class Fleet {
   }
 
   /** The workers have one lane each, and no poll. */
-  async addWorkers(count: number, handle: () => unknown = () => {}): Promise<this> {
+  async addWorkers(count: number, handle: () => unknown = () => {}, options: ConsumeOptions = {}): Promise<this> {
     await this.producer.tryReceive()
     for (let added = 0; added < count; added += 1) {
       const [isWaiting, stop] = [gate(), new AbortController()]
       const queue = queueOn(this.#counted(withoutPoll(backendOn(this.target)), isWaiting.open), {}, this.producer.name)
-      const working = queue.work(({ payload }) => this.handled.push(payload) && handle(), { signal: stop.signal })
+      const working = queue.work(({ payload }) => this.handled.push(payload) && handle(), {
+        ...options,
+        signal: stop.signal,
+      })
       onTestFinished(async () => void (await Promise.all([stop.abort(), working])))
       await isWaiting.promise
     }
@@ -203,6 +206,29 @@ export function fleetCases(target: RedisTarget, serverOf: Fleet['serverOf']): vo
     if (state === 'dead') for (const { subscription } of fleet.listeners) subscription.unsubscribe()
     await fleet.producer.enqueue('a', { delayMs })
     await expect.poll(() => fleet.handled).toEqual(['a'])
+  })
+
+  it.each([0, 20])(
+    'needs no poll behind five workers that have no lane any more, with a delay of %i ms',
+    async (delayMs) => {
+      const concurrency = new BehaviorSubject(1)
+      const fleet = await (await newFleet().addWorkers(1)).addWorkers(5, undefined, { concurrency })
+      concurrency.next(0)
+      await fleet.producer.enqueue('a', { delayMs })
+      await expect.poll(() => fleet.handled).toEqual(['a'])
+    },
+  )
+
+  it('wakes a worker again that has left the list for lack of a lane', async () => {
+    const concurrency = new BehaviorSubject(1)
+    const fleet = await (await newFleet().addListeners(1)).addWorkers(1, undefined, { concurrency })
+    concurrency.next(0)
+    await fleet.producer.enqueue('a')
+    await until('the hint has gone on', () => fleet.listeners[0].has('ready'))
+    concurrency.next(1)
+    await fleet.untilHandled(1)
+    await fleet.producer.enqueue('b')
+    await expect.poll(() => fleet.handled).toEqual(['a', 'b'])
   })
 
   it('wakes all, and so forgets a frozen waiter, if that waiter has missed the end of a delay', async () => {

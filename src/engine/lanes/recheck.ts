@@ -1,0 +1,52 @@
+/**
+ * Asks the store whether it would still grant the messages that wait for a lane.
+ *
+ * A pause, a cooldown or a new limit reaches a worker only through its claims, and a waiting message is claimed already.
+ * A message that the store would still grant stays, because a release would let later messages overtake it.
+ */
+import type { AnyQueue } from '../claims/context.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+
+/** A message starts without a question for so long after the store has granted or confirmed it. */
+export const RECHECK_MS = 1_000
+
+export class Recheck {
+  /** For each queue, the limits under which its messages have begun to wait. */
+  readonly #limits = new WeakMap<AnyQueue, string>()
+
+  onWait({ queue }: HeldClaim): void {
+    if (!this.#limits.has(queue)) this.#limits.set(queue, limitsOf(queue))
+  }
+
+  /** Fulfils with the claims that must go back. Ends early when all claims are over, for example after a stop. */
+  async findRefused(claims: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
+    const over = new AbortController()
+    void Promise.all(claims.map((held) => held.whenOver())).then(() => over.abort())
+    const refused = [...new Set(claims.map(({ queue }) => queue))].map((queue) => {
+      const ofQueue = claims.filter((held) => held.queue === queue)
+      // A store that cannot answer would grant no message either.
+      return this.#findRefusedBy(queue, ofQueue, over.signal).catch(() => ofQueue)
+    })
+    return new Set((await Promise.all(refused)).flat())
+  }
+
+  async #findRefusedBy(queue: AnyQueue, claims: HeldClaim[], signal: AbortSignal): Promise<HeldClaim[]> {
+    if (!queue.driver.findPauses) return []
+    const keys = [...new Set(claims.flatMap(({ claim }) => claim.key ?? []))]
+    const [pauses] = await Promise.all([
+      queue.request(async (driver) => driver.findPauses?.(keys), { signal }),
+      queue.refreshSettings(signal, 0),
+    ])
+    const limits = limitsOf(queue)
+    const haveChanged = limits !== this.#limits.get(queue)
+    this.#limits.set(queue, limits)
+    if (haveChanged || pauses?.isQueuePaused) return claims
+    const pausedKeys = new Set<string | undefined>(keys.filter((_, index) => pauses?.areKeysPaused[index]))
+    return claims.filter(({ claim }) => pausedKeys.has(claim.key))
+  }
+}
+
+/** The settings that decide whether a message may start. */
+function limitsOf({ settings }: AnyQueue): string {
+  return JSON.stringify([settings?.rate, settings?.limits.maxClaimed, settings?.perKey?.concurrency])
+}

@@ -68,10 +68,7 @@ export class ClaimLoop {
     if (calls.wanted <= 0) return
     const { pauseMs } = calls.inbox
     const max = calls.claimant.admit(pauseMs > 0 ? 0 : this.#share)
-    if (max === 0) {
-      this.#stopWaiting()
-      return pauseMs > 0 ? calls.waiter.pause(pauseMs) : calls.waiter.untilThrottleOpens()
-    }
+    if (max === 0) return this.#untilRoom(pauseMs)
     const hintsBefore = queue.hints.count
     until.onClaim()
     calls.claimant.onClaim(max)
@@ -84,6 +81,12 @@ export class ClaimLoop {
     // A hint may have come meanwhile, or the last message of a source with `until` may have ended.
     if (queue.hints.count !== hintsBefore || (until.isWatching && !wasWatching)) return
     if (workload.isOpen) await calls.waiter.untilHint({ polls: until.isWatching })
+  }
+
+  #untilRoom(pauseMs: number): Promise<void> {
+    const { waiter } = this.calls
+    this.#stopWaiting()
+    return pauseMs > 0 ? waiter.pause(pauseMs) : waiter.untilThrottleOpens()
   }
 
   /** Otherwise the store could send the hint for a message to this process alone, where no consumer claims. */

@@ -1,5 +1,13 @@
 /** The `app` of a generated function. Each call of the function gets a new one, which notes what each place receives. */
-import { type Closure, type DoOptions, NonRetryableError, type Run, type Task, type Workflow } from 'millrace/workflow'
+import {
+  type Closure,
+  type DoOptions,
+  NonRetryableError,
+  type Run,
+  type StepOptions,
+  type Task,
+  type Workflow,
+} from 'millrace/workflow'
 import type { Job, Journal } from './journal.js'
 import type { Work } from './program.js'
 import { PLANNED, placeIn, type Result, type Service } from './service.js'
@@ -20,6 +28,9 @@ interface Host {
   readonly service: Service
   /** The worker has `afterAbort: 'discard'`. */
   readonly discards: boolean
+  readonly childKeys: readonly string[] | undefined
+  /** The options of each message for the task. */
+  readonly ofMessages: StepOptions | undefined
 }
 
 export class App {
@@ -88,6 +99,16 @@ export class App {
 
   child(at: string, name: string): Input {
     return { mixUp: this.mixUp, function: name, place: this.#placeOf(at), lives: this.#lives }
+  }
+
+  /** Each statement has one of the keys of the scenario. Without them a child inherits its key. */
+  ofChild(statement: number): StepOptions | undefined {
+    const key = this.host.childKeys?.[statement % this.host.childKeys.length]
+    return key ? { key } : undefined
+  }
+
+  get ofMessages(): StepOptions | undefined {
+    return this.host.ofMessages
   }
 
   error(): Error {

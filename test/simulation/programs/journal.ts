@@ -30,9 +30,14 @@ export type Note =
   | { type: 'warned'; code: string; message: string }
   | { type: 'blocked'; run: string; version: number; error: string }
   // The operator.
+  | { type: 'started'; run: string; key: string | undefined; delayMs: number }
   | { type: 'sent'; run: string; name: string; value: string; answer: string }
   | { type: 'retried'; run: string; answer: string }
   | { type: 'ended'; run: string; status: RunStatus }
+  // The calls around second starts, and their runs.
+  | { type: 'steered'; call: number; verb: string; answer: string }
+  | { type: 'noted'; call: number; value: number }
+  | { type: 'reminded'; call: number }
   // The world.
   | { type: 'fault'; kind: string; target: string; ms: number }
   | { type: 'broken'; rule: string; detail: string }

@@ -26,6 +26,7 @@ export class Operator {
       { function: 'main', place: run, lives: [] },
       { id: run, ...start, ...(timeoutMs && { timeoutMs }) },
     )
+    this.#journal.note({ type: 'started', run, key: start?.key, delayMs: start?.delayMs ?? 0 })
     for (let left = retries; ; left--) {
       const { state } = await this.#noteEnd(run)
       await this.#noteEnds(this.#journal.all('called').filter(({ place }) => place.startsWith(`${run}/`)))

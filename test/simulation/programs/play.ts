@@ -7,8 +7,11 @@
  *   worker.ts    runs one version of the program, with the helpers of app.ts
  *   service.ts   carries out the effects
  *   operator.ts  starts, retries and cancels the runs, and sends them values
- *   journal.ts   the notes of all these, and rules.ts what must hold for them
+ *   journal.ts   the notes of all these. rules.ts and turn-rules.ts say what must hold for them
+ *
+ * second-starts.ts plays a small workflow beside the program.
  */
+import { Workflow } from 'millrace/workflow'
 import { sleep } from '../../workload/actor.js'
 import { Random } from '../../workload/random.js'
 import { Link, simulatedStore } from '../network.js'
@@ -19,10 +22,12 @@ import { Operator } from './operator.js'
 import { LAST_VERSION } from './program.js'
 import { check } from './rules.js'
 import type { Incident, ProgramScenario } from './scenario.js'
+import { makeCalls } from './second-starts.js'
 import { Service } from './service.js'
 import { compile, type Functions, sourceOf } from './source.js'
 import { Worker } from './worker.js'
 
+const FIRST_ID = 'A'.charCodeAt(0)
 /** By then, a rolling deploy has reached each worker. */
 const DEPLOY_MS = 6_000
 /** Longer than the absence of a worker and a lease together. So a worker sees the last value, and the last closure ends. */
@@ -73,7 +78,11 @@ export class ProgramPlay {
   }
 
   async #operate(): Promise<void> {
-    await Promise.all(this.scenario.runs.map((run, index) => this.#operator.follow('ABCD'.charAt(index), run)))
+    const { runs, calls } = this.scenario
+    await Promise.all([
+      ...runs.map((run, index) => this.#operator.follow(String.fromCodePoint(FIRST_ID + index), run)),
+      calls && makeCalls(this.#journal, new Workflow('reminders', { backend: this.#operatorsLink }), calls),
+    ])
     if (this.#incidents.length < this.scenario.incidents.length) await sleep(AFTERMATH_MS)
     await this.#operator.review()
     if (this.scenario.turns) await this.#operator.checkTickets()

@@ -5,7 +5,9 @@ import { MIX_UP } from './app.js'
 import type { Entry, Job, Journal } from './journal.js'
 import { statementsIn } from './program.js'
 import type { ProgramScenario } from './scenario.js'
+import { misdirectedCalls } from './second-starts.js'
 import { PLANNED, placeIn, type Result } from './service.js'
+import { exceededLimits, lateTurns, overlappingParents } from './turn-rules.js'
 
 type Rule = (journal: Journal, scenario: ProgramScenario) => Iterable<string>
 
@@ -107,16 +109,10 @@ const RULES: Readonly<Record<string, Rule>> = {
       }
   },
 
-  *'no limit of runs is exceeded'(journal, { turns }) {
-    const works = turns ? worksOf(journal) : []
-    for (const { from, key } of works) {
-      const atWork = works.filter((each) => each.from <= from && from < each.to)
-      const runsOf = (some: typeof works): string[] => [...new Set(some.map(({ run }) => run))]
-      const [all, ofKey] = [runsOf(atWork), runsOf(atWork.filter((each) => each.key === key))]
-      if (all.length > (turns?.limits?.maxRunning ?? Number.POSITIVE_INFINITY)) yield `${all} at ${from}`
-      if (ofKey.length > (turns?.perKey?.concurrency ?? Number.POSITIVE_INFINITY)) yield `${ofKey} of ${key} at ${from}`
-    }
-  },
+  'no limit of runs is exceeded': exceededLimits,
+  'a limit holds while a run waits for its children': overlappingParents,
+  'keys take turns, also after a wait': lateTurns,
+  'a call counts for the start before it': misdirectedCalls,
 
   *'no run mixes two versions'(journal) {
     for (const [first, second] of pairs(journal.all('attempted')))
@@ -137,17 +133,6 @@ export function check(journal: Journal, scenario: ProgramScenario): Violation[] 
 
 function* pairs<T>(all: readonly T[]): Generator<[earlier: T, later: T]> {
   for (const [index, later] of all.entries()) for (const earlier of all.slice(0, index)) yield [earlier, later]
-}
-
-/** When each closure and each message was open, by the store's clock. A frozen worker's late attempt belongs to no run any more. */
-function worksOf(journal: Journal): { run: string; key: string | undefined; from: number; to: number }[] {
-  return journal
-    .all('ended')
-    .flatMap(({ run, status: { key, steps } }) =>
-      steps.flatMap(({ kind, startedAt: from, endedAt: to }) =>
-        (kind === 'do' || kind === 'queue') && from !== undefined && to !== undefined ? { run, key, from, to } : [],
-      ),
-    )
 }
 
 function statusesOf(journal: Journal, run: string): RunStatus[] {

@@ -3,6 +3,7 @@ import type { WorkflowOptions } from 'millrace/workflow'
 import type { Random } from '../../workload/random.js'
 import { Scenarios, type Shape } from '../shrinking.js'
 import { type Block, drawProgram, statementsIn } from './program.js'
+import { type Call, drawCalls } from './second-starts.js'
 
 const INCIDENTS = ['stop', 'kill', 'kill', 'freeze', 'cut', 'lag', 'cancel'] as const
 
@@ -46,6 +47,15 @@ export interface ProgramScenario {
   }[]
   /** The limits of the workflow, if its runs take turns. */
   readonly turns?: Pick<WorkflowOptions, 'perKey' | 'rate' | 'limits' | 'whenWaiting'>
+  /** The keys of child runs. With an empty one, a child inherits its key. */
+  readonly childKeys?: readonly string[] | undefined
+  /** All messages of the task have one key, with this `perKey.maxLength`. */
+  readonly maxLength?: number | undefined
+  /** Many runs have one key, and the last has another. */
+  readonly isCrowd?: true
+  /** The calls of `second-starts.ts`, and the time before which no worker sees them. */
+  readonly calls?: readonly Call[] | undefined
+  readonly remindersFromMs?: number
   /** The beats before the incidents begin to count. */
   readonly calmBeats: number
   readonly incidents: readonly Incident[]
@@ -91,6 +101,7 @@ function drawScenario(random: Random): ProgramScenario {
 /** Adds limits, and more runs than they allow at once. */
 function drawWithTurns(random: Random): ProgramScenario {
   const scenario = drawScenario(random)
+  if (random.chance(0.05)) return drawCrowd(random, scenario)
   const runs = Array.from({ length: 3 + random.below(2) }, () => ({
     ...random.pick(scenario.runs),
     start: { key: random.pick(['x', 'x', 'y']), priority: random.pick([0, 0, 1]), delayMs: random.pick([0, 0, 300]) },
@@ -104,7 +115,41 @@ function drawWithTurns(random: Random): ProgramScenario {
     ...(random.chance(0.2) && { rate: { limit: 2, perMs: 200 } }),
     whenWaiting: random.pick(['keep', 'free'] as const),
   }
-  return { ...scenario, runs, turns }
+  const { program } = scenario
+  const child = { kind: 'child', place: 0, blocks: [program.slice(0, 1)] } as const
+  return {
+    ...scenario,
+    program: random.chance(0.25) ? [child, ...program.slice(1)] : program,
+    runs,
+    turns,
+    childKeys: [random.pick(['', 'x', 'y', 'z']), random.pick(['', 'y'])],
+    maxLength: random.pick([undefined, undefined, 1, 2]),
+    ...(random.chance(0.25) && { calls: drawCalls(random), remindersFromMs: random.pick([0, 0, 1_500]) }),
+  }
+}
+
+/** The runs of one key wake together and work, while one run of another key begins, or wakes too. */
+function drawCrowd(random: Random, scenario: ProgramScenario): ProgramScenario {
+  const runOf = (key: string, delayMs: number) => ({ retries: 0, start: { key, priority: 0, delayMs } })
+  const works = Array.from(
+    { length: 1 + random.below(2) },
+    (_, at) => ({ kind: 'do', place: at + 2, work: { ms: 900 } }) as const,
+  )
+  return {
+    ...scenario,
+    program: [{ kind: 'sleep', place: 1, ms: 2_000 }, ...works],
+    concurrency: 1,
+    runs: [
+      ...Array.from({ length: 7 * scenario.workers.length }, () => runOf('x', 0)),
+      runOf('y', 1_000 + random.below(3_000)),
+    ],
+    turns: {
+      ...random.pick([{}, { perKey: { concurrency: 20 } }, { limits: { maxRunning: 20 } }]),
+      whenWaiting: random.pick(['keep', 'free'] as const),
+    },
+    incidents: [],
+    isCrowd: true,
+  }
 }
 
 const SHAPE: Shape<ProgramScenario> = {
@@ -122,6 +167,9 @@ const SHAPE: Shape<ProgramScenario> = {
     'hasTenant',
     'rounds',
     'afterAbort',
+    'childKeys',
+    'maxLength',
+    'calls',
   ],
   counts: ['beats', 'calmBeats', 'retries'],
   innerOf: ({ blocks }: { readonly blocks?: Block[] }) => (blocks ? [blocks.flat()] : []),

@@ -67,7 +67,7 @@ function print(statement: Statement, scope: Scope): string | string[] {
     case 'throw':
       return 'if (app.isLastResultOdd) throw app.error()'
     case 'child':
-      return `await app.result(${at}, run.step('child', app.workflow, app.child(${at}, 'child${place}')))`
+      return `await app.result(${at}, run.step('child', app.workflow, app.child(${at}, 'child${place}'), app.ofChild(${place})))`
     case 'if':
       return `if (app.isLastResultOdd) ${block(0)} else ${block(1)}`
     case 'loop':
@@ -115,16 +115,18 @@ function printWait({ kind, value, ms = 1 }: Extract<Statement, { value: string }
 
 function printEffect({ kind, work, timeoutMs, undo }: Effect, name: string, at: string): string[] {
   if (kind === 'map' || kind === 'mapSettled')
-    return [`await app.results(${at}, run.${kind}(${quoted(name)}, app.task, app.effects(${at}, ${literal(work)})))`]
+    return [
+      `await app.results(${at}, run.${kind}(${quoted(name)}, app.task, app.effects(${at}, ${literal(work)}), app.ofMessages))`,
+    ]
   const effect = `app.effect(${at}, ${literal({ ...work, undo: undo && (undo.isEarly ? 'early' : 'late') })})`
   const call =
     kind === 'do'
       ? `run.do(${quoted(name)}, ...app.closure(${effect}${timeoutMs ? `, ${literal({ timeoutMs })}` : ''}))`
-      : `run.step(${quoted(name)}, app.task, ${effect})`
+      : `run.step(${quoted(name)}, app.task, ${effect}, app.ofMessages)`
   const step = `await app.result(${at}, ${work.hasTenant ? `app.asTenant(${at}, () => ${call})` : call})`
   if (!undo) return [step]
   const reversal = `app.reversal(${at}, ${literal(undo.work)})`
-  const register = `run.undo(${quoted(`undo ${name}`)}, ${undo.isMessage ? `app.task, ${reversal}` : `...app.closure(${reversal})`})`
+  const register = `run.undo(${quoted(`undo ${name}`)}, ${undo.isMessage ? `app.task, ${reversal}, app.ofMessages` : `...app.closure(${reversal})`})`
   return undo.isEarly ? [register, step] : [step, register]
 }
 

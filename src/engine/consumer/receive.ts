@@ -1,6 +1,7 @@
 /**
  * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
  */
+import type { Clock } from '../../contract/clock.js'
 import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors.js'
 import type { SourceEvent } from '../../contract/events.js'
 import type { ReceiveOptions } from '../../contract/queue.js'
@@ -16,6 +17,8 @@ import { Consumer } from './consumer.js'
 const ANSWER_BOUND_MS = 10_000
 /** How much longer than `timeoutMs` a backend has for its first answer. */
 export const FIRST_ANSWER_MS = 1_000
+
+const lastTurns = new WeakMap<AbortSignal, Promise<void>>()
 
 interface Wait extends ReceiveOptions {
   readonly take: boolean
@@ -79,8 +82,13 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
       // The backend has not answered yet. It may still be connecting, or be busy, which is no outage.
       return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })
     }
+    timer?.stop()
+    if (signal && !leavesProcess) await awaitTurn(signal, queue.clock)
     if (!value.tryDeliver()) {
-      if (signal?.aborted) throw new CancelledError('claiming', { cause: signal.reason })
+      if (signal?.aborted) {
+        await consumer.closed
+        throw new CancelledError('claiming', { cause: signal.reason })
+      }
       // The message was purged, or its lease has ended, before the caller could get it. Waits for the next one.
       return await receiveOne(queue, wait)
     }
@@ -92,6 +100,18 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
     // An abort from now on must not affect a delivery that the caller has received.
     consumer.forgetSignal()
   }
+}
+
+/**
+ * Lets the calls with one signal fulfil one by one, each in a task of its own.
+ *
+ * A race aborts its signal some ticks after the winner has fulfilled, and drops all later results. A call that fulfilled within
+ * those ticks would leave a claim that nobody can settle.
+ */
+function awaitTurn(signal: AbortSignal, clock: Clock): Promise<void> {
+  const turn = Promise.resolve(lastTurns.get(signal)).then(() => clock.yieldToEventLoop())
+  lastTurns.set(signal, turn)
+  return turn
 }
 
 function undecoded(cause: unknown): BackendUnavailableError {

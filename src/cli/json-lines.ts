@@ -4,6 +4,7 @@
  * It takes UTF-8, and UTF-16 as Windows tools write it, each with or without a byte order mark, and any line ending.
  */
 import { isUtf8 } from 'node:buffer'
+import { charsetOf } from '../contract/json-text.js'
 import { itemsAsLines } from './json-array.js'
 
 export const ADD_ARRAY = 'Add --array to store each item of an array'
@@ -81,12 +82,11 @@ async function* asUtf8(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   yield convert ? convert() : head
 }
 
-/** JSON begins with an ASCII character, so in UTF-16 without a mark one of its first two bytes is 0. */
-function converterOf([first, second]: Buffer): (chunk?: Buffer) => Buffer {
-  const isLittle = (first === 0xff && second === 0xfe) || second === 0
-  const isBig = (first === 0xfe && second === 0xff) || first === 0
-  if (!isLittle && !isBig) return (chunk = Buffer.alloc(0)) => chunk
-  const decoder = new TextDecoder(isBig ? 'utf-16be' : 'utf-16le', { fatal: true })
+function converterOf(head: Buffer): (chunk?: Buffer) => Buffer {
+  const charset = charsetOf(head)
+  if (charset === 'utf-8') return (chunk = Buffer.alloc(0)) => chunk
+  if (charset === 'utf-32') throw new Error('the input begins as UTF-32. Save it as UTF-8')
+  const decoder = new TextDecoder(charset, { fatal: true })
   return (chunk) => {
     try {
       return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }))

@@ -3,6 +3,7 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { describeValue, PayloadError } from './errors.js'
+import { asPlainUtf8 } from './json-text.js'
 
 /** Encodes and decodes the payloads of a queue. */
 export interface Codec<T> {
@@ -41,7 +42,9 @@ export interface AsyncCodec<T> {
  * names the path to the value. It also refuses more than 5,000 levels of objects and arrays. As in JSON, it leaves out a
  * property that is `undefined`, a symbol as a key, and the named properties of an array.
  *
- * It decodes as `JSON.parse` does. So if another language has stored more digits than a `number` holds, you get the nearest one.
+ * It decodes UTF-8 and UTF-16, with or without a byte order mark, as `JSON.parse` does. So if another language has stored more digits
+ * than a `number` holds, you get the nearest one, and bytes of another charset become U+FFFD. A worker warns of both, with the code
+ * `MILLRACE_PAYLOAD_CHANGED`. It does not warn of an exponent out of range, or of the 16th and 17th digit of a fraction below 10¹³.
  */
 export function json<T = unknown>(): Codec<T> {
   return JSON_CODEC as Codec<T>
@@ -74,7 +77,7 @@ const JSON_CODEC: Codec<unknown> = {
     }
   },
   decode(stored) {
-    return JSON.parse(asBuffer(stored).toString())
+    return JSON.parse(asBuffer(asPlainUtf8(stored)).toString())
   },
 }
 
@@ -105,8 +108,9 @@ export function stringify(value: unknown): string {
   return isSimple(value, 0) ? JSON.stringify(value) : new Writer().write(value)
 }
 
-/** Wraps stored bytes for `stringify`, on one line. Returns `undefined` if they are no JSON in UTF-8. */
-export function storedJson(stored: Uint8Array): Encoded | undefined {
+/** Wraps stored bytes for `stringify`, on one line. Returns `undefined` if they are no JSON in Unicode. */
+export function storedJson(bytes: Uint8Array): Encoded | undefined {
+  const stored = asPlainUtf8(bytes)
   if (!isUtf8(stored)) return undefined
   const text = asBuffer(stored).toString()
   try {

@@ -24,7 +24,7 @@ export function parseExactly(text: string, field: string): unknown {
 }
 
 /** `5000.0` is exact. So is `0.10000000000000001`, because C and others print the `number` 0.1 with 17 digits. */
-function isExact(literal: string): boolean {
+export function isExact(literal: string): boolean {
   const number = Number(literal)
   const isPrintedAs = (printed: string) => {
     const [given, kept] = [digitsOf(literal), digitsOf(printed).replace(/0+$/, '')]

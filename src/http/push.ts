@@ -6,14 +6,13 @@ import { asBuffer, Encoded, json } from '../contract/codec.js'
 import { decodeBy, isCodecOutage } from '../contract/codec-calls.js'
 import { PayloadError } from '../contract/errors.js'
 import { compact, parseExactly } from '../contract/exact-json.js'
+import { charsetOf, decodeStrictly } from '../contract/json-text.js'
 import type { Enqueued, EnqueueOptions } from '../contract/queue.js'
 import { Decoded } from '../engine/store/enqueue-hooks.js'
 import { prepare } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import type { Queue } from '../queue.js'
 import { Topic } from '../topic.js'
-
-const UTF8 = new TextDecoder('utf-8', { fatal: true })
 
 interface Push extends EnqueueOptions {
   readonly payload?: Encoded
@@ -42,7 +41,7 @@ async function payloadOf(open: OpenQueue<unknown>, { payload, payloadBase64 = ''
   if (payload) return isJson ? payload : parseExactly(asBuffer(payload.bytes).toString(), 'payload')
   const bytes = Buffer.from(payloadBase64, 'base64')
   try {
-    if (isJson) return new Encoded(compact(UTF8.decode(bytes), 'payload'))
+    if (isJson) return new Encoded(compact(decodeStrictly(bytes, charsetOf(bytes)), 'payload'))
     return new Decoded(bytes, await decodeBy(codec, bytes))
   } catch (cause) {
     if (cause instanceof PayloadError || isCodecOutage(cause)) throw cause

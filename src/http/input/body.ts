@@ -4,6 +4,7 @@
 import { isUtf8 } from 'node:buffer'
 import { brotliDecompressSync, unzipSync } from 'node:zlib'
 import { describeValue, LimitError } from '../../contract/errors.js'
+import { charsetOf, decodeStrictly } from '../../contract/json-text.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { onAbort } from '../../engine/async/signals.js'
 import { busyError, Refusal } from '../errors.js'
@@ -74,24 +75,15 @@ function decompress(body: Buffer, headers: Head['headers'], maxOutputLength: num
   }
 }
 
-/** Refuses bytes that do not fit their charset. Otherwise they would become replacement characters. */
+/** The bytes decide before the header does, because many clients name a charset that they do not use. */
 export function decodeText(body: Buffer, contentType = ''): string {
-  const charset = charsetOf(body, contentType)
+  const found = charsetOf(body)
+  const named = /charset="?([\w-]+)/i.exec(contentType)?.[1]?.toLowerCase()
+  const charset = found === 'utf-8' && named && !isUtf8(body) ? named : found
   try {
-    const decoder = new TextDecoder(charset, { fatal: true })
-    // Without `stream`, Node 20 reads windows-1252 as Latin-1, and loses the euro sign.
-    return charset === 'utf-8' ? decoder.decode(body) : decoder.decode(body, { stream: true }) + decoder.decode()
+    return decodeStrictly(body, charset)
   } catch {
     const problem = `the body cannot be read as ${describeValue(charset)}`
     throw new Refusal('INVALID_OPTION', `${problem}: send UTF-8, or name the charset in Content-Type`)
   }
-}
-
-/** JSON begins with an ASCII character, so the zeros in its first bytes show UTF-16. Many clients name a charset that they do not use. */
-function charsetOf(body: Buffer, contentType: string): string {
-  const head = body.toString('hex', 0, 4)
-  if (/^(0000|fffe0000|..000000)/.test(head)) return 'utf-32'
-  if (/^(fffe|..00)/.test(head)) return 'utf-16le'
-  if (/^(feff|00)/.test(head)) return 'utf-16be'
-  return isUtf8(body) ? 'utf-8' : (/charset="?([\w-]+)/i.exec(contentType)?.[1]?.toLowerCase() ?? 'utf-8')
 }

@@ -1,0 +1,70 @@
+import fc from 'fast-check'
+import { json } from 'millrace'
+import { describe, expect, it } from 'vitest'
+import { storedJson } from '../../src/contract/codec.js'
+import { changeIn } from '../../src/contract/json-changes.js'
+import { scaled } from '../support/scale.js'
+
+const RUNS = { seed: 1, numRuns: scaled(300) }
+const TEXT = '{"name":"Müller"}'
+
+describe('the codec json', () => {
+  it.each([
+    ['UTF-8 behind a byte order mark', Buffer.from(`\ufeff${TEXT}`)],
+    ['UTF-16 behind a byte order mark', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
+    ['UTF-16 without a mark', Buffer.from(TEXT, 'utf16le')],
+    ['UTF-16 from Java', Buffer.from(`\ufeff${TEXT}`, 'utf16le').swap16()],
+  ])('reads %s, as HTTP and the command do', (_name, bytes) => {
+    expect(json().decode(bytes)).toEqual({ name: 'Müller' })
+    expect(Buffer.from(storedJson(bytes)?.bytes ?? []).toString()).toBe(TEXT)
+    expect(changeIn(bytes)).toBeUndefined()
+  })
+
+  it.each(['', 'ff', '0000007b', 'fffe7b'])('refuses the bytes "%s" with a SyntaxError', (hex) => {
+    expect(() => json().decode(Buffer.from(hex, 'hex'))).toThrow(SyntaxError)
+  })
+})
+
+describe('the search for changes', () => {
+  it.each([
+    '7234567890123456789',
+    '-9007199254740993',
+    '99999999999999.99',
+    '0.123456789012345678901',
+    '1234567890.123456789',
+  ])('finds %s at each position', (number) => {
+    for (let padding = 0; padding < 40; padding += 1) {
+      const text = `{"a":"${'x'.repeat(padding)}","b":[12345,${number}]}`
+      expect(changeIn(Buffer.from(text))).toEqual({ kind: 'number', name: 'b' })
+    }
+    expect(changeIn(Buffer.from(number))).toEqual({ kind: 'number', name: undefined })
+  })
+
+  it.each([
+    '"7234567890123456789"',
+    '"order 7234567890123456789 is late"',
+    '9007199254740991',
+    '1000000000000000000000',
+    '0.10000000000000001',
+    '12.5000000000000000000',
+  ])('passes %s', (value) => {
+    expect(changeIn(Buffer.from(`{"a":${value}}`))).toBeUndefined()
+  })
+
+  it('passes all that the codec writes', () => {
+    const passes = (value: unknown) => void expect(changeIn(json().encode(value))).toBeUndefined()
+    fc.assert(fc.property(fc.jsonValue(), passes), RUNS)
+  })
+
+  it('finds each whole number that comes back as another', () => {
+    const finds = (whole: bigint) => {
+      const isChanged = String(Number(whole)) !== String(whole)
+      expect(changeIn(Buffer.from(`[1,${whole}]`)) !== undefined).toBe(isChanged)
+    }
+    fc.assert(fc.property(fc.bigInt(-(2n ** 64n), 2n ** 64n), finds), RUNS)
+  })
+
+  it('finds text in Latin-1', () => {
+    expect(changeIn(Buffer.from(TEXT, 'latin1'))).toEqual({ kind: 'text' })
+  })
+})

@@ -1,21 +1,31 @@
 import { isAbortError } from 'abort-controller-x'
+import { UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result } from '../async/reader.js'
 import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
 import type { Scope } from '../consumer/scope.js'
+import { type Caller, warnOfBarePipeline } from './callers.js'
 
-/** The iterator behind `for await`. When the loop is left, the deliveries that its body has not settled have failed. */
+/**
+ * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled have failed.
+ * A stream reads ahead, so only its oldest delivery can be at fault, and none at an abort. The others go back to the queue.
+ */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** The deliveries that the loop has received and not settled. */
   readonly #given = new Set<DeliveryHandle<unknown>>()
   #reader: Reader<T> | undefined
   #isLeft = false
+  #isDone = false
+  #mustWarn: boolean
   /** `'body'`: so far, the body has settled no other deliveries than its own. So one that it leaves was probably skipped. */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
 
   constructor(
     readonly read: (scope: Scope) => Reader<T>,
     readonly scope: Scope,
-  ) {}
+    readonly caller: Caller = 'loop',
+  ) {
+    this.#mustWarn = caller === 'pipeline'
+  }
 
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
@@ -31,12 +41,16 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       for (const delivery of shown.deliveries) {
         delivery.held.setInLoop(true)
         this.#given.add(delivery)
+        if (this.#mustWarn) warnOfBarePipeline(delivery)
+        this.#mustWarn = false
       }
       return { done: false, value: shown.value }
     }
   }
 
-  async return(): Promise<Result<T>> {
+  /** A Web Stream passes the reason of its cancel. */
+  async return(reason?: unknown): Promise<Result<T>> {
+    if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
     this.#isLeft = true
     // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
     await Promise.all([...this.#given].map((delivery) => delivery[Symbol.asyncDispose]()))
@@ -45,13 +59,26 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     return DONE
   }
 
-  /**
-   * `Readable.from` calls this when its stream is destroyed. Such a stream reads ahead, so only its oldest delivery can be at
-   * fault, and none at an abort. The others go back to the queue.
-   */
+  /** `Readable.from` calls this when its stream is destroyed with an error. */
   async throw(error: unknown): Promise<Result<T>> {
+    await this.#giveBack(isAbortError(error) ? undefined : () => error)
+    throw error
+  }
+
+  async #endStream(reason: unknown): Promise<Result<T>> {
+    // After the last value, the writer still works on its buffer. The stop of the consumer bounds that work.
+    if (reason === undefined && this.#isDone) await this.scope.closed()
+    else if (reason === undefined) await this.#giveBack((id) => new UnsettledError(id))
+    // Only a signal has a reason such as 'SIGTERM'.
+    else await this.#giveBack(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
+    return DONE
+  }
+
+  /** Releases the unsettled deliveries. With `errorOf`, the oldest one fails instead. */
+  async #giveBack(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
     const unsettled = [...this.#given].filter(({ settled }) => !settled)
-    const failing = isAbortError(error) ? undefined : unsettled.shift()?.fail(error)
+    const oldest = errorOf && unsettled.shift()
+    const failing = oldest?.fail(errorOf?.(oldest.id))
     this.#isLeft = true
     if (failing) await failing.catch(() => {})
     // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
@@ -59,11 +86,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     for (const { held } of unsettled.toReversed()) held.release()
     await returning
     await this.scope.closed()
-    throw error
   }
 
   /** A loop that ends by itself calls no `return()`. But behind `take`, say, the consumer waits for that. */
   #onDone(): Result<T> {
+    this.#isDone = true
     void this.#reader?.return()
     return DONE
   }
@@ -76,8 +103,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   #forgetSettled(): void {
     for (const delivery of this.#given) {
-      // The body is done with this delivery. After a stop, nobody would settle it any more.
-      if (delivery.held.isStopping) delivery.held.release()
+      // The body of a loop is done with this delivery. After a stop, nobody would settle it any more.
+      if (delivery.held.isStopping && this.caller === 'loop') delivery.held.release()
       delivery.root.ackWatch?.finishLater()
       if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)
       else {
@@ -86,7 +113,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       }
     }
     const [oldest] = this.#given
-    if (oldest && this.#settlesIn === 'body' && !this.#reader?.hasCredit) this.scope.expectSettlement(oldest.held)
+    if (oldest && this.caller === 'loop' && this.#settlesIn === 'body' && !this.#reader?.hasCredit)
+      this.scope.expectSettlement(oldest.held)
   }
 
   #forget(delivery: DeliveryHandle<unknown>): void {

@@ -1,0 +1,165 @@
+/** A stream reads ahead. What happens to the messages in its buffers when it ends. */
+import { Readable, Writable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { ReadableStream, TransformStream, WritableStream } from 'node:stream/web'
+import { type Delivery, type Flow, type MillraceWarning, merge, pipe } from 'millrace'
+import { type MarbleHelpers, marbles } from 'millrace/testing'
+import { take } from 'rxjs'
+import { describe, expect, it } from 'vitest'
+import { frames } from './handlers.js'
+
+type Rows = Flow<Delivery<number>>
+type Write = (delivery: Delivery<number>) => Promise<unknown>
+type Pipe = (rows: Rows, write: Write, signal?: AbortSignal) => Promise<void>
+
+/** A message that loses an attempt is dead. */
+async function queueOf({ testQueue }: MarbleHelpers, count: number) {
+  const warnings: MillraceWarning[] = []
+  const queue = testQueue<number>('', undefined, { maxDeliveries: 1, onWarning: (warning) => warnings.push(warning) })
+  await queue.enqueueAll(Array.from({ length: count }, (_, payload) => ({ payload, id: String(payload) })))
+  const dead = async (): Promise<string[]> => {
+    const ids: string[] = []
+    for await (const { id } of queue.deadLetters) ids.push(id)
+    return ids
+  }
+  return { queue, dead, warnings, stats: () => queue.inspect().stats }
+}
+
+function writableOf(write: Write): Writable {
+  return new Writable({ objectMode: true, write: (row, _, done) => void write(row).then(() => done(), done) })
+}
+
+function webWritableOf(write: Write, highWaterMark: number): WritableStream {
+  return new WritableStream({ write: async (row) => void (await write(row)) }, { highWaterMark })
+}
+
+async function save(delivery: Delivery<number>): Promise<void> {
+  await frames(5)
+  await delivery.ack()
+}
+
+async function refuseThird(delivery: Delivery<number>): Promise<void> {
+  if (delivery.payload !== 2) return save(delivery)
+  await frames(5)
+  throw new Error('no')
+}
+
+const PIPES: [string, Pipe][] = [
+  ['Readable.from', (rows, write, signal) => pipeline(Readable.from(rows), writableOf(write), { signal })],
+  [
+    'Readable.from before a generator',
+    (rows, write, signal) =>
+      pipeline(
+        Readable.from(rows),
+        async function* (deliveries) {
+          yield* deliveries
+        },
+        writableOf(write),
+        { signal },
+      ),
+  ],
+  [
+    'ReadableStream.from',
+    (rows, write, signal) => ReadableStream.from(rows).pipeTo(webWritableOf(write, 16), { signal }),
+  ],
+  // Without a signal of its own, Node 20 cancels the first pipe with a TypeError, which counts as a failure.
+  [
+    'ReadableStream.from before a TransformStream',
+    (rows, write, signal) =>
+      ReadableStream.from(rows)
+        .pipeThrough(new TransformStream(), { signal })
+        .pipeTo(webWritableOf(write, 1), { signal }),
+  ],
+]
+
+describe.each(PIPES)('a stream of %s', (_name, play) => {
+  it.each([8, 30])('fails only the message at which its writer has failed, of %i', (count) =>
+    marbles(async (helpers) => {
+      const { queue, dead, stats } = await queueOf(helpers, count)
+      await expect(play(queue.source(), refuseThird)).rejects.toThrow('no')
+      await frames(1)
+      expect(await dead()).toEqual(['2'])
+      expect(stats()).toMatchObject({ ackedTotal: 2, ready: count - 3, claimed: 0 })
+    }),
+  )
+
+  it.each([undefined, 'SIGTERM'])('counts no attempt at an abort with the reason %s', async (reason) => {
+    for (const frame of [0, 1, 5, 7, 12])
+      await marbles(async (helpers) => {
+        const { queue, stats } = await queueOf(helpers, 30)
+        const stop = new AbortController()
+        const playing = play(queue.source(), save, stop.signal).catch(() => 'aborted')
+        await frames(frame)
+        stop.abort(reason)
+        expect(await playing).toBe('aborted')
+        await frames(1)
+        expect(stats()).toMatchObject({ dead: 0, claimed: 0 })
+      })
+  })
+
+  it('ends at an abort while its queues are idle', () =>
+    marbles(async (helpers) => {
+      const [one, other] = [await queueOf(helpers, 1), await queueOf(helpers, 0)]
+      const stop = new AbortController()
+      const playing = play(merge([one.queue.source(), other.queue.source()]), save, stop.signal)
+      await frames(50)
+      stop.abort()
+      await expect(playing).rejects.toMatchObject({ name: 'AbortError' })
+      await other.queue.enqueue(1)
+      await frames(1)
+      expect(other.stats()).toMatchObject({ ready: 1, claimed: 0 })
+    }))
+
+  it.each<[string, (rows: Rows) => Rows]>([
+    ['until the queue is empty', (rows) => rows],
+    ['behind take', (rows) => pipe(rows, take(8))],
+  ])('lets its writer finish %s', (_how, limit) =>
+    marbles(async (helpers) => {
+      const { queue, stats, warnings } = await queueOf(helpers, 8)
+      await play(limit(queue.source({ until: 'empty' })), save)
+      expect(stats()).toMatchObject({ ackedTotal: 8, claimed: 0 })
+      expect(warnings).toEqual([])
+    }),
+  )
+
+  it('acks all that it writes while a stop drains', () =>
+    marbles(async (helpers) => {
+      const { queue, stats } = await queueOf(helpers, 30)
+      const source = queue.source({ drainMs: 1_000 })
+      let written = 0
+      const playing = play(source, (row) => save(row).then(() => written++))
+      await frames(7)
+      await Promise.all([source.stop(), playing])
+      expect(stats()).toMatchObject({ ackedTotal: written, ready: 30 - written })
+    }))
+})
+
+it('a Readable that is destroyed without an error fails only its oldest message', () =>
+  marbles(async (helpers) => {
+    const { queue, dead, stats } = await queueOf(helpers, 30)
+    const readable = Readable.from(queue.source(), { highWaterMark: 16 })
+    readable.read()
+    await frames(1)
+    readable.destroy()
+    await frames(1)
+    expect([await dead(), stats().ready]).toEqual([['0'], 29])
+  }))
+
+describe('stream.pipeline without Readable.from', () => {
+  it('warns at its first message, and names the cure', () =>
+    marbles(async (helpers) => {
+      const { queue, warnings } = await queueOf(helpers, 3)
+      await pipeline(queue.source({ until: 'empty' }), writableOf(save))
+      expect(warnings).toMatchObject([
+        { code: 'MILLRACE_BARE_PIPELINE', message: expect.stringContaining('Readable.from(flow)') },
+      ])
+    }))
+
+  it('fails only the oldest message of a full writer that has failed', () =>
+    marbles(async (helpers) => {
+      const { queue, dead, stats } = await queueOf(helpers, 30)
+      await expect(pipeline(queue.source(), writableOf(refuseThird))).rejects.toThrow('no')
+      await frames(1)
+      expect([await dead(), stats().ready]).toEqual([['2'], 27])
+    }))
+})

@@ -1,5 +1,6 @@
 /** What follows when the handler of a batch fails. */
 import {
+  BatchError,
   batch,
   circuitBreaker,
   type Delivery,
@@ -16,7 +17,6 @@ import {
 import { marbles } from 'millrace/testing'
 import { identity } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { BatchError } from '../../src/contract/batch-error.js'
 import { frames } from './handlers.js'
 
 type Rows = Delivery<number>[]

@@ -1,8 +1,11 @@
 /**
  * A queue in virtual time, whose arrivals are a marble string.
  */
-import type { Observable, SchedulerLike } from 'rxjs'
+import { type Observable, type SchedulerLike, Subject } from 'rxjs'
+import type { DeliveryLimit } from '../broker/broker.js'
 import { type BrokerSourceOptions, brokerSource } from '../broker/source.js'
+import { InvalidOptionError } from '../contract/errors.js'
+import { boolean, checkOptions, integer } from '../contract/options.js'
 import type { Entry, QueueOptions, SourceOptions } from '../contract/queue.js'
 import type { QueueSource } from '../contract/source.js'
 import { describeReason } from '../engine/reporting/describe.js'
@@ -22,6 +25,11 @@ export interface TestQueueOptions<T> extends Partial<Omit<QueueOptions<T>, 'back
   readonly pipelined?: boolean
   /** The queue plays a broker: `source()` returns a `brokerSource` with these options. Default: an ordinary source. */
   readonly broker?: BrokerSourceOptions<T>
+  /**
+   * With `broker`: the broker's own limit. Each delivery counts, also one that a stop has ended. A message that goes back after the
+   * last one is deleted, or becomes a dead letter with `keepsMessage`. Default: no limit.
+   */
+  readonly deliveryLimit?: DeliveryLimit
 }
 
 /** A real `Queue` on a memory backend in virtual time. It also shows what happens to its messages. */
@@ -34,6 +42,8 @@ export class TestQueue<T> extends Queue<T> {
   readonly dead: Observable<string>
   /** Emits the id of each message that was released. */
   readonly released: Observable<string>
+  /** Emits the id of each message that the broker has deleted at its `deliveryLimit`. */
+  readonly deleted: Observable<string>
   /** Emits how many claims the store holds, now and whenever that changes. */
   readonly held: Observable<number>
   /** The queue's backend, for faults. */
@@ -44,20 +54,25 @@ export class TestQueue<T> extends Queue<T> {
   readonly #store: MemoryBackend
   readonly #sources = new Set<QueueSource<T>>()
   readonly #broker: BrokerSourceOptions<T> | undefined
+  readonly #limit: DeliveryLimit | undefined
+  readonly #deleted = new Subject<string>()
   #ended = false
   /** How many marbles are on their way into the store. */
   #arriving = 0
 
   /** @internal */
   constructor(name: string, scheduler: SchedulerLike, options: TestQueueOptions<T>) {
-    const { latencies, faults, pipelined = false, broker, ...queueOptions } = options
+    const { latencies, faults, pipelined = false, broker, deliveryLimit, ...queueOptions } = options
+    if (deliveryLimit !== undefined) checkLimit(deliveryLimit, broker)
     const record = new ClaimRecord(scheduler)
     const store = new MemoryBackend(scheduler)
     const recording = recordingBackend(store, scheduler, record, latencies)
     const backend = faultyBackend({ ...recording, features: { ...store.features, pipelined } }, faults)
-    // A broker has no limit of its own.
+    // Only `deliveryLimit` ends the messages of a broker.
     super(name, { ...(broker && { maxDeliveries: 1_000 }), ...queueOptions, backend })
     this.#broker = broker
+    this.#limit = deliveryLimit
+    this.deleted = this.#deleted
     this.backend = backend
     this.acks = record.acks
     this.requeues = record.requeues
@@ -76,8 +91,9 @@ export class TestQueue<T> extends Queue<T> {
   }
 
   override source(options?: SourceOptions): QueueSource<T> {
+    const terms = { limit: this.#limit, onDeleted: (id: string) => this.#deleted.next(id) }
     const source = this.#broker
-      ? brokerSource(this.name, queueBroker(openQueueOf(this) as OpenQueue<T>), {
+      ? brokerSource(this.name, queueBroker(openQueueOf(this) as OpenQueue<T>, terms), {
           ...this.#broker,
           ...(options as object),
         })
@@ -121,6 +137,12 @@ export class TestQueue<T> extends Queue<T> {
     if (ready + delayed + claimed > 0) return
     for (const source of this.#sources) void source.stop()
   }
+}
+
+function checkLimit(limit: DeliveryLimit, broker: unknown): void {
+  if (!broker) throw new InvalidOptionError('testQueue.broker', broker, 'given with deliveryLimit, at least as {}')
+  checkOptions(limit, 'testQueue.deliveryLimit', { deliveries: () => {}, keepsMessage: boolean })
+  integer(1)(limit.deliveries, 'testQueue.deliveryLimit.deliveries')
 }
 
 /** An arrival: a payload, or an entry with its options. */

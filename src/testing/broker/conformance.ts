@@ -1,28 +1,58 @@
-/** The suite that holds an adapter to the contract of `Broker`. */
+/**
+ * The suite that holds an adapter to the contract of `Broker`. This file tests its single functions.
+ *
+ *   fixture.ts     what the suite needs of an adapter's author
+ *   hardships.ts   a whole source with a slow reader, odd messages, a blocked event loop or a bad network
+ *   link.ts        that network
+ */
 import { deepStrictEqual, ok } from 'node:assert'
-import { checkMessages } from '../../broker/answers.js'
-import type { Broker, BrokerMessage } from '../../broker/broker.js'
+import type { BrokerMessage } from '../../broker/broker.js'
 import { WAIT_MS } from '../../broker/receiver.js'
-import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
-import { callable, checkOptions, duration, name } from '../../contract/options.js'
+import {
+  boolean,
+  callable,
+  checkOptions,
+  duration,
+  integer,
+  name,
+  type Rule,
+  type Rules,
+} from '../../contract/options.js'
 import type { TestRunner } from '../conformance/kit.js'
-
-/** An adapter on an empty queue of its own. */
-export interface BrokerFixture {
-  readonly broker: Broker
-  /** Puts a message with this body into the queue. May be async. */
-  send(body: string): unknown
-  /** Runs after the test. May be async. */
-  close?(): unknown
-}
+import { type BrokerFixture, Probe } from './fixture.js'
+import * as hardships from './hardships.js'
+import { type BrokerAddress, Link } from './link.js'
 
 export interface BrokerConformanceOptions extends TestRunner {
   /** The adapter's name in the test titles. */
   readonly name: string
-  readonly open: (leaseMs: number) => BrokerFixture | Promise<BrokerFixture>
-  /** The lease of all claims. A test takes two leases at most. Default 2,000. Raise it on a slow machine. */
+  /** Set the queue up for the lease that you get. With the option `server`, connect to `port` on 127.0.0.1 whenever you get one. */
+  readonly open: (leaseMs: number, port?: number) => BrokerFixture | Promise<BrokerFixture>
+  /** The lease of the tests that wait for one. They take two leases at most. Default 2,000. Raise it on a slow machine. */
   readonly leaseMs?: number
+  /** Where the broker listens. Adds tests behind a proxy, with a slow link and a hung request. Each takes about 5 s. */
+  readonly server?: BrokerAddress
+  /** Adds a test of bodies that are no JSON, and of odd ids, keys and headers. The fixture needs `sendOdd`. Default false. */
+  readonly oddMessages?: boolean
+  /** Adds a test that blocks the event loop for so long, such as 3,000. It has a `describe` of its own, and must run alone. */
+  readonly blockMs?: number
 }
+
+const address: Rule = (value, field) => {
+  checkOptions(value, field, { host: name, port: () => {} })
+  integer(1, 65_535)((value as BrokerAddress).port, `${field}.port`)
+}
+
+const RULES = {
+  name,
+  describe: callable,
+  it: callable,
+  open: callable,
+  leaseMs: duration(1),
+  server: address,
+  oddMessages: boolean,
+  blockMs: duration(1),
+} satisfies Rules<BrokerConformanceOptions>
 
 const SCENARIOS: Readonly<Record<string, (probe: Probe) => Promise<void>>> = {
   async 'delivers each body with an id of its own, and no more messages than it was asked for'(probe) {
@@ -78,65 +108,43 @@ const SCENARIOS: Readonly<Record<string, (probe: Probe) => Promise<void>>> = {
  * ```
  */
 export function brokerConformance(options: BrokerConformanceOptions): void {
-  const rules = { name, describe: callable, it: callable, open: callable, leaseMs: duration(1) }
   for (const field of ['name', 'describe', 'it', 'open'] as const)
-    rules[field](options?.[field], `brokerConformance.${field}`)
-  const { describe, it, open, leaseMs = 2_000 } = checkOptions(options, 'brokerConformance', rules)
+    RULES[field](options?.[field], `brokerConformance.${field}`)
+  const checked = checkOptions(options, 'brokerConformance', RULES)
+  const { describe, it, open, leaseMs = 2_000, server, oddMessages, blockMs } = checked
+
+  function test(title: string, scenario: (probe: Probe) => Promise<void>, lease = hardships.LONG_LEASE_MS): void {
+    it(title, async () => {
+      const probe = new Probe(await open(lease), lease)
+      await scenario(probe).finally(() => probe.close())
+    })
+  }
+
+  function testBehindProxy(title: string, scenario: (probe: Probe, link: Link) => Promise<void>): void {
+    if (!server) return
+    it(title, async () => {
+      const link = new Link(server)
+      try {
+        const probe = new Probe(await open(hardships.LONG_LEASE_MS, await link.listen()), hardships.LONG_LEASE_MS)
+        await scenario(probe, link).finally(() => probe.close())
+      } finally {
+        link.close()
+      }
+    })
+  }
+
   describe(`the adapter for ${options.name}`, () => {
-    for (const [title, scenario] of Object.entries(SCENARIOS)) {
-      it(title, async () => {
-        const probe = new Probe(await open(leaseMs), leaseMs)
-        await scenario(probe).finally(() => probe.close())
-      })
-    }
+    for (const [title, scenario] of Object.entries(SCENARIOS)) test(title, scenario, leaseMs)
+    test('costs no message a delivery while its reader is slow to ask', (probe) =>
+      hardships.waitsForSlowReader(probe, 0.75 * leaseMs))
+    test('lets a source move the bodies that do not decode, and handle the others', hardships.movesUndecodableBodies)
+    if (oddMessages) test('delivers each odd message, with its bytes', hardships.movesOddMessages)
+    testBehindProxy('delivers each message once over a slow link', hardships.receivesOverSlowLink)
+    testBehindProxy('leaves no claim at a stop while messages are on a slow link', hardships.stopsOverSlowLink)
+    testBehindProxy('drops no message while one answer hangs', hardships.outlastsHungRequest)
   })
-}
-
-/** Receives one message at a time. Its waits are measured in leases. */
-class Probe {
-  readonly broker: Broker
-  readonly #stop = new AbortController()
-
-  constructor(
-    readonly fixture: BrokerFixture,
-    readonly leaseMs: number,
-  ) {
-    this.broker = fixture.broker
-  }
-
-  async receive(waitMs: number): Promise<BrokerMessage | undefined> {
-    const messages = await this.broker.receive(1, { leaseMs: this.leaseMs, waitMs, signal: this.#stop.signal })
-    checkMessages('the test', messages, 1)
-    return messages[0]
-  }
-
-  async claimNew(): Promise<BrokerMessage> {
-    await this.fixture.send('"a"')
-    return this.next()
-  }
-
-  async next(leases = 2): Promise<BrokerMessage> {
-    const message = await this.#poll(leases)
-    ok(message, `no message came within ${leases * this.leaseMs} ms`)
-    return message
-  }
-
-  async expectNone(leases: number): Promise<void> {
-    ok(!(await this.#poll(leases)), 'a message came that should be hidden or gone')
-  }
-
-  async close(): Promise<void> {
-    this.#stop.abort()
-    await this.broker.close?.()
-    await this.fixture.close?.()
-  }
-
-  async #poll(leases: number): Promise<BrokerMessage | undefined> {
-    const endsAt = clock.now() + leases * this.leaseMs
-    for (; clock.now() < endsAt; await sleep(clock, this.leaseMs / 20)) {
-      const message = await this.receive(0)
-      if (message) return message
-    }
-    return undefined
-  }
+  if (blockMs === undefined) return
+  describe(`the adapter for ${options.name}, in a process that is blocked`, () => {
+    test('drops no message that has come meanwhile', (probe) => hardships.outlastsBlockedEventLoop(probe, blockMs))
+  })
 }

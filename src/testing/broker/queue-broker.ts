@@ -1,5 +1,5 @@
 /** Shows a test queue as a broker, so that marbles and sweeps can watch a broker source from the side of the store. */
-import type { Broker } from '../../broker/broker.js'
+import type { Broker, DeliveryLimit } from '../../broker/broker.js'
 import { Alarm } from '../../contract/clock.js'
 import type { Claim, ClaimReply } from '../../contract/driver.js'
 import { deferred } from '../../engine/async/deferred.js'
@@ -7,12 +7,33 @@ import { onAbort } from '../../engine/async/signals.js'
 import { ACK, type Command, RELEASE } from '../../engine/claims/commands.js'
 import type { OpenQueue } from '../../engine/store/open-queue.js'
 
-export function queueBroker<T>(queue: OpenQueue<T>): Broker<Claim> {
+interface QueueBrokerOptions {
+  readonly limit?: DeliveryLimit | undefined
+  readonly onDeleted?: (id: string) => void
+}
+
+export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueBrokerOptions = {}): Broker<Claim> {
   const { clock } = queue
+  const lastDelivery = limit?.deliveries ?? Number.POSITIVE_INFINITY
   const claim = (max: number, leaseMs: number): Promise<ClaimReply> =>
     queue.request((driver, token) => driver.claim({ token, max, leaseMs, take: false, consumer: 'broker' }))
   const settle = async ({ id, token }: Claim, command: Command): Promise<boolean> =>
     (await queue.settlements.settle({ ...command, id, token })).state !== 'stale'
+
+  /** Ends a message that has gone back after its last delivery. The store deletes a cancelled message when its claim ends. */
+  async function giveUp(receipt: Claim, command: Command): Promise<boolean> {
+    const reason = `the broker has delivered the message ${lastDelivery} times`
+    if (limit?.keepsMessage) return settle(receipt, { kind: 'dead-letter', reason })
+    await queue.request((driver, token) => driver.cancel(receipt.id, token))
+    onDeleted?.(receipt.id)
+    return settle(receipt, command)
+  }
+
+  /** A lease may end on the last delivery too. */
+  async function withinLimit(claims: readonly Claim[]): Promise<readonly Claim[]> {
+    await Promise.all(claims.map((each) => each.deliveryCount > lastDelivery && giveUp(each, RELEASE)))
+    return claims.filter(({ deliveryCount }) => deliveryCount <= lastDelivery)
+  }
 
   /** Claims, and waits for a reason to claim again if the queue is empty. */
   async function claimOrWait(
@@ -29,7 +50,7 @@ export function queueBroker<T>(queue: OpenQueue<T>): Broker<Claim> {
       const { claims, nextDueMs = Number.POSITIVE_INFINITY } = await claim(max, leaseMs)
       alarm.setTo(Math.min(endsAt, clock.now() + nextDueMs))
       if (claims.length === 0 && clock.now() < endsAt) await woken
-      return claims
+      return limit ? await withinLimit(claims) : claims
     } finally {
       hints.unsubscribe()
       forgetSignal()
@@ -46,8 +67,11 @@ export function queueBroker<T>(queue: OpenQueue<T>): Broker<Claim> {
       return claims.map((receipt) => ({ ...receipt, receipt }))
     },
     ack: (receipt) => settle(receipt, ACK),
-    release: (receipt, delayMs) =>
-      settle(receipt, delayMs > 0 ? { kind: 'requeue', delayMs, countAttempt: true } : RELEASE),
+    release(receipt, delayMs) {
+      const command: Command = delayMs > 0 ? { kind: 'requeue', delayMs, countAttempt: true } : RELEASE
+      return (receipt.deliveryCount < lastDelivery ? settle : giveUp)(receipt, command)
+    },
+    deliveryLimit: () => limit,
     deadLetter: (receipt, reason) => settle(receipt, { kind: 'dead-letter', reason }),
     async extend({ id, token }, leaseMs) {
       const [result] = await queue.request((driver) => driver.renew([{ id, token, leaseMs }]))

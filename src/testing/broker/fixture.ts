@@ -1,0 +1,81 @@
+/** What `brokerConformance` needs of an adapter's author, and how its scenarios read a queue. */
+import { ok } from 'node:assert'
+import { checkMessages } from '../../broker/answers.js'
+import type { Broker, BrokerMessage } from '../../broker/broker.js'
+import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
+
+/** A message as a producer in any language may send it. */
+export interface OddMessage {
+  readonly bytes: Uint8Array
+  /** Leave it out if the broker chooses the ids, or drops a message whose id it knows. */
+  readonly id?: string
+  readonly key?: string
+  readonly headers?: Readonly<Record<string, string>>
+}
+
+/** An adapter on an empty queue of its own. */
+export interface BrokerFixture {
+  readonly broker: Broker
+  /** Puts a message with this body into the queue. The body is JSON. May be async. */
+  send(body: string): unknown
+  /**
+   * For the option `oddMessages`. Puts a message into the queue, with those of its fields that the broker has. Answers `false` if the
+   * broker or its client refuses the message. May be async.
+   */
+  sendOdd?(message: OddMessage): unknown
+  /** Runs after the test. May be async. */
+  close?(): unknown
+}
+
+/** Receives one message at a time. Its waits are measured in leases. */
+export class Probe {
+  readonly broker: Broker
+  readonly #stop = new AbortController()
+
+  constructor(
+    readonly fixture: BrokerFixture,
+    readonly leaseMs: number,
+  ) {
+    this.broker = fixture.broker
+  }
+
+  get signal(): AbortSignal {
+    return this.#stop.signal
+  }
+
+  async receive(waitMs: number): Promise<BrokerMessage | undefined> {
+    const messages = await this.broker.receive(1, { leaseMs: this.leaseMs, waitMs, signal: this.#stop.signal })
+    checkMessages('the test', messages, 1)
+    return messages[0]
+  }
+
+  async claimNew(): Promise<BrokerMessage> {
+    await this.fixture.send('"a"')
+    return this.next()
+  }
+
+  async next(leases = 2): Promise<BrokerMessage> {
+    const message = await this.#poll(leases)
+    ok(message, `no message came within ${leases * this.leaseMs} ms`)
+    return message
+  }
+
+  async expectNone(leases: number): Promise<void> {
+    ok(!(await this.#poll(leases)), 'a message came that should be hidden or gone')
+  }
+
+  async close(): Promise<void> {
+    this.#stop.abort()
+    await this.broker.close?.()
+    await this.fixture.close?.()
+  }
+
+  async #poll(leases: number): Promise<BrokerMessage | undefined> {
+    const endsAt = clock.now() + leases * this.leaseMs
+    for (; clock.now() < endsAt; await sleep(clock, this.leaseMs / 20)) {
+      const message = await this.receive(0)
+      if (message) return message
+    }
+    return undefined
+  }
+}

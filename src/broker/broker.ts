@@ -7,7 +7,7 @@
  * and drops an impossible `enqueuedAt`. Only a field of the wrong type ends the source, because that is a fault of the adapter.
  */
 export interface BrokerMessage<Receipt = unknown> {
-  /** The same in each delivery, and different for each message. A forward to a queue recognises a repeat by the id. */
+  /** The same in each delivery. A forward to a queue takes a message with the same id and the same body for a repeat. */
   readonly id: string
   /** Any value by which the adapter settles this delivery. */
   readonly receipt: Receipt
@@ -81,4 +81,9 @@ export interface Broker<Receipt = unknown> {
   readonly closeMs?: number
   /** `extend` cannot grant more than the `leaseMs` of the source. Default false. */
   readonly hasFixedLease?: boolean
+  /**
+   * The broker chooses the ids, so no two messages have the same. A forward then recognises a repeat by the id alone, as 0.5.0 did,
+   * and so also across an upgrade or a rollback. Default false.
+   */
+  readonly hasUniqueIds?: boolean
 }

@@ -93,7 +93,12 @@ function backendOf(broker: Broker, maxDeliveries: number | undefined): Backend {
   const scheduler = defaultScheduler()
   return {
     name: 'broker',
-    features: { ...FEATURES, returnsDeadLetters: !broker.deadLetter, leaveMs: broker.closeMs ?? 0 },
+    features: {
+      ...FEATURES,
+      returnsDeadLetters: !broker.deadLetter,
+      repeatsIds: !broker.hasUniqueIds,
+      leaveMs: broker.closeMs ?? 0,
+    },
     ...(scheduler && { scheduler }),
     // Only a `Queue` calls the other verbs.
     open: (name, owner) =>

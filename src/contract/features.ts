@@ -29,6 +29,8 @@ export interface DriverFeatures {
   readonly longPolls?: boolean
   /** A stop awaits `leave` this much longer, because a long poll may still grant a message. Default 0. */
   readonly leaveMs?: number
+  /** Two messages may have the same id and enqueue time. Only the sources of `millrace/broker` do so. */
+  readonly repeatsIds?: boolean
   /** A dead letter comes back after one lease, and the driver warns of that. Only the sources of `millrace/broker` do so. */
   readonly returnsDeadLetters?: boolean
   /** The driver has {@link OwnTransaction}: callers can enqueue and ack inside their own transactions. */

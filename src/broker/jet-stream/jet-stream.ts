@@ -83,6 +83,7 @@ export function jetStream(client: NatsClient, options: JetStreamOptions): Broker
   return {
     ...verbs,
     hasFixedLease: true,
+    hasUniqueIds: true,
     receive: (max, terms) => pullers.receive(max, terms),
     ack: (receipt) => send(receipt, '+ACK'),
     // Without the reason, because older servers would ignore the whole ack.

@@ -71,6 +71,7 @@ export function sqs(client: SqsClient, queueUrl: string, options: SqsOptions = {
   return {
     ...verbs,
     trueDelayMs,
+    hasUniqueIds: true,
     deliveryLimit: () => redrive.limit,
     receive: (max, terms) => redrive.readIfDue().then(() => pullers.receive(max, terms)),
     ack(ReceiptHandle) {

@@ -15,6 +15,7 @@ import { type Context, StoreClaim } from '../claims/store-claim.js'
 import { describeReason } from '../reporting/describe.js'
 import { decode } from '../store/messages.js'
 import type { OpenQueue } from '../store/open-queue.js'
+import { warnIfChanged } from './changed-payloads.js'
 import { isSuspect, type Quarantine } from './quarantine.js'
 
 export class Inbox<T> {
@@ -135,6 +136,7 @@ export class Inbox<T> {
     held.onDecoded(payload)
     const { id, attempt } = held.claim
     const { reporter } = this.context
+    warnIfChanged(held)
     if (reporter.events.isObserved) reporter.emit({ type: 'delivered', id, attempt })
     if (this.expectsCancels && this.#cancelled.delete(id)) void this.renewals.renewNow([held])
     this.readers.push(new DeliveryHandle(held, this.renewals, payload))

@@ -1,0 +1,74 @@
+/**
+ * Derives the id of a message's copy in another queue. That queue recognises a repeated forward by the id.
+ *
+ * The formulas must never change: during a deploy, a worker of another release may repeat the forward.
+ */
+import { createHash } from 'node:crypto'
+import { claimedAtOf } from '../../contract/clock.js'
+import { json } from '../../contract/codec.js'
+import type { NewMessage } from '../../contract/driver.js'
+import { changeIn } from '../../contract/json-changes.js'
+import { DEFAULT_SETTINGS } from '../../contract/settings.js'
+import type { AnyQueue } from './context.js'
+import { endSignalOf } from './end-signal.js'
+import type { HeldClaim } from './held-claim.js'
+import { PartClaim } from './part-claim.js'
+
+/** After this the store's clock shows another millisecond, although a timer may fire one too early. */
+const TICK_MS = 2
+
+/**
+ * The enqueue time is part of the id, because an id can be used again. Where the end of a message frees its id at once, the next
+ * message could get the same id in the same millisecond. So a message that young waits until its millisecond is over.
+ */
+export async function copyId(held: HeldClaim): Promise<string> {
+  const { claim, queue } = held
+  const { outcomesMs, maxOutcomes } = (queue.settings ?? DEFAULT_SETTINGS).retention
+  const freesIdsSoon = outcomesMs < TICK_MS || maxOutcomes < DEFAULT_SETTINGS.retention.maxOutcomes
+  // A store may round the end of a lease up by a millisecond.
+  const claimedAt = claimedAtOf(claim) - 1
+  if (freesIdsSoon && claimedAt <= claim.enqueuedAt)
+    await new Promise<void>((resolve) => queue.clock.after(TICK_MS, resolve))
+  return queue.backend.features.repeatsIds ? digestOf(originOf(held), claim.bytes) : digestOf(originOf(held))
+}
+
+/** The next attempt may split the message in another way. Without the bytes in its id, a changed part would count as stored. */
+export function partId(held: HeldClaim, idOfMessage: string, bytes: Uint8Array): string {
+  if (!(held instanceof PartClaim)) return idOfMessage
+  return digestOf(`${partId(held.parent, idOfMessage, bytes)}/${held.index}/`, bytes)
+}
+
+/**
+ * Returns the id under which to store a copy. 0.5.0 left the body out of every id, and may have stored a copy before a crash.
+ *
+ * Only a copy that is still in its queue shows whose it is. In doubt the message is stored twice, and not dropped.
+ */
+export async function idToStore(held: HeldClaim, target: AnyQueue, { id, bytes }: NewMessage): Promise<string> {
+  if (!held.queue.backend.features.repeatsIds || held.claim.deliveryCount === 1 || id !== (await copyId(held)))
+    return id
+  const earlierId = digestOf(originOf(held))
+  const earlier = await target.request(async (driver) => driver.inspect?.(earlierId), { signal: endSignalOf(held) })
+  if (!earlier) return id
+  // 0.5.0 has encoded JSON anew.
+  const isExactJson = target.codec?.name === 'json' && !changeIn(bytes)
+  const forms = isExactJson ? [bytes, reencoded(bytes)] : [bytes]
+  return forms.some((form) => Buffer.compare(form, earlier.bytes) === 0) ? earlierId : id
+}
+
+function reencoded(bytes: Uint8Array): Uint8Array {
+  try {
+    return json().encode(json().decode(bytes))
+  } catch {
+    return bytes
+  }
+}
+
+function originOf({ queue, claim }: HeldClaim): string {
+  return JSON.stringify([queue.name, claim.id, claim.enqueuedAt])
+}
+
+function digestOf(...parts: readonly (string | Uint8Array)[]): string {
+  const hash = createHash('sha256')
+  for (const part of parts) hash.update(part)
+  return hash.digest('base64url')
+}

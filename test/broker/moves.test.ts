@@ -1,0 +1,143 @@
+/** Moves the messages of a broker into a queue. */
+import { createHash } from 'node:crypto'
+import { deadLetter, type MillraceWarning, mapPayload, mergeMap, pipe, type Queue, run, toQueue } from 'millrace'
+import { type Broker, type BrokerMessage, type BrokerSourceOptions, brokerSource } from 'millrace/broker'
+import { describe, expect, it } from 'vitest'
+import { openQueueOf } from '../../src/engine/store/open-queue.js'
+import { onFakeClock } from '../support/fake-clock.js'
+import { memoryQueue, queueOn } from '../support/queues.js'
+
+const BIG = '{"id": 1234567890123456789}'
+
+/** Each message has the id `order-7`. A text is a body in UTF-8. */
+function sourceOf<T>(
+  messages: readonly (string | Partial<BrokerMessage>)[],
+  options: BrokerSourceOptions<T> = {},
+  more: Partial<Broker> = {},
+) {
+  const ready = messages.map((each, receipt) => ({
+    id: 'order-7',
+    receipt,
+    ...((typeof each === 'string' ? { bytes: Buffer.from(each) } : each) as Pick<BrokerMessage, 'bytes'>),
+  }))
+  const broker: Broker = { receive: (max) => ready.splice(0, max), ack() {}, release() {}, extend() {}, ...more }
+  return brokerSource<T>('orders', broker, { until: 'empty', onWarning: () => {}, ...options })
+}
+
+function redelivered(body: string): Partial<BrokerMessage> {
+  return { bytes: Buffer.from(body), deliveryCount: 2 }
+}
+
+/** One character for each byte. */
+async function storedIn(queue: Queue<unknown>): Promise<string[]> {
+  const page = await openQueueOf(queue)?.call((driver) => driver.list('ready', { limit: 100 }))
+  return page?.items.map(({ bytes }) => Buffer.from(bytes).toString('latin1')) ?? []
+}
+
+function inFakeTime(title: string, test: (queue: Queue<unknown>) => Promise<void>): void {
+  it(title, () => onFakeClock(() => test(memoryQueue<unknown>().queue)))
+}
+
+describe('messages with one id', () => {
+  inFakeTime('are all stored if their bodies differ', async (queue) => {
+    expect(await toQueue(sourceOf(['1', '2', '3']), queue)).toMatchObject({ acked: 3 })
+    expect(await storedIn(queue)).toEqual(['1', '2', '3'])
+  })
+
+  inFakeTime('are all moved as dead letters', async (queue) => {
+    const refuse = mergeMap(() => Promise.reject(new Error('no')), 1)
+    await run(pipe(sourceOf(['1', '2']), deadLetter({ to: queue, when: () => true }), refuse), { onFailure() {} })
+    expect(await storedIn(queue)).toEqual(['1', '2'])
+  })
+
+  inFakeTime('are stored once if one is a redelivery, whatever map makes of it', async (queue) => {
+    let calls = 0
+    await toQueue(sourceOf(['1', redelivered('1')]), queue, () => ++calls)
+    expect([calls, await storedIn(queue)]).toEqual([2, ['1']])
+  })
+})
+
+describe('a message whose copy 0.5.0 has stored before a crash', () => {
+  const id = createHash('sha256').update('["orders","order-7",null]').digest('base64url')
+
+  inFakeTime('is stored once while that copy waits', async (queue) => {
+    await queue.enqueue({ a: 1 }, { id })
+    await toQueue(sourceOf([redelivered('{ "a": 1 }')]), queue)
+    expect(await storedIn(queue)).toEqual(['{"a":1}'])
+  })
+
+  inFakeTime('is not mistaken for another message with its id', async (queue) => {
+    await queue.enqueue(JSON.parse(BIG), { id })
+    await toQueue(sourceOf([redelivered('2'), redelivered(BIG)]), queue)
+    expect(await storedIn(queue)).toEqual(['{"id":1234567890123456800}', '2', BIG])
+  })
+
+  inFakeTime('is stored once after that copy is done, if the adapter has unique ids', async (queue) => {
+    await queue.enqueue(1, { id })
+    await queue.tryTake()
+    await toQueue(sourceOf([redelivered('1')], {}, { hasUniqueIds: true }), queue)
+    expect(await storedIn(queue)).toEqual([])
+  })
+})
+
+describe('toQueue without map', () => {
+  inFakeTime('passes the bytes on', async (queue) => {
+    const bodies = [BIG, '"M\xfcller"', '1e999', '{"a":1,"a":2}']
+    await toQueue(sourceOf(bodies.map((body) => ({ bytes: Buffer.from(body, 'latin1') }))), queue)
+    expect(await storedIn(queue)).toEqual(bodies)
+  })
+
+  inFakeTime('drops a byte order mark, which a worker of 0.5.0 would refuse', async (queue) => {
+    await toQueue(sourceOf([`\ufeff${BIG}`]), queue)
+    expect(await storedIn(queue)).toEqual([BIG])
+  })
+
+  it.each([false, true])('passes the bytes on between queues, and to a list of them, with autoAck %s', (autoAck) =>
+    onFakeClock(async () => {
+      const { queue: first, backend } = memoryQueue<unknown>({ onWarning: () => {} })
+      const second = queueOn<unknown>(backend, { onWarning: () => {} })
+      const last = [queueOn<unknown>(backend), memoryQueue<unknown>().queue]
+      await toQueue(sourceOf([BIG]), first)
+      await toQueue(first.source({ until: 'empty', autoAck }), second)
+      await toQueue(second.source({ until: 'empty', autoAck }), last)
+      expect(await Promise.all(last.map(storedIn))).toEqual([[BIG], [BIG]])
+    }),
+  )
+
+  inFakeTime('stores what an operator has made of the payload, also in place', async (queue) => {
+    const change = mapPayload((order: { n: number }) => (order.n === 1 ? Object.assign(order, { n: 10 }) : { n: 20 }))
+    await toQueue(pipe(sourceOf<{ n: number }>(['{"n":1}', '{"n":2}']), change), queue)
+    expect(await storedIn(queue)).toEqual(['{"n":10}', '{"n":20}'])
+  })
+})
+
+describe('a worker', () => {
+  async function warningsOf(...messages: (string | Partial<BrokerMessage>)[]): Promise<string[]> {
+    const warnings: MillraceWarning[] = []
+    const source = sourceOf(messages, { onWarning: (warning) => warnings.push(warning) })
+    await onFakeClock(() =>
+      run(
+        pipe(
+          source,
+          mergeMap(() => {}, 1),
+        ),
+      ),
+    )
+    return warnings.map(({ code, message }) => `${code}: ${message}`)
+  }
+
+  it('warns of a number that decoding changes, and does not show its digits', async () => {
+    const warnings = await warningsOf('1', BIG, BIG)
+    expect(warnings).toEqual([expect.stringMatching(/^MILLRACE_PAYLOAD_CHANGED: .*order-7.* at "id" .*as a string/)])
+    expect(warnings[0]).not.toContain('12345')
+  })
+
+  it('warns of text that is no UTF-8', async () => {
+    const warnings = await warningsOf({ bytes: Buffer.from('"M\xfcller"', 'latin1') })
+    expect(warnings).toEqual([expect.stringMatching(/^MILLRACE_PAYLOAD_CHANGED: .*no UTF-8/)])
+  })
+
+  it('does not warn of usual payloads', async () => {
+    expect(await warningsOf('{"id":"1234567890123456789","at":1735449600123,"p":0.30000000000000004}')).toEqual([])
+  })
+})

@@ -62,12 +62,12 @@ const PIPES: [string, Pipe][] = [
     'ReadableStream.from',
     (rows, write, signal) => ReadableStream.from(rows).pipeTo(webWritableOf(write, 16), { signal }),
   ],
-  // Without a signal of its own, Node 20 cancels the first pipe with a TypeError, which counts as a failure.
+  // The flow needs the signal too, because the TransformStream of Node 20 turns an abort into a TypeError.
   [
     'ReadableStream.from before a TransformStream',
     (rows, write, signal) =>
-      ReadableStream.from(rows)
-        .pipeThrough(new TransformStream(), { signal })
+      ReadableStream.from(merge([rows], { signal }))
+        .pipeThrough(new TransformStream())
         .pipeTo(webWritableOf(write, 1), { signal }),
   ],
 ]

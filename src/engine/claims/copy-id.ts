@@ -9,7 +9,7 @@ import { json } from '../../contract/codec.js'
 import type { NewMessage } from '../../contract/driver.js'
 import { changeIn } from '../../contract/json-changes.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
-import type { AnyQueue } from './context.js'
+import type { OpenQueue } from '../store/open-queue.js'
 import { endSignalOf } from './end-signal.js'
 import type { HeldClaim } from './held-claim.js'
 import { PartClaim } from './part-claim.js'
@@ -43,7 +43,7 @@ export function partId(held: HeldClaim, idOfMessage: string, bytes: Uint8Array):
  *
  * Only a copy that is still in its queue shows whose it is. In doubt the message is stored twice, and not dropped.
  */
-export async function idToStore(held: HeldClaim, target: AnyQueue, { id, bytes }: NewMessage): Promise<string> {
+export async function idToStore<U>(held: HeldClaim, target: OpenQueue<U>, { id, bytes }: NewMessage): Promise<string> {
   if (!held.queue.backend.features.repeatsIds || held.claim.deliveryCount === 1 || id !== (await copyId(held)))
     return id
   const earlierId = digestOf(originOf(held))

@@ -6,11 +6,12 @@ import { json } from '../../contract/codec.js'
 import { changeIn } from '../../contract/json-changes.js'
 import { describeName } from '../../contract/safe-text.js'
 import type { HeldClaim } from '../claims/held-claim.js'
+import type { OpenQueue } from '../store/open-queue.js'
 
 /** The warning shows no value, because a payload may be secret. */
 export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): void {
   // A client of the HTTP server gets the stored bytes.
-  if (queue.codec !== json() || options.leavesProcess) return
+  if ((queue as OpenQueue<unknown>).codec !== json() || options.leavesProcess) return
   const change = changeIn(claim.bytes)
   if (!change) return
   const place = change.kind === 'number' && change.name !== undefined ? ` at ${describeName(change.name)}` : ''

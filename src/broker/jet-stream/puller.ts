@@ -48,9 +48,13 @@ export class JetStreamPuller implements Puller {
     const info = this.#info ?? (await this.#readInfo())
     if (this.intake.isEmpty && !this.#pull) this.#send(this.#hasBacklog ? max : 1, info)
     const waitMs = Math.max(terms.waitMs, this.#hasBacklog ? PATIENCE_MS : 0)
+    const wasServed = (this.#pull?.count ?? 0) > 0
     const messages = await this.intake.receive(max, { ...terms, waitMs })
-    if (messages.length === 0 && terms.waitMs > 0 && !terms.signal.aborted) await this.#explainEmpty(terms)
-    return messages
+    if (messages.length > 0 || terms.waitMs === 0 || terms.signal.aborted) return messages
+    // A pull that has brought messages may have expired before the rest.
+    if (wasServed) terms.onWaiting?.()
+    else await this.#explainEmpty(terms)
+    return []
   }
 
   async stop(): Promise<void> {

@@ -25,7 +25,7 @@ describe('a loop', () => {
   it('does not warn if it settles in the background, in batches, or has a credit', async () => {
     const inBackground = (delivery) => wait(delivery.payload < 2 ? 1 : 5_000).then(delivery.ack)
     const held: { ack(): unknown }[] = []
-    const inBatches = (delivery) => held.push(delivery) === 4 && Promise.all(held.splice(0).map(({ ack }) => ack()))
+    const inBatches = (delivery) => held.push(delivery) === 3 && Promise.all(held.splice(0).map(({ ack }) => ack()))
     expect(await warningsOf((delivery) => void inBackground(delivery))).toEqual([])
     expect(await warningsOf(inBatches)).toEqual([])
     expect(await warningsOf((delivery) => delivery.payload !== 4 && delivery.ack(), { credit: 5 })).toEqual([])

@@ -9,7 +9,7 @@ import { checkOptions } from './contract/options.js'
 import { deadLetterOptions } from './contract/rules.js'
 import { type DeadLetterOptions, deadLetter as deadLetterByRule } from './operators/dead-letter.js'
 import { mergeMapSettled, type Settled } from './operators/merge-map-settled.js'
-import { policyOperator, type WithDeliveries } from './operators/transform.js'
+import { type DeliveriesBeforeTheHandler, policyOperator } from './operators/transform.js'
 
 // An editor reads the tag of each name, and none above the whole list.
 export {
@@ -135,7 +135,7 @@ export const ERRORS_KEPT = driver.ERRORS_KEPT
 /** @deprecated Leave it out. `ephemeral: true` applies these defaults. */
 export const EPHEMERAL_SETTINGS = driver.EPHEMERAL_SETTINGS
 
-type PolicyOperator = <V extends WithDeliveries>(source: Observable<V>) => Flow<V>
+type PolicyOperator = <V extends DeliveriesBeforeTheHandler>(source: Observable<V>) => Flow<V>
 
 interface BareDeadLetter {
   /**

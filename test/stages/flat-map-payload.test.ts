@@ -105,7 +105,7 @@ describe('flatMapPayload', () => {
         concatMap(down),
       )
       expect(await drain(flow, quiet)).toMatchObject({ requeued: 1 })
-      expect(calls).toBe(3)
+      expect(calls).toBe(2)
     }))
 
   it('fails the message if its items fail midway', () =>

@@ -46,16 +46,11 @@ it('refuses a missing branch, lanes without a number, and an Observable of parts
     files,
     flatMapPayload((all) => all),
   )
+  const onlyClicks = { click: mergeMap(() => {}, 1) }
   // @ts-expect-error: an order has no branch.
-  pipe(
-    events,
-    route(({ payload }) => payload.kind, { click: mergeMap(() => {}, 1) }),
-  )
+  route(({ payload }: Delivery<Event>) => payload.kind, onlyClicks)
   // @ts-expect-error: concurrency is missing.
   pipe(events, mapPayload(String, { timeoutMs: 5 }))
   // @ts-expect-error: an Observable cannot wait for room.
-  pipe(
-    events,
-    flatMapPayload(() => of(1)),
-  )
+  flatMapPayload(() => of(1))
 })

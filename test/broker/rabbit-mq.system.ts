@@ -21,6 +21,7 @@ import { memoryBackend } from 'millrace/memory'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
+import { runsPage } from './pages.system.js'
 import { givesUp, keepsPromises } from './promises.system.js'
 import { numbers, type Rig } from './rigs/rig.js'
 
@@ -71,6 +72,8 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
   }
 
   givesUp(filled)
+  // One version is enough, because each program costs a process.
+  if (major === 3) runsPage('docs/manual/rabbitmq.md', async () => ({ AMQP_URL: url }))
 
   describe('the one subscription', () => {
     it.each([

@@ -4,8 +4,11 @@
  *   broker.ts      the four functions of an adapter
  *   source.ts      makes a source of an adapter
  *   driver.ts      answers the calls of the engine with those functions
+ *   receiver.ts    gets the messages for a claim. Each is an `arrival.ts` until the broker has its settlement
+ *   shelf.ts       keeps a message claimed while it only waits, within the bounds of `load.ts`
+ *   limits.ts      compares `maxDeliveries` with the broker's own limit
  *   answers.ts     checks the messages and the errors of an adapter
- *   sqs/, jet-stream/, rabbit-mq.ts   the adapters
+ *   sqs/, jet-stream/, rabbit-mq/   the adapters
  *   pull/          for SQS and JetStream: owns the messages that a request brings, until the driver takes them
  *
  * @packageDocumentation

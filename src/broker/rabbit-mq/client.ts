@@ -36,15 +36,14 @@ export interface AmqpChannel {
 
 const CALLS = ['prefetch', 'consume', 'cancel', 'ack', 'nack', 'close', 'on'] as const
 /** A queue on a node that is down gives a `NOT_FOUND` too, with other words. */
-const REFUSED = /ACCESS.REFUSED|NOT_FOUND - no queue|RESOURCE.LOCKED|NOT.ALLOWED|invalid arg|^Connection closed($| \()/
+const REFUSED = /ACCESS.REFUSED|NOT_FOUND - no queue|RESOURCE.LOCKED|invalid arg|^Connection closed($| \()/
 
 /**
  * Refuses the channels of other clients, and of the callback API. A wrapper such as `amqp-connection-manager` replaces a lost
  * channel in silence, so an ack could reach another message with the same tag.
  */
 export async function openChannel(client: RabbitMqClient): Promise<AmqpChannel> {
-  const opening = client.createChannel()
-  const channel = await opening
+  const channel = await client.createChannel()
   if (CALLS.every((call) => typeof channel?.[call] === 'function') && !isOfCallbacks(channel)) return channel
   try {
     channel.on?.('error', () => {})
@@ -52,8 +51,7 @@ export async function openChannel(client: RabbitMqClient): Promise<AmqpChannel> 
   } catch {
     // The error below says more.
   }
-  const wanted =
-    "a connection of amqplib's promise API, without a wrapper. To reconnect, give connect() { recovery: true }"
+  const wanted = 'a connection of amqplib with promises and { recovery: true }, whose channels are its own'
   throw new InvalidOptionError('rabbitMq.client', client.constructor?.name, wanted)
 }
 

@@ -26,6 +26,8 @@ export interface NewCursor {
   readonly bytes: Uint8Array
   /** How many cursors the claim has written. By this number the store skips a renewal that comes late. Absent: skips none. */
   readonly written?: number
+  /** If the cursor differs from the stored one, the message's attempt becomes 1. */
+  readonly resetsAttempts?: true
 }
 
 export interface QueueStats {

@@ -61,6 +61,14 @@ export interface QueueOptions<T, In = never> {
    */
   readonly maxDeliveries?: number
   /**
+   * With `true`, each new cursor of a job sets its `attempt` back to 1. So only the failures and crashes since the last advance count
+   * towards `maxDeliveries`, and towards the delay of a retry. The same cursor again is no advance. Set the option in each worker,
+   * and in the queue that you serve over HTTP.
+   *
+   * Default: `false`, with the warning `MILLRACE_ATTEMPTS_ADD_UP` when a job fails for good in an attempt that has advanced.
+   */
+  readonly advanceResetsAttempts?: boolean
+  /**
    * Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority. With `stepMs` 1,000, a message
    * of priority 5 comes before those of priority 0 that arrive more than 5 s later. Messages whose priority number is above
    * `cap` do not age, and come after all that do. Default: strict priority. Shared.

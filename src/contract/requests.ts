@@ -51,6 +51,8 @@ export interface NewMessage {
    * queue with `dropOldest` drops it instead. All messages of a batch have this flag, or none.
    */
   readonly isCopy?: boolean
+  /** JSON. The first claim gets it as its `cursor`. Only the retry of a workflow's step sets it, and a driver may ignore it. */
+  readonly cursor?: Uint8Array
 }
 
 /**

@@ -154,6 +154,7 @@ export const queueRules = {
   leaseMs: duration(MIN_LEASE_MS),
   ttlMs: duration(1),
   whenExpired: oneOf('drop', 'dead-letter'),
+  advanceResetsAttempts: boolean,
   consumer: name,
   onWarning: callable,
   ephemeral,

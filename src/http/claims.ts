@@ -16,7 +16,7 @@ import { isRequest } from '../contract/names.js'
 import { type Command, RELEASE } from '../engine/claims/commands.js'
 import { consumerOptions } from '../engine/claims/context.js'
 import { backoffMs } from '../engine/claims/failure.js'
-import { withReport } from '../engine/claims/report.js'
+import { type Tried, withReport } from '../engine/claims/report.js'
 import { receiveOne } from '../engine/consumer/receive.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { encodeCursor, encodeResultBy } from '../engine/store/stored-result.js'
@@ -92,14 +92,26 @@ export function release(context: Context, args: OnClaim): Promise<object> {
   return settle(context, decodeToken(args.token), { ...RELEASE, ...cursorIn(args, context.open) })
 }
 
-export function fail(context: Context, args: OnClaim & { reason?: string }): Promise<object> {
+export async function fail(context: Context, args: OnClaim & { reason?: string }): Promise<object> {
   const { token, reason = 'the client gave no reason' } = args
   const cursor = cursorIn(args, context.open)
   const claim = decodeToken(token)
   // A requester waits for the error, so no other attempt follows.
   if (isRequest(claim.id)) return settle(context, claim, { kind: 'dead-letter', reason })
-  const delayMs = backoffMs({}, claim.attempt, context.open.clock.random())
-  return settle(context, claim, { kind: 'requeue', delayMs, countAttempt: true, reason, ...cursor })
+  const tried = await triedOf(context.open, claim, cursor.newCursor)
+  const delayMs = backoffMs({}, tried.attempt, context.open.clock.random())
+  return settle(context, claim, { kind: 'requeue', delayMs, countAttempt: true, reason, ...cursor }, tried)
+}
+
+/** The token lacks the cursors that the client has stored since its claim. They may have reset the attempt, and a report needs the last. */
+async function triedOf(open: OpenQueue<unknown>, claim: ClaimToken, newCursor: NewCursor | undefined): Promise<Tried> {
+  const { advanceResetsAttempts: resets } = open.options
+  if (!open.backend.features.cursors || !(resets || claim.isReported)) return claim
+  const stored = await open.request((driver) => driver.explain(claim.id))
+  if (stored.state !== 'claimed') return claim
+  if (!newCursor) return stored
+  const isReset = resets && !(stored.cursor && Buffer.compare(stored.cursor, newCursor.bytes) === 0)
+  return { attempt: isReset ? 1 : stored.attempt, cursor: newCursor.bytes }
 }
 
 export async function extend({ open }: Context, args: OnClaim & { leaseMs?: number }): Promise<object> {
@@ -112,10 +124,10 @@ export async function extend({ open }: Context, args: OnClaim & { leaseMs?: numb
 }
 
 /** Refuses a number that JavaScript would round, because any worker may get the cursor. A `null` passes on every backend. */
-function cursorIn({ cursor }: OnClaim, { backend }: OpenQueue<unknown>): { readonly newCursor?: NewCursor } {
+function cursorIn({ cursor }: OnClaim, { backend, options }: OpenQueue<unknown>): { readonly newCursor?: NewCursor } {
   const value = cursor ? parseExactly(Buffer.from(cursor.bytes).toString(), 'cursor') : null
   const bytes = value !== null && encodeCursor(backend, value)
-  return bytes ? { newCursor: { bytes } } : {}
+  return bytes ? { newCursor: { bytes, ...(options.advanceResetsAttempts && { resetsAttempts: true }) } } : {}
 }
 
 /** Rejects unless the message of a token is claimed. Writes nothing. */
@@ -128,12 +140,13 @@ async function settle(
   { open, httpCall }: Context,
   claim: ClaimToken,
   command: Command,
+  tried: Tried = claim,
 ): Promise<{ state: SettleState }> {
   const { id, token } = claim
   const plain = { ...command, id, token }
   if (claim.isReported && command.kind === 'requeue') await open.refreshSettings()
   const { state, error } = await open.settlements.settle(
-    claim.isReported ? withReport(plain, claim.attempt, open.settings) : plain,
+    claim.isReported ? withReport(plain, tried, open.settings) : plain,
   )
   if (state === 'refused') throw error
   httpCall.shared.settled.emit(encodeToken(claim))

@@ -1,6 +1,9 @@
 /** Cursors over HTTP and in the command. */
+import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { millrace, openStore } from '../cli/in-process.js'
+import { workOn } from '../diagnosis/shop.js'
+import { served } from '../http/client.js'
 import { operatorOf, storeOf } from '../http/routes/operator.js'
 import { queueOn } from '../support/queues.js'
 
@@ -21,6 +24,22 @@ it('a client stores a cursor with extend, release and fail, and gets it with the
   expect(second.cursor).toBe(3)
   await ask('/queues/q/fail', { token: second.token, cursor: 4 })
   expect(await queue.explain('a')).toMatchObject({ attempt: 2, cursor: 4 })
+})
+
+it('the job of a client outlasts its failures as a step, and a retry of the run keeps its cursor', async () => {
+  const backend = storeOf('memory')
+  const queue = queueOn(backend, { maxDeliveries: 2, advanceResetsAttempts: true }, 'q')
+  const order = workOn(new Workflow('order', { backend }), (run) => run.step('import', queue, 'file'))
+  const { receive, call } = await served(queue)
+  await order.start(null, { id: 'r' })
+  for (const cursor of [1, 2, 3, undefined]) {
+    const { id, token } = await receive()
+    await call('fail', { token, cursor })
+    await queue.retry(id)
+  }
+  expect((await order.outcome('r')).state).toBe('failed')
+  await order.retry('r')
+  expect(await receive()).toMatchObject({ attempt: 1, cursor: 3 })
 })
 
 it('the server refuses a cursor that is too large, and the client keeps its claim', async () => {

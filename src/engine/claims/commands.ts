@@ -6,7 +6,7 @@ import type { SettledAs } from '../../contract/events.js'
 import { wantsReport } from '../../contract/names.js'
 import type { AnyQueue } from './context.js'
 import type { Lease } from './lease.js'
-import { type WithReport, withReport } from './report.js'
+import { type Tried, type WithReport, withReport } from './report.js'
 
 /** A settlement without the id and token of the claim. */
 export type Command<C = SettleCommand> = C extends SettleCommand
@@ -29,9 +29,14 @@ export function withNotes(command: SettleCommand, lease: Lease): SettleCommand {
   return log || newCursor ? { ...command, ...(log && { log }), ...(newCursor && { newCursor }) } : command
 }
 
-export function forClaim(command: Command, claim: Claim, queue: Pick<AnyQueue, 'settings'>): SettleCommand {
+export function forClaim(
+  command: Command,
+  claim: Claim,
+  queue: Pick<AnyQueue, 'settings'>,
+  tried: Tried = claim,
+): SettleCommand {
   const { id, token } = claim
-  if (wantsReport(claim)) return withReport({ ...command, id, token }, claim.attempt, queue.settings)
+  if (wantsReport(claim)) return withReport({ ...command, id, token }, tried, queue.settings)
   // Nearly all settlements are plain acks. To spread them would cost more than everything else on their way.
   return command === ACK ? { id, token, kind: 'ack' } : ({ ...command, id, token } as SettleCommand)
 }

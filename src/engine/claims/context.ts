@@ -21,6 +21,7 @@ export interface ConsumerOptions
   readonly signal: AbortSignal | undefined
   readonly until: SourceOptions['until']
   readonly label: string
+  readonly advanceResetsAttempts?: boolean | undefined
   /** The consumer hands its claims to clients in other processes. */
   readonly leavesProcess?: boolean
   /** How many lanes take the messages, if that number is fixed. */
@@ -41,5 +42,6 @@ export function consumerOptions<T>(queue: OpenQueue<T>, options: SourceOptions):
   const { leaseMs: usualLeaseMs = 30_000, consumer: label = `${hostname()}:${process.pid}` } = queue.options
   const { signal, autoAck = false, until, drainMs = 0, graceMs = 10_000, maxLeaseMs = 3_600_000 } = options
   const { leaseMs = usualLeaseMs } = options
-  return { signal, autoAck, until, drainMs, graceMs, leaseMs, maxLeaseMs, label }
+  const { advanceResetsAttempts } = queue.options
+  return { signal, autoAck, until, drainMs, graceMs, leaseMs, maxLeaseMs, label, advanceResetsAttempts }
 }

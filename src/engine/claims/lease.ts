@@ -5,6 +5,7 @@
  */
 import type { LogLine, NewCursor, Renewal } from '../../contract/driver.js'
 import { LogBuffer } from './log-buffer.js'
+import type { Tried } from './report.js'
 
 /** How long a value of `progress()`, a cursor or a line of the log waits for newer ones before it is stored. `peek` shows it within a second. */
 const PROGRESS_MS = 500
@@ -13,6 +14,7 @@ const NEVER = Number.POSITIVE_INFINITY
 interface Terms {
   readonly leaseMs: number
   readonly maxLeaseMs: number
+  readonly advanceResetsAttempts?: boolean | undefined
 }
 
 interface Grant {
@@ -22,6 +24,7 @@ interface Grant {
 
 export class Lease {
   readonly #terms: Terms
+  readonly #atClaim: Tried
   #grant: Grant
   /** When the call went out that the store has answered with the grant. */
   #grantedAt: number
@@ -33,11 +36,13 @@ export class Lease {
   #progressDueAt = NEVER
   #log: LogBuffer | undefined
   #cursor: NewCursor | undefined
+  #hasSentAdvance = false
   #isBehindWork: (() => boolean) | undefined
 
-  constructor(terms: Terms, grant: Grant, sentAt: number) {
+  constructor(terms: Terms, claim: Grant & Tried, sentAt: number) {
     this.#terms = terms
-    this.#grant = grant
+    this.#atClaim = claim
+    this.#grant = claim
     this.#grantedAt = sentAt
     this.#aliveAt = sentAt
   }
@@ -90,9 +95,23 @@ export class Lease {
     return this.#cursor
   }
 
+  /** The store has got a cursor other than that of the claim, or gets one with the settlement. */
+  get hasAdvanced(): boolean {
+    const [now, before] = [this.#cursor?.bytes, this.#atClaim.cursor]
+    return this.#hasSentAdvance || (now !== undefined && (!before || Buffer.compare(now, before) !== 0))
+  }
+
+  /** The attempt and the cursor as the store has them at the settlement. */
+  get tried(): Tried {
+    if (!this.#cursor) return this.#atClaim
+    const isReset = this.#terms.advanceResetsAttempts && this.hasAdvanced
+    return { attempt: isReset ? 1 : this.#atClaim.attempt, cursor: this.#cursor.bytes }
+  }
+
   advance(now: number, bytes: Uint8Array): void {
+    const written = (this.#cursor?.written ?? 0) + 1
     this.heartbeat(now, undefined)
-    this.#cursor = { bytes, written: (this.#cursor?.written ?? 0) + 1 }
+    this.#cursor = this.#terms.advanceResetsAttempts ? { bytes, written, resetsAttempts: true } : { bytes, written }
     this.#progressDueAt = Math.min(this.#progressDueAt, now + PROGRESS_MS)
   }
 
@@ -141,6 +160,7 @@ export class Lease {
   /** Returns the terms of a renewal. It takes the progress, the cursor and the log along, so they are not due any more. */
   beginRenewal(now: number): Omit<Renewal, 'id' | 'token'> {
     this.#progressDueAt = NEVER
+    if (this.#cursor) this.#hasSentAdvance = this.hasAdvanced
     const leaseMs = Math.max(this.#terms.leaseMs, this.#keptUntil - now)
     const log = this.#log?.unconfirmed
     const cursor = this.#cursor && { newCursor: this.#cursor }

@@ -27,7 +27,19 @@ export interface ErrorFacts {
 
 /** An end as the store keeps it. */
 export type Report = End &
-  Pick<StoredValue, 'isEncoded'> & { readonly cause?: ErrorFacts; readonly attempt?: number; readonly stack?: string }
+  Pick<StoredValue, 'isEncoded'> & {
+    readonly cause?: ErrorFacts
+    readonly attempt?: number
+    readonly stack?: string
+    /** The JSON of the last cursor of a message that has failed. */
+    readonly cursor?: string
+  }
+
+/** How far the work on a claimed message has come. */
+export interface Tried {
+  readonly attempt: number
+  readonly cursor?: Uint8Array | undefined
+}
 
 /** A command may bring its own report, if that says more than the command's result or reason. */
 export interface WithReport {
@@ -50,19 +62,24 @@ const TOO_LARGE = unstored('its result has more than 1 MiB')
 /** Adds the report to a command that ends its message. The report of a failure takes the place of the dead letter. */
 export function withReport(
   { report, ...command }: SettleCommand & WithReport,
-  attempt: number,
+  tried: Tried,
   settings?: SharedSettings,
 ): SettleCommand {
   const { id, token } = command
+  const { attempt, cursor } = tried
   if (command.kind === 'ack' || command.kind === 'dead-letter') {
     const end = report ?? (command.kind === 'ack' ? endOfAck(command.result) : failure(command.reason))
-    return { ...command, carry: [...(command.carry ?? []), reportOf(id, attempt > 1 ? { ...end, attempt } : end)] }
+    const resumable = cursor && end.state !== 'done' ? { ...end, cursor: Buffer.from(cursor).toString() } : end
+    return {
+      ...command,
+      carry: [...(command.carry ?? []), reportOf(id, attempt > 1 ? { ...resumable, attempt } : resumable)],
+    }
   }
   if (command.kind === 'release' || !command.countAttempt || !settings || attempt < settings.maxDeliveries)
     return command
   // The store would make a dead letter of this requeue, which cannot carry a message.
   const reason = command.reason ?? `attempt ${attempt} failed`
-  return withReport({ id, token, kind: 'dead-letter', reason, ...(report && { report }) }, attempt)
+  return withReport({ id, token, kind: 'dead-letter', reason, ...(report && { report }) }, tried)
 }
 
 /** A report has the id of its message. So the store takes only the first. */

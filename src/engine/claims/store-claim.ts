@@ -179,7 +179,7 @@ export class StoreClaim extends HeldClaim {
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(
-        withNotes(forClaim(command, this.claim, this.queue), this.lease),
+        withNotes(forClaim(command, this.claim, this.queue, this.lease.tried), this.lease),
         this.#workload.settleBoundMs?.(),
       )
       // User code has left the message, and will not settle it again.

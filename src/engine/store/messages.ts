@@ -60,7 +60,7 @@ function likelyCodec<T>(payload: T): Codec<T> {
 
 type Passed = 'id' | 'ifExists' | 'priority' | 'delayMs' | 'maxDelayMs' | 'key' | 'headers' | 'ttlMs'
 type KnownEntry = AllFields<Entry<unknown>, Passed | 'payload' | 'signal'>
-type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'headStartMs' | 'whenExpired' | 'isCopy'>
+type KnownMessage = AllFields<NewMessage, Passed | 'bytes' | 'headStartMs' | 'whenExpired' | 'isCopy' | 'cursor'>
 
 export function checkSize<T>({ options, settings }: OpenQueue<T>, encoded: Uint8Array): void {
   const maxPayloadBytes = settings?.limits.maxPayloadBytes ?? options.limits?.maxPayloadBytes

@@ -15,7 +15,7 @@ import { newSecret } from '../../contract/secret.js'
 import { readPayload } from './administration.js'
 import { isHeldBack, roomOf } from './gate.js'
 import type { KeyQueueStore } from './key-queues.js'
-import { type ClaimRecord, countLostLeases, type Message } from './message.js'
+import { type ClaimRecord, countLostLeases, LOST_LEASE, type Message } from './message.js'
 import type { QueueStore } from './queue-store.js'
 import { doWhatIsDue, expire, nextDueOf } from './upkeep.js'
 
@@ -131,11 +131,21 @@ export function renew(queue: QueueStore, { id, token, leaseMs, progress, log, ne
   return { state, leaseMs: message.dueAt - queue.nowRoundedUp, leaseExpiresAt: message.dueAt }
 }
 
+const WHOLE_LOST_LEASE = new RegExp(`^${LOST_LEASE.source}$`)
+/** No release counts this reason as a lost lease. So a job that advances is no suspect. */
+const OUTLIVED_LEASE = 'a lease ended, and the job has advanced since'
+
 /** Replaces the cursor of a claimed message, unless the claim has stored a later one. */
-export function setCursor(message: Message, { bytes, written }: NewCursor): void {
+export function setCursor(message: Message, { bytes, written, resetsAttempts }: NewCursor): void {
   const { fence } = message.claim as ClaimRecord
   if (written && message.cursor?.fence === fence && message.cursor.written >= written) return
-  message.cursor = { json: Buffer.from(bytes).toString(), fence, written: written ?? 0 }
+  const json = Buffer.from(bytes).toString()
+  if (json !== message.cursor?.json) {
+    if (resetsAttempts) message.attempt = 1
+    if (countLostLeases(message) > 0)
+      message.errors = message.errors.map((reason) => reason.replace(WHOLE_LOST_LEASE, OUTLIVED_LEASE))
+  }
+  message.cursor = { json, fence, written: written ?? 0 }
 }
 
 /** Adds to the log of a claimed message. A renewal may come twice or late, so this skips the lines that the log has seen. */

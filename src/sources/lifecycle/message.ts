@@ -129,7 +129,7 @@ export function byQueue(carried: readonly CarriedMessage[]): Map<string, NewMess
   return batches
 }
 
-type Kept = 'id' | 'priority' | 'bytes' | 'key' | 'headers' | 'ttlMs' | 'whenExpired'
+type Kept = 'cursor' | 'id' | 'priority' | 'bytes' | 'key' | 'headers' | 'ttlMs' | 'whenExpired'
 /** The enqueue acts on these, and does not store them. */
 type Used = 'delayMs' | 'maxDelayMs' | 'headStartMs' | 'ifExists' | 'isCopy'
 
@@ -158,6 +158,7 @@ export function newMessage(source: AllFields<NewMessage, Kept | Used>, now: numb
     errors: NO_ERRORS,
     claim: undefined,
     ending: undefined,
+    cursor: source.cursor && { json: Buffer.from(source.cursor).toString(), fence: 0, written: 0 },
   }
 }
 

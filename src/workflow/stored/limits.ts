@@ -44,6 +44,11 @@ export const MAX_STREAM_BYTES = 32 * 1024 * 1024
 export const MAX_REFUSALS = 1_000
 /** The names in the option `repeat` of a retry. More cause an `InvalidOptionError`. @limit A workflow */
 const MAX_REPEATED_NAMES = 20
+/**
+ * The characters of all cursors that the open steps of a run keep for a retry. A job whose cursor does not fit begins anew.
+ * @limit A workflow
+ */
+export const MAX_KEPT_CURSORS = 500_000
 /** The most characters that a record keeps of the reason why an undo has failed. */
 export const MAX_UNDO_REASON = 200
 /**

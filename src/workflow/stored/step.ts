@@ -45,6 +45,9 @@ export interface Step {
   failedAt?: number
   /** How many of the counted reports are not `done`. */
   failures?: number
+  /** The cursors of its unfinished jobs as JSON, by the index of the input, and their total length: see `steps/cursors.ts`. */
+  cursors?: Record<number, string>
+  cursorsLength?: number
   /** One end for the whole step. Absent if each input has a stored report, or if a stored value is the result. */
   end?: Report
   /** The name under which a wait gets its value, and the message of the value that the wait has taken. */

@@ -2,6 +2,7 @@ import { again } from './again.js'
 import { closures } from './closures.js'
 import { deploys } from './deploys.js'
 import { errors } from './errors.js'
+import { jobs } from './jobs.js'
 import { parents } from './parents.js'
 import { retries } from './retries.js'
 import { steps } from './steps.js'
@@ -21,6 +22,7 @@ export const CASES = Object.entries({
   ...workers,
   ...errors,
   ...retries,
+  ...jobs,
   ...streams,
   ...turns,
   ...parents,

@@ -113,6 +113,7 @@ type Sent =
   | 'whenExpired'
   | 'ifExists'
   | 'isCopy'
+  | 'cursor'
 
 /** A message for the script. */
 export function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): object {
@@ -122,6 +123,7 @@ export function sourceOf(message: AllFields<NewMessage, Sent>, attach: Attach): 
     delayMs: delayMs > 0 ? whole(delayMs) : undefined,
     maxDelayMs: maxDelayMs && whole(maxDelayMs),
     ttlMs: ttlMs ? whole(ttlMs) : undefined,
+    cursor: message.cursor && attach(markCursor(message.cursor)),
     meta: metaOf(message),
     headerSize: headers && sizeOf(message) - bytes.byteLength,
   })
@@ -210,8 +212,8 @@ export function logOf({ lines, written }: NewLines): object {
   return { written, lines: lines.map((line) => JSON.stringify(line).replaceAll('the lease', 'the\\u0020lease')) }
 }
 
-function cursorOf({ bytes, written }: NewCursor, attach: Attach): object {
-  return { marked: attach(markCursor(bytes)), written }
+function cursorOf({ bytes, written, resetsAttempts }: NewCursor, attach: Attach): object {
+  return { marked: attach(markCursor(bytes)), written, resetsAttempts }
 }
 
 export function renew(renewals: readonly Renewal[]): Encoded {

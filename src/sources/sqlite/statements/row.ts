@@ -39,7 +39,8 @@ const CLAIM = `UPDATE millrace_messages SET state = 2, dueAt = ?, deliveryCount 
   consumer = ?, isAtMostOnce = ?, isCancelRequested = ?, progress = ? WHERE seq = ?`
 /** Apart from `CLAIM`, because a new claim has not read the log. */
 const SET_LOG = 'UPDATE millrace_messages SET log = ? WHERE seq = ?'
-const SET_CURSOR = 'UPDATE millrace_messages SET cursor = ? WHERE seq = ?'
+/** An advance may also reset the attempt, and rewrite the errors. */
+const SET_CURSOR = 'UPDATE millrace_messages SET cursor = ?, attempt = ?, errors = ? WHERE seq = ?'
 const DEAD_LETTER = `UPDATE millrace_messages SET state = 3, dueAt = NULL, endNumber = ?, endedAt = ?, reason = ?, attempts = ?,
   errors = ?, stack = ?, progress = NULL WHERE seq = ?`
 export const CLEAR_FOR_OUTCOME = `dueAt = NULL, errors = NULL, progress = NULL, consumer = NULL, token = NULL, key = NULL,
@@ -57,7 +58,7 @@ export function update(statements: Statements, message: StoredRow): void {
     const flags = [Number(isAtMostOnce), Number(isCancelRequested)] as const
     statements.of(CLAIM).run(instant(dueAt), deliveryCount, token, fence, claimedAt, consumer, ...flags, progress, seq)
     if (message.log) statements.of(SET_LOG).run(JSON.stringify(message.log), seq)
-    if (message.cursor) statements.of(SET_CURSOR).run(JSON.stringify(message.cursor), seq)
+    storeCursor(statements, message, seq)
   } else if (ending) {
     const { number, at, reason = null, attempts = 0, result = null } = ending
     if (state === 'dead')
@@ -80,14 +81,19 @@ export function insertedValues(queue: number, message: KnownMessage): Value[] {
   return [queue, id, priority, enqueuedAt, size, whenExpired, key, text, bytes, ...waitingValues(message)]
 }
 
-/** `INSERT` writes the columns of a waiting message. A message from another store may have more. */
+/** `INSERT` writes the columns of a waiting message. A message from another store, or a job that goes on, may have more. */
 export function completeRow(statements: Statements, queue: number, message: Message): void {
   const { id, claim, ending, log, cursor } = message
   if (!(claim || ending || log || cursor)) return
   const seq = statements.row(SELECT_SEQ, queue, id)?.[0] as number
   update(statements, { ...message, seq })
   if (log) statements.of(SET_LOG).run(JSON.stringify(log), seq)
-  if (cursor) statements.of(SET_CURSOR).run(JSON.stringify(cursor), seq)
+  storeCursor(statements, message, seq)
+}
+
+function storeCursor(statements: Statements, message: Message, seq: number): void {
+  const { cursor, attempt } = message
+  if (cursor) statements.of(SET_CURSOR).run(JSON.stringify(cursor), attempt, errorsOf(message), seq)
 }
 
 function waitingValues(message: Message): Value[] {

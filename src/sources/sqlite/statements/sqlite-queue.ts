@@ -306,6 +306,7 @@ export class SqliteQueue extends QueueStore {
 
   protected insert(message: Message): void {
     this.statements.of(INSERT).run(...insertedValues(this.counters.id, message))
+    if (message.cursor) completeRow(this.statements, this.counters.id, message)
     if (message.state === 'ready') this.keyQueues?.add(message)
     else if (maxKeyLengthOf(this.settings) !== null && awaitsFirstTry(message)) this.keyQueues?.addUntried(message)
     this.#updateNextDueAt(message)

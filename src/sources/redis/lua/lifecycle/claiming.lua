@@ -99,11 +99,22 @@ function Claiming.append_log(queue, message, claim, new)
   QueueStore.write(queue, message)
 end
 
+-- No release counts the new reason as a lost lease. So a job that advances is no suspect.
+local function on_advance(message, new)
+  if new.resetsAttempts then message.attempt = 1 end
+  for i, reason in ipairs(message.more.errors or {}) do
+    local verb = string.match(reason, '^the lease (%a+) on attempt %d+ of %d+$')
+    if verb == 'ended' or verb == 'lapsed' then message.more.errors[i] = 'a lease ended, and the job has advanced since' end
+  end
+end
+
 -- Replaces the cursor of a claimed message, and writes its record, unless the claim has stored a later cursor.
 function Claiming.set_cursor(queue, message, claim, new)
   local old, fence = message.more.cursor, sub(claim, 1, FENCE_DIGITS)
   if new.written and old and old.fence == fence and old.written >= new.written then return end
-  message.more.cursor = { marked = Wire.attachment(new.marked), fence = fence, written = new.written or 0 }
+  local marked = Wire.attachment(new.marked)
+  if not old or old.marked ~= marked then on_advance(message, new) end
+  message.more.cursor = { marked = marked, fence = fence, written = new.written or 0 }
   QueueStore.write(queue, message)
 end
 

@@ -28,7 +28,7 @@ function Message.new_message(source)
     deliveries = 0,
     deadLettersOnExpiry = source.whenExpired == 'dead-letter',
     meta = source.meta or '',
-    more = { ttl = source.ttlMs },
+    more = { ttl = source.ttlMs, cursor = source.cursor and { marked = Wire.attachment(source.cursor), fence = '', written = 0 } },
   }
 end
 

@@ -4,7 +4,7 @@ import { wholeNumber } from '../workload/flags.js'
 import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
-const { seeds, from, seed, shrink, rule, runs, programs, turns, plant } = new Command('npm run simulate --')
+const { seeds, from, seed, shrink, rule, runs, programs, turns, pipelines, plant } = new Command('npm run simulate --')
   .description('Plays several processes on one store in virtual time, and checks their record.')
   .option('--seeds <count>', 'how many seeds to play', wholeNumber, 1_000)
   .option('--from <seed>', 'the first of these seeds (default: 1, or one that finds the planted bug)', wholeNumber)
@@ -14,6 +14,13 @@ const { seeds, from, seed, shrink, rule, runs, programs, turns, plant } = new Co
   .option('--runs', 'draw other scenarios, which aim at the runs of a workflow')
   .addOption(new Option('--programs', 'draw the function of a workflow, and check its effects').conflicts('runs'))
   .addOption(new Option('--turns', 'as --programs, with limits for the runs').conflicts(['runs', 'programs']))
+  .addOption(
+    new Option('--pipelines', 'draw a tree of operators, and check its effects').conflicts([
+      'runs',
+      'programs',
+      'turns',
+    ]),
+  )
   .option('--rule <rule>', 'with --seed: the broken rule to keep while shrinking. Default: the first')
   .option('--no-shrink', 'with --seed: do not make a scenario that breaks a rule smaller')
   .addOption(
@@ -24,7 +31,8 @@ const { seeds, from, seed, shrink, rule, runs, programs, turns, plant } = new Co
   .parse()
   .opts()
 const planted = PLANTED_FAULTS[plant]
-const family = (turns && 'turns') || (programs && 'programs') || (runs && 'runs') || planted?.family
+const family =
+  (pipelines && 'pipelines') || (turns && 'turns') || (programs && 'programs') || (runs && 'runs') || planted?.family
 
 if (seed === undefined) {
   const total = await search({ from: from ?? planted?.from ?? 1, seeds, family }, planted)
@@ -33,9 +41,10 @@ if (seed === undefined) {
   console.log(`${total.seeds} seeds, ${hours} simulated hours, ${counts.join(', ')}`)
   const broken = Object.entries(total.broken)
   const flags = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
-  for (const [rule, all] of broken)
-    console.log(`BROKEN ${rule}: by ${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`)
-  end(broken.length)
+  const examples = (all: number[]) => `${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`
+  for (const [fault, all] of Object.entries(total.known)) console.log(`KNOWN ${fault}: ${examples(all)}`)
+  for (const [rule, all] of broken) console.log(`BROKEN ${rule}: by ${examples(all)}`)
+  end(broken.length, Object.keys(total.known).length > 0 ? 'no other rule was broken' : undefined)
 } else {
   if (shrink) console.error('If the seed breaks a rule, shrinking can take minutes. --no-shrink skips it.')
   const { lines, violations } = await replay({ seed, shrinks: shrink, rule, family }, planted)
@@ -44,7 +53,7 @@ if (seed === undefined) {
   end(violations.length)
 }
 
-function end(brokenRules: number): void {
+function end(brokenRules: number, verdict = 'no rule was broken'): void {
   if (brokenRules > 0) process.exitCode = 1
-  else console.log('no rule was broken')
+  else console.log(verdict)
 }

@@ -2,17 +2,26 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
+import { knownFaultOf } from './pipelines/known-faults.js'
+import { PipelinePlay } from './pipelines/play.js'
+import { PIPELINE_SCENARIOS, type PipelineScenario } from './pipelines/scenario.js'
 import { Play, type Played } from './play.js'
 import { ProgramPlay } from './programs/play.js'
 import { PROGRAM_SCENARIOS, type ProgramScenario, TURN_SCENARIOS } from './programs/scenario.js'
 import { RUN_SCENARIOS, SCENARIOS, type Scenario } from './scenario.js'
 import { world } from './world.js'
 
-const FAMILIES = { queues: SCENARIOS, runs: RUN_SCENARIOS, programs: PROGRAM_SCENARIOS, turns: TURN_SCENARIOS }
+const FAMILIES = {
+  queues: SCENARIOS,
+  runs: RUN_SCENARIOS,
+  programs: PROGRAM_SCENARIOS,
+  turns: TURN_SCENARIOS,
+  pipelines: PIPELINE_SCENARIOS,
+}
 
 /** The kind of scenario that a seed draws. Default `'queues'`. */
 export type Family = keyof typeof FAMILIES
-type AnyScenario = Scenario | ProgramScenario
+type AnyScenario = Scenario | ProgramScenario | PipelineScenario
 
 export type Order = { readonly family?: Family | undefined } & (
   | { readonly task: 'search'; readonly from: number; readonly seeds: number; readonly untilBroken?: string }
@@ -25,6 +34,8 @@ export interface Searched {
   simulatedMs: number
   /** The seeds that break each rule. */
   readonly broken: Record<string, number[]>
+  /** The seeds that meet each known fault. */
+  readonly known: Record<string, number[]>
 }
 
 export interface Replayed {
@@ -42,21 +53,29 @@ function scenarioOf(seed: number): AnyScenario {
 }
 
 function play(scenario: AnyScenario): Promise<Played> {
+  if ('pipeline' in scenario) return new PipelinePlay(scenario).run()
   return ('program' in scenario ? new ProgramPlay(scenario) : new Play(scenario)).run()
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, known: {} }
   for (let seed = from; seed < from + seeds; seed++) {
-    const { violations, counts } = await play(scenarioOf(seed))
+    const scenario = scenarioOf(seed)
+    const { violations, counts } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
-    for (const rule of new Set(violations.map(({ rule }) => rule)))
-      total.broken[rule] = [...(total.broken[rule] ?? []), seed]
+    for (const { rule } of violations) addSeed(total, seed, scenario, rule)
     if (untilBroken && untilBroken in total.broken) break
   }
   return total
+}
+
+function addSeed(total: Searched, seed: number, scenario: AnyScenario, rule: string): void {
+  const known = 'pipeline' in scenario ? knownFaultOf(scenario.pipeline, rule) : undefined
+  const [lists, name] = known ? [total.known, known] : [total.broken, rule]
+  lists[name] ??= []
+  if (lists[name].at(-1) !== seed) lists[name].push(seed)
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */

@@ -22,7 +22,14 @@ it('the first 60 generated programs with limits break no rule', async () => {
   expect(Math.min(counts.effects, counts.faults)).toBeGreaterThan(60)
 })
 
-it.each(['queues', 'programs'] as const)('a seed for %s replays exactly', async (family) => {
+it('the first 300 generated pipelines meet no fault but the known ones', async () => {
+  const { broken, counts } = await search({ from: 1, seeds: scaled(300), family: 'pipelines' })
+  // `npm run simulate -- --pipelines --seed N` shows the pipeline of a seed.
+  expect(broken).toEqual({})
+  expect(Math.min(counts.calls, 2 * counts.faults)).toBeGreaterThan(300)
+})
+
+it.each(['queues', 'programs', 'pipelines'] as const)('a seed for %s replays exactly', async (family) => {
   const [first, second] = await Promise.all([1, 2].map(() => replay({ seed: 6, shrinks: false, family })))
   expect(first?.lines.length).toBeGreaterThan(family === 'queues' ? 100 : 10)
   expect(second).toEqual(first)

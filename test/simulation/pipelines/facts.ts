@@ -1,0 +1,88 @@
+/** The journal of a play, sorted by claims and by workers. */
+import { Fate, idOf } from '../../workload/pipelines/model.js'
+import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
+import type { Entry, Journal } from './journal.js'
+import type { PipelineScenario } from './scenario.js'
+
+/** Yields a sentence for each place at which the rule is broken. */
+export type Rule = (facts: Facts) => Iterable<string>
+
+export interface Claim {
+  /** Such as `a7#12`: the message and the fence. */
+  readonly name: string
+  readonly fate: Fate
+  readonly granted: Entry<'granted'>
+  settled?: Entry<'settled'>
+  /** The calls that have finished before the settlement, each as `step payload`. */
+  readonly finished: string[]
+  /** The last note of a call before the settlement. */
+  lastCall?: Entry & { step: string }
+  /** A call for this claim has thrown or hung. */
+  isAtFault: boolean
+}
+
+export interface Life {
+  readonly name: string
+  readonly entries: readonly Entry[]
+  readonly claims: readonly Claim[]
+  readonly stopping: Entry | undefined
+  readonly ended: Entry | undefined
+  /** No fault but a stop has met the worker. */
+  readonly isSound: boolean
+}
+
+export class Facts {
+  readonly steps: readonly Step[]
+  readonly claims: Claim[] = []
+  readonly workers: readonly Life[]
+  /** A call has hung, so other messages may have waited behind it until their leases ended. */
+  readonly hasHung: boolean
+  /** All workers are sound, and no call has hung. */
+  readonly isCalm: boolean
+
+  constructor(
+    readonly journal: Journal,
+    readonly scenario: PipelineScenario,
+  ) {
+    this.steps = allStepsOf(scenario.pipeline)
+    this.#readClaims()
+    const names = new Set(journal.entries.map(({ process }) => process).filter((name) => name !== 'outside'))
+    this.workers = [...names].map((name) => this.#lifeOf(name))
+    this.hasHung = journal.all('hung').length > 0
+    this.isCalm = !this.hasHung && this.workers.every(({ isSound }) => isSound)
+  }
+
+  #readClaims(): void {
+    const byName = new Map<string, Claim>()
+    for (const entry of this.journal.entries) {
+      if (entry.type === 'granted') {
+        const [name, fate] = [`${entry.id}#${entry.fence}`, new Fate(this.scenario.pipeline, entry.id)]
+        byName.set(name, { name, fate, granted: entry, finished: [], isAtFault: false })
+      } else if (entry.type === 'settled') (byName.get(`${entry.id}#${entry.fence}`) as Claim).settled = entry
+      else if ('items' in entry)
+        for (const { payload, fence } of entry.items) addCall(byName.get(`${idOf(payload)}#${fence}`), entry, payload)
+    }
+    this.claims.push(...byName.values())
+  }
+
+  #lifeOf(name: string): Life {
+    const entries = this.journal.entries.filter(({ process }) => process === name)
+    return {
+      name,
+      entries,
+      claims: this.claims.filter(({ granted }) => granted.process === name),
+      stopping: entries.find(({ type }) => type === 'stopping'),
+      ended: entries.find(({ type }) => type === 'ended'),
+      isSound: !this.journal.all('fault').some(({ kind, target }) => target === name && kind !== 'stop'),
+    }
+  }
+}
+
+function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payload: string): void {
+  const { type, step } = entry
+  if (!claim) throw new Error(`${step} has got ${payload} with a fence that the store never gave`)
+  if (claim.settled) return
+  claim.lastCall = entry
+  if (type === 'finished') claim.finished.push(`${step} ${payload}`)
+  claim.isAtFault ||= type === 'failed' || type === 'hung'
+}

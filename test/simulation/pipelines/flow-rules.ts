@@ -1,0 +1,140 @@
+/** What must hold for the messages of each pipeline. */
+import { capacityOf, missing } from '../../workload/pipelines/model.js'
+import { isFork, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
+import type { Claim, Life, Rule } from './facts.js'
+
+/** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
+const SHARE_TOLERANCE = 0.06
+
+/** These warnings say that the pipeline is written wrong, and no generated pipeline is. */
+const REPROACHES = ['MILLRACE_STALLED', 'MILLRACE_ERROR']
+
+export const FLOW_RULES: Readonly<Record<string, Rule>> = {
+  *'no ack before the last stage has finished'({ claims }) {
+    for (const { name, fate, finished, settled } of claims) {
+      if (settled?.as !== 'ack') continue
+      const open = missing(fate.calls, finished)
+      if (open.length > 0) yield `${name} was acked at ${settled.at} without ${open.join(', ')}`
+      else if (fate.isDoomed) yield `${name} was acked at ${settled.at}, but a filter had refused it`
+    }
+  },
+
+  *'an attempt makes each call once'({ claims }) {
+    for (const { name, fate, finished } of claims) {
+      const extra = missing(finished, fate.calls)
+      if (extra.length > 0) yield `${name} also had ${extra.join(', ')}`
+    }
+  },
+
+  *'only a message at fault loses an attempt'({ workers }) {
+    for (const { name, fate, settled, isAtFault } of workers.flatMap((each) => (each.isSound ? each.claims : []))) {
+      if (settled?.as === 'failure' && !isAtFault) yield `${name} failed at ${settled.at}`
+      if (settled?.as === 'dead-letter' && !isAtFault && !fate.isDoomed) yield `${name} died at ${settled.at}`
+    }
+  },
+
+  *'a lease ends only at a fault'({ claims, isCalm }) {
+    for (const [index, { name, granted, settled }] of isCalm ? claims.entries() : [])
+      if (!settled && claims.slice(index + 1).some((later) => later.granted.id === granted.id))
+        yield `${name} was never settled`
+  },
+
+  *'a flow claims no more than its capacity'({ workers, scenario, hasHung }) {
+    const capacity = capacityOf(scenario.pipeline)
+    // Only the lane of a handler waits until the store has its settlement. A filter and a loop go on at once.
+    const endOf = ({ settled, lastCall }: Claim) =>
+      lastCall && !lastCall.step.startsWith('handler') ? lastCall : settled
+    const spanOf = (claim: Claim): Span[] =>
+      claim.settled ? [[claim.granted.index, endOf(claim)?.index as number]] : []
+    for (const { name, claims } of workers.filter(({ isSound }) => isSound && !hasHung)) {
+      const most = mostAtOnce(claims.flatMap(spanOf))
+      if (most > capacity) yield `${name} held ${most} messages, with room for ${capacity}`
+    }
+  },
+
+  *'a step runs no more calls than it has lanes'({ workers, steps, isCalm }) {
+    for (const worker of isCalm ? workers : [])
+      for (const [step, lanes] of steps.flatMap(lanesOf)) {
+        const most = mostAtOnce(callsOf(worker, step))
+        if (most > lanes) yield `${step} of ${worker.name} ran ${most} calls in ${lanes} lanes`
+      }
+  },
+
+  *'an ordered stage keeps the order'({ workers, scenario }) {
+    for (const [stage, next] of orderedPairs(scenario.pipeline.steps))
+      for (const worker of workers) {
+        const entered = beginningsOf(worker, stage)
+        const left = beginningsOf(worker, next).map((item) => item.replace(new RegExp(`/${stage}(\\.\\d+)?#`), '#'))
+        // A `broadcast` before the stage can send one payload twice, and `retryInPlace` repeats a call.
+        const firsts = [...new Set(left)].filter((item) => entered.indexOf(item) === entered.lastIndexOf(item))
+        const early = firsts.find((item, index) => entered.indexOf(item) > entered.indexOf(firsts[index + 1] ?? item))
+        if (early) yield `${early} has overtaken another message in ${stage} of ${worker.name}`
+      }
+  },
+
+  *'a merge keeps its weights'({ claims, scenario: { isBacklog, pipeline, messages } }) {
+    if (!isBacklog) return
+    const ids = [...new Set(claims.filter(({ settled }) => settled?.as === 'ack').map(({ granted }) => granted.id))]
+    const whileAllFull = ids.slice(0, ids.findIndex((id) => id.slice(1) === `${messages - 1}`) + 1 || undefined)
+    const weights = pipeline.inputs.map(({ options }) => options?.weight ?? 1)
+    for (const [index, { queue }] of pipeline.inputs.entries()) {
+      const share = whileAllFull.filter((id) => id.startsWith(queue)).length / whileAllFull.length
+      const due = (weights[index] as number) / weights.reduce((sum, weight) => sum + weight)
+      if (!(Math.abs(share - due) <= SHARE_TOLERANCE)) yield `${queue} got ${percent(share)} instead of ${percent(due)}`
+    }
+  },
+
+  *'no warning blames a sound pipeline'({ journal, isCalm }) {
+    for (const { code, message } of isCalm ? journal.all('warned') : []) if (REPROACHES.includes(code)) yield message
+  },
+}
+
+function lanesOf(step: Step): [name: string, lanes: number][] {
+  if (step.kind === 'handler') return [[step.name, step.lanes]]
+  return 'options' in step && step.options?.concurrency ? [[step.name, step.options.concurrency]] : []
+}
+
+type Span = readonly [from: number, to: number]
+
+function mostAtOnce(spans: readonly Span[]): number {
+  const changes = spans.flatMap(([from, to]): Span[] => [
+    [from, 1],
+    [to, -1],
+  ])
+  let [now, most] = [0, 0]
+  for (const [, change] of changes.sort(([one], [other]) => one - other)) {
+    now += change
+    most = Math.max(most, now)
+  }
+  return most
+}
+
+function callsOf({ entries }: Life, step: string): Span[] {
+  const spans = new Map<number, Span>()
+  for (const entry of entries)
+    if ('call' in entry && entry.step === step)
+      spans.set(entry.call, [spans.get(entry.call)?.[0] ?? entry.index, entry.index])
+  return [...spans.values()].filter(([from, to]) => from < to)
+}
+
+function beginningsOf({ entries }: Life, step: string): string[] {
+  return entries.flatMap((entry) =>
+    entry.type === 'began' && entry.step === step ? entry.items.map(({ payload, fence }) => `${payload}#${fence}`) : [],
+  )
+}
+
+/** The names of each ordered stage and of the step behind it, if the calls of both begin in the order of their deliveries. A batch sorts its members. */
+function orderedPairs(steps: Steps): [string, string][] {
+  const showsOrder = (step: Step | undefined): step is Step & { name: string } =>
+    step !== undefined && 'work' in step && !('isLazy' in step && step.isLazy) && !('batch' in step && step.batch)
+  return steps.flatMap((step, index): [string, string][] => {
+    if (isFork(step)) return step.branches.flatMap(orderedPairs)
+    const next = steps[index + 1]
+    const isOrdered = (step.kind === 'map' || step.kind === 'split') && step.options?.ordered
+    return isOrdered && showsOrder(step) && showsOrder(next) ? [[step.name, next.name]] : []
+  })
+}
+
+function percent(share: number): string {
+  return `${Math.round(100 * share)} %`
+}

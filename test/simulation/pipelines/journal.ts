@@ -1,0 +1,109 @@
+/** All that the functions of a pipeline and the store have seen. The rules read nothing else. */
+import type { Backend } from 'millrace'
+import type { ClaimReply, ClaimRequest, SettleCommand, SettleResult } from 'millrace/driver'
+import { witnessed } from '../../workload/history.js'
+import type { AppNote } from '../../workload/pipelines/app.js'
+import { world } from '../world.js'
+
+export type Note =
+  | AppNote
+  // A worker. It has `ended` when its program returns, and is `gone` when each stop must be over.
+  | { type: 'claiming'; queue: string; token: string }
+  | { type: 'warned'; code: string; message: string }
+  | { type: 'ended' | 'gone' }
+  // The store.
+  | { type: 'granted'; id: string; fence: number; attempt: number }
+  | {
+      type: 'settled'
+      id: string
+      fence: number
+      as: 'ack' | 'release' | 'requeue' | 'failure' | 'dead-letter'
+      isLast: boolean
+    }
+  // The world.
+  | { type: 'fault'; kind: string; target: string; ms: number }
+  | { type: 'broken'; rule: string; detail: string }
+
+export type Entry<Type extends Note['type'] = Note['type']> = Note & {
+  type: Type
+  /** Its place in the journal. */
+  index: number
+  at: number
+  process: string
+}
+
+export class Journal {
+  readonly entries: Entry[] = []
+  /** The fence of each claim, by its token. */
+  readonly #fences = new Map<string, number>()
+
+  constructor(readonly onNote: (entry: Entry) => void) {}
+
+  note(process: string, note: Note): void {
+    const entry = Object.assign({ index: this.entries.length, at: world.elapsedMs, process }, note)
+    this.entries.push(entry)
+    this.onNote(entry)
+  }
+
+  all<Type extends Note['type']>(...types: Type[]): Entry<Type>[] {
+    return this.entries.filter((entry): entry is Entry<Type> => types.includes(entry.type as Type))
+  }
+
+  /** Notes each claim as it leaves a process. */
+  watchLink(process: string, link: Backend): Backend {
+    return witnessed(link, (note) => {
+      if (note.type !== 'sent' || note.verb !== 'claim') return
+      this.note(process, {
+        type: 'claiming',
+        queue: note.queue,
+        token: JSON.stringify((note.args[0] as ClaimRequest).token),
+      })
+    })
+  }
+
+  /** Notes the claims and settlements of a process that take effect in the store. A repeated call takes no effect. */
+  watchStore(process: string, store: Backend): Backend {
+    const sent = new Map<number, { verb: string; args: unknown[] }>()
+    return witnessed(store, (note) => {
+      if (note.type === 'sent') sent.set(note.call, note)
+      if (note.type !== 'answered') return
+      const { verb, args } = sent.get(note.call) ?? {}
+      if (verb === 'claim') this.#noteGrants(process, note.reply as ClaimReply)
+      if (verb === 'settle')
+        this.#noteSettlements(process, args?.flat() as SettleCommand[], note.reply as SettleResult[])
+    })
+  }
+
+  lines(): string[] {
+    return this.entries.map(({ index: _, at, process, type, ...rest }) => {
+      const items = 'items' in rest && rest.items.map(({ payload, fence }) => `${payload}#${fence}`).join(' ')
+      const text = Object.entries({ ...rest, ...(items && { items }) }).map(([name, value]) => `${name}=${value}`)
+      return [String(at).padStart(6), process.padEnd(8), type.padEnd(8), ...text].join(' ')
+    })
+  }
+
+  #noteGrants(process: string, { claims }: ClaimReply): void {
+    for (const { id, token, fence, attempt } of claims) {
+      if (!this.#fences.has(`${id} ${token}`)) this.note(process, { type: 'granted', id, fence, attempt })
+      this.#fences.set(`${id} ${token}`, fence)
+    }
+  }
+
+  #noteSettlements(process: string, commands: SettleCommand[], results: SettleResult[]): void {
+    for (const [index, { state }] of results.entries()) {
+      const command = commands[index] as SettleCommand
+      const key = `${command.id} ${command.token}`
+      const fence = this.#fences.get(key)
+      if (state === 'stale' || !fence) continue
+      this.#fences.set(key, 0)
+      const as = command.kind === 'requeue' && command.countAttempt ? 'failure' : command.kind
+      this.note(process, {
+        type: 'settled',
+        id: command.id,
+        fence,
+        as,
+        isLast: state !== 'ready' && state !== 'delayed',
+      })
+    }
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * Plays one generated pipeline of `../../workload/pipelines`, and checks its effects:
+ *
+ *   scenario.ts    adds the messages and the incidents to the pipeline
+ *   play.ts        starts the workers, and lets the incidents happen
+ *   worker.ts      one process that runs the pipeline until its stop
+ *   journal.ts     the notes of the workers and of the store
+ *   facts.ts       sorts these notes for the rules
+ *   flow-rules.ts  what must hold for each message, and stop-rules.ts for each stop
+ *
+ * known-faults.ts lists the open faults of the library, and planted-faults.ts those that test these rules.
+ */
+import { Queue } from 'millrace'
+import type { MemoryBackend } from '../../../src/sources/memory/backend.js'
+import { sleep } from '../../workload/actor.js'
+import { compile, type Main, sourceOf } from '../../workload/pipelines/source.js'
+import { Random } from '../../workload/random.js'
+import { Link, simulatedStore } from '../network.js'
+import type { Played } from '../play.js'
+import { Process, world } from '../world.js'
+import { Facts } from './facts.js'
+import { FLOW_RULES } from './flow-rules.js'
+import { type Entry, Journal } from './journal.js'
+import type { Incident, PipelineScenario } from './scenario.js'
+import { STOP_RULES } from './stop-rules.js'
+import { SETTINGS, Worker } from './worker.js'
+
+const RULES = Object.entries({ ...FLOW_RULES, ...STOP_RULES })
+const BEATS = new Set<Entry['type']>(['claiming', 'began', 'finished', 'failed'])
+
+/** A play in which no message is claimed or settled and no call ends for so long is deadlocked. */
+const MAX_QUIET_MS = 80_000
+/** A play with more events or notes goes round in circles. */
+const MAX_STEPS = 30_000
+
+export class PipelinePlay {
+  readonly #journal = new Journal((entry) => this.#onNote(entry))
+  readonly #store = simulatedStore() as MemoryBackend
+  readonly #workers: Worker[] = []
+  readonly #incidents: Incident[]
+  readonly #main: Main
+  /** How many messages of each queue a settlement has ended. */
+  readonly #ended = new Map<string, number>()
+  #beats = 0
+  #busyAt = 0
+  #isDone = false
+  #isOver = false
+
+  constructor(readonly scenario: PipelineScenario) {
+    world.reset()
+    this.#incidents = [...scenario.incidents]
+    this.#main = compile(scenario.pipeline)
+  }
+
+  async run(): Promise<Played> {
+    const journal = this.#journal
+    const onError = (error: Error): void => this.#break('no error is unhandled', `${error?.stack}`)
+    world.after(0, world.outside, () => void this.#conduct())
+    process.on('unhandledRejection', onError).on('uncaughtException', onError)
+    await world.play(
+      () => this.#isOver || this.#quietMs > MAX_QUIET_MS || Math.max(world.steps, journal.entries.length) > MAX_STEPS,
+    )
+    process.off('unhandledRejection', onError).off('uncaughtException', onError)
+    if (!this.#isOver)
+      this.#break('no deadlock', this.#isDone ? 'a worker does not end' : 'the work goes round in circles')
+    const { pipeline, ...rest } = this.scenario
+    const facts = new Facts(journal, this.scenario)
+    const broken = RULES.flatMap(([rule, check]) => [...check(facts)].slice(0, 3).map((detail) => ({ rule, detail })))
+    return {
+      violations: [...journal.all('broken').map(({ rule, detail }) => ({ rule, detail })), ...broken],
+      counts: { claims: facts.claims.length, calls: journal.all('began').length, faults: journal.all('fault').length },
+      lines: () => [JSON.stringify(rest), sourceOf(pipeline), ...journal.lines()],
+    }
+  }
+
+  async #conduct(): Promise<void> {
+    const { pipeline, gapMs, hasSecondWorker, source } = this.scenario
+    const producing = Promise.all(pipeline.inputs.map(({ queue }) => this.#produce(queue)))
+    if (gapMs === undefined) await producing
+    this.#startWorker(0)
+    if (hasSecondWorker) this.#startWorker(0)
+    await producing
+    await this.#untilAllHaveEnded()
+    this.#isDone = true
+    // With `until`, a worker must end by itself.
+    if (!source.until) for (const worker of this.#workers) worker.stopForGood()
+    await this.#until(() => this.#workers.every(({ isGone }) => isGone))
+    this.#isOver = true
+  }
+
+  async #produce(name: string): Promise<void> {
+    const { messages, gapMs, seed } = this.scenario
+    const queue = new Queue<string>(name, { backend: this.#journal.watchStore('outside', this.#store), ...SETTINGS })
+    const entries = Array.from({ length: messages }, (_, index) => ({ id: name + index, payload: name + index }))
+    if (gapMs === undefined) return void (await queue.enqueueAll(entries))
+    const random = new Random(seed + name.charCodeAt(0))
+    for (const { id } of entries) await sleep(random.span(gapMs)).then(() => queue.enqueue(id, { id }))
+  }
+
+  async #until(condition: () => boolean): Promise<void> {
+    for (let ms = 5; !condition(); ms += 5) await sleep(ms)
+  }
+
+  get #quietMs(): number {
+    return world.elapsedMs - this.#busyAt
+  }
+
+  /** A look at the store would wake the workers, and hide a deadlock. So the store is asked only when all hope is gone. */
+  async #untilAllHaveEnded(): Promise<void> {
+    const { pipeline, messages, isBacklog } = this.scenario
+    const queues = pipeline.inputs.map(({ queue }) => queue)
+    const isEmpty = (queue: string): boolean => this.#ended.get(queue) === messages
+    // Once a queue of a backlog is empty, the shares say nothing more.
+    await this.#until(() => queues[isBacklog ? 'some' : 'every'](isEmpty) || this.#quietMs > MAX_QUIET_MS / 2)
+    // A message that has lost the lease of its last attempt is dead without a settlement.
+    const left = isBacklog ? [] : queues.flatMap((queue) => this.#store.inspect(queue).messages)
+    if (left.length > 0) this.#break('no deadlock', `nobody works on ${left.map(({ id }) => id).join(', ')}`)
+    this.#busyAt = world.elapsedMs
+  }
+
+  #onNote(entry: Entry): void {
+    const { type, process } = entry
+    if (type === 'granted' || type === 'settled' || type === 'finished') this.#busyAt = world.elapsedMs
+    if (entry.type === 'settled' && entry.isLast)
+      this.#ended.set(entry.id.charAt(0), (this.#ended.get(entry.id.charAt(0)) ?? 0) + 1)
+    const worker = BEATS.has(type) && this.#workers.find(({ name, isWanted }) => isWanted && name === process)
+    if (!worker) return
+    this.#beats += 1
+    if (!this.#incidents[0] || this.#incidents[0].beats > this.#beats) return
+    const incident = this.#incidents.shift() as Incident
+    this.#beats = 0
+    world.after(incident.delayMs ?? 0, world.outside, () => this.#strike(incident, worker))
+  }
+
+  #strike({ kind, ms = 0 }: Incident, worker: Worker): void {
+    if (this.#isDone || !worker.isWanted) return
+    this.#journal.note('outside', { type: 'fault', kind, target: worker.name, ms })
+    if (kind === 'stop') worker.stop()
+    else worker.link.strike(kind, ms)
+    if (kind === 'stop' || kind === 'kill') this.#startWorker(ms)
+  }
+
+  #startWorker(inMs: number): void {
+    const { isOrdered, latencyMs = 0, incidents } = this.scenario
+    const name = `worker${this.#workers.length}`
+    const seed = this.scenario.seed + 2 * this.#workers.length
+    const hasExactHints = !incidents.some(({ kind }) => kind === 'cut')
+    const network = { isOrdered, latencyMs, hasExactHints, loss: 0, lateness: 0, hintLoss: 0 }
+    const store = this.#journal.watchStore(name, this.#store)
+    const link = new Link(new Process(name, seed), store, network, new Random(seed + 1))
+    const worker = new Worker(link, this.scenario, this.#journal)
+    this.#workers.push(worker)
+    world.after(inMs, link.process, () => void worker.work(this.#main))
+  }
+
+  #break(rule: string, detail: string): void {
+    this.#journal.note('outside', { type: 'broken', rule, detail })
+  }
+}

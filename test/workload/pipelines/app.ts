@@ -1,0 +1,182 @@
+/** The functions that a generated pipeline gives to its operators. Each call notes when it begins and how it ends. */
+import { Writable } from 'node:stream'
+import { BatchError, type Delivery, type Queue, type QueueSource, type SourceOptions } from 'millrace'
+import type { Random } from '../random.js'
+import { branchOf, isPoisonFor, partsOf, passes } from './model.js'
+import type { Work } from './pipeline.js'
+
+type Item = Delivery<string>
+
+/** The payload of a delivery, and the claim that it belongs to. */
+export interface Seen {
+  readonly payload: string
+  readonly fence: number
+  readonly attempt: number
+}
+
+/** `call` counts the calls of one process. A failure and a hang name only the deliveries that are at fault. */
+export type AppNote =
+  | { type: 'began' | 'finished' | 'failed' | 'hung' | 'aborted'; call: number; step: string; items: Seen[] }
+  | { type: 'saved'; step: string; payloads: string[] }
+  | { type: 'stopping' }
+
+export interface Surroundings {
+  readonly random: Random
+  readonly refused: Queue<string> | Queue<Uint8Array>
+  source(queue: string, options?: Pick<SourceOptions, 'signal'>): QueueSource<string>
+  note(note: AppNote): void
+}
+
+/** Passing failures and hangs end after this attempt, so that each message can end. */
+const LAST_BAD_ATTEMPT = 2
+
+class Poison extends Error {}
+
+class WriterFailed extends Error {}
+
+/** Whether a pipeline has ended with the error that its own way to stop causes. */
+export function isOwnStop(error: unknown, signal: AbortSignal): boolean {
+  return signal.aborted && (error instanceof WriterFailed || (error as Error)?.name === 'AbortError')
+}
+
+export class App {
+  readonly refused: Surroundings['refused']
+  readonly source: Surroundings['source']
+  readonly #random: Random
+  readonly #note: Surroundings['note']
+  /** The payloads that each filter has sent back once. */
+  readonly #requeued = new Set<string>()
+  #calls = 0
+
+  constructor({ random, refused, source, note }: Surroundings) {
+    this.refused = refused
+    this.source = source
+    this.#random = random
+    this.#note = note
+  }
+
+  readonly isPoison = (error: unknown): boolean => error instanceof Poison
+  readonly keyOf = ({ payload }: Item): number => branchOf('key', payload, 3)
+
+  map(name: string, work: Work): (payload: string, delivery: Item) => Promise<string> {
+    return (payload, delivery) => this.#perform(name, work, [delivery]).then(() => `${payload}/${name}`)
+  }
+
+  split(name: string, work: Work, { maxParts, isLazy }: { maxParts: number; isLazy?: true }) {
+    const perform = (delivery: Item): Promise<void> => this.#perform(name, work, [delivery])
+    if (!isLazy)
+      return (payload: string, delivery: Item) => perform(delivery).then(() => partsOf(name, payload, maxParts))
+    // The work stands between the parts, so that it can fail while some of them are under way.
+    return async function* (payload: string, delivery: Item): AsyncGenerator<string> {
+      const parts = partsOf(name, payload, maxParts)
+      yield* parts.splice(0, parts.length / 2)
+      await perform(delivery)
+      yield* parts
+    }
+  }
+
+  filter(name: string, work: Work, otherwise: string): (delivery: Item) => Promise<boolean> {
+    return async (delivery) => {
+      await this.#perform(name, work, [delivery])
+      const key = `${name} ${delivery.payload}`
+      if (passes(name, delivery.payload) || this.#requeued.has(key)) return true
+      if (otherwise === 'requeue') this.#requeued.add(key)
+      return false
+    }
+  }
+
+  route(name: string, branches: number): (delivery: Item) => string {
+    return ({ payload }) => `to${branchOf(name, payload, branches)}`
+  }
+
+  /** The result of the handler is its payloads. */
+  handler(name: string, work: Work): (value: Item | Item[]) => Promise<string[]> {
+    return async (value) => {
+      const deliveries = [value].flat()
+      await this.#perform(name, work, deliveries)
+      return deliveries.map(({ payload }) => payload)
+    }
+  }
+
+  /** Saves a result, or an array of results, and passes it on. */
+  tail(name: string, { ms = 0 }: Work): (result: unknown) => Promise<string[]> {
+    return async (result) => {
+      const payloads = payloadsIn(result)
+      if (payloads.length === 0) return payloads
+      if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms))
+      this.#note({ type: 'saved', step: name, payloads })
+      return payloads
+    }
+  }
+
+  /** The body of a loop over deliveries. */
+  settle(name: string, work: Work): (delivery: Item) => Promise<unknown> {
+    return (delivery) =>
+      this.#perform(name, work, [delivery]).then(
+        () => delivery.ack(),
+        (error) => delivery.fail(error),
+      )
+  }
+
+  /** A loop or a writer can only leave when it has a value in its hands. So its stop begins here, not at the abort. */
+  leaves(signal: AbortSignal | undefined): boolean {
+    if (signal?.aborted) this.#note({ type: 'stopping' })
+    return signal?.aborted === true
+  }
+
+  /** The writer fails at the first value after the abort. */
+  writable(body: (value: unknown) => Promise<unknown>, signal?: AbortSignal): Writable {
+    const write = (value: Item, _: string, done: (error?: Error) => void): void => {
+      if (!this.leaves(signal)) return void body(value).then(() => done(), done)
+      if (value.payload) this.#note({ type: 'failed', call: 0, step: 'body', items: [seenOf(value)] })
+      done(new WriterFailed())
+    }
+    return new Writable({ objectMode: true, write })
+  }
+
+  async #perform(step: string, work: Work, deliveries: readonly Item[]): Promise<void> {
+    const call = ++this.#calls
+    const note = (type: Exclude<AppNote['type'], 'saved' | 'stopping'>, some = deliveries): void =>
+      this.#note({ type, call, step, items: some.map(seenOf) })
+    const isHit = ({ attempt }: Item, share = 0): boolean => attempt <= LAST_BAD_ATTEMPT && this.#random.chance(share)
+    note('began')
+    const hangs = deliveries.every((each) => isHit(each, 1)) && this.#random.chance(work.hangs ?? 0)
+    if (hangs) note('hung')
+    const ms = hangs ? Number.POSITIVE_INFINITY : this.#random.below((work.ms ?? 0) + 1)
+    try {
+      await wait(ms, work.heedsSignal && deliveries[0]?.signal)
+    } catch (error) {
+      note('aborted')
+      throw error
+    }
+    const poisoned = deliveries.filter(({ payload }) => isPoisonFor(step, payload, work))
+    const failing = poisoned.length > 0 ? poisoned : deliveries.filter((each) => isHit(each, work.fails))
+    if (failing.length === 0) return note('finished')
+    note('failed', failing)
+    const error = poisoned.length > 0 ? new Poison('poison') : new Error('a passing failure')
+    throw work.namesFailures ? new BatchError(error, { failed: failing }) : error
+  }
+}
+
+function seenOf({ payload, fence, attempt }: Item): Seen {
+  return { payload, fence, attempt }
+}
+
+/** `mergeMapSettled` wraps a result in an object, and `bufferTime` in an array. */
+function payloadsIn(result: unknown): string[] {
+  if (typeof result === 'string') return [result]
+  if (Array.isArray(result)) return result.flatMap(payloadsIn)
+  return result ? payloadsIn((result as { value?: unknown }).value) : []
+}
+
+async function wait(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  signal?.throwIfAborted()
+  if (ms === 0) return
+  await new Promise<void>((resolve, reject) => {
+    const timer = Number.isFinite(ms) ? setTimeout(resolve, ms) : undefined
+    signal?.addEventListener('abort', () => {
+      clearTimeout(timer)
+      reject(signal.reason)
+    })
+  })
+}

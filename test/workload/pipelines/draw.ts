@@ -1,0 +1,150 @@
+/** Draws a pipeline. Most are small, so that a rare pair of operators meets without a crowd of others. */
+import type { Random } from '../random.js'
+import { type Handler, type Input, type Pipeline, STOPS, type Step, type Way, type Work } from './pipeline.js'
+
+/** What the functions of a pipeline may do. Each pipeline has only some of it, because a rule must excuse what a hang can cause. */
+export interface Mood {
+  readonly maxMs: number
+  readonly fails: boolean
+  readonly poison: boolean
+  readonly hangs: boolean
+}
+
+const MAX_DEPTH = 2
+
+const RXJS = ['rx.tap(() => {})', 'rx.delay(3)', 'rx.concatMap((delivery) => rx.of(delivery))', 'rx.share()']
+const POLICIES = [
+  'retryLater({ baseMs: 20 })',
+  'retryLater(() => 0)',
+  'retryInPlace({ times: 2, baseMs: 5 })',
+  'deadLetter({ when: app.isPoison })',
+  'deadLetter({ to: app.refused })',
+  'deadLetter({ to: app.refused, when: app.isPoison })',
+  'circuitBreaker({ failures: 2, windowMs: 1000, halfOpenAfterMs: 200 })',
+]
+
+export function drawPipeline(random: Random, mood: Mood): Pipeline {
+  return new Drawing(random, mood).pipeline()
+}
+
+class Drawing {
+  #names = 0
+
+  constructor(
+    readonly random: Random,
+    readonly mood: Mood,
+  ) {}
+
+  pipeline(): Pipeline {
+    const { random } = this
+    const way = random.pick<Way>(['run', 'run', 'run', ...(Object.keys(STOPS) as Way[])])
+    const hasHandlers = way === 'run' || way === 'collect' || random.chance(0.6)
+    const queues = random.pick(['a', 'a', 'a', 'ab', 'ab', 'abc'])
+    return {
+      inputs: [...queues].map((queue) => this.#input(queue, queues.length > 1)),
+      merge: random.chance(0.8) ? 'merge' : 'rx.merge',
+      steps: this.#steps(0, hasHandlers),
+      way,
+      stop: random.pick(STOPS[way]),
+      // A body that hangs would hold up its own loop.
+      body: hasHandlers ? { ms: random.span(10) } : { ...this.#work(), hangs: undefined },
+    }
+  }
+
+  #input(queue: string, isMerged: boolean): Input {
+    const { random } = this
+    if (!isMerged) return { queue, steps: [] }
+    const options = { weight: this.#maybe(0.5, 1 + random.below(5)), reserve: this.#maybe(0.1, 1) }
+    return { queue, options, steps: random.chance(0.25) ? [this.#step(MAX_DEPTH)] : [] }
+  }
+
+  #steps(depth: number, hasHandlers: boolean): Step[] {
+    const { random } = this
+    const steps = Array.from({ length: random.below(4 - depth) }, () => this.#step(depth))
+    if (!hasHandlers) return steps
+    steps.push(depth < MAX_DEPTH && random.chance(0.3) ? this.#fork(depth, true) : this.#handler())
+    if (random.chance(depth === 0 ? 0.3 : 0.05)) {
+      const operator = random.pick(['rx.concatMap', 'rx.bufferTime', 'mergeMap'] as const)
+      steps.push({ kind: 'tail', name: this.#name('save'), operator, work: { ms: random.span(20) } })
+    }
+    return steps
+  }
+
+  #step(depth: number): Step {
+    const { random } = this
+    const kind = random.pick([
+      'map',
+      'map',
+      'map',
+      'split',
+      'split',
+      'filter',
+      'policy',
+      'policy',
+      'rxjs',
+      'fork',
+    ] as const)
+    if (kind === 'policy' || kind === 'rxjs') return { kind, code: random.pick(kind === 'rxjs' ? RXJS : POLICIES) }
+    if (kind === 'fork') return depth < MAX_DEPTH ? this.#fork(depth, false) : this.#step(depth)
+    const working = { name: this.#name(kind), work: this.#work() }
+    if (kind === 'filter')
+      return { kind, ...working, otherwise: random.pick(['ack', 'ack', 'requeue', 'dead-letter'] as const) }
+    const lanes = { concurrency: 1 + random.span(7), ordered: this.#maybe(0.4, true) }
+    if (kind === 'map')
+      return { kind, ...working, options: this.#maybe(0.8, { ...lanes, timeoutMs: this.#timeoutMs() }) }
+    const maxParts = 1 + random.span(depth === 0 ? 8 : 3)
+    return { kind, ...working, maxParts, isLazy: this.#maybe(0.5, true), options: this.#maybe(0.7, lanes) }
+  }
+
+  #fork(depth: number, hasHandlers: boolean): Step {
+    const kind = this.random.pick(['route', 'broadcast'] as const)
+    const name = this.#name(kind)
+    const length = this.random.pick([2, 2, 2, 3])
+    return { kind, name, branches: Array.from({ length }, () => this.#steps(depth + 1, hasHandlers)) }
+  }
+
+  #handler(): Handler {
+    const { random } = this
+    const operator = random.pick(['mergeMap', 'mergeMap', 'mergeMap', 'mergeMapSettled', 'rx.mergeMap'] as const)
+    const batch = {
+      size: 1 + random.span(24),
+      withinMs: random.pick([0, 5, 50, 2_000]),
+      hasKeys: this.#maybe(0.3, true),
+    }
+    const isBatched = operator !== 'mergeMapSettled' && random.chance(0.4)
+    const ofLanes = { ordered: this.#maybe(0.25, true), prefetch: this.#maybe(0.2, 1 + random.below(4)) }
+    return {
+      kind: 'handler',
+      name: this.#name('handler'),
+      operator,
+      lanes: 1 + random.span(9),
+      batch: isBatched ? batch : undefined,
+      options: { ...(operator !== 'rx.mergeMap' && ofLanes), timeoutMs: this.#timeoutMs() },
+      work: { ...this.#work(), namesFailures: this.#maybe(isBatched ? 0.3 : 0, true) },
+    }
+  }
+
+  #work(): Work {
+    const { random, mood } = this
+    return {
+      ms: this.#maybe(0.8, random.span(mood.maxMs)),
+      fails: this.#maybe(mood.fails ? 0.5 : 0, 0.1),
+      poison: this.#maybe(mood.poison ? 0.4 : 0, 0.05),
+      hangs: this.#maybe(mood.hangs ? 0.5 : 0, 0.06),
+      heedsSignal: this.#maybe(0.5, true),
+    }
+  }
+
+  /** Only a call that hangs reaches this limit. */
+  #timeoutMs(): number | undefined {
+    return this.#maybe(0.4, 2_000 + this.mood.maxMs)
+  }
+
+  #maybe<const T>(share: number, value: T): T | undefined {
+    return this.random.chance(share) ? value : undefined
+  }
+
+  #name(kind: string): string {
+    return `${kind}${++this.#names}`
+  }
+}

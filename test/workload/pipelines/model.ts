@@ -1,0 +1,121 @@
+/**
+ * What a reader of the manual expects of a pipeline. It knows nothing of the engine.
+ *
+ * A payload is the path of a message through the steps: `a7/map1/split2.0` is the first part of message `a7`. All choices that must
+ * be the same in each attempt depend on that path alone.
+ */
+import {
+  allStepsOf,
+  handlersIn,
+  type Input,
+  isFork,
+  type Pipeline,
+  type Step,
+  type Steps,
+  type Work,
+} from './pipeline.js'
+
+/** From 0 to 1, and always the same for the same words. */
+function hash(...words: string[]): number {
+  let sum = 0x811c9dc5
+  for (const character of words.join(' ')) sum = Math.imul(sum ^ character.charCodeAt(0), 0x01000193)
+  return (Math.imul(sum ^ (sum >>> 15), 0x85ebca6b) >>> 0) / 2 ** 32
+}
+
+export function idOf(payload: string): string {
+  return payload.split('/', 1)[0] as string
+}
+
+export function partsOf(name: string, payload: string, maxParts: number): string[] {
+  const length = Math.floor(hash('parts', name, payload) * (maxParts + 1))
+  return Array.from({ length }, (_, index) => `${payload}/${name}.${index}`)
+}
+
+export function branchOf(name: string, payload: string, branches: number): number {
+  return Math.floor(hash('branch', name, payload) * branches)
+}
+
+export function passes(name: string, payload: string): boolean {
+  return hash('filter', name, payload) < 0.85
+}
+
+export function isPoisonFor(name: string, payload: string, { poison = 0 }: Work): boolean {
+  return poison > 0 && hash('poison', name, payload) < poison
+}
+
+/** The way of one message through a pipeline. */
+export class Fate {
+  /** The calls that must have finished before the ack, each as `step payload`. A call behind a `broadcast` can stand twice. */
+  readonly calls: string[] = []
+  /** The message can only end as a dead letter. */
+  isDoomed = false
+
+  constructor({ inputs, steps, body }: Pipeline, id: string) {
+    const input = inputs.find(({ queue }) => id.startsWith(queue)) as Input
+    const left = this.#follow([...input.steps, ...steps], [id])
+    for (const payload of left) this.#call('body', payload, body)
+  }
+
+  /** Returns the payloads of the deliveries that come out of the steps. */
+  #follow(steps: Steps, payloads: string[]): string[] {
+    return steps.reduce((left, step) => left.flatMap((payload) => this.#pass(step, payload)), payloads)
+  }
+
+  #pass(step: Step, payload: string): string[] {
+    if ('code' in step) return [payload]
+    if (isFork(step)) {
+      const taken = branchOf(step.name, payload, step.branches.length)
+      const branches = step.branches.filter((_, index) => step.kind === 'broadcast' || index === taken)
+      return branches.flatMap((steps) => this.#follow(steps, [payload]))
+    }
+    this.#call(step.name, payload, step.work)
+    if (step.kind === 'map') return [`${payload}/${step.name}`]
+    if (step.kind === 'split') return partsOf(step.name, payload, step.maxParts)
+    if (step.kind !== 'filter') return []
+    if (step.otherwise === 'requeue' || passes(step.name, payload)) return [payload]
+    this.isDoomed ||= step.otherwise === 'dead-letter'
+    return []
+  }
+
+  #call(name: string, payload: string, work: Work): void {
+    this.calls.push(`${name} ${payload}`)
+    this.isDoomed ||= isPoisonFor(name, payload, work)
+  }
+}
+
+/** A stream of Node in object mode buffers 16 values on each side, and has one more in its hands. */
+const STREAM_BUFFERS = 2 * (16 + 1)
+
+/** The most messages that one consumer of the pipeline may hold: the capacities of its steps add up. */
+export function capacityOf(pipeline: Pipeline): number {
+  const { inputs, merge, steps, way } = pipeline
+  const sources = inputs.length
+  const ofBody = way === 'subscriber' ? sources : way === 'loop' || way === 'forEach' ? 1 : STREAM_BUFFERS
+  const ofMerge = merge === 'rx.merge' && sources > 1 ? sources : 0
+  return allStepsOf(pipeline).reduce(
+    (sum, step) => sum + roomIn(step, sources),
+    ofMerge + (handlersIn(steps).length > 0 ? 0 : ofBody),
+  )
+}
+
+/** An operator of RxJS cannot ask for a message, so each source may offer it one more. */
+function roomIn(step: Step, sources: number): number {
+  if (step.kind === 'broadcast') return step.branches.length - 1
+  if (step.kind === 'rxjs') return sources
+  if (step.kind === 'map') return step.options?.concurrency ?? 0
+  if (step.kind === 'split') return step.options?.concurrency ?? 1
+  if (step.kind !== 'handler') return 0
+  const waiting = step.operator === 'rx.mergeMap' ? sources : (step.options?.prefetch ?? 0)
+  return (step.lanes + waiting) * (step.batch?.size ?? 1)
+}
+
+/** The items of `wanted` that `present` lacks, or has less often. */
+export function missing(wanted: readonly string[], present: readonly string[]): string[] {
+  const counts = new Map<string, number>()
+  for (const item of present) counts.set(item, (counts.get(item) ?? 0) + 1)
+  return wanted.filter((item) => {
+    const left = counts.get(item) ?? 0
+    counts.set(item, left - 1)
+    return left <= 0
+  })
+}

@@ -1,0 +1,103 @@
+/** Prints a pipeline as the program that a user would write, and compiles that text. So a report shows exactly what has run. */
+import * as stream from 'node:stream'
+import * as millrace from 'millrace'
+import * as rx from 'rxjs'
+import type { App } from './app.js'
+import { type Handler, handlersIn, type Input, type Pipeline, type Step, type Steps } from './pipeline.js'
+
+/** Consumes the pipeline until it ends. `signal` asks for the stop. */
+export type Main = (app: App, signal: AbortSignal) => Promise<void>
+
+export function compile(pipeline: Pipeline): Main {
+  const names = { ...millrace, rx, stream }
+  return new Function(...Object.keys(names), `return ${sourceOf(pipeline)}`)(...Object.values(names))
+}
+
+export function sourceOf(pipeline: Pipeline): string {
+  const { inputs, steps, stop } = pipeline
+  const queues = inputs.map(({ queue }) => queue)
+  const sourceOptions = stop === 'source signal' ? ', { signal }' : ''
+  const stopsAll = `signal.onabort = () => [${queues.join(', ')}].map((source) => source.stop())`
+  const lines = [
+    ...queues.map((queue) => `const ${queue} = app.source('${queue}'${sourceOptions})`),
+    ...(stop === 'source.stop' ? [stopsAll] : []),
+    `const flow = ${piped(merged(pipeline), steps)}`,
+    consuming(pipeline),
+  ]
+  return `async function main(app, signal) {\n${indent(lines.join('\n'))}\n}`
+}
+
+function merged({ inputs, merge }: Pipeline): string {
+  const flowOf = ({ queue, steps }: Input): string => piped(queue, steps)
+  if (inputs.length === 1) return flowOf(inputs[0] as Input)
+  if (merge === 'rx.merge') return `rx.merge(${listed(inputs.map(flowOf))})`
+  return `merge([${listed(inputs.map((input) => `[${flowOf(input)}${more(input.options)}]`))}])`
+}
+
+function piped(flow: string, steps: Steps): string {
+  return steps.length === 0 ? flow : `pipe(${listed([flow, ...steps.flatMap(operatorsOf)])})`
+}
+
+function operatorsOf(step: Step): string[] {
+  if ('code' in step) return [step.code]
+  if ('branches' in step) {
+    const branches = step.branches.map((steps) => `(all) => ${piped('all', steps)}`)
+    if (step.kind === 'broadcast') return [`broadcast([${listed(branches)}])`]
+    const named = branches.map((branch, index) => `to${index}: ${branch}`)
+    return [`route(app.route('${step.name}', ${branches.length}), {${listed(named)}})`]
+  }
+  const call = (...rest: unknown[]): string =>
+    `app.${step.kind}(${[step.name, step.work, ...rest].map(literal).join(', ')})`
+  if (step.kind === 'map') return [`mapPayload(${call()}${more(step.options)})`]
+  if (step.kind === 'split')
+    return [`flatMapPayload(${call({ maxParts: step.maxParts, isLazy: step.isLazy })}${more(step.options)})`]
+  if (step.kind === 'filter') return [`filter(${call(step.otherwise)}${more({ otherwise: step.otherwise })})`]
+  if (step.kind === 'handler') return handling(step, call())
+  if (step.operator === 'mergeMap') return [`mergeMap(${call()}, 2)`]
+  return [...(step.operator === 'rx.bufferTime' ? ['rx.bufferTime(100)'] : []), `rx.concatMap(${call()})`]
+}
+
+function handling({ operator, lanes, batch, options }: Handler, call: string): string[] {
+  const by = batch?.hasKeys ? ', by: app.keyOf' : ''
+  const batching = batch ? [`batch({ size: ${batch.size}, withinMs: ${batch.withinMs}${by} })`] : []
+  if (operator === 'rx.mergeMap') return [...batching, `rx.mergeMap(handle(${call}${more(options)}), ${lanes})`]
+  return [...batching, `${operator}(${call}, ${lanes}${more(options)})`]
+}
+
+function consuming({ way, stop, steps, body }: Pipeline): string {
+  const options = stop === 'sink signal' || stop === 'stream signal' ? ', { signal }' : ''
+  if (way === 'run' || way === 'collect') return `await ${way}(flow${options})`
+  const declared = `const body = app.${handlersIn(steps).length > 0 ? 'tail' : 'settle'}('body', ${literal(body)})`
+  if (way === 'forEach') return `${declared}\nawait forEach(flow, body${options})`
+  if (way === 'loop') {
+    const leaving = stop === 'break' ? '  if (app.leaves(signal)) break\n' : ''
+    return `${declared}\nfor await (const value of flow) {\n  await body(value)\n${leaving}}`
+  }
+  if (way === 'subscriber') {
+    const subscribing = 'const subscription = flow.subscribe({ next: body, complete, error })'
+    const leaving = stop === 'unsubscribe' ? '\nsignal.onabort = () => complete(subscription.unsubscribe())' : ''
+    return `${declared}\nawait new Promise((complete, error) => {\n${indent(subscribing + leaving)}\n})`
+  }
+  const reader = way === 'Readable.from' ? 'stream.Readable.from(flow)' : 'flow'
+  const writer = `app.writable(body${stop === 'writer fails' ? ', signal' : ''})`
+  return `${declared}\nawait stream.promises.pipeline(${reader}, ${writer}${options})`
+}
+
+/** A last argument, unless it is empty. */
+function more(options: object | undefined): string {
+  return options && literal(options) !== '{}' ? `, ${literal(options)}` : ''
+}
+
+function literal(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `'${value}'` : String(value)
+  const fields = Object.entries(value).filter(([, each]) => each !== undefined)
+  return fields.length === 0 ? '{}' : `{ ${fields.map(([name, each]) => `${name}: ${literal(each)}`).join(', ')} }`
+}
+
+function listed(items: readonly string[]): string {
+  return `\n${indent(items.join(',\n'))},\n`
+}
+
+function indent(text: string): string {
+  return text.replaceAll(/^/gm, '  ')
+}

@@ -18,9 +18,9 @@ it.each([
 ] as const)(
   'processes on %s keep every rule under faults',
   async (backend, seed) => {
-    const { violations, claims } = await playRound(backend, seed, program, scaled(1))
+    const { violations, counts } = await playRound(backend, seed, program, scaled(1))
     expect(violations).toEqual([])
-    expect(claims).toBeGreaterThan(0)
+    expect(counts.claims).toBeGreaterThan(0)
   },
   scaled(4 * HANG_MS),
 )

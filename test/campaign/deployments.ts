@@ -17,23 +17,17 @@ import { type RedisServer, startRedis } from '../support/servers/redis-server.js
 import { until } from '../support/wait.js'
 import type { Random } from '../workload/random.js'
 import { pooler } from './pooler.js'
+import type { ServerFaults } from './strike.js'
 import { HASH_TAG, type Target } from './target.js'
 
 const HOST = '127.0.0.1'
 
-/** Fulfils when the fault is over, and the store is whole again. */
-export type ServerFault = (random: Random) => Promise<void>
-
-export interface Deployment {
+export interface Deployment extends ServerFaults {
   /** Each process reaches these ports through proxies of its own. */
   readonly ports: readonly number[]
   /** The backend of each process borrows the pool of an application. */
   readonly sharesPool?: boolean
   targetOf(proxyOf: (port: number) => number): Target
-  /** They come one after the other, beside the faults of the processes. */
-  readonly faults: Readonly<Record<string, ServerFault>>
-  /** They come while no other fault does. */
-  readonly faultsAlone?: Readonly<Record<string, ServerFault>>
   stop(): Promise<unknown>
 }
 

@@ -6,19 +6,28 @@ import { pause } from '../support/real-time.js'
 import { startTcpProxy, type TcpProxy } from '../support/servers/tcp-proxy.js'
 import { until } from '../support/wait.js'
 import type { Note } from '../workload/history.js'
-import type { Plan } from '../workload/plan.js'
 import type { Random } from '../workload/random.js'
-import type { Orders, Role } from './children/program.js'
-import type { Deployment } from './deployments.js'
 
 /** The parts of a round that all its hosts share. */
 export interface Stage {
   readonly program: string
   readonly folder: string
-  readonly plan: Plan
-  readonly deployment: Deployment
-  note(note: Note, at?: number): void
+  /** Each process reaches these ports through proxies of its own. */
+  readonly ports: readonly number[]
+  readonly longestLeaseMs: number
+  note(note: Extract<Note, { type: 'fault' | 'broken' }>, at?: number): void
 }
+
+/** Each process gets these, beside the orders of its host. */
+export interface ProcessOrders {
+  readonly name: string
+  readonly seed: number
+  /** The file for its notes. */
+  readonly notes: string
+}
+
+/** Fulfils when the fault is over. */
+export type Fault = (random: Random) => Promise<void>
 
 export class Host {
   #proxies: TcpProxy[] = []
@@ -27,33 +36,29 @@ export class Host {
 
   constructor(
     readonly stage: Stage,
-    readonly role: Role,
-    readonly index: number,
+    readonly label: string,
     readonly seed: number,
+    readonly ordersOf: (proxyOf: (port: number) => number) => object,
   ) {}
 
   /** The name of the present process. */
   get name(): string {
-    return `${this.role}${this.index}.${this.#starts}`
+    return `${this.label}.${this.#starts}`
   }
 
   /** Starts a process. Fulfils when the store has answered it. */
   async start(): Promise<void> {
-    const { program, folder, plan, deployment, note } = this.stage
-    const { ports } = deployment
+    const { program, folder, ports, note } = this.stage
     if (this.#starts++ === 0) this.#proxies = await Promise.all(ports.map((port) => startTcpProxy(port)))
-    const { role, name } = this
-    const target = deployment.targetOf((port) => this.#proxies[ports.indexOf(port)]?.port as number)
-    const orders: Orders = {
-      role,
+    const { name } = this
+    const orders: ProcessOrders = {
+      ...this.ordersOf((port) => this.#proxies[ports.indexOf(port)]?.port as number),
       name,
-      plan,
-      target,
       seed: this.seed + this.#starts,
       notes: join(folder, `${name}.jsonl`),
     }
     const child = fork(program, [JSON.stringify(orders)], {
-      execArgv: ['--no-warnings'],
+      execArgv: ['--no-warnings', ...(program.endsWith('.ts') ? ['--import=tsx'] : [])],
       stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
     })
     this.#child = child
@@ -68,9 +73,14 @@ export class Host {
     await until(`${name} is ready`, () => isReady || !this.#isRunning)
   }
 
-  /** Tells the process to end. Fulfils when it has exited by itself, which a finisher does when all work is done. */
-  async end(): Promise<void> {
-    if (this.role !== 'finisher') this.#child?.send('end', () => {})
+  /** Tells the process to end. Fulfils when it has exited. */
+  end(): Promise<void> {
+    this.#child?.send('end', () => {})
+    return this.exited()
+  }
+
+  /** Fulfils when the process has exited by itself. */
+  async exited(): Promise<void> {
     await until(`${this.name} exits`, () => !this.#isRunning).catch(({ message }) =>
       this.stage.note({ type: 'broken', rule: 'all work ends when the faults end', detail: message }),
     )
@@ -82,7 +92,7 @@ export class Host {
   }
 
   /** The faults of the process, and those of its network where the store has a server. Each fulfils when it is over. */
-  get faults(): Record<string, (random: Random) => Promise<void>> {
+  get faults(): Record<string, Fault> {
     const ofProcess = {
       kill: () => this.#kill().then(() => this.start()),
       freeze: (random: Random) => this.#freeze(random),
@@ -93,7 +103,14 @@ export class Host {
       reset: (random) => this.#reset(random),
       'black hole': (random) => this.#holdBack(undefined, 500 + random.below(4_000), random.chance(0.5)),
       'dropped reply': (random) => this.#dropReplies(random),
-      ...(this.stage.deployment.sharesPool && { 'leaked transactions': (random) => this.#leak(random) }),
+    }
+  }
+
+  /** Sends SIGUSR2 so many times. The program decides what happens to it then. */
+  async nudge(times: number, random: Random): Promise<void> {
+    for (let left = times; left > 0; left--) {
+      this.#child?.kill('SIGUSR2')
+      await pause(random.below(3_000 / times))
     }
   }
 
@@ -108,16 +125,8 @@ export class Host {
   /** Stops the process for longer than any of its leases. */
   async #freeze(random: Random): Promise<void> {
     this.#child?.kill('SIGSTOP')
-    await pause(Math.max(...this.stage.plan.leases) + 1_000 + random.below(1_000))
+    await pause(this.stage.longestLeaseMs + 1_000 + random.below(1_000))
     this.#child?.kill('SIGCONT')
-  }
-
-  /** At each signal, the application leaves a connection of its pool inside a transaction. */
-  async #leak(random: Random): Promise<void> {
-    for (let left = 10; left > 0; left--) {
-      this.#child?.kill('SIGUSR2')
-      await pause(random.below(300))
-    }
   }
 
   /** One reset, or a burst of them that also meets the connections that replace the first. */

@@ -1,31 +1,34 @@
 /** `npm run campaign` plays rounds on one backend until its time is over. Each round has the next seed. */
+import { execFileSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { Argument, Command } from 'commander'
 import { bundle } from '../support/bundle.js'
 import { wholeNumber } from '../workload/flags.js'
 import { DEPLOYMENTS } from './deployments.js'
-import { PROGRAM, playRound, type Round } from './round.js'
+import type { Round } from './record.js'
+import { PROGRAM, playRound } from './round.js'
 
 /** With each fault three times, a round spends most of its time under faults, and little on its start and its end. */
 const TIMES = 3
+const BROKERS = ['rabbitmq', 'nats', 'sqs']
 
 const command = new Command('npm run campaign --')
-  .description('Runs producers and workers on a real store under faults, and checks their history.')
-  .addArgument(new Argument('<backend>', 'the store').choices(Object.keys(DEPLOYMENTS)))
+  .description('Runs producers and workers on a real store or broker under faults, and checks their history.')
+  .addArgument(new Argument('<backend>', 'the store or broker').choices([...Object.keys(DEPLOYMENTS), ...BROKERS]))
   .option('--minutes <count>', 'begin no round after this time', wholeNumber, 1)
   .option('--seed <seed>', 'the seed of the first round', wholeNumber, 1)
   .parse()
 const [backend] = command.processedArgs
 const { minutes, seed: firstSeed } = command.opts()
 
-const { folder, paths } = await bundle([PROGRAM])
-process.once('exit', () => rmSync(folder, { recursive: true }))
+const play = await (BROKERS.includes(backend) ? prepareBroker() : prepareStore())
 process.once('SIGINT', () => process.exit(130))
 
 const rounds: Round[] = []
 const beganAt = performance.now()
 for (let seed = firstSeed; performance.now() - beganAt < minutes * 60_000; seed++) {
-  const round = await playRound(backend, seed, paths[0] as string, TIMES)
+  const round = await play(seed)
   rounds.push(round)
   console.log(`seed ${seed}: ${countsOf([round])}`)
   for (const { rule, detail } of round.violations) console.log(`BROKEN ${rule}: ${detail}`)
@@ -40,8 +43,22 @@ for (const kind of new Set(faults.toSorted()))
 console.log(failed === 0 ? 'no rule was broken' : `${failed} of the rounds broke a rule`)
 if (failed > 0) process.exitCode = 1
 
+async function prepareStore(): Promise<(seed: number) => Promise<Round>> {
+  const { folder, paths } = await bundle([PROGRAM])
+  process.once('exit', () => rmSync(folder, { recursive: true }))
+  return (seed) => playRound(backend, seed, paths[0] as string, TIMES)
+}
+
+/** A campaign on a store does without the brokers and their clients, so they are installed and loaded only here. */
+async function prepareBroker(): Promise<(seed: number) => Promise<Round>> {
+  const setup = fileURLToPath(new URL('../../scripts/setup.mjs', import.meta.url))
+  execFileSync(process.execPath, [setup, '--brokers'], { stdio: 'inherit' })
+  const { playBrokerRound } = await import('./brokers/round.js')
+  return (seed) => playBrokerRound(backend, seed)
+}
+
 function countsOf(all: readonly Round[]): string {
   const sum = (countOf: (round: Round) => number) => all.reduce((total, round) => total + countOf(round), 0)
-  const counts = (['messages', 'claims', 'runs'] as const).map((name) => `${sum((round) => round[name])} ${name}`)
+  const counts = Object.keys(all[0]?.counts ?? {}).map((name) => `${sum((round) => round.counts[name] ?? 0)} ${name}`)
   return `${counts.join(', ')}, ${sum(({ faults }) => faults.length)} faults`
 }

@@ -6,18 +6,13 @@ import type { Plan } from '../../workload/plan.js'
 import { runProducer } from '../../workload/producer.js'
 import { Random } from '../../workload/random.js'
 import { runFinisher, runWorker } from '../../workload/workers.js'
+import type { ProcessOrders } from '../host.js'
 import { backendOf, type Target } from '../target.js'
 
-export type Role = 'producer' | 'worker' | 'finisher'
-
-export interface Orders {
-  readonly role: Role
-  readonly name: string
+interface Orders extends ProcessOrders {
+  readonly role: 'producer' | 'worker' | 'finisher'
   readonly plan: Plan
-  readonly seed: number
   readonly target: Target
-  /** The file for its notes. */
-  readonly notes: string
 }
 
 const { role, name, plan, seed, target, notes }: Orders = JSON.parse(process.argv[2] as string)

@@ -1,5 +1,5 @@
 /** Mistakes for which the user must get a true hint. */
-import { concatMap, consume, pipe, Queue } from 'millrace'
+import { concatMap, consume, merge, pipe, Queue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { TestScheduler } from 'rxjs/testing'
 import { describe, expect, it } from 'vitest'
@@ -21,6 +21,15 @@ describe('a loop', () => {
   it.each([0, 4, 8])('warns within a second if it skips message %i and settles the others', async (skipped) => {
     expect(await warningsOf((delivery) => delivery.payload !== skipped && delivery.ack())).toEqual(['MILLRACE_STALLED'])
   })
+
+  it('does not warn of a source whose message waits while the messages of another get settled', () =>
+    marbles(async (helpers) => {
+      const [first, second] = [await numbers(helpers, 3), await numbers(helpers, 1)]
+      const [one, other] = [first.queue.source({ until: 'empty' }), second.queue.source({ until: 'empty' })]
+      for await (const delivery of merge([one, other]))
+        void wait(delivery.queue === first.queue.name ? 100 : 700).then(delivery.ack)
+      expect([second.seen.acks, second.seen.warnings]).toEqual([['0'], []])
+    }))
 
   it('does not warn if it settles in the background, in batches, or has a credit', async () => {
     const inBackground = (delivery) => wait(delivery.payload < 2 ? 1 : 5_000).then(delivery.ack)

@@ -8,6 +8,7 @@ import {
   deadLetter,
   drain,
   flatMapPayload,
+  forEach,
   mapPayload,
   merge,
   mergeMap,
@@ -99,6 +100,18 @@ describe('route and broadcast', () => {
       )
       expect(await collect(flow)).toEqual([50, 50, 50, 50])
       expect(helpers.scheduler.now()).toBeLessThan(30)
+    }))
+
+  it('a slow loop gets the results of all branches before the error of the signal', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 40)
+      const branches = route(({ payload }: Delivery<number>) => (payload < 8 ? 'first' : 'later'), {
+        first: mergeMap(() => wait(1), 8),
+        later: mergeMap(() => rx.NEVER, 1),
+      })
+      let results = 0
+      await forEach(pipe(queue.source({ signal: stopAt(15) }), branches), () => wait(10).then(() => results++))
+      expect([results, seen.acks.length]).toEqual([8, 8])
     }))
 
   it('a policy in a branch holds for that branch alone', () =>

@@ -119,9 +119,10 @@ export class Admission implements Member {
   }
 
   get #wantsTicket(): boolean {
-    const { spare, waiting } = this.lanes
+    const { spare, waiting, options } = this.lanes
     if (spare > 0) return this.#offers.size < Math.min(MAX_OPEN_OFFERS, spare)
-    return this.#offers.size === 0 && waiting.size > 0 && waiting.turns !== this.#refusedInTurn
+    const isNewTurn = waiting.size > 0 && waiting.turns !== this.#refusedInTurn
+    return isNewTurn && this.#offers.size === 0 && waiting.hasRoomForNewcomer(options.concurrency)
   }
 
   /** Takes an open offer back at a stop. Its ticket would otherwise stay claimed for a lease, although no worker may run. */

@@ -84,3 +84,18 @@ it.each(['signal', 'close'])('a stop by %s at any call leaves no ticket with a l
       for (const id of ['a', 'b', 'c']) expect((await order.outcome(id, { timeoutMs: 10 })).state).toBe('done')
     })
 })
+
+it.each(['keep', 'free'] as const)("on a slow store no key loses its turn, with whenWaiting: '%s'", (whenWaiting) =>
+  inVirtualTime(async ({ backend: store, deploy, log }) => {
+    const order = new Workflow('slow', { backend: viewOf(store, (_, call) => wait(12).then(call)), whenWaiting })
+    const work = async (run: Run) => {
+      await run.sleep('nap', 2_000)
+      for (const name of ['first', 'second']) await run.do(name, () => log.push(run.id) && wait(900))
+    }
+    for (const id of ANNAS.slice(0, 10)) await order.start(null, { id, key: 'anna' })
+    await order.start(null, { id: 'ben', key: 'ben', delayMs: 2_000 })
+    deploy(order, work, { concurrency: 1 })
+    await order.outcome('ben')
+    expect(log.lastIndexOf('ben')).toBeLessThanOrEqual(10)
+  }),
+)

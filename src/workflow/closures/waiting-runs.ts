@@ -9,6 +9,9 @@ const OWED_MS = 1_000
 
 export type Rank = Pick<RunRecord, 'key' | 'priority'>
 
+/** Why a run asks for a lane: it has just got its place, a worker has woken it for its turn, or it just goes on. */
+export type Cause = 'placed' | 'woken' | 'other'
+
 interface Waiting {
   readonly key: string | undefined
   readonly priority: number
@@ -18,8 +21,10 @@ interface Waiting {
 interface Level {
   /** The keys in the order of their turns, each with its oldest run first. */
   readonly keys: Map<string | undefined, Set<string>>
-  /** The runs that have got a place, and have had no lane since. */
+  /** The runs that have just got a place, and have brought a further key with them. */
   readonly newcomers: Set<string>
+  /** The keys whose run was woken in vain, because another was quicker. They keep their turn. */
+  readonly owed: Set<string | undefined>
 }
 
 export class WaitingRuns {
@@ -36,35 +41,38 @@ export class WaitingRuns {
   }
 
   /** A run that waits already keeps its position. */
-  add(run: string, { key, priority = 0 }: Rank, isNewcomer: boolean): void {
+  add(run: string, { key, priority = 0 }: Rank, cause: Cause): void {
     if (this.#runs.has(run)) return
-    const level: Level = this.#levels.get(priority) ?? { keys: new Map(), newcomers: new Set() }
+    const level: Level = this.#levels.get(priority) ?? { keys: new Map(), newcomers: new Set(), owed: new Set() }
     this.#woken.delete(run)
     this.#runs.set(run, { key, priority })
     this.#levels.set(priority, level)
+    if (cause === 'woken') level.owed.add(key)
+    if (cause === 'placed' && !level.keys.has(key)) level.newcomers.add(run)
     level.keys.set(key, (level.keys.get(key) ?? new Set<string>()).add(run))
-    if (isNewcomer) level.newcomers.add(run)
   }
 
   delete(run: string): void {
     const waiting = this.#runs.get(run)
     this.#woken.delete(run)
     if (!waiting) return
-    const { keys, newcomers } = this.#levels.get(waiting.priority) as Level
+    const { keys, newcomers, owed } = this.#levels.get(waiting.priority) as Level
     const ofKey = keys.get(waiting.key) as Set<string>
     this.#runs.delete(run)
     ofKey.delete(run)
     newcomers.delete(run)
-    if (ofKey.size === 0) keys.delete(waiting.key)
+    if (ofKey.size === 0) for (const each of [keys, owed]) each.delete(waiting.key)
     if (keys.size === 0) this.#levels.delete(waiting.priority)
   }
 
   /** Returns the run whose turn it is. Call it only if a run waits. */
   takeNext(): string {
     const priority = this.#bestPriority()
-    const { keys } = this.#levels.get(priority) as Level
-    const [key, runs] = keys.entries().next().value as [string | undefined, Set<string>]
+    const { keys, owed } = this.#levels.get(priority) as Level
+    const [key] = owed.size > 0 ? owed : keys.keys()
+    const runs = keys.get(key) as Set<string>
     const run = runs.values().next().value as string
+    owed.delete(key)
     keys.delete(key)
     keys.set(key, runs)
     this.delete(run)
@@ -85,15 +93,18 @@ export class WaitingRuns {
     )
   }
 
+  /** Without this bound, a backlog of many keys would begin long before its runs can work. */
+  hasRoomForNewcomer(lanes: number): boolean {
+    return (this.#levels.get(this.#bestPriority())?.newcomers.size ?? 0) < lanes
+  }
+
   /**
-   * Whether a queued run may join. Only one newcomer waits at a time, or a whole backlog would begin before its runs can work. But
-   * each lane may have one that keeps it from a worse priority.
+   * Whether a queued run may join. A refusal costs its key a turn in the store, so it meets only a worse priority, or a key that has
+   * its turns here. Such a key may still bring a run for each lane that would go to a worse priority.
    */
   admits({ key, priority = 0 }: Rank, lanes: number): boolean {
-    const level = this.#levels.get(priority)
-    if (this.#bestPriority() < priority) return false
-    if (!level || (level.newcomers.size === 0 && !level.keys.has(key))) return true
-    return this.#levels.size > 1 && level.newcomers.size < lanes
+    const ofKey = this.#levels.get(priority)?.keys.get(key)?.size ?? 0
+    return this.#bestPriority() >= priority && ofKey < (this.#levels.size > 1 ? lanes : 1)
   }
 
   #bestPriority(): number {

@@ -140,7 +140,7 @@ function drawCrowd(random: Random, scenario: ProgramScenario): ProgramScenario {
     program: [{ kind: 'sleep', place: 1, ms: 2_000 }, ...works],
     concurrency: 1,
     runs: [
-      ...Array.from({ length: 7 * scenario.workers.length }, () => runOf('x', 0)),
+      ...Array.from({ length: 8 * scenario.workers.length }, () => runOf('x', 0)),
       runOf('y', 1_000 + random.below(3_000)),
     ],
     turns: {

@@ -3,8 +3,8 @@ import type { RunStatus } from 'millrace/workflow'
 import type { Journal } from './journal.js'
 import type { ProgramScenario } from './scenario.js'
 
-/** For each worker: the closure at work, one that has its lane already, and one more turn. */
-const MAX_OVERTAKING = 3
+/** For each worker: the run at work, one that waits for its lane, and the two tickets that a store may put before a new key. */
+const MAX_OVERTAKING = 4
 const NO_LIMIT = Number.POSITIVE_INFINITY
 
 interface Span {
@@ -37,7 +37,7 @@ export function overlappingParents(journal: Journal, { turns }: ProgramScenario)
   return overlaps(passes, turns.perKey?.concurrency, turns.perKey ? undefined : turns.limits?.maxRunning)
 }
 
-/** In a crowd, the last run has a key of its own. Few closures may begin while it waits to begin, or to go on. */
+/** In a crowd, the last run has a key of its own. Few other runs may work while it waits to begin, or to go on. */
 export function* lateTurns(journal: Journal, { isCrowd, workers }: ProgramScenario): Generator<string> {
   const started = journal.all('started').find(({ key }) => key === 'y')
   const status = journal.all('ended').find(({ run }) => run === started?.run)?.status
@@ -49,8 +49,8 @@ export function* lateTurns(journal: Journal, { isCrowd, workers }: ProgramScenar
     waits.push([Math.max(Number(status.startedAt), ...ends), at])
   }
   for (const [from = 0, to = 0] of waits) {
-    const others = attempts.filter(({ at }) => from < at && at < to)
-    if (others.length > MAX_OVERTAKING * workers.length) yield `${started.run} waited for ${others.length} closures`
+    const others = new Set(attempts.filter(({ at }) => from < at && at < to).map(({ run }) => run))
+    if (others.size > MAX_OVERTAKING * workers.length) yield `${started.run} waited for ${others.size} runs`
   }
 }
 

@@ -11,7 +11,7 @@ import type { SharedSettings } from './settings.js'
 export const EXPORTED_STATES = ['claimed', 'delayed', 'ready', 'dead'] as const
 export type ExportedState = (typeof EXPORTED_STATES)[number]
 
-/** A page of exported messages ends with the message that reaches this size. */
+/** A page of exported messages ends with the message that reaches this size. All parts count, also logs, cursors and errors. */
 export const EXPORT_PAGE_BYTES = 1024 * 1024
 
 export interface ExportedQueue {
@@ -75,6 +75,8 @@ export interface ImportBatch {
   readonly messages: readonly ExportedMessage[]
   /** The id of the message before them in that order, if there is one. */
   readonly previousId?: string | undefined
+  /** For each priority of these messages, the id of the last ready message before them. With ageing, priorities alternate. */
+  readonly previousReadyIds?: readonly string[] | undefined
   /** Later claims get higher fences than this. */
   readonly fence: number
 }

@@ -19,7 +19,11 @@ export type FindingCode =
    * warning while the trouble is fresh, and an alarm if at least half of the ending messages die.
    */
   | 'failing'
-  /** The queue or one of its keys is paused. A warning if messages wait, and otherwise a note. */
+  /**
+   * The queue or one of its keys is paused. A warning if messages wait, and otherwise a note.
+   *
+   * Or all queues are, because a `millrace copy` to the store has not finished. An alarm.
+   */
   | 'paused'
   /** `maxClaimed`, `perKey` or a cooldown holds messages back. A note. A `rate` gives no finding. */
   | 'limited'

@@ -4,11 +4,12 @@
  * A copy does no upkeep, but `millrace status` and a dashboard do, on either side. So two messages also count as the same if time
  * alone can have made one of the other.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ExportedMessage } from '../contract/driver.js'
 import { followedId, isRequest } from '../contract/names.js'
-import { expiryOf, FOLLOW_UP_DUE_AT, NEVER } from '../sources/lifecycle/message.js'
+import { shellWord } from '../contract/safe-text.js'
+import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.js'
 import type { Side } from './side.js'
 
 /** Redis spreads the messages of one millisecond over the next ones, and a store's time is known only up to a round trip. */
@@ -16,57 +17,103 @@ const TOLERANCE_MS = 1_000
 
 type Found = ReadonlyMap<string, ExportedMessage>
 
-export interface Difference {
+export type OnPage = (messages: number) => void
+
+interface Difference {
   readonly id: string
   /** The first field that differs. Absent if the other side lacks the message. */
   readonly field?: string
 }
 
+/**
+ * Messages that each store keeps in the same order: the dead letters, or the ready messages of one priority. The order between
+ * priorities follows from the arrivals and the settings. Only where ageing gives two of them the same place may a store decide.
+ */
+type List = 'dead' | number
+
 interface Survey {
+  readonly own: Side
+  readonly other: Side
   readonly difference?: Difference
-  /** A digest of the order of the messages that are ready on both sides, or dead on both sides. */
-  readonly order?: string
+  /** A digest of the order of each list. It leaves out the messages that the other side does not have in that list. */
+  readonly orders: ReadonlyMap<List, string>
 }
 
 export class Comparison {
   readonly #localStart = Date.now()
 
   /** `startedAt` is the later of the two stores' times. */
-  constructor(
+  private constructor(
     readonly startedAt: number,
     readonly deadMs: number | null | undefined,
-    readonly onPage: (messages: number) => void,
+    readonly onPage: OnPage,
   ) {}
+
+  static async of(from: Side, to: Side, onPage: OnPage): Promise<Comparison> {
+    const [source, target] = await Promise.all([from.read(), to.read()])
+    return new Comparison(Math.max(source.now, target.now), source.settings.retention?.deadMs, onPage)
+  }
 
   /** Looks for each message of `own` in `other`, up to the first difference. */
   async survey(own: Side, other: Side): Promise<Survey> {
-    const order = createHash('sha256')
+    const orders = new Map<List, string>()
     for await (const page of own.pages()) {
       const found = await other.find(page.flatMap(idsOf))
       const now = this.startedAt + Date.now() - this.#localStart + TOLERANCE_MS
       for (const message of page) {
-        const twin = found.get(message.id)
-        const difference = twin && compare(message, twin, now)
-        if (difference) return { difference }
-        if (!(twin || mayBeGone(message, now) || this.#isTooOld(message, now) || isPromoted(message, found)))
-          return { difference: { id: message.id } }
-        if (message.state === twin?.state && this.#hasFixedOrder(message)) order.update(JSON.stringify(message.id))
+        const difference = this.#differenceOf(message, found, now)
+        if (difference) return { own, other, difference, orders }
+        const list = this.#listOf(message, found)
+        if (list !== undefined) orders.set(list, digestOf(orders.get(list), message.id))
       }
       this.onPage(page.length)
     }
-    return { order: order.digest('hex') }
+    return { own, other, orders }
+  }
+
+  /** The first message that stands elsewhere on the other side. Reads a list again only if its digests differ. */
+  async findMisplaced(there: Survey, back: Survey): Promise<string | undefined> {
+    for (const [list, digest] of there.orders) {
+      if (digest === back.orders.get(list)) continue
+      const others = this.#idsIn(list, back)
+      for await (const id of this.#idsIn(list, there)) if (id !== (await others.next()).value) return id
+    }
+    return undefined
+  }
+
+  async *#idsIn(list: List, { own, other }: Survey): AsyncGenerator<string> {
+    for await (const page of own.pages([list === 'dead' ? 'dead' : 'ready'])) {
+      const found = await other.find(page.map(({ id }) => id))
+      for (const message of page) if (this.#listOf(message, found) === list) yield message.id
+    }
+  }
+
+  #differenceOf(message: ExportedMessage, found: Found, now: number): Difference | undefined {
+    const twin = found.get(message.id)
+    if (twin) return compare(message, twin, now)
+    const isExcused = mayBeGone(message, now) || this.#isTooOld(message, now) || isPromoted(message, found)
+    return isExcused ? undefined : { id: message.id }
   }
 
   /** Due times order the delayed messages. A message that the target has deleted is imported again, behind the others. */
-  #hasFixedOrder(message: ExportedMessage): boolean {
-    return (
-      message.dueAt === undefined && !hasExpired(message, this.startedAt) && !this.#isTooOld(message, this.startedAt)
-    )
+  #listOf(message: ExportedMessage, found: Found): List | undefined {
+    const { id, state, dueAt, priority } = message
+    if (state !== found.get(id)?.state || dueAt !== undefined) return undefined
+    if (hasExpired(message, this.startedAt) || this.#isTooOld(message, this.startedAt)) return undefined
+    return state === 'dead' ? state : priority
   }
 
   #isTooOld({ death }: ExportedMessage, now: number): boolean {
     return death !== undefined && death.at + (this.deadMs ?? NEVER) <= now
   }
+}
+
+export function describe({ id, field }: Difference, otherSide: 'source' | 'target'): string {
+  return field ? `message ${shellWord(id)} differs in ${field}` : `the ${otherSide} lacks message ${shellWord(id)}`
+}
+
+function digestOf(earlier: string | undefined, id: string): string {
+  return hash('sha256', `${earlier} ${id}`)
 }
 
 /** Leaves out the follow-ups that have already taken the place of their message in the target. They would be handled twice. */
@@ -107,6 +154,11 @@ function compare(one: ExportedMessage, other: ExportedMessage, now: number): Dif
   return field === undefined ? undefined : { id: one.id, field }
 }
 
+/** Each side finds by itself that a lease or a time to live is over, and so at another instant. */
+function isByTime({ reason, attempts }: NonNullable<ExportedMessage['death']>): boolean {
+  return attempts === 0 || LOST_LEASE.test(reason)
+}
+
 /** Time moves a message only to a later stage. */
 function stageOf({ state }: ExportedMessage): number {
   return ['claimed', 'delayed', 'ready', 'dead'].indexOf(state)
@@ -126,15 +178,23 @@ function hasExpired(message: ExportedMessage, now: number): boolean {
   return (message.state === 'ready' || isDue(message, now)) && expiryOf(message) <= now
 }
 
-/** The fields as each store can keep them, because UTF-8 has no half characters. */
+/** The fields as each store can keep them. UTF-8 has no half characters, so a store has one or three replacement characters for one. */
 function fieldsOf(message: ExportedMessage): Record<string, unknown> {
   const { bytes, cursor, errors, death } = message
-  const whole = (text: string): string => Buffer.from(text).toString()
+  const whole = (text: string): string =>
+    Buffer.from(text)
+      .toString()
+      .replace(/\uFFFD+/g, '\uFFFD')
   return {
     ...message,
     bytes: Buffer.from(bytes),
     cursor: cursor && Buffer.from(cursor),
     errors: errors.map(whole),
-    death: death && { ...death, reason: whole(death.reason), stack: whole(death.stack ?? '') },
+    death: death && {
+      ...death,
+      at: isByTime(death) || death.at,
+      reason: whole(death.reason),
+      stack: whole(death.stack ?? ''),
+    },
   }
 }

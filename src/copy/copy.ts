@@ -1,21 +1,26 @@
 /**
  * Copies all queues of a stopped service to another store. Topics, schedules and runs are queues and messages too.
  *
- *   check ──▶ copy ──▶ compare
+ *   check ──▶ mark the target, and pause its queues ──▶ copy ──▶ compare ──▶ end the pauses ──▶ clear the mark
  *
- * A copy keeps no state of its own. A second start checks that the target has only messages of the source, and the import skips
- * those. So a kill at any instant does no harm.
+ * A copy stores no position. A second start checks that the target has only messages of the source, and the import skips those.
+ * So a kill at any instant does no harm.
  *
  *   side.ts       one queue in one store
+ *   checks.ts     refuses a source that is in use, and a wrong target
+ *   mark.ts       the mark of an unfinished copy
  *   settings.ts   copies the settings and the pauses
  *   comparing.ts  compares the messages of both sides
  */
+import { COPY_MARK } from '../contract/copy-mark.js'
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { ATTEMPTS, TURNS, topicOf, WORKFLOW } from '../contract/names.js'
+import { topicOf } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
-import { Comparison, type Difference, withoutPromoted } from './comparing.js'
-import { copySettings, haveSamePauses, haveSameSettings, keepingDeadLetters } from './settings.js'
-import { Side } from './side.js'
+import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.js'
+import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.js'
+import { clearMark, setMark } from './mark.js'
+import { copySettings, duringCopy, haveSamePauses, haveSameSettings } from './settings.js'
+import { onSide, type Queues, type Side } from './side.js'
 
 export interface CopyProgress {
   readonly phase: 'checked' | 'copied' | 'compared'
@@ -30,16 +35,9 @@ export interface CopyReport {
   readonly leftBehind: Readonly<Record<'ephemeral' | 'outcomes' | 'history' | 'rates', readonly string[]>>
 }
 
-/** The queues of a store as they were at the start, by their names. A topic stands before its groups. */
-type Queues = ReadonlyMap<string, ExportedQueue>
-type OnPage = (messages: number) => void
+const START_AGAIN = 'If a process has used one of the stores, stop it. Then copy to an empty store'
 
-/** A claim of a workflow's ticket with a longer lease is the place of a run, which no process holds: see `workflow/turns.ts`. */
-const PLACE_MS = 365 * 86_400_000
-const USE_EMPTY_TARGET = 'Copy to an empty store'
-const START_AGAIN = 'Stop all processes of both stores, and copy to an empty store'
-
-/** Rejects before the first write if the source is in use, or the target has other messages. Never changes the source. */
+/** Rejects before it marks the target if the source is in use, or the target has other messages. Never changes a queue of the source. */
 export async function copyStore(
   source: Backend,
   target: Backend,
@@ -65,106 +63,81 @@ export async function copyStore(
   return onSide(source, '', () =>
     onSide(target, '', async () => {
       const all = await readQueues(source)
-      if (all.size === 0) throw new Error('the source has no queues. Check its URL')
+      await checkStores(source, target, all)
       for (const [name, queue] of all) await onSide(source, name, (from) => checkSource(from, queue))
       const queues = new Map([...all].filter(([, { settings }]) => !settings.ephemeral))
-      await runPhase('checked', await readQueues(target), checkTarget)
+      const present = await readQueues(target)
+      await checkSecondStore(
+        source,
+        target,
+        [...present.keys()].some((name) => all.has(name)),
+      )
+      await runPhase('checked', present, checkTarget)
+
+      await setMark(target)
       // The settings come first. Otherwise the store would have to put all messages into a new order.
-      for (const [name, queue] of queues)
-        await onSide(target, name, (to) => copySettings(to, keepingDeadLetters(queue)))
+      for (const [name, queue] of queues) await onSide(target, name, (to) => copySettings(to, duringCopy(queue)))
       await runPhase('copied', queues, copyMessages)
       await runPhase('compared', queues, compareQueue)
       const late = [...(await readQueues(source)).keys()].find((name) => !all.has(name))
       if (late) throw new Error(`the source has got the queue ${shellWord(late)} during the copy. ${START_AGAIN}`)
+      for (const [name, queue] of queues) await onSide(target, name, (to) => finishQueue(to, queue))
+      await clearMark(target)
       return reportOf(all, queues)
     }),
   )
 }
 
-async function onSide<T>(backend: Backend, name: string, work: (side: Side) => Promise<T>): Promise<T> {
-  const side = new Side(backend, name)
-  try {
-    return await work(side)
-  } finally {
-    await side.close()
-  }
-}
-
 async function readQueues(backend: Backend): Promise<Queues> {
-  const names = (await backend.queues()).flatMap((name) => [topicOf(name) ?? name, name])
+  const stored = (await backend.exportNames?.()) ?? (await backend.queues())
+  const names = stored.filter((name) => name !== COPY_MARK).flatMap((name) => [topicOf(name) ?? name, name])
   const queues = new Map<string, ExportedQueue>()
   for (const name of new Set(names)) queues.set(name, await onSide(backend, name, (side) => side.read()))
   return queues
 }
 
-async function checkSource(from: Side, { now, hasInbox }: ExportedQueue): Promise<void> {
-  const queue = `the queue ${shellWord(from.name)} of the source`
-  const refuseLive = (work: string, leases: readonly ExportedMessage[]): void => {
-    const leftMs = Math.max(...leases.map(({ dueAt = 0 }) => dueAt - now))
-    const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
-    if (leftMs > 0) throw new Error(`${queue} has ${work}. ${advice}`)
-  }
-  const isFar = ({ dueAt = 0 }: ExportedMessage): boolean => dueAt - now >= PLACE_MS
-  for await (const claims of from.pages(['claimed']))
-    refuseLive('a live claim', from.name.startsWith(TURNS) ? claims.filter((claim) => !isFar(claim)) : claims)
-  for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
-    const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
-    refuseLive('a step at work', leases)
-    // The histories of all runs follow.
-    if (delayed.some(isFar)) break
-  }
-  if (!hasInbox) return
-  const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'
-  throw new Error(`${queue} has not yet taken over what callers have committed in their transactions. ${advice}`)
-}
-
-/** Accepts what an earlier start of this copy has stored. */
-async function checkTarget(from: Side, to: Side, present: ExportedQueue, onPage: OnPage): Promise<void> {
-  const queue = `the queue ${shellWord(to.name)} of the target`
-  // A second copy would bring back the messages that workers have handled since the first.
-  if (present.handled > 0) throw new Error(`workers have handled messages in ${queue}. ${USE_EMPTY_TARGET}`)
-  if (present.hasInbox) throw new Error(`${queue} has other messages. ${USE_EMPTY_TARGET}`)
-  if (present.settings.ephemeral) throw new Error(`${queue} is ephemeral. ${USE_EMPTY_TARGET}`)
-  const { difference } = await (await comparisonOf(from, to, onPage)).survey(to, from)
-  if (difference) throw new Error(`${queue} has other messages: ${describe(difference, 'source')}. ${USE_EMPTY_TARGET}`)
-}
-
 async function copyMessages(from: Side, to: Side, { fence }: ExportedQueue, onPage: OnPage): Promise<void> {
   await to.call((driver) => driver.importMessages({ messages: [], fence }))
   let previous: ExportedMessage | undefined
+  const lastReady = new Map<number, string>()
   for await (const page of from.pages()) {
     const messages = await withoutPromoted(page, to)
     const previousId = previous?.state === page[0]?.state ? previous?.id : undefined
-    await to.call((driver) => driver.importMessages({ messages, previousId, fence }))
+    const ready = page.filter(({ state }) => state === 'ready')
+    const previousReadyIds = [...new Set(ready.flatMap(({ priority }) => lastReady.get(priority) ?? []))]
+    await to.call((driver) => driver.importMessages({ messages, previousId, previousReadyIds, fence }))
     previous = page.at(-1)
+    for (const { priority, id } of ready) lastReady.set(priority, id)
     onPage(page.length)
   }
 }
 
 async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage: OnPage): Promise<void> {
-  const fail = (problem: string): never => {
-    throw new Error(`the queue ${shellWord(from.name)} differs after the copy: ${problem}. ${START_AGAIN}`)
-  }
-  const comparison = await comparisonOf(from, to, (messages) => onPage(messages / 2))
+  const comparison = await Comparison.of(from, to, (messages) => onPage(messages / 2))
   const there = await comparison.survey(from, to)
-  if (there.difference) fail(describe(there.difference, 'target'))
+  if (there.difference) fail(from, describe(there.difference, 'target'))
   const back = await comparison.survey(to, from)
-  if (back.difference) fail(describe(back.difference, 'source'))
-  if (there.order !== back.order) fail('its messages have another order')
-  await copySettings(to, before)
-  const [source, target] = await Promise.all([from.read(), to.read()])
-  if (source.fence !== before.fence || source.hasInbox) fail('a process has used the source meanwhile')
-  if (!haveSameSettings(source, target)) fail('it has other settings')
-  if (!haveSamePauses(source, target)) fail('it has other pauses')
+  if (back.difference) fail(from, describe(back.difference, 'source'))
+  const misplaced = await comparison.findMisplaced(there, back)
+  if (misplaced !== undefined) fail(from, `message ${shellWord(misplaced)} has another position`)
+  const source = await from.read()
+  if (source.fence !== before.fence || source.hasInbox) fail(from, 'a process has used the source meanwhile')
+  checkSettings(from, source, before)
 }
 
-async function comparisonOf(from: Side, to: Side, onPage: OnPage): Promise<Comparison> {
-  const [source, target] = await Promise.all([from.read(), to.read()])
-  return new Comparison(Math.max(source.now, target.now), source.settings.retention?.deadMs, onPage)
+/** Gives a queue of the target its lasting settings and pauses. Workers may begin from here on. */
+async function finishQueue(to: Side, source: ExportedQueue): Promise<void> {
+  await copySettings(to, source)
+  checkSettings(to, source, await to.read())
 }
 
-function describe({ id, field }: Difference, otherSide: 'source' | 'target'): string {
-  return field ? `message ${shellWord(id)} differs in ${field}` : `the ${otherSide} lacks message ${shellWord(id)}`
+function checkSettings(side: Side, source: ExportedQueue, target: ExportedQueue): void {
+  if (!haveSameSettings(source, target)) fail(side, 'it has other settings')
+  if (!haveSamePauses(source, target)) fail(side, 'it has other pauses')
+}
+
+function fail({ name }: Side, problem: string): never {
+  throw new Error(`the queue ${shellWord(name)} differs after the copy: ${problem}. ${START_AGAIN}`)
 }
 
 function lengthOf({ counts }: ExportedQueue): number {

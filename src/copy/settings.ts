@@ -19,11 +19,14 @@ export async function copySettings(to: Side, source: ExportedQueue): Promise<voi
   for (const key of found) if (!wanted.has(key)) await to.call((driver) => driver.resume(key))
 }
 
-/** The queue as the target has it until the comparison is over. Otherwise the store could delete dead letters as they arrive. */
-export function keepingDeadLetters(queue: ExportedQueue): ExportedQueue {
-  if (!queue.settings.retention) return queue
+/**
+ * The queue as the target has it until the comparison is over. The pause keeps the workers of each release away from half a store.
+ * With a retention, the store could delete dead letters as they arrive.
+ */
+export function duringCopy(queue: ExportedQueue): ExportedQueue {
+  if (!queue.settings.retention) return { ...queue, paused: true }
   const { deadMs: _, maxDead: __, ...retention } = queue.settings.retention
-  return { ...queue, settings: { ...queue.settings, retention } }
+  return { ...queue, paused: true, settings: { ...queue.settings, retention } }
 }
 
 export function haveSameSettings(source: ExportedQueue, target: ExportedQueue): boolean {

@@ -14,10 +14,22 @@ import { BackendUnavailableError, UnsupportedError } from '../contract/errors.js
 
 type CopyingDriver = QueueDriver & Required<Pick<QueueDriver, 'exportQueue' | 'exportMessages' | 'importMessages'>>
 
+/** The queues of a store as they were at one moment, by their names. A topic stands before its groups. */
+export type Queues = ReadonlyMap<string, ExportedQueue>
+
 /** Redis serves no other client while it stores a page. */
 const PAGE_SIZE = 500
 /** The pauses before the repeats of a call that the store has not answered. */
 const RETRY_MS = [200, 1_000, 3_000, 6_000]
+
+export async function onSide<T>(backend: Backend, name: string, work: (side: Side) => Promise<T>): Promise<T> {
+  const side = new Side(backend, name)
+  try {
+    return await work(side)
+  } finally {
+    await side.close()
+  }
+}
 
 export class Side {
   readonly #driver: CopyingDriver

@@ -8,7 +8,7 @@ import type { Finding } from '../contract/finding.js'
 import type { WholeDriver } from '../contract/whole-driver.js'
 import { readDetails, type Sample } from './evidence.js'
 import { bySeverity, findingsOf } from './findings.js'
-import { diagnoseStore } from './store/findings.js'
+import { besides, diagnoseStore } from './store/findings.js'
 import { trafficBetween } from './trend.js'
 
 const SAMPLES = 5
@@ -54,7 +54,8 @@ export async function diagnoseQueue(queue: string, read: ReadQueue, options: Sam
 
 /** A full store is the trouble of each of its queues. */
 export async function withStoreFindings(backend: Backend, findings: readonly Finding[]): Promise<Finding[]> {
-  return [...(await diagnoseStore(backend)), ...findings].sort(bySeverity)
+  const ofStore = await diagnoseStore(backend)
+  return [...ofStore, ...besides(ofStore, findings)].sort(bySeverity)
 }
 
 /** Among many queues, each read waits for its turn. Only arrivals need all samples then, to tell a burst from a trend. */

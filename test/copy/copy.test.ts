@@ -7,22 +7,11 @@ import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { copyStore } from '../../src/copy/copy.js'
-import { bury, messagesOf, millrace, openStore } from '../cli/in-process.js'
+import { bury, messagesOf, millrace } from '../cli/in-process.js'
 import { DriverClient } from '../support/driver-client.js'
 import { gate, until } from '../support/wait.js'
 import { contentOf, DAY_MS, exported, fillShop, LONG_AGO } from './shop.js'
-
-async function openStores() {
-  const source = await openStore()
-  const to = `sqlite:${source.folder}/to.db`
-  const target = sqliteBackend(to, { durability: 'normal' })
-  onTestFinished(() => target.close())
-  return { ...source, to, target, copy: (...flags: string[]) => millrace('copy', source.url, to, ...flags) }
-}
-
-function refusal(text: string) {
-  return { code: 1, out: '', err: expect.stringContaining(text) }
-}
+import { openStores, refusal } from './stores.js'
 
 /** A target whose import changes each batch. */
 function spoiling(backend: Backend, spoil: (messages: readonly ExportedMessage[]) => ExportedMessage[]): Backend {
@@ -172,7 +161,7 @@ describe('the comparison notices', () => {
     ['message a differs in bytes', (messages) => messages.map((each) => ({ ...each, bytes: Buffer.from('1') }))],
     ['message a differs in attempt', (messages) => messages.map((each) => ({ ...each, attempt: 2 }))],
     ['message a differs in state', (all) => all.map((each) => ({ ...each, state: 'delayed', dueAt: 2 ** 50 }))],
-    ['its messages have another order', (messages) => messages.toReversed()],
+    ['message a has another position', (messages) => messages.toReversed()],
   ])('that %s', async (problem, spoil) => {
     const { queue, backend, target } = await openStores()
     await bury(queue, ['dead'])

@@ -4,12 +4,13 @@ import { Queue, Topic } from 'millrace'
 import { Schedules, Workflow } from 'millrace/workflow'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { EXPORT_PAGE_BYTES } from '../../src/contract/copying.js'
 import { millrace } from '../cli/in-process.js'
 import { all, payloadsOf, workOff } from '../releases/stores/expectations.js'
 import { type Store, startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
 import { DriverClient } from '../support/driver-client.js'
 import { until } from '../support/wait.js'
-import { contentOf, DAY_MS, exported, fillShop, orderOf } from './shop.js'
+import { contentOf, DAY_MS, exported, fillShop, LONG_AGO, orderOf } from './shop.js'
 
 const { empty, written, postgres } = await startStores({ withPostgres: true })
 
@@ -81,6 +82,67 @@ it('Redis keeps the order of more messages in one millisecond than it has steps'
   await expectCopied(source, target)
   const copied = await all(new Queue('q', { backend: target.backend() }).peek())
   expect(copied.map(({ payload }) => payload)).toEqual(payloads)
+})
+
+it('SQLite takes a dead letter whose error was cut inside an emoji', async () => {
+  const [source, target] = [empty('postgres'), empty('sqlite')]
+  const queue = new Queue('q', { backend: source.backend() })
+  await queue.enqueue(1)
+  await (await queue.receive())?.deadLetter('no paper 😀'.slice(0, -1))
+  await expectCopied(source, target)
+})
+
+it('Redis keeps the order of each priority, where ageing gives several priorities the same place', async () => {
+  const [source, target] = [empty('sqlite'), empty('redis')]
+  const { driver } = new DriverClient(source.backend(), 'q')
+  await driver.settings({ codec: 'json', ageing: { stepMs: 1, cap: 9 } })
+  // More than a page.
+  const messages = Array.from({ length: 600 }, (_, at) =>
+    exported(`${999 - at}`, { priority: at % 3, arrivedAt: LONG_AGO - (at % 3) }),
+  )
+  await driver.importMessages({ messages, fence: 0 })
+  await expectCopied(source, target)
+  const copied = await all(new Queue('q', { backend: target.backend() }).peek())
+  const byPriority = (list: { id: string; priority: number }[]) =>
+    list.toSorted((a, b) => a.priority - b.priority).map(({ id }) => id)
+  expect(byPriority(copied)).toEqual(byPriority(messages))
+})
+
+it.each(WORKFLOW_KINDS)('a page of %s counts logs, cursors and errors', async (kind) => {
+  const { driver } = new DriverClient(empty(kind).backend(), 'q')
+  const text = 'x'.repeat(100_000)
+  const death = { at: LONG_AGO, reason: 'no', attempts: 1 }
+  const parts = [{ log: [{ at: 1, attempt: 1, text }] }, { cursor: Buffer.from(`"${text}"`) }, { errors: [text] }]
+  const letters = [...parts, { death: { ...death, stack: text } }, { death: { ...death, reason: text } }]
+  const messages = Array.from({ length: 30 }, (_, at) =>
+    exported(`${at}`, { state: 'dead', death, ...letters[at % 5] }),
+  )
+  await driver.settings({ codec: 'json' })
+  await driver.importMessages({ messages, fence: 0 })
+  const { items } = await driver.exportMessages({ state: 'dead', limit: 500 })
+  expect(items.length).toBeLessThanOrEqual(Math.ceil(EXPORT_PAGE_BYTES / text.length))
+})
+
+it.each(WORKFLOW_KINDS)('%s is known under another spelling, and shows a topic without groups', async (kind) => {
+  const [source, target] = [empty(kind), empty('sqlite')]
+  await new Topic('news', { backend: source.backend(), maxDeliveries: 9 }).publish('unheard')
+  const same = source.url.replace('127.0.0.1', 'localhost').replace('sqlite:', 'file://')
+  expect(await millrace('copy', source.url, same)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('same store'),
+  })
+  await expectCopied(source, target)
+  expect(await new DriverClient(target.backend(), '@topic/news').driver.settings({})).toMatchObject({
+    maxDeliveries: 9,
+  })
+})
+
+it('a queue moves although the cached names of a large Redis lack it', async () => {
+  const [source, target] = [empty('redis'), empty('sqlite')]
+  for (const name of ['listed', 'of an old process']) await new Queue(name, { backend: source.backend() }).enqueue(1)
+  await source.load('["ZADD","millrace:names","0","listed","1",""]')
+  await expectCopied(source, target)
+  expect(await target.backend().queues()).toEqual(['listed', 'of an old process'])
 })
 
 it('an ephemeral queue stays behind', async () => {

@@ -9,7 +9,7 @@ import { printable, shellWord } from '../../contract/safe-text.js'
 import { type Details, readDetails, type Sample } from '../../diagnosis/evidence.js'
 import { bySeverity, findingsOf } from '../../diagnosis/findings.js'
 import { diagnoseQueue } from '../../diagnosis/sampling.js'
-import { diagnoseStore } from '../../diagnosis/store/findings.js'
+import { besides, diagnoseStore } from '../../diagnosis/store/findings.js'
 import { onDriver, StoreReader } from '../../diagnosis/store/reader.js'
 import { count, duration } from '../../diagnosis/words.js'
 import { diagnoseWorkflow } from '../../diagnosis/workflow-findings.js'
@@ -104,7 +104,9 @@ async function readStore(store: StoreReader<History>, options: StatusOptions): P
     Promise.all(options.workflows ? [] : [...store.queues.values()].map(read)),
     Promise.all(options.json && !options.workflows ? [] : namesWith(WORKFLOW, names).map(readWorkflow)),
   ])
-  return { names, findings: await diagnoseStore(backend), queues, workflows }
+  const findings = await diagnoseStore(backend)
+  const withOwnFindings = (queue: Status): Status => ({ ...queue, findings: besides(findings, queue.findings) })
+  return { names, findings, queues: queues.map(withOwnFindings), workflows }
 }
 
 /** Each queue has the findings of the store too, as in `queue.diagnose()`. */

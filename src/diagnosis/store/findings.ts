@@ -1,7 +1,8 @@
 /**
- * The findings of a whole store. A store with room costs one read.
+ * The findings of a whole store. A store with room costs two reads.
  */
 import { clockOf } from '../../contract/clock.js'
+import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend } from '../../contract/driver.js'
 import type { Finding } from '../../contract/finding.js'
 import { severityOf, storeNearlyFull } from '../rules/space.js'
@@ -10,13 +11,26 @@ import { type Part, partsOf } from './contents.js'
 /** An estimate reads all queues. So the diagnoses of all queues share it, for so long after its end. */
 const ESTIMATE_MS = 10_000
 
+const UNFINISHED_COPY: Finding = {
+  code: 'paused',
+  isOfStore: true,
+  severity: 'alarm',
+  sentence: 'A copy to this store has not finished. Its queues may lack messages, and stay paused until it has.',
+  remedy: { text: 'Run the same millrace copy again, unless it still runs. Do not resume the queues.' },
+}
+
 const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt: number }>()
 
 /** Never rejects: the reads of the queues show an outage, and a user may lack the right to read the store's size. */
 export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
-  const space = await backend.space?.().catch(() => undefined)
+  const [space, isHalf] = await Promise.all([backend.space?.().catch(() => undefined), hasUnfinishedCopy(backend)])
   const finding = space && severityOf(space) && storeNearlyFull(space, await estimateOf(backend))
-  return finding ? [finding] : []
+  return [...(isHalf ? [UNFINISHED_COPY] : []), ...(finding ? [finding] : [])]
+}
+
+/** The findings of a queue that those of its store leave over. The advice to resume a queue would be wrong in half a store. */
+export function besides(ofStore: readonly Finding[], ofQueue: readonly Finding[]): readonly Finding[] {
+  return ofStore.includes(UNFINISHED_COPY) ? ofQueue.filter(({ code }) => code !== 'paused') : ofQueue
 }
 
 function estimateOf(backend: Backend): Promise<Part[]> {

@@ -107,12 +107,13 @@ export class ClaimCalls {
     }
   }
 
-  #onReply({ claims, losses, withdrawn = false }: ClaimReply, max: number): void {
+  #onReply({ claims, losses, paused, withdrawn = false }: ClaimReply, max: number): void {
     this.#wasAnswered ||= !withdrawn
     // With two claims on their way, the hint may have caused the other one.
     if (!withdrawn && this.#calls.size === 1) this.waiter.onClaimEnded(true)
     this.#hasBacklog = claims.length >= max
     if (losses) this.context.queue.reportLosses(losses)
+    if (paused) void this.context.queue.reportPause()
   }
 
   #onNoReply(error: unknown, max: number): undefined {

@@ -11,6 +11,7 @@ import { inDriverContext } from '../../contract/background.js'
 import { checkRetention, checkSupport, isTransient, requireFeature } from '../../contract/checks.js'
 import { type Clock, clockOf, waitAtMost } from '../../contract/clock.js'
 import type { AsyncCodec } from '../../contract/codec.js'
+import { hasUnfinishedCopy } from '../../contract/copy-mark.js'
 import type { Backend, BackendOwner, Losses, SharedSettings } from '../../contract/driver.js'
 import { ClosedError, describeValue } from '../../contract/errors.js'
 import { NOTHING_RELEASED, type Released, type SourceEvent } from '../../contract/events.js'
@@ -70,6 +71,7 @@ export class OpenQueue<T> implements Closable {
   #life: 'open' | 'finishing' | 'closing' | 'closed' = 'open'
   #settings: SharedSettings | undefined
   #generation: number | undefined
+  #hasMetPause = false
   #settingsReadAt = Number.NEGATIVE_INFINITY
   #stopped: Promise<Released> | undefined
   #closed: Promise<Released> | undefined
@@ -116,6 +118,10 @@ export class OpenQueue<T> implements Closable {
         const queue = reference.deref()
         if (queue) queue.#emit({ type: 'backend-warning', code, message })
         return queue !== undefined
+      },
+      onProgress() {
+        const queue = reference.deref()
+        if (queue) queue.session.movedAt = queue.clock.now()
       },
     }
   }
@@ -231,6 +237,16 @@ export class OpenQueue<T> implements Closable {
     const wasGone = generation !== (this.#generation ?? generation)
     this.#generation = generation
     if (wasGone || missed > 0) this.#emit({ type: 'gap', missed: wasGone ? undefined : missed })
+  }
+
+  /** Looks once whether a pause is that of an unfinished copy. A worker would otherwise wait without a word. */
+  async reportPause(): Promise<void> {
+    if (this.#hasMetPause || !this.driver.exportQueue) return
+    this.#hasMetPause = true
+    const message =
+      'the queue is paused, because a copy to this store has not finished. Run the same millrace copy again'
+    if (await hasUnfinishedCopy(this.backend))
+      this.#emit({ type: 'backend-warning', code: 'MILLRACE_UNFINISHED_COPY', message })
   }
 
   /** Stops the consumers, then closes the driver. A second call gets the same answer. */

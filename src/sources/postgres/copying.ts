@@ -23,6 +23,7 @@ import { messageRow, NOW } from './sql/fragments.js'
 type Answer = [now: number, state: StateRow | null, settings: string | null, pausedKeys: string[], hasInbox: boolean]
 
 const ORDERS = { ...LISTS, dead: { columns: ['ended'], condition: 'true' } } as const
+const BYTES = 'size + coalesce(octet_length(details), 0)'
 /** The name of the queue. As JSON it passes any encoding of the database. */
 const QUEUE = `($1::jsonb->>'queue')`
 
@@ -64,7 +65,7 @@ function selectPage(schema: string, page: Exclude<ExportSelection, { ids: unknow
   const { columns, condition } = ORDERS[state]
   const start = startOf(state, page)?.map(BigInt)
   return `SELECT ${messageRow()} FROM (
-      SELECT *, sum(size) OVER (ORDER BY ${columns} ROWS UNBOUNDED PRECEDING) - size AS bytes_before FROM (
+      SELECT *, sum(${BYTES}) OVER (ORDER BY ${columns} ROWS UNBOUNDED PRECEDING) - (${BYTES}) AS bytes_before FROM (
         SELECT * FROM ${schema}.messages WHERE queue = ${QUEUE} AND state = '${state}' AND ${condition}
         ${start ? `AND (${columns}) > (${start})` : ''} ORDER BY ${columns} LIMIT ${BigInt(limit)}) listed) m
     WHERE bytes_before < ${EXPORT_PAGE_BYTES} ORDER BY ${columns}`

@@ -23,6 +23,10 @@ import { SELECT_NOW } from './transaction.js'
 
 /** The columns of `READ_ANY` that came with additions. */
 const ADDED_COLUMNS = ['stack', 'log', 'cursor']
+const BYTES = [
+  'size',
+  ...['errors', 'reason', ...ADDED_COLUMNS].map((name) => `coalesce(octet_length(${name}), 0)`),
+].join(' + ')
 const PAUSED_KEYS = 'SELECT key FROM millrace_lines WHERE queue = ? AND isPaused = 1'
 const BY_SEQ = 'seq IN (SELECT value FROM json_each(?))'
 
@@ -43,26 +47,30 @@ export function exportMessages(
   selection: ExportSelection,
 ): Paged<ExportedMessage> {
   const messages = readQueue(connection, name, (statements, { id: queue }) => {
-    const read = readAnyIn(statements)
+    const table = tableIn(statements)
+    const read = READ_ANY.replace('millrace_messages', table)
     const rows =
       'ids' in selection
         ? selection.ids.flatMap((id) => statements.rows(`${read} WHERE queue = ? AND id = ?`, queue, id))
-        : readPage(statements, read, queue, selection)
+        : statements.rows(
+            `${read} WHERE ${BY_SEQ} ORDER BY ${LISTS[selection.state].order}`,
+            JSON.stringify(findPage(statements, table, queue, selection)),
+          )
     return rows.map(messageOf)
   })
   return exportPage(messages ?? [], 'state' in selection ? selection.state : undefined)
 }
 
-/** Finds the end of the page first, so that no payload behind that end is read. */
-function readPage(
+/** The `seq` of each message of a page. Reads only sizes, so that no payload behind the end of the page is read. */
+function findPage(
   statements: Statements,
-  read: string,
+  table: string,
   queue: number,
   page: Exclude<ExportSelection, { ids: unknown }>,
-) {
+): unknown[] {
   const { condition, order } = LISTS[page.state]
   const start = startOf(page.state, page) ?? order.map(() => Number.MIN_SAFE_INTEGER)
-  const sizes = `SELECT seq, size FROM millrace_messages
+  const sizes = `SELECT seq, ${BYTES} FROM ${table}
     WHERE queue = ? AND ${condition} AND (${order}) > (${order.map(() => '?')}) ORDER BY ${order} LIMIT ?`
   const seqs: unknown[] = []
   let bytes = 0
@@ -70,14 +78,14 @@ function readPage(
     if (bytes < EXPORT_PAGE_BYTES) seqs.push(seq)
     bytes += size as number
   }
-  return statements.rows(`${read} WHERE ${BY_SEQ} ORDER BY ${order}`, JSON.stringify(seqs))
+  return seqs
 }
 
-/** `READ_ANY`, with null for each column that this file lacks. */
-function readAnyIn(statements: Statements): string {
+/** The table of the messages, with null for each column that this file lacks. */
+function tableIn(statements: Statements): string {
   const columns = statements.rows(`SELECT name FROM pragma_table_info('millrace_messages')`).flat()
   const missing = ADDED_COLUMNS.filter((name) => !columns.includes(name)).map((name) => `NULL AS ${name}`)
-  return READ_ANY.replace('millrace_messages', `(SELECT ${['*', ...missing]} FROM millrace_messages)`)
+  return `(SELECT ${['*', ...missing]} FROM millrace_messages)`
 }
 
 /** Returns `undefined` if there is no such queue. */

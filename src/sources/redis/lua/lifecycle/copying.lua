@@ -68,7 +68,8 @@ local function export_page(queue, args)
       local message = bytes < EXPORT_PAGE_BYTES and QueueStore.read(queue, QueueStore.id_in(set, member))
       -- The server may have evicted the message.
       if message and message.kind < DONE then
-        items[#items + 1], bytes = export_message(queue, message, set, member), bytes + message.size
+        items[#items + 1] = export_message(queue, message, set, member)
+        bytes = bytes + #items[#items].record
       end
     end
     rank = rank + #members
@@ -88,12 +89,12 @@ function Copying.export_messages(queue, args)
 end
 
 -- Other stores order the messages of one millisecond by a counter. Here the fraction of the arrival does that, so each message
--- comes a step behind the previous one. Ready messages begin in the middle of the millisecond, behind those that keep a place.
+-- comes a step behind the previous one. For a ready message that is the previous one of its priority. Ready messages begin in the
+-- middle of the millisecond, behind those that keep a place.
 local function arrival_of(source, previous)
   local arrivedAt = source.arrivedAt + (source.state == 'ready' and 0.5 or 0)
   local previousAt = previous and previous.kind < DONE and Message.arrived_at(previous.arrival)
-  local isInLine = previousAt and (math.floor(previousAt) == source.arrivedAt or
-    source.state == 'ready' and source.priority == previous.priority or
+  local isInLine = previousAt and (math.floor(previousAt) == source.arrivedAt or source.state == 'ready' or
     source.state == 'delayed' and source.arrivedAt == source.dueAt)
   return pack_struct(ARRIVAL_LAYOUT, isInLine and math.max(arrivedAt, previousAt + ARRIVAL_STEP) or arrivedAt)
 end
@@ -141,7 +142,13 @@ function Copying.import_messages(queue, args)
   Transient.end_idle(queue)
   queue[FENCE] = math.max(queue[FENCE], args.fence)
   local previous = args.previousId and QueueStore.read(queue, args.previousId)
+  local lastReady = { [previous and previous.priority or -1] = previous or nil }
+  for _, id in ipairs(args.previousReadyIds or {}) do
+    local message = QueueStore.read(queue, id)
+    if message and message.priority then lastReady[message.priority] = message end
+  end
   for _, source in ipairs(args.messages) do
+    if source.state == 'ready' then previous = lastReady[source.priority] end
     local message = QueueStore.read(queue, source.id)
     if not message or message.kind >= DONE then
       if message then Outcomes.blank(queue, { message }) end
@@ -149,5 +156,6 @@ function Copying.import_messages(queue, args)
       adopt(queue, message, source)
     end
     previous = message
+    if source.state == 'ready' then lastReady[source.priority] = message end
   end
 end

@@ -1,0 +1,60 @@
+/**
+ * The checks that come before a copy marks its target. Each throws an error that says what to do.
+ */
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
+import { ATTEMPTS, holdsRecords, TURNS, WORKFLOW } from '../contract/names.js'
+import { shellWord } from '../contract/safe-text.js'
+import { Comparison, describe, type OnPage } from './comparing.js'
+import { isMarked, isSameStore } from './mark.js'
+import type { Queues, Side } from './side.js'
+
+/** A claim of a workflow's ticket with a longer lease is the place of a run, which no process holds: see `workflow/turns.ts`. */
+const PLACE_MS = 365 * 86_400_000
+const USE_EMPTY_TARGET = 'Copy to an empty store'
+
+export async function checkStores(source: Backend, target: Backend, queues: Queues): Promise<void> {
+  if (!target.features.durable) throw new Error('the target is in memory, and would end with this command. Name a file')
+  if (await isMarked(source)) throw new Error('a copy to the source has not finished. Run that copy again first')
+  if (queues.size === 0) throw new Error('the source has no queues. Check its URL')
+  const apart = [...queues.keys()].find((name) => holdsRecords(name) && target.canReach?.(name, `${name}/`) === false)
+  if (apart)
+    throw new Error(`on a cluster, ${shellWord(apart)} needs a hash tag. Add ?hashTag=NAME to the target's URL`)
+}
+
+/** The source has no mark. So a target with a mark is another store, and so is one that shares no name with the source. */
+export async function checkSecondStore(source: Backend, target: Backend, shareNames: boolean): Promise<void> {
+  if (shareNames && !(await isMarked(target)) && (await isSameStore(source, target)))
+    throw new Error('the source and the target are the same store')
+}
+
+export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue): Promise<void> {
+  const queue = `the queue ${shellWord(from.name)} of the source`
+  const refuseLive = (work: string, leases: readonly ExportedMessage[]): void => {
+    const leftMs = Math.max(...leases.map(({ dueAt = 0 }) => dueAt - now))
+    const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
+    if (leftMs > 0) throw new Error(`${queue} has ${work}. ${advice}`)
+  }
+  const isFar = ({ dueAt = 0 }: ExportedMessage): boolean => dueAt - now >= PLACE_MS
+  for await (const claims of from.pages(['claimed']))
+    refuseLive('a live claim', from.name.startsWith(TURNS) ? claims.filter((claim) => !isFar(claim)) : claims)
+  for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
+    const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
+    refuseLive('a step at work', leases)
+    // The histories of all runs follow.
+    if (delayed.some(isFar)) break
+  }
+  if (!hasInbox) return
+  const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'
+  throw new Error(`${queue} has not yet taken over what callers have committed in their transactions. ${advice}`)
+}
+
+/** Accepts what an earlier start of this copy has stored. */
+export async function checkTarget(from: Side, to: Side, present: ExportedQueue, onPage: OnPage): Promise<void> {
+  const queue = `the queue ${shellWord(to.name)} of the target`
+  // A second copy would bring back the messages that workers have handled since the first.
+  if (present.handled > 0) throw new Error(`workers have handled messages in ${queue}. ${USE_EMPTY_TARGET}`)
+  if (present.hasInbox) throw new Error(`${queue} has other messages. ${USE_EMPTY_TARGET}`)
+  if (present.settings.ephemeral) throw new Error(`${queue} is ephemeral. ${USE_EMPTY_TARGET}`)
+  const { difference } = await (await Comparison.of(from, to, onPage)).survey(to, from)
+  if (difference) throw new Error(`${queue} has other messages: ${describe(difference, 'source')}. ${USE_EMPTY_TARGET}`)
+}

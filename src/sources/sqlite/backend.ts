@@ -9,7 +9,7 @@ import type {
 } from '../../contract/driver.js'
 import type { StoreSpace } from '../../contract/space.js'
 import { BaseBackend } from '../backend/base-backend.js'
-import { type Step, type StepRunner, StoreDriver } from '../backend/store-driver.js'
+import { type Step, type StepKind, type StepRunner, StoreDriver } from '../backend/store-driver.js'
 import { importMessages } from '../lifecycle/copying.js'
 import { Connection, type Durability, isInMemory, type Target } from './connection.js'
 import { exportMessages, exportQueue } from './copying.js'
@@ -33,7 +33,7 @@ class SqliteDriver extends StoreDriver {
 
   async importMessages(batch: ImportBatch): Promise<void> {
     this.checkOpen()
-    return this.runner.run(this.queue, (queue) => importMessages(queue, batch))
+    return this.runner.run(this.queue, (queue) => importMessages(queue, batch), undefined, { verb: 'change' })
   }
 }
 
@@ -53,8 +53,8 @@ export class SqliteBackend extends BaseBackend implements StepRunner {
     this.#commits = new GroupCommit(this.connection, busyTimeoutMs, (transaction) => this.#hints.publish(transaction))
   }
 
-  run<T>(queue: string, step: Step<T>, signal?: AbortSignal): Promise<T> {
-    return this.#commits.run(queue, step, signal)
+  run<T>(queue: string, step: Step<T>, signal?: AbortSignal, kind?: StepKind): Promise<T> {
+    return this.#commits.run(queue, step, signal, kind)
   }
 
   hintsOf(queue: string) {

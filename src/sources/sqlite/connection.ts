@@ -12,7 +12,8 @@ import {
   Statements,
 } from './database.js'
 import { asBackendError } from './errors.js'
-import { CHECKPOINT_BYTES, LogLimit } from './file/log-limit.js'
+import { DiskReserve } from './file/disk-reserve.js'
+import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.js'
 import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
 import { hasWalResetBug } from './file/wal-reset-bug.js'
 import { checkVersion, namesIn, prepareTables, usableVersionOf } from './schema.js'
@@ -48,6 +49,8 @@ export function isInMemory({ path }: Pick<Target, 'path'>): boolean {
 }
 
 export class Connection {
+  /** Absent before the first transaction, and for a database in memory. */
+  reserve: DiskReserve | undefined
   #statements: Statements | undefined
   #files: OpenFiles | undefined
   readonly #logLimit = new LogLimit(() => {
@@ -138,6 +141,11 @@ export class Connection {
     throw Object.assign(new Error('another connection needs the log'), { code: 'SQLITE_BUSY' })
   }
 
+  /** Gives the space of the log back to the disk, if the file can take its pages. A large write that has failed leaves a long log. */
+  emptyLog(): void {
+    if (this.#statements && this.#files) copyLog(this.#statements)
+  }
+
   #open(): SqliteDatabase {
     const { target } = this
     if (target.shared) {
@@ -168,6 +176,7 @@ export class Connection {
       PRAGMA journal_mode = WAL; PRAGMA synchronous = ${durability}; PRAGMA cache_size = -${CACHE_KIB}`)
     const { version, pageBytes } = prepare(database, FACTS).get() as { version: string; pageBytes: number }
     database.exec(`PRAGMA wal_autocheckpoint = ${Math.floor(CHECKPOINT_BYTES / pageBytes)}`)
+    this.reserve = new DiskReserve(target.path, pageBytes)
     if (hasWalResetBug(version)) {
       const remedy = 'Install better-sqlite3 12.8 or later, or use a newer Node'
       const risk = 'can lose a commit when two connections write to a file (https://sqlite.org/wal.html#walresetbug)'

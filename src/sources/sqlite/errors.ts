@@ -1,7 +1,13 @@
 /**
  * Turns the errors of SQLite into those of this library.
  */
+import { dirname } from 'node:path'
 import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors.js'
+import { diskOf, ReserveError } from './file/disk-reserve.js'
+
+const NO_ROOM = 'has no room left on its disk'
+/** Even a read needs so much for the index of the log. */
+const MIN_FREE_BYTES = 32 * 1024
 
 /** Describes a problem with a file, by the code of SQLite and its number (https://sqlite.org/rescode.html). */
 const PROBLEMS: readonly (readonly [code: string, number: number, problem: string])[] = [
@@ -9,7 +15,7 @@ const PROBLEMS: readonly (readonly [code: string, number: number, problem: strin
   ['SQLITE_READONLY', 8, 'cannot be written to'],
   ['SQLITE_IOERR', 10, 'cannot be read or written'],
   ['SQLITE_CORRUPT', 11, 'is damaged'],
-  ['SQLITE_FULL', 13, 'has no room left on its disk'],
+  ['SQLITE_FULL', 13, NO_ROOM],
   ['SQLITE_CANTOPEN', 14, 'cannot be opened'],
   ['SQLITE_NOTADB', 26, 'is not a SQLite database'],
 ]
@@ -64,9 +70,22 @@ export function asBackendError(error: unknown, path: string): MillraceError {
   if (isInTransaction(error))
     return new BackendUnavailableError(`${path} is in a transaction of its owner`, { cause: error })
   if (isBusy(error)) return new BackendUnavailableError(`${path} is locked by another connection`, { cause: error })
-  const problem = PROBLEMS.find(([code, number]) => hasCode(error, code, number))?.[2] ?? 'cannot be used'
-  const refusal = new BackendError(`${path} ${problem}: ${textOf(error)}`, { cause: error })
+  const refusal = new BackendError(`${path} ${problemOf(error, path)}: ${textOf(error)}`, { cause: error })
   return isLasting(error) ? refusal : passing(refusal)
+}
+
+function problemOf(error: unknown, path: string): string {
+  if (error instanceof ReserveError) return NO_ROOM
+  // SQLite reports a full disk in these ways too, if it cannot make the log or its index.
+  const mayBeFull = isFull(error) || hasCode(error, 'SQLITE_IOERR', 10) || hasCode(error, 'SQLITE_CANTOPEN', 14)
+  const disk = mayBeFull && path !== ':memory:' ? diskOf(dirname(path)) : undefined
+  if (disk && disk.freeBytes < MIN_FREE_BYTES)
+    return `${NO_ROOM}, not even to delete messages. Delete another file there`
+  return PROBLEMS.find(([code, number]) => hasCode(error, code, number))?.[2] ?? 'cannot be used'
+}
+
+export function isFull(error: unknown): boolean {
+  return hasCode(error, 'SQLITE_FULL', 13)
 }
 
 function isLasting(error: unknown): boolean {

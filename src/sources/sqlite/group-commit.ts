@@ -12,10 +12,11 @@
 import { performance } from 'node:perf_hooks'
 import { setImmediate, setTimeout } from 'node:timers'
 import { MillraceError } from '../../contract/errors.js'
-import type { Step } from '../backend/store-driver.js'
+import type { Step, StepKind } from '../backend/store-driver.js'
 import type { Connection } from './connection.js'
 import { rollBack } from './database.js'
-import { asBackendError, asClaimError, isBusy } from './errors.js'
+import { asBackendError, asClaimError, isBusy, isFull } from './errors.js'
+import { shareToLeave } from './file/disk-reserve.js'
 import { Transaction } from './transaction.js'
 
 /** After this time a transaction starts no further step. */
@@ -30,6 +31,7 @@ interface Request {
   readonly step: Step<unknown>
   /** Only the claims of consumers have a signal. */
   readonly signal: AbortSignal | undefined
+  readonly kind: StepKind | undefined
   readonly madeAt: number
   readonly reply: Promise<unknown>
   readonly resolve: (value: unknown) => void
@@ -52,13 +54,23 @@ export class GroupCommit {
   ) {}
 
   /** Fulfils when the transaction in which the step ran is committed. */
-  run<T>(queue: string, step: Step<T>, signal: AbortSignal | undefined): Promise<T> {
+  run<T>(queue: string, step: Step<T>, signal: AbortSignal | undefined, kind?: StepKind): Promise<T> {
     let settle: Pick<Request, 'resolve' | 'reject'> | undefined
     const reply = new Promise<unknown>((resolve, reject) => {
       settle = { resolve, reject }
     })
     const { resolve, reject } = settle as unknown as Pick<Request, 'resolve' | 'reject'>
-    this.#requests.push({ queue, step, signal, madeAt: performance.now(), reply, resolve, reject, isExclusive: false })
+    this.#requests.push({
+      queue,
+      step,
+      signal,
+      kind,
+      madeAt: performance.now(),
+      reply,
+      resolve,
+      reject,
+      isExclusive: false,
+    })
     this.#schedule()
     return reply as Promise<T>
   }
@@ -93,6 +105,7 @@ export class GroupCommit {
     const statements = this.connection.open()
     statements.of('BEGIN IMMEDIATE').run()
     try {
+      this.connection.reserve?.measure(statements)
       return new Transaction(statements, this.#last)
     } catch (error) {
       rollBack(statements.database)
@@ -105,6 +118,7 @@ export class GroupCommit {
     try {
       this.#runSteps(transaction, answers)
       transaction.save()
+      this.connection.reserve?.check(transaction.statements, () => this.#shareToLeave(answers.length))
       // Before the commit, because a commit to a lost log would later be copied over the work of other processes.
       this.connection.checkFiles()
       transaction.statements.of('COMMIT').run()
@@ -130,10 +144,15 @@ export class GroupCommit {
     }
   }
 
+  #shareToLeave(count: number): number {
+    return this.#requests.slice(0, count).reduce((share, { kind }) => Math.max(share, shareToLeave(kind)), 0)
+  }
+
   /** Called after a rollback of `count` steps. Rejects a single step. Runs each of several again alone, to find the faulty one. */
   #retry(count: number, error: unknown): void {
     if (isBusy(error)) return this.#waitForLock(error)
     const cause = this.#causeOf(error)
+    if (isFull(cause)) this.connection.emptyLog()
     if (count === 1 || cause instanceof MillraceError) return this.#refuse(count, cause)
     for (const request of this.#requests.slice(0, count)) request.isExclusive = true
   }

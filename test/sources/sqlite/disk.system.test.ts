@@ -5,11 +5,14 @@ import { conserved } from '../../../src/testing/conserved.js'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import type { DiskReport } from './children/disk.js'
+import type { RemediesReport } from './children/remedies.js'
 import { backendOn, clientOn, connect, expectWhole, freshFolder, freshPath, queueOn } from './rig.js'
 
 const UNSHARE = ['unshare', '--user', '--map-root-user', '--mount']
 /** Mounts a disk on the folder, and then starts the program. */
 const SMALL_DISK = 'mount -t tmpfs -o size=48m tmpfs "$0" && exec "$@"'
+/** Smaller than the log may grow on a large disk. */
+const TINY_DISK = SMALL_DISK.replace('48m', '12m')
 /** Makes the folder read-only, and then starts the program. */
 const READ_ONLY = 'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0" && exec "$@"'
 
@@ -22,6 +25,7 @@ const mountable = spawnSync(command as string, [...rest, '--version']).status ==
 const where = mountable ? '' : ' (skipped: a mount of its own needs Linux with user namespaces)'
 
 const disk = await bundled(new URL('./children/disk.ts', import.meta.url))
+const remedies = await bundled(new URL('./children/remedies.ts', import.meta.url))
 const readOnly = await bundled(new URL('./children/read-only.ts', import.meta.url))
 
 describe('a full disk', () => {
@@ -45,6 +49,30 @@ describe('a full disk', () => {
       expect(new Set(drained)).toEqual(new Set([...stored, 'new']))
       expect(drained).toHaveLength(stored.length + 1)
       expect(last).toMatchObject({ ready: 0, claimed: 0, ackedTotal: stored.length + 1 })
+    },
+  )
+
+  it.skipIf(!mountable)(
+    `leaves room for each remedy and for acks, and a bound keeps it from filling${where}`,
+    async () => {
+      const folder = freshFolder()
+      const child = new Child<RemediesReport>(remedies, [folder], mounted(TINY_DISK, folder))
+      const report = await child.hear()
+      await child.end()
+      const noRoom = expect.stringContaining('has no room left on its disk')
+      expect(report).toEqual({
+        filled: noRoom,
+        status: expect.stringMatching(/^exit 0: .*\[alarm\] the store: .*retention\.maxDead/s),
+        purgeDead: expect.stringMatching(/^exit 0: .*\n\d{2,} purged/s),
+        filledByBacklog: noRoom,
+        acked: 'settled',
+        purge: expect.stringMatching(/^exit 0: \d{2,} purged/),
+        configure: expect.stringMatching(/^exit 0: /),
+        withMaxDead: 'all',
+        withMaxBytes: 'all',
+        byAnotherFile: expect.stringMatching(/^exit 1: .*has no room left on its disk/),
+        atLast: expect.stringMatching(/^exit 0: .*^scans +0 +- +0 +0 +5 /ms),
+      })
     },
   )
 })

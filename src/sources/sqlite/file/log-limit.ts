@@ -49,7 +49,7 @@ export class LogLimit {
 }
 
 /** Returns how many pages the log has, and how many of them are in the file now. */
-function copyLog(statements: Statements): [pages: number, copied: number] {
+export function copyLog(statements: Statements): [pages: number, copied: number] {
   try {
     const [, pages, copied] = statements.rows(EMPTY_LOG)[0] as [number, number, number]
     return [pages, copied]

@@ -8,9 +8,10 @@
 import type { NewMessage, SqlTransaction } from '../contract/driver.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
 import { asyncVerbsOf } from '../engine/claims/own-transaction.js'
+import { prepareAll } from '../engine/store/batches.js'
 import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
 import type { HookedQueue } from '../engine/store/hooks.js'
-import { checkSize, confirmCodec, prepare } from '../engine/store/messages.js'
+import { checkSize, confirmCodec } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 
 type Entries = readonly Entry<unknown>[]
@@ -33,7 +34,7 @@ export async function enqueueWithin<T>(
   queue.assertUsable()
   const verbs = asyncVerbsOf(queue, transaction)
   if (entries.length === 0) return []
-  const prepared = Promise.all(origin?.messages ?? entries.map(async (entry) => prepare(queue, entry)))
+  const prepared = (async () => Promise.all(origin?.messages ?? prepareAll(queue, entries)))()
   // A middleware may refuse the entries before `store` awaits this.
   prepared.catch(() => {})
   const isCodecGuessed = !origin && queue.codec === undefined

@@ -2,8 +2,9 @@ import type { NewMessage } from '../contract/driver.js'
 import type { Enqueued, Entry } from '../contract/queue.js'
 import { type Deferred, deferred } from '../engine/async/deferred.js'
 import { cancelled, onAbort } from '../engine/async/signals.js'
+import { prepareAll } from '../engine/store/batches.js'
 import { entryWith, passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
-import { confirmCodec, prepare } from '../engine/store/messages.js'
+import { confirmCodec } from '../engine/store/messages.js'
 import type { OpenQueue } from '../engine/store/open-queue.js'
 import { CALL_BOUND_MS } from '../engine/store/store-call.js'
 
@@ -62,7 +63,7 @@ async function store<T>(
   if (signal?.aborted) throw cancelled(signal)
   if (entries.length === 0) return []
   const isCodecKnown = queue.codec !== undefined
-  const prepared = entries.map((entry) => prepare(queue, entry))
+  const prepared = prepareAll(queue, entries)
   let messages = prepared as NewMessage[]
   const complete = async () => {
     const [encoded, changed] = await Promise.all([Promise.all(prepared), passed, after])

@@ -217,7 +217,10 @@ export class PostgresBackend extends BaseBackend implements StepRunner {
 
   #queueOf(queue: string): { readonly runner: Runner; drivers: number } {
     const { queues, database, hints } = this.#connect()
-    const open = queues.get(queue) ?? { runner: new Runner(queue, database, hints), drivers: 0 }
+    const open = queues.get(queue) ?? {
+      runner: new Runner(queue, database, hints, () => this.reportProgress(queue)),
+      drivers: 0,
+    }
     queues.set(queue, open)
     return open
   }

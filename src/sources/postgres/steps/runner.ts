@@ -48,6 +48,8 @@ export class Runner {
     readonly queue: string,
     database: Database,
     readonly hints: PostgresHints,
+    /** A call has taken a part of a long inbox over, or has found another process at that. */
+    readonly onProgress: () => void,
   ) {
     this.cache = new Cache(queue)
     this.#calls = new Calls(queue, database, (error) => {
@@ -70,7 +72,9 @@ export class Runner {
       // A producer may exit as soon as it has its answer.
       if (steps.every(({ kind }) => !kind || kind.verb === 'change')) await this.hints.sent
       deliver(steps, answers)
-      if (answers.length === 0) await this.#runUrgent()
+      if (answers.length > 0) continue
+      this.onProgress()
+      await this.#runUrgent()
     }
     this.running = undefined
   }

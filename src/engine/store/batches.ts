@@ -1,0 +1,27 @@
+import { sizeOf } from '../../contract/ceilings.js'
+import type { NewMessage } from '../../contract/driver.js'
+import { LimitError } from '../../contract/errors.js'
+import type { Entry } from '../../contract/queue.js'
+import { prepare } from './messages.js'
+import type { OpenQueue } from './open-queue.js'
+
+/**
+ * Prepares the entries of a batch, and throws as soon as they are more than the store takes. Otherwise a batch that is far too large
+ * would fill the heap before its refusal. Only the store can count the messages of an async codec or schema.
+ */
+export function prepareAll<T>(
+  queue: OpenQueue<T>,
+  entries: readonly Entry<unknown>[],
+): (NewMessage | Promise<NewMessage>)[] {
+  const { maxBatch, maxBatchBytes } = queue.backend.features
+  if (entries.length > maxBatch) throw new LimitError('maxBatch', maxBatch, entries.length)
+  let bytes = 0
+  return entries.map((entry) => {
+    const message = prepare(queue, entry)
+    // If a later entry throws, no caller awaits this one.
+    if (message instanceof Promise) message.catch(() => {})
+    else if (entries.length > 1) bytes += sizeOf(message)
+    if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
+    return message
+  })
+}

@@ -8,15 +8,34 @@ import { AsyncResource } from 'node:async_hooks'
 /** The symbols under which a resource holds its context: before Node 24, and since. */
 const CONTEXT_KEYS = ['kResourceStore', 'context_frame']
 
+interface DenoCore {
+  getAsyncContext?(): unknown
+  setAsyncContext?(context: unknown): void
+}
+
 const root = emptyResource()
 const rootOfDrivers = emptyResource()
 
+/** A framework may load this module inside a request, and no runtime has a public call that leaves every `AsyncLocalStorage`. */
 function emptyResource(): AsyncResource {
-  const resource = new AsyncResource('millrace.background')
-  // A framework may load this module inside a request, and Node has no call that leaves every `AsyncLocalStorage`.
+  const resource = outsideDenosContext(() => new AsyncResource('millrace.background'))
   for (const key of Object.getOwnPropertySymbols(resource))
     if (CONTEXT_KEYS.includes(String(key.description))) Reflect.set(resource, key, undefined)
   return resource
+}
+
+/** On Deno the context of a resource is private. So the resource must be made in the empty context. */
+function outsideDenosContext<R>(work: () => R): R {
+  const deno = Reflect.get(globalThis, 'Deno')
+  const core: DenoCore | undefined = deno?.[deno.internal]?.core
+  if (!(core?.getAsyncContext && core.setAsyncContext)) return work()
+  const context = core.getAsyncContext()
+  core.setAsyncContext(undefined)
+  try {
+    return work()
+  } finally {
+    core.setAsyncContext(context)
+  }
 }
 
 /** Calls `work` now, outside the caller's async context. A caller that awaits the result goes on in its own context. */

@@ -77,7 +77,8 @@ function realTimer(delayMs: number, work: () => void, options?: TimerOptions): T
     else timeout = setTimeout(arm, MAX_TIMER_MS, leftMs - MAX_TIMER_MS)
     if (options?.unref) timeout.unref?.()
   }
-  arm(delayMs)
+  // Node 24 warns of a negative delay.
+  arm(Math.max(0, delayMs))
   return {
     stop() {
       // Node has a list of timers for each delay. Without `unref` it would drop that list, and build it anew for each request.

@@ -57,6 +57,25 @@ export function unwrapped(given: string | URL): string {
   return /^(["'`]).*\1$/s.test(text) ? text.slice(1, -1).trim() : text
 }
 
+/** Reads a URL. If only a comment at its end is in the way, the error says so. Docker's `--env-file` leaves one in a value. */
+export function namingComment<T>(text: string, read: (text: string) => T, field?: string): T {
+  try {
+    return read(text)
+  } catch (error) {
+    if (!isReadable(text.replace(/\s#.*/s, ''), read)) throw error
+    throw badTarget('ends in a comment, which begins with #. Remove it. In a password, write # as %23', field)
+  }
+}
+
+function isReadable(text: string, read: (text: string) => unknown): boolean {
+  try {
+    read(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
 /** The scheme in lower case, or `''`. A single letter is a drive of Windows. */
 export function schemeOf(text: string): string {
   return /^([a-z][a-z\d+-]{1,20}):/i.exec(text)?.[1]?.toLowerCase() ?? ''

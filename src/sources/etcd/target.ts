@@ -14,6 +14,7 @@ import {
   RAW_PASSWORD,
   schemeOf,
   serverAddressIn,
+  namingComment,
   splitUrl,
   storeOf,
   tlsFilesOf,
@@ -59,7 +60,7 @@ export function readTarget(target: EtcdTarget): Address {
   if (isNamespace(target)) return { options: target.options, prefix: target.prefix.toString() }
   if (typeof target === 'string' || target instanceof URL) {
     const text = unwrapped(target)
-    if (storeOf(text) === 'etcd' && !/^\w+:\d/.test(text)) return readUrl(text)
+    if (storeOf(text) === 'etcd' && !/^\w+:\d/.test(text)) return namingComment(text, readUrl)
     return { options: { hosts: hostsOf(text, false, 'target') }, prefix: '' }
   }
   if (typeof target !== 'object' || target === null || !('hosts' in target))

@@ -1,7 +1,16 @@
 /**
  * Checks the URL of a PostgreSQL server. `pg` reads any text as some URL, and would then connect to a wrong host.
  */
-import { badTarget, decoded, hostOf, RAW_PASSWORD, storeOf, unwrapped, wrongKind } from '../backend/store-url.js'
+import {
+  badTarget,
+  decoded,
+  hostOf,
+  namingComment,
+  RAW_PASSWORD,
+  storeOf,
+  unwrapped,
+  wrongKind,
+} from '../backend/store-url.js'
 
 /** Not `schema`, because Prisma's URLs use that for the application's own tables. */
 export const SCHEMA_PARAMETER = 'millraceSchema'
@@ -16,11 +25,16 @@ const OTHER_FORMS: readonly (readonly [pattern: RegExp, form: string])[] = [
 
 /** Returns the URL for `pg`. */
 export function readUrl(given: unknown, field = 'target'): string {
+  return typeof given === 'string' ? namingComment(given, (text) => urlOf(text, field), field) : urlOf(given, field)
+}
+
+function urlOf(given: unknown, field: string): string {
   const text = typeof given === 'string' || given instanceof URL ? unwrapped(given) : ''
   const [, user = '', host, path = '', query = ''] = /^\w+:\/\/([^/?]*@)?([^/?]*)([^?]*)\??(.*)$/s.exec(text) ?? []
   if (storeOf(text) !== 'postgres' || host === undefined) throw wrongForm(given, text, field)
   if (/\p{Cc}/u.test(text)) throw badTarget('has a line break or another control character in it', field)
-  if (text.includes('#') || path.includes('@') || /^[^=]*@/.test(query)) throw badTarget(RAW_PASSWORD, field)
+  if (/#.*@/.test(text) || path.includes('@') || /^[^=]*@/.test(query)) throw badTarget(RAW_PASSWORD, field)
+  if (text.includes('#')) throw badTarget('has a # behind its host. Write it as %23', field)
   decoded(user, 'a user or a password', field)
   if (host.includes(',')) throw badTarget('has several hosts, but the package pg takes only one', field)
   // Without a host, a parameter or PGHOST names it. A host that begins with a slash is the folder of a socket.

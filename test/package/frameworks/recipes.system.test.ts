@@ -48,6 +48,25 @@ it.each([
   expect(await project.run(pathOf(program), ...args, 'both.cjs')).toBe('true\n')
 })
 
+it.each([
+  ['node', []],
+  ['deno', ['run', '--allow-read', '--allow-env', '--allow-sys']],
+])('on %s no run has the async context of the request that has first imported Millrace', async (program, args) => {
+  project.write(
+    'lazy.mjs',
+    `import { AsyncLocalStorage } from 'node:async_hooks'
+    const user = new AsyncLocalStorage()
+    const load = () => Promise.all([import('millrace/workflow'), import('millrace/memory')])
+    const [{ Workflow }, { memoryBackend }] = await user.run('ada', load)
+    const backend = memoryBackend()
+    const workflow = new Workflow('who', { backend })
+    workflow.work((run) => run.do('look', () => user.getStore() ?? 'nobody')).catch(() => {})
+    console.log((await workflow.outcome((await workflow.start(null)).id)).result)
+    await backend.close()`,
+  )
+  expect(await project.run(pathOf(program), ...args, 'lazy.mjs')).toBe('nobody\n')
+})
+
 it.each(excerpts)('the manual quotes $file as it is', ({ file, code }) => {
   const unindented = (text: string) => text.replaceAll(/^ +/gm, '')
   expect(unindented(read(file))).toContain(unindented(code))

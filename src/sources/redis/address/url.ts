@@ -12,6 +12,7 @@ import {
   RAW_PASSWORD,
   type StoreUrl,
   schemeOf,
+  namingComment,
   splitUrl,
   storeOf,
   tlsFilesOf,
@@ -53,6 +54,10 @@ const OPTIONS: Readonly<Record<string, (value: string, name: string) => unknown>
 const PARAMETERS = [...Object.keys(OPTIONS), 'hashTag', 'tls', 'ssl', 'ca', 'cert', 'key']
 
 export function readUrl(given: string | URL): RedisUrl {
+  return namingComment(String(given), urlOf)
+}
+
+function urlOf(given: string): RedisUrl {
   const text = withScheme(unwrapped(given))
   if (storeOf(text) !== 'redis') throw wrongKind(text, 'a URL that begins with redis:// or rediss://')
   const scheme = schemeOf(text)

@@ -150,8 +150,18 @@ function compare(one: ExportedMessage, other: ExportedMessage, now: number): Dif
   if (hasMoved && earlier.state === 'claimed' && isDue(earlier, now)) return undefined
   const [expected, actual] = [fieldsOf(hasMoved ? afterUpkeep(earlier, later, now) : earlier), fieldsOf(later)]
   if (Math.abs(earlier.arrivedAt - later.arrivedAt) <= TOLERANCE_MS) actual['arrivedAt'] = earlier.arrivedAt
+  if (mayBothBePromoted(one, other))
+    Object.assign(actual, { enqueuedAt: earlier.enqueuedAt, arrivedAt: earlier.arrivedAt })
   const field = Object.keys({ ...expected, ...actual }).find((name) => !isDeepStrictEqual(expected[name], actual[name]))
   return field === undefined ? undefined : { id: one.id, field }
+}
+
+/** A follow-up counts as enqueued when it takes the place of its message, which each side does by itself. */
+function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolean {
+  return (
+    one.enqueuedAt !== other.enqueuedAt &&
+    [one, other].every(({ state, deliveryCount }) => state === 'ready' && deliveryCount === 0)
+  )
 }
 
 /** Each side finds by itself that a lease or a time to live is over, and so at another instant. */

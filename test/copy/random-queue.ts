@@ -71,8 +71,8 @@ function settlementOf(random: Random, { id, token, attempt }: Claim) {
   }
 }
 
-/** The worker of the queue is killed at the end, and its leases are over. */
-export async function fillAtRandom(backend: Backend, name: string, random: Random): Promise<void> {
+/** The worker of the queue is killed at the end, and its leases are over. Fulfils with the ids of its claims. */
+export async function fillAtRandom(backend: Backend, name: string, random: Random): Promise<string[]> {
   const client = new DriverClient(backend, name)
   const { driver } = client
   const [ids, held]: [string[], Claim[]] = [[], []]
@@ -92,4 +92,5 @@ export async function fillAtRandom(backend: Backend, name: string, random: Rando
   const renewed = await driver.renew(held.map(({ id, token }) => ({ id, token, leaseMs: 1 })))
   const endsAt = Math.max(0, ...renewed.map(({ leaseExpiresAt = 0 }) => leaseExpiresAt))
   await until('the leases end', async () => (await driver.exportQueue()).now > endsAt)
+  return held.map(({ id }) => id)
 }

@@ -22,20 +22,24 @@ function comparable(value: unknown): unknown {
   return Object.fromEntries(fields.map(([name, field]) => [name, comparable(field)]))
 }
 
-/** Reads through the verbs for people, which the copy does not use. Each store ends the lost leases at this first look. */
-async function contentOf(backend: Backend, name: string) {
+/**
+ * Reads through the verbs for people, which the copy does not use. Each store ends the `lost` leases by itself, and promotes their
+ * follow-ups then. So those messages have neither the same position nor the same instant of their enqueue.
+ */
+async function contentOf(backend: Backend, name: string, lost: readonly string[]) {
   const { driver } = new DriverClient(backend, name)
   const page = { limit: 1_000 }
   const { ready, delayed, claimed, dead, paused } = await driver.stats()
   const settings = await driver.settings({})
   const lists = await Promise.all([driver.list('ready', page), driver.list('delayed', page), driver.deadLetters(page)])
-  const [inTurn, waiting, died] = lists.map(({ items }) => items)
+  const [inTurn, waiting, died] = lists.map(({ items }) => items.filter(({ id }) => !lost.includes(id)))
+  const returned = await Promise.all(lost.map(async (id) => ({ ...(await driver.inspect(id)), enqueuedAt: 0 })))
   // With ageing, messages of different priorities can have the same place.
   if (settings.ageing) inTurn.sort((a, b) => a.priority - b.priority)
   waiting.sort((a, b) => (a.id < b.id ? -1 : 1))
   const messages = await Promise.all([...inTurn, ...waiting, ...died].map(({ id }) => driver.inspect(id)))
   const counts = { ready, delayed, claimed, dead, paused, bytes: await driver.usedBytes() }
-  return comparable({ settings, counts, messages })
+  return comparable({ settings, counts, messages, returned })
 }
 
 it.each(WORKFLOW_KINDS)(
@@ -44,12 +48,12 @@ it.each(WORKFLOW_KINDS)(
   async (from) => {
     const source = empty(from)
     const filled = source.backend()
-    const names: string[] = []
+    const lostClaims = new Map<string, string[]>()
     for (let count = 0; count < QUEUES; count += 1) {
       const seed = 1 + count * WORKFLOW_KINDS.length + WORKFLOW_KINDS.indexOf(from)
       const random = new Random(seed)
-      names.push(`${seed} ${nameOf(random)}`)
-      await fillAtRandom(filled, names[count], random)
+      const name = `${seed} ${nameOf(random)}`
+      lostClaims.set(name, await fillAtRandom(filled, name, random))
     }
     await filled.close()
 
@@ -59,10 +63,12 @@ it.each(WORKFLOW_KINDS)(
       expect.soft(code, `to ${to}: ${err.split('\n').at(-2)}`).toBe(0)
     }
     const [original, ...copies] = [source, ...targets.map(({ store }) => store)].map((store) => store.backend())
-    for (const name of names) {
-      const expected = await contentOf(original, name)
+    for (const [name, lost] of lostClaims) {
+      const expected = await contentOf(original, name, lost)
       for (const [index, copy] of copies.entries())
-        expect.soft(await contentOf(copy, name), `${JSON.stringify(name)} on ${targets[index].to}`).toEqual(expected)
+        expect
+          .soft(await contentOf(copy, name, lost), `${JSON.stringify(name)} on ${targets[index].to}`)
+          .toEqual(expected)
     }
   },
 )

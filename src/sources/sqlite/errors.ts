@@ -3,7 +3,7 @@
  */
 import { dirname } from 'node:path'
 import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors.js'
-import { diskOf, ReserveError } from './file/disk-reserve.js'
+import { diskOf, ReserveError } from './file/disk.js'
 
 const NO_ROOM = 'has no room left on its disk'
 /** Even a read needs so much for the index of the log. */

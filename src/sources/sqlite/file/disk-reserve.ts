@@ -4,14 +4,13 @@
  * Even a delete first writes to the log, and the log begins anew only after SQLite has copied it into the file. On a disk that is full
  * to its last byte neither works, so no request could ever free a page. Therefore the file stops growing before that.
  */
-import { statfsSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { performance } from 'node:perf_hooks'
 import type { StepKind } from '../../backend/store-driver.js'
 import type { Statements } from '../database.js'
+import { diskOf, ReserveError } from './disk.js'
 import { CHECKPOINT_BYTES } from './log-limit.js'
 
-/** SQLite leaves so much of its disk free, or an eighth of a smaller disk. @limit A queue */
-const RESERVE_BYTES = 8 * 1024 * 1024
 /** With more free space, no transaction can reach the reserve before the next measurement. */
 const AMPLE_BYTES = 256 * 1024 * 1024
 const MEASURE_MS = 100
@@ -19,31 +18,11 @@ const MEASURE_MS = 100
 const LOG_SHARE = 1 / 8
 const PAGES = 'PRAGMA page_count'
 
-interface Disk {
-  readonly maxBytes: number
-  readonly freeBytes: number
-  readonly reserveBytes: number
-}
-
-/** `undefined` if the file system does not tell. */
-export function diskOf(path: string): Disk | undefined {
-  try {
-    const { bsize, blocks, bavail, bfree } = statfsSync(path)
-    const [maxBytes, freeBytes] = [blocks * bsize, (process.geteuid?.() === 0 ? bfree : bavail) * bsize]
-    return blocks > 0 ? { maxBytes, freeBytes, reserveBytes: Math.min(RESERVE_BYTES, maxBytes / 8) } : undefined
-  } catch {
-    return undefined
-  }
-}
-
 /** The share of the reserve that a step must leave. Workers go on for longer than producers, and an operator may use it all. */
 export function shareToLeave(kind: StepKind | undefined): number {
   if (kind?.verb === 'change') return 1
   return kind?.verb === 'claim' || kind?.verb === 'settle' || kind?.verb === 'renew' ? 0.5 : 0
 }
-
-/** No `MillraceError`, so that the steps of the transaction run again one by one. */
-export class ReserveError extends Error {}
 
 export class DiskReserve {
   #ampleUntil = 0

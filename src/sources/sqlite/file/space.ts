@@ -3,7 +3,7 @@
  */
 import type { StoreSpace } from '../../../contract/space.js'
 import { prepare, type SqliteDatabase } from '../database.js'
-import { diskOf } from './disk-reserve.js'
+import { diskOf } from './disk.js'
 
 /** `path` is absent for a database in memory. The pages of deleted rows count as free, although the file keeps its size. */
 export function spaceOf(database: SqliteDatabase, path: string | undefined): StoreSpace {

@@ -10,6 +10,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
 import { gate, until } from '../support/wait.js'
+import { sendOdd } from './rigs/odd-messages.js'
 import { numbers, type Rig, type RigQueue } from './rigs/rig.js'
 
 export const SHORT_LEASE_MS = 3_000
@@ -40,9 +41,17 @@ export async function keepsPromises(
       describe,
       it: it.concurrent,
       leaseMs: SHORT_LEASE_MS,
-      async open(leaseMs) {
-        const queue = await rig.open(server.port, `${kind}-${randomUUID()}`, leaseMs)
-        return { ...queue, send: (body) => queue.send([body]) }
+      server: { port: server.port },
+      oddMessages: true,
+      blockMs: 3_000,
+      async open(leaseMs, port = server.port) {
+        const name = `${kind}-${randomUUID()}`
+        const queue = await rig.open(port, name, leaseMs)
+        return {
+          ...queue,
+          send: (body) => queue.send([body]),
+          sendOdd: (message) => sendOdd(queue, port, name, message),
+        }
       },
     })
   }

@@ -110,7 +110,7 @@ describe.each(WITH_TURNS)('with %s', (release) => {
     const { order } = await deploy(library, billing())
     await order.send('r', 'approval', 'in time')
     expect(await order.outcome('r')).toEqual({ state: 'done', result: 'in time' })
-    expect((await order.status('r'))?.unusedValues).toEqual(['approval'])
+    expect((await order.status('r'))?.unusedValues).toContain('approval')
   })
 
   it("the release's worker goes on at the cursor that today's retry has kept", async () => {

@@ -64,11 +64,15 @@ function contender(name: string, work: Work, { count, handle, groups, idleMs }: 
           },
         { step: 'initialize' },
       )
-      const sending = sleep(idleMs ?? 0).then(() => queue.send(numbers(count)))
+      let whileIdle = 0
+      const sending = sleep(idleMs ?? 0).then(() => {
+        whileIdle = receives
+        return queue.send(numbers(count))
+      })
       if (idleMs === undefined) await sending
       await Promise.all([sending, work(queue, count, handle)])
       await queue.close()
-      return { amounts: { receives } }
+      return { amounts: { receives, ...(idleMs !== undefined && { 'receives while idle': whileIdle }) } }
     },
   }
 }

@@ -116,3 +116,24 @@ it.each(WORKFLOW_KINDS)('on %s, a worker of 55cebfad meets runs that take turns'
   await expect.poll(() => new World(backend).ticketsOf(accounts)).toEqual({ queued: 0, placed: 0 })
   await stop()
 })
+
+it.each(WORKFLOW_KINDS)(
+  'on %s, lifted limits let the queued runs begin before a rollback to 55cebfad',
+  async (kind) => {
+    const store = empty(kind)
+    const { accounts, work } = openBank(library, store.backend(), 'new', { ...ONE_FOR_EACH_KEY, leaseMs: 600_000 })
+    const ids = ['a', 'b', 'c']
+    const stop = work([accounts])
+    for (const id of ids) await accounts.start({ name: 'wait' }, { id, key: 'k' })
+    await until('two runs are queued', async () => (await all(accounts.list({ queued: true }))).length === 2)
+    await accounts.configure({ perKey: null, rate: null, limits: { maxRunning: null } })
+    await until('no run is queued', async () => (await all(accounts.list({ queued: true }))).length === 0)
+    await stop()
+
+    const old = new Process('55cebfad', store)
+    await old.ask('workInBank', {})
+    expect((await old.ask('listAccounts')).sort()).toEqual(ids)
+    for (const id of ids) await old.ask('callAccounts', 'send', id, 'go', 'yes')
+    for (const id of ids) expect((await accounts.outcome(id)).result.slice(1)).toEqual(['yes', 'old:b'])
+  },
+)

@@ -196,6 +196,12 @@ const tasks = {
 
   callAccounts: (method, ...args) => accounts[method](...args),
 
+  async listAccounts() {
+    const ids = []
+    for await (const { id } of accounts.list()) ids.push(id)
+    return ids
+  },
+
   /** The ids of the messages whose turns have failed. */
   refused: async () => [...refused],
 

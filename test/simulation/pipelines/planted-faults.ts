@@ -25,13 +25,13 @@ export const PIPELINE_FAULTS = {
   'stage-out-of-order': {
     family,
     file: 'src/engine/stages/stage.ts',
-    changes: { 'working.then(() => turn)': 'working' },
+    changes: { 'if (!this.#plan.ordered) return working': 'return working' },
     rule: 'an ordered stage keeps the order',
   },
   'silent-cut': {
     family,
     file: 'src/engine/consumer/tail.ts',
-    changes: { "if (!isDone) this.onCut('grace')": '' },
+    changes: { "this.#origin?.reporter.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
   },
   'silent-second-handler': {

@@ -1,5 +1,6 @@
 import {
   batch,
+  broadcast,
   collect,
   type Delivery,
   drain,
@@ -257,6 +258,11 @@ describe('what follows a handler', () => {
       false,
     ],
     ['mergeMapSettled first', (source) => pipe(source, mergeMapSettled(enrich, 2), mergeMap(second, 2)), false],
+    [
+      'mergeMapSettled in only one branch',
+      (source) => pipe(source, broadcast([mergeMapSettled(enrich, 2), mergeMap(enrich, 2)]), mergeMap(second, 2)),
+      true,
+    ],
     ['RxJS alone', (source) => pipe(source, mergeMap(enrich, 2), rx.map(String), rx.toArray()), false],
     ['RxJS before the handler', (source) => pipe(source, rx.tap(String), mergeMap(enrich, 2)), false],
   ])('the warning with %s', (_, flowOf, warns) =>

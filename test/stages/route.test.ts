@@ -114,6 +114,15 @@ describe('route and broadcast', () => {
       expect([results, seen.acks.length]).toEqual([8, 8])
     }))
 
+  it('a slow loop gets the results of all branches after the signal of its sink', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 8)
+      const flow = pipe(queue.source(), broadcast([mergeMap(() => wait(1), 8)]))
+      let results = 0
+      await forEach(flow, () => wait(10).then(() => results++), { signal: stopAt(15) })
+      expect([results, seen.acks.length]).toEqual([8, 8])
+    }))
+
   it('a policy in a branch holds for that branch alone', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 2)

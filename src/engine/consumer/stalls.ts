@@ -25,15 +25,13 @@ export class StallWatch {
     reporter.emit({ type: 'stalled', oldestUnsettledId: oldest.claim.id })
   }
 
-  /** User code has passed a message on without settling it. If it settles nothing soon, of any source, the stall is reported early. */
-  expectSettlement(all: Iterable<{ readonly stalls: StallWatch }>): void {
-    const { queue, workload, reporter } = this.context
-    const { acked, requeued, deadLettered } = reporter.summary
-    if (this.#firstSettlement || !workload.isOpen || acked + requeued + deadLettered > 0) return
+  /** User code has passed a message on without settling it. If its flow settles nothing soon, the stall is reported early. */
+  expectSettlement(hasSettled: () => boolean): void {
+    const { queue, workload } = this.context
+    if (this.#firstSettlement || !workload.isOpen) return
     const seenAt = queue.clock.now()
     this.#firstSettlement = queue.clock.after(FIRST_SETTLEMENT_MS, () => {
-      if ([...all].every(({ stalls }) => stalls.#quietSince <= seenAt))
-        this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
+      if (this.#quietSince <= seenAt && !hasSettled()) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
     })
   }
 

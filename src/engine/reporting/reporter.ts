@@ -25,6 +25,7 @@ export class Reporter {
   readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
   #progressedAt: number
   #hasWarnedOfReturn = false
+  #hasDoneParts = false
 
   constructor(
     readonly warnings: Warnings,
@@ -36,6 +37,12 @@ export class Reporter {
 
   get summary(): Summary {
     return this.#counts
+  }
+
+  /** User code has settled a message or a part. */
+  get hasSettled(): boolean {
+    const { acked, requeued, deadLettered } = this.#counts
+    return this.#hasDoneParts || acked + requeued + deadLettered > 0
   }
 
   /** When the last message was settled, or its handler has reported progress. */
@@ -79,6 +86,7 @@ export class Reporter {
   }
 
   onPartDone(): void {
+    this.#hasDoneParts = true
     this.#progressedAt = this.warnings.clock.now()
   }
 

@@ -25,7 +25,8 @@ export class Upstream implements ClaimThrottle {
 
   /** `lanes` take the messages side by side, and need no order. */
   constructor(scope: Scope, stage: string, lanes: number, onExhausted: () => void) {
-    const { throttles, paused } = scope.route
+    const { throttles, paused, onStage } = scope.route
+    onStage?.()
     const passing = throttles.filter(({ passesStages }) => passesStages)
     this.throttlesBehind = throttles.filter(({ passesStages }) => !passesStages)
     this.scope = scope.with({ throttles: [this, ...passing], stage, lanes, outlet: undefined })

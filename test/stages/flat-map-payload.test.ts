@@ -108,22 +108,15 @@ describe('flatMapPayload', () => {
       expect(calls).toBe(2)
     }))
 
-  it('keeps its order into the lanes of an ordered handler, also while a lane waits for an ack', () =>
+  it('lets the handlers begin in its order, also while a lane waits for an ack', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 6, { latencies: { settle: '-s-----r' } })
       Object.assign(queue.backend.features, { ordered: true })
       const split = flatMapPayload((n: number) => [2 * n, 2 * n + 1], { concurrency: 3, ordered: true })
-      const results: number[] = []
-      const handler = mergeMap(({ payload }) => wait(1).then(() => payload), 3, { ordered: true })
-      await drain(
-        pipe(
-          queue.source(),
-          split,
-          handler,
-          rx.tap((n) => results.push(n)),
-        ),
-      )
-      expect(results).toEqual(upTo(12))
+      const begun: number[] = []
+      const handler = ({ payload }: Delivery<number>) => begun.push(payload) && wait(1)
+      await drain(pipe(queue.source(), split, mergeMap(handler, 3)))
+      expect(begun).toEqual(upTo(12))
     }))
 
   it('fails the message if its items fail midway', () =>

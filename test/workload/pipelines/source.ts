@@ -35,7 +35,8 @@ function merged({ inputs, merge }: Pipeline): string {
 }
 
 function piped(flow: string, steps: Steps): string {
-  return steps.length === 0 ? flow : `pipe(${listed([flow, ...steps.flatMap(operatorsOf)])})`
+  // Only `pipe` makes an Observable of RxJS iterable.
+  return steps.length === 0 && !flow.startsWith('rx.') ? flow : `pipe(${listed([flow, ...steps.flatMap(operatorsOf)])})`
 }
 
 function operatorsOf(step: Step): string[] {

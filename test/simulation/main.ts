@@ -42,9 +42,8 @@ if (seed === undefined) {
   const broken = Object.entries(total.broken)
   const flags = [plant && `--plant ${plant}`, family && `--${family}`, '--seed'].filter(Boolean).join(' ')
   const examples = (all: number[]) => `${all.length} of the seeds, such as ${flags} ${all.slice(0, 5).join(', ')}`
-  for (const [fault, all] of Object.entries(total.known)) console.log(`KNOWN ${fault}: ${examples(all)}`)
   for (const [rule, all] of broken) console.log(`BROKEN ${rule}: by ${examples(all)}`)
-  end(broken.length, Object.keys(total.known).length > 0 ? 'no other rule was broken' : undefined)
+  end(broken.length)
 } else {
   if (shrink) console.error('If the seed breaks a rule, shrinking can take minutes. --no-shrink skips it.')
   const { lines, violations } = await replay({ seed, shrinks: shrink, rule, family }, planted)
@@ -53,7 +52,7 @@ if (seed === undefined) {
   end(violations.length)
 }
 
-function end(brokenRules: number, verdict = 'no rule was broken'): void {
+function end(brokenRules: number): void {
   if (brokenRules > 0) process.exitCode = 1
-  else console.log(verdict)
+  else console.log('no rule was broken')
 }

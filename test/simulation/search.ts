@@ -2,7 +2,6 @@
 import './world.js'
 import fc from 'fast-check'
 import type { Violation } from '../workload/checker/check.js'
-import { knownFaultOf } from './pipelines/known-faults.js'
 import { PipelinePlay } from './pipelines/play.js'
 import { PIPELINE_SCENARIOS, type PipelineScenario } from './pipelines/scenario.js'
 import { Play, type Played } from './play.js'
@@ -34,8 +33,6 @@ export interface Searched {
   simulatedMs: number
   /** The seeds that break each rule. */
   readonly broken: Record<string, number[]>
-  /** The seeds that meet each known fault. */
-  readonly known: Record<string, number[]>
 }
 
 export interface Replayed {
@@ -58,24 +55,18 @@ function play(scenario: AnyScenario): Promise<Played> {
 }
 
 async function search({ from, seeds, untilBroken }: Extract<Order, { task: 'search' }>): Promise<Searched> {
-  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {}, known: {} }
+  const total: Searched = { seeds: 0, counts: {}, simulatedMs: 0, broken: {} }
   for (let seed = from; seed < from + seeds; seed++) {
     const scenario = scenarioOf(seed)
     const { violations, counts } = await play(scenario)
     total.seeds += 1
     for (const [name, count] of Object.entries(counts)) total.counts[name] = (total.counts[name] ?? 0) + count
     total.simulatedMs += world.elapsedMs
-    for (const { rule } of violations) addSeed(total, seed, scenario, rule)
+    for (const rule of new Set(violations.map(({ rule }) => rule)))
+      total.broken[rule] = [...(total.broken[rule] ?? []), seed]
     if (untilBroken && untilBroken in total.broken) break
   }
   return total
-}
-
-function addSeed(total: Searched, seed: number, scenario: AnyScenario, rule: string): void {
-  const known = 'pipeline' in scenario ? knownFaultOf(scenario.pipeline, rule) : undefined
-  const [lists, name] = known ? [total.known, known] : [total.broken, rule]
-  lists[name] ??= []
-  if (lists[name].at(-1) !== seed) lists[name].push(seed)
 }
 
 /** Returns the smallest scenario that fast-check finds to break the wanted rule, or else the first rule that the seed breaks. */

@@ -22,7 +22,7 @@ it('the first 60 generated programs with limits break no rule', async () => {
   expect(Math.min(counts.effects, counts.faults)).toBeGreaterThan(60)
 })
 
-it('the first 300 generated pipelines meet no fault but the known ones', async () => {
+it('the first 300 generated pipelines break no rule', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(300), family: 'pipelines' })
   // `npm run simulate -- --pipelines --seed N` shows the pipeline of a seed.
   expect(broken).toEqual({})

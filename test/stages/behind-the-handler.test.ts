@@ -257,6 +257,25 @@ describe('what follows a handler', () => {
       (source) => rx.merge(source.pipe(rx.mergeMap(handle(enrich))), rx.timer(1).pipe(rx.mergeMap(handle(second)))),
       false,
     ],
+    [
+      'an array of promises',
+      (source) =>
+        pipe(
+          source,
+          batch({ size: 2, withinMs: 1 }),
+          mergeMap((all) => all.map(enrich), 1),
+        ),
+      true,
+    ],
+    [
+      'a promise of an Observable',
+      (source) =>
+        pipe(
+          source,
+          mergeMap(async () => rx.timer(1), 1),
+        ),
+      true,
+    ],
     ['mergeMapSettled first', (source) => pipe(source, mergeMapSettled(enrich, 2), mergeMap(second, 2)), false],
     [
       'mergeMapSettled in only one branch',

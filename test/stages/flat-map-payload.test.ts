@@ -215,7 +215,7 @@ describe('flatMapPayload', () => {
         await wait(5)
         if (attempt === 1) throw new Error('the file is cut')
       })
-      await toQueue(pipe(queue.source({ until: 'idle' }), split), to, ({ payload }) => payload, quiet)
+      await toQueue(pipe(queue.source({ until: 'idle' }), split), to, quiet)
       const stored = await collect(
         pipe(
           to.source({ until: 'empty' }),

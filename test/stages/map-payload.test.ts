@@ -134,7 +134,7 @@ describe('mapPayload with lanes', () => {
   it('passes on a result that can be iterated as it is', () =>
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
-      const stream = rx.of(1, 2)
+      const stream = [1, 2].values()
       const flow = pipe(
         queue.source({ until: 'empty' }),
         mapPayload(() => stream, { concurrency: 1 }),
@@ -173,6 +173,29 @@ describe('mapPayload with lanes', () => {
       expect([claimed, acked, deliveries()]).toEqual([0, save.done.length, before])
       lanes.next(2)
       expect(await working).toMatchObject({ acked: 50, requeued: 0 })
+    }))
+
+  it('ends with its source while its messages wait in the prefetch of paused lanes', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 20)
+      const [source, lanes] = [queue.source(), new rx.BehaviorSubject(1)]
+      const stage = mapPayload((n: number) => n, { concurrency: 2 })
+      const working = run(pipe(source, stage, mergeMap(worker(10), lanes, { prefetch: 4 })))
+      await wait(25)
+      lanes.next(0)
+      await source.stop()
+      expect(await working).toMatchObject({ acked: 3 })
+    }))
+
+  it('takes the last value of an Observable, and unsubscribes at a stop', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 3)
+      const save = worker<string>(1)
+      const lookUps = [rx.of('first', 'last'), rx.EMPTY, rx.NEVER]
+      const stage = mapPayload((n: number) => lookUps[n], { concurrency: 3 })
+      const summary = await run(pipe(queue.source(), stage, mergeMap(save, 1)), { signal: stopAt(5), ...quiet })
+      expect([save.done, helpers.scheduler.now()]).toEqual([['last'], 5])
+      expect(summary).toMatchObject({ acked: 1, requeued: 1, released: 1 })
     }))
 
   it('claims nothing while a circuit behind it is open, and then one message', () =>

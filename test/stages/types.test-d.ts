@@ -34,6 +34,11 @@ it('infers the payloads through all stages and branches', () => {
   expectTypeOf(flow).toEqualTypeOf<Flow<number | string | boolean>>()
 })
 
+it('takes the value of an Observable in a stage with lanes', () => {
+  const stage = mapPayload((events: Event[]) => of(events.length), { concurrency: 1 })
+  expectTypeOf(pipe(files, stage)).toEqualTypeOf<Flow<Delivery<number>>>()
+})
+
 it('takes the items of an async generator', () => {
   const split = flatMapPayload(async function* (events: Event[]) {
     yield* events

@@ -68,6 +68,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** Makes the error for pending `next()` calls. */
   #error: StopOptions['error']
   #isDown = false
+  #isClosed = false
   #graceEndsAt: number | undefined
 
   constructor(
@@ -100,6 +101,10 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
 
   get isOpen(): boolean {
     return this.#context.workload.isOpen
+  }
+
+  get isStopping(): boolean {
+    return !this.isOpen && !this.#isClosed
   }
 
   get summary(): Summary {
@@ -188,6 +193,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   }
 
   #close(cancelled: CancelledError): void {
+    this.#isClosed = true
     this.forgetSignal()
     this.#renewals.stop()
     this.stalls.stop()

@@ -20,6 +20,11 @@ export class LoopCredit {
     return own
   }
 
+  /** The loop was left. It fails its deliveries before it stops its consumers, and a stage must claim nothing meanwhile. */
+  close(): void {
+    for (const credit of [this.#shared, ...this.#own]) credit.isClosed = true
+  }
+
   /** The loop asks for a value, and has left so many deliveries unsettled. */
   onNext(unsettled: number): void {
     // A loop that settles each batch gets it whole, however large it is.
@@ -29,6 +34,7 @@ export class LoopCredit {
 }
 
 class Credit implements ClaimThrottle {
+  isClosed = false
   readonly #claims = new Set<HeldClaim>()
   /** How many messages the unanswered claims may still grant. */
   #requested = 0
@@ -38,6 +44,7 @@ class Credit implements ClaimThrottle {
   constructor(readonly limit: number) {}
 
   admit(claimant: Claimant, wanted: number): number {
+    if (this.isClosed) return 0
     const room = this.#isWaived ? wanted : Math.max(0, this.limit - this.#requested - this.#claims.size)
     if (room === 0 && wanted > 0) this.#waiting.add(claimant)
     else this.#waiting.delete(claimant)

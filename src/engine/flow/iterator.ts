@@ -51,7 +51,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** A Web Stream passes the reason of its cancel. */
   async return(reason?: unknown): Promise<Result<T>> {
     if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
-    this.#isLeft = true
+    this.#leave()
     // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
     await Promise.all([...this.#given].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
@@ -79,13 +79,18 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     const unsettled = [...this.#given].filter(({ settled }) => !settled)
     const oldest = errorOf && unsettled.shift()
     const failing = oldest?.fail(errorOf?.(oldest.id))
-    this.#isLeft = true
+    this.#leave()
     if (failing) await failing.catch(() => {})
     // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
     const returning = this.#reader?.return()
     for (const { held } of unsettled.toReversed()) held.release()
     await returning
     await this.scope.closed()
+  }
+
+  #leave(): void {
+    this.#isLeft = true
+    this.scope.route.loop?.close()
   }
 
   /** A loop that ends by itself calls no `return()`. But behind `take`, say, the consumer waits for that. */

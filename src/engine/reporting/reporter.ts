@@ -45,7 +45,7 @@ export class Reporter {
     return this.#hasDoneParts || acked + requeued + deadLettered > 0
   }
 
-  /** When the last message was settled, or its handler has reported progress. */
+  /** When the last message was settled or has left a stage, or its handler has reported progress. */
   get progressedAt(): number {
     return this.#progressedAt
   }
@@ -87,6 +87,11 @@ export class Reporter {
 
   onPartDone(): void {
     this.#hasDoneParts = true
+    this.onMoved()
+  }
+
+  /** A message has moved on in its pipeline. */
+  onMoved(): void {
     this.#progressedAt = this.warnings.clock.now()
   }
 

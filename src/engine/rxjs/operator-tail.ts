@@ -54,6 +54,11 @@ export class OperatorTail extends Tail {
     this.end()
   }
 
+  /** Flows that are merged in may stop too, by the same signal. An error would drop the results of their last handlers. */
+  get othersStopping(): Promise<unknown>[] {
+    return this.#otherScopes.flatMap(({ stopping }) => stopping)
+  }
+
   /**
    * The signal of a source has stopped the flow, which must end with `error`. That error would make the operators drop the results
    * that they hold. So they complete first, and only the last subscriber gets the error. Returns false if the caller must send it.
@@ -76,11 +81,15 @@ export class OperatorTail extends Tail {
     root.add(() => grace.stop())
     root.complete = () => root.error(error)
     // The error would have stopped the other flows that are merged in.
-    const scopes = [...(feedsOf.get(root) ?? [])].filter((feed) => feed !== this).map((feed) => feed.#scope)
+    const scopes = this.#otherScopes
     for (const scope of scopes) scope.stop({})
     const closing = Promise.all(scopes.map((scope) => scope.closed()))
     letComplete(root, closing.then(clock.yieldToEventLoop))
     this.#chain[0]?.complete()
     return true
+  }
+
+  get #otherScopes(): Scope[] {
+    return [...(feedsOf.get(this.#root) ?? [])].filter((feed) => feed !== this).map((feed) => feed.#scope)
   }
 }

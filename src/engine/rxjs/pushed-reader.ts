@@ -72,6 +72,7 @@ export class PushedReader<T> implements Reader<T>, Outlet {
   }
 
   #buffer(value: T): void {
+    for (const { held } of deliveriesOf(value)) held.onPassedBack()
     const isRequested = this.demand > 0
     this.#unread += 1
     this.#values.push(value)

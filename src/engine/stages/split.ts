@@ -17,17 +17,19 @@ type Split<T> = (payload: T, delivery: Delivery<T>) => Items<unknown> | PromiseL
 const MAX_BUSY_MS = 5
 
 /** Fulfils when the last part has left the stage, or no more parts are wanted. */
-export function split<T>(lane: Lane<T>, itemsOf: Split<T>): Promise<void> {
+export async function split<T>(lane: Lane<T>, itemsOf: Split<T>): Promise<void> {
   const parts = new Parts(lane.delivery)
   const splitter = new Splitter(lane, parts)
   const { payload } = lane.delivery
   parts.splitting.tryDeliver()
-  return runStageWork({
+  await runStageWork({
     name: 'flatMapPayload',
     delivery: lane.delivery.withClaim(parts.splitting, payload).with(payload, { policies: lane.policies }),
     work: async (delivery) => splitter.passOn(checked(await itemsOf(payload, delivery)), delivery),
     onResult: () => parts.splitting.settle(ACK),
   })
+  // If all parts are done already, this lane holds the message until the store has the ack.
+  await parts.splitting.whenOver()
 }
 
 class Splitter {
@@ -84,6 +86,9 @@ class Splitter {
 function checked(items: unknown): Items<unknown> {
   const isObject = typeof items === 'object' && items !== null
   if (isObject && (Symbol.asyncIterator in items || Symbol.iterator in items)) return items as Items<unknown>
-  const found = isObject && 'subscribe' in items ? 'an Observable, which cannot wait for room' : describeValue(items)
+  const found =
+    isObject && 'subscribe' in items
+      ? 'an Observable, which cannot wait for room. Return lastValueFrom(items.pipe(toArray()))'
+      : describeValue(items)
   throw new PipelineError(`the function of flatMapPayload() must return an iterable, but has returned ${found}`)
 }

@@ -1,8 +1,8 @@
 /**
  * Reads the values from what a handler returns: a stream, a promise or a plain value.
  */
-import { isGeneratorObject } from 'node:util/types'
-import { from, isObservable, type Observable } from 'rxjs'
+import { isGeneratorObject, isPromise } from 'node:util/types'
+import { from, isObservable, Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
 
 export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
@@ -17,6 +17,11 @@ export function streamOf<R>(result: HandlerResult<R>): Stream<R> | undefined {
   if (Symbol.iterator in result && 'next' in result && typeof result.next === 'function') return result as Stream<R>
   const isObservableOfAnother = ((Symbol as { observable?: symbol }).observable ?? '@@observable') in result
   return isObservableOfAnother ? (from(result as never) as Observable<R>) : undefined
+}
+
+/** Whether the plain value of a handler is work that has not ended: an array of promises, or an Observable inside a promise. */
+export function holdsWork(value: unknown): boolean {
+  return Array.isArray(value) ? isPromise(value[0]) : value instanceof Observable
 }
 
 export interface StreamTaker<R> {

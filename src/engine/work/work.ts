@@ -16,7 +16,7 @@ import { fail, requeueRefused } from '../claims/failure.js'
 import type { GiveUp } from '../claims/handlers.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import { type Deliveries, Recovery, type Run, type Settle } from './recovery.js'
-import { type Stream, streamOf, takeValues } from './results.js'
+import { holdsWork, type Stream, streamOf, takeValues } from './results.js'
 import { refuseToResume, resume } from './resumable.js'
 import { TimeLimit } from './time-limit.js'
 import { hasWorkHooks, passWork } from './work-hooks.js'
@@ -227,6 +227,8 @@ export class Work<V, R> {
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
     // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
     if (this.#isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
+    if (holdsWork(value) && deliveries[0]?.settled === false)
+      deliveries[0].held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
     // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
     const acking = this.#ack(deliveries, value)
     this.observer.onValue(value)

@@ -75,7 +75,11 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
   *'a merge keeps its weights'({ claims, scenario: { isBacklog, pipeline, messages } }) {
     if (!isBacklog) return
     const ids = [...new Set(claims.filter(({ settled }) => settled?.as === 'ack').map(({ granted }) => granted.id))]
-    const whileAllFull = ids.slice(0, ids.findIndex((id) => id.slice(1) === `${messages - 1}`) + 1 || undefined)
+    // At the start, the queue that is ready first fills all lanes.
+    const whileAllFull = ids.slice(
+      capacityOf(pipeline),
+      ids.findIndex((id) => id.slice(1) === `${messages - 1}`) + 1 || undefined,
+    )
     const weights = pipeline.inputs.map(({ options }) => options?.weight ?? 1)
     for (const [index, { queue }] of pipeline.inputs.entries()) {
       const share = whileAllFull.filter((id) => id.startsWith(queue)).length / whileAllFull.length

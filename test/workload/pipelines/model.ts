@@ -92,10 +92,27 @@ export function capacityOf(pipeline: Pipeline): number {
   const sources = inputs.length
   const ofBody = way === 'subscriber' ? sources : way === 'loop' || way === 'forEach' ? 1 : STREAM_BUFFERS
   const ofMerge = merge === 'rx.merge' && sources > 1 ? sources : 0
-  return allStepsOf(pipeline).reduce(
+  const sum = allStepsOf(pipeline).reduce(
     (sum, step) => sum + roomIn(step, sources),
     ofMerge + (handlersIn(steps).length > 0 ? 0 : ofBody),
   )
+  const ofInputs = inputs.reduce((more, input) => more + rejoined(input.steps, sum), 0)
+  return sum + ofInputs + rejoined(steps, ofBody)
+}
+
+/** Each branch without a handler requests as many messages as the next step with lanes. `atEnd` is the demand behind the steps. */
+function rejoined(steps: Steps, atEnd: number): number {
+  let [demand, more] = [atEnd, 0]
+  for (const step of steps.toReversed()) {
+    if (isFork(step)) {
+      const isOpen = handlersIn([step]).length === 0
+      more += step.branches.reduce((sum, branch) => sum + rejoined(branch, demand), 0)
+      more += isOpen ? step.branches.length * demand : 0
+      const own = allStepsOf({ inputs: [], steps: [step] } as never).reduce((sum, each) => sum + roomIn(each, 1), 0)
+      demand = own + (isOpen ? step.branches.length * demand : 0)
+    } else if (step.kind !== 'rxjs') demand = roomIn(step, 1) || demand
+  }
+  return more
 }
 
 /** An operator of RxJS cannot ask for a message, so each source may offer it one more. */

@@ -78,7 +78,8 @@ export const STOPS = {
   loop: ['break', 'source signal', 'source.stop'],
   subscriber: ['unsubscribe', 'source signal', 'source.stop'],
   'Readable.from': ['stream signal', 'writer fails', 'source signal', 'source.stop'],
-  'stream.pipeline': ['stream signal', 'writer fails', 'source signal', 'source.stop'],
+  // Node tells a bare flow nothing of an abort or a failed writer. The flow warns of that, and names `Readable.from`.
+  'stream.pipeline': ['source signal', 'source.stop'],
 } as const
 
 export type Way = keyof typeof STOPS

@@ -1,5 +1,6 @@
 /**
- * Reports a stall: user code holds a message, and nothing was settled for a while. A busy handler or loop is no stall.
+ * Reports a stall: user code holds a message, and nothing was settled for a while. A busy handler or loop is no stall, and
+ * neither is the grace of a stop.
  */
 
 import type { Timer } from '../../contract/clock.js'
@@ -18,7 +19,7 @@ export class StallWatch {
 
   check(now: number, silentMs = this.context.options.leaseMs): void {
     const { workload, reporter } = this.context
-    if (workload.hasHandlers || now - this.#quietSince < silentMs) return
+    if (!workload.isOpen || workload.hasHandlers || now - this.#quietSince < silentMs) return
     const oldest = workload.claims.find(({ isLeftAlone }) => isLeftAlone)
     if (!oldest) return
     this.#reportedAt = now

@@ -69,8 +69,9 @@ export class Receiver {
   async leave(consumer: AbortSignal): Promise<void> {
     if (!this.#consumers.delete(consumer)) return
     const overtaken = this.#overtaken.get(consumer)
-    const releasing = this.#consumers.size === 0 && this.shelf.releaseAll()
-    await waitAtMost(this.clock, 3 * WAIT_MS, Promise.all([overtaken, releasing]))
+    // An open receive would get the released messages again, which costs each of them a delivery.
+    if (overtaken !== undefined) await waitAtMost(this.clock, 1.5 * WAIT_MS, overtaken)
+    if (this.#consumers.size === 0) await waitAtMost(this.clock, 2 * WAIT_MS, this.shelf.releaseAll())
     if (this.#ofAdapter.delete(consumer) && this.#ofAdapter.size === 0) await this.broker.close?.()
   }
 

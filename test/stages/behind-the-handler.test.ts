@@ -127,6 +127,20 @@ describe('what follows a handler', () => {
       expect(helpers.scheduler.now()).toBeLessThan(200)
     }))
 
+  it('a stop without a grace emits the end of each message that was acked', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 3, { latencies: { settle: '-s-r' } })
+      const settled = mergeMapSettled(() => wait(1), 1, { ordered: true })
+      const ends = await collect(
+        pipe(
+          queue.source({ signal: stopAt(2), graceMs: 0 }),
+          flatMapPayload((n) => [n]),
+          settled,
+        ),
+      )
+      expect([ends.map(({ outcome }) => outcome), seen.acks]).toEqual([['acked'], ['0']])
+    }))
+
   it('a subscriber gets the last results, and then the error of the signal', () =>
     marbles(async (helpers) => {
       const { queue, seen } = await numbers(helpers, 150)

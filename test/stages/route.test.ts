@@ -73,6 +73,29 @@ describe('route and broadcast', () => {
       expect(summary.released).toBeLessThan(3)
     }))
 
+  it('a circuit behind a merge lets its trial through a stage', () =>
+    marbles(async (helpers) => {
+      const [one, other] = [await numbers(helpers, 4), await numbers(helpers, 4)]
+      const staged = pipe(
+        one.queue.source({ until: 'idle' }),
+        mapPayload((n: number) => wait(3).then(() => n), { concurrency: 2 }),
+      )
+      const circuit = circuitBreaker({ failures: 1, windowMs: 100, halfOpenAfterMs: 20 })
+      const flaky = () => (helpers.scheduler.now() < 50 ? Promise.reject(new Error('down')) : undefined)
+      const both = merge([staged, other.queue.source({ until: 'idle' })])
+      expect(
+        await run(
+          pipe(
+            both,
+            retryLater(() => 0),
+            circuit,
+            concatMap(flaky),
+          ),
+          quiet,
+        ),
+      ).toMatchObject({ acked: 8 })
+    }))
+
   it('merge shares lanes between a stage and a plain source', () =>
     marbles(async (helpers) => {
       const [one, other] = [await numbers(helpers, 5), await numbers(helpers, 20)]

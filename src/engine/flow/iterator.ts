@@ -114,7 +114,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)
       else {
         delivery.held.setInLoop(false)
-        this.scope.expectSettlement()
+        if (this.caller === 'loop') this.scope.expectSettlement()
       }
     }
     const [oldest] = this.#given

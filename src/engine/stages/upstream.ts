@@ -27,8 +27,10 @@ export class Upstream implements ClaimThrottle {
   constructor(scope: Scope, stage: string, lanes: number, onExhausted: () => void) {
     const { throttles, paused, onStage } = scope.route
     onStage?.()
-    const passing = throttles.filter(({ passesStages }) => passesStages)
-    this.throttlesBehind = throttles.filter(({ passesStages }) => !passesStages)
+    // The trial of a circuit could wait here for a lane that a `merge` keeps for a source which the circuit holds back.
+    const isMerged = throttles.some(({ assignsLanes }) => assignsLanes)
+    const passing = throttles.filter(({ passesStages }) => passesStages && !isMerged)
+    this.throttlesBehind = throttles.filter((throttle) => !passing.includes(throttle))
     this.scope = scope.with({ throttles: [this, ...passing], stage, lanes, outlet: undefined })
     this.onExhausted = onExhausted
     this.#pauses = paused?.subscribe((isPaused) => this.#setPaused(isPaused))

@@ -52,6 +52,8 @@ interface Call<R> {
 export class Work<V, R> {
   #isGivenUp = false
   #hasEnded = false
+  /** The handler has ended, and all settlements are on their way. */
+  #isSettling = false
   #reported: Set<DeliveryHandle<unknown>> | undefined
   #recovery: Recovery | undefined
   /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
@@ -82,6 +84,8 @@ export class Work<V, R> {
       }
       const giveUp: GiveUp = (why) => {
         if (why === 'hung') return this.#leaveHandler(end)
+        // The ends of the deliveries must still be emitted.
+        if (this.#isSettling) return
         this.#isGivenUp = true
         resolve()
       }
@@ -262,8 +266,8 @@ export class Work<V, R> {
   #settle(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const settling = deliveries.map((delivery) => this.#settleOne(delivery, settle, value, error))
     const isOrdered = this.deliveries[0]?.held.queue.backend.features.ordered ?? false
-    if (this.deliveries.length > 0 && !this.#isGivenUp && this.deliveries.every(({ held }) => !held.isHeld))
-      this.observer.onSettling(isOrdered)
+    this.#isSettling = this.deliveries.length > 0 && this.deliveries.every(({ held }) => !held.isHeld)
+    if (this.#isSettling && !this.#isGivenUp) this.observer.onSettling(isOrdered)
     return settling.length === 1 ? (settling[0] as Promise<void>) : Promise.all(settling)
   }
 

@@ -20,6 +20,7 @@ export interface Share {
 }
 
 export class Branch implements ClaimThrottle {
+  readonly assignsLanes = true
   readonly reader: Reader<DeliveryHandle<unknown>>
   /** How many calls of `next()` wait for its deliveries. */
   requests = 0

@@ -9,7 +9,7 @@ import { MAX_KEPT_CURSORS } from '../stored/limits.js'
 import type { Step } from '../stored/step.js'
 
 /** Replaces the cursor of one input of an open step. `undefined` deletes it. */
-export function setCursor({ openSteps }: Activation, step: Step, index: number, json: string | undefined): void {
+function setCursor({ openSteps }: Activation, step: Step, index: number, json: string | undefined): void {
   const growth = (json?.length ?? 0) - (step.cursors?.[index]?.length ?? 0)
   if (json === undefined && growth === 0) return
   if (openSteps.reduce((sum, { cursorsLength = 0 }) => sum + cursorsLength, growth) > MAX_KEPT_CURSORS) return

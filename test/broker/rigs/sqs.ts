@@ -17,7 +17,7 @@ export const sqsRig: Rig = { name: 'SQS', start: startFauxqs, open: (port, name)
 export const motoRig: Rig = { ...sqsRig, name: 'SQS on moto', start: startMoto }
 
 /** With all of these options, the client asks no address but the emulator's. */
-export function sqsClient(port: number): Client {
+function sqsClient(port: number): Client {
   return new clients.SQS({
     endpoint: `http://127.0.0.1:${port}`,
     credentials: { accessKeyId: 'test', secretAccessKey: 'test' },

@@ -116,7 +116,8 @@ describe('the load on the store', () => {
     const [none, one, ten] = [await loadOf(0), await loadOf(1), await loadOf(10)]
     expect(none).toBe(0)
     expect(one).toBeGreaterThan(40)
-    expect(Math.abs(ten - one)).toBeLessThanOrEqual(2)
+    // The counters, the list and the findings of the store each have a period, whose last read can fall outside the minute.
+    expect(Math.abs(ten - one)).toBeLessThanOrEqual(3)
   })
 
   it('leaves no timer after a request, and no driver after a close', async () => {

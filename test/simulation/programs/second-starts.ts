@@ -4,7 +4,7 @@ import { sleep } from '../../workload/actor.js'
 import type { Random } from '../../workload/random.js'
 import type { Entry, Journal } from './journal.js'
 
-export const ID = 'reminder'
+const ID = 'reminder'
 /** Longer than all calls together. So each cancel comes before the reminder of its run. */
 const REMIND_MS = 10_000
 

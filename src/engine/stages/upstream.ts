@@ -5,6 +5,7 @@
  * A message that was split stays, because its finished parts would be repeated.
  */
 import type { Subscription } from 'rxjs'
+import type { Policies } from '../claims/failure.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import { releaseNewestFirst } from '../consumer/inbox.js'
 import type { Scope } from '../consumer/scope.js'
@@ -16,6 +17,8 @@ export class Upstream implements ClaimThrottle {
   readonly scope: Scope
   /** The throttles that stay behind the stage. */
   readonly throttlesBehind: readonly ClaimThrottle[]
+  /** The failure policies behind the stage. A circuit counts only if it throttles the source, which would else claim in a loop. */
+  readonly policiesBehind: Policies
   readonly onExhausted: () => void
   readonly #claimants = new Set<Claimant>()
   /** The messages that have passed this throttle and not ended, if the handler can pause. */
@@ -31,6 +34,8 @@ export class Upstream implements ClaimThrottle {
     const isMerged = throttles.some(({ assignsLanes }) => assignsLanes)
     const passing = throttles.filter(({ passesStages }) => passesStages && !isMerged)
     this.throttlesBehind = throttles.filter((throttle) => !passing.includes(throttle))
+    const { circuits = [], ...policies } = scope.policies
+    this.policiesBehind = { ...policies, circuits: circuits.filter((each) => (passing as unknown[]).includes(each)) }
     this.scope = scope.with({ throttles: [this, ...passing], stage, lanes, outlet: undefined })
     this.onExhausted = onExhausted
     this.#pauses = paused?.subscribe((isPaused) => this.#setPaused(isPaused))

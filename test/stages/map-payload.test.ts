@@ -140,7 +140,7 @@ describe('mapPayload with lanes', () => {
         mapPayload(() => stream, { concurrency: 1 }),
         concatMap(({ payload }) => [payload]),
       )
-      expect(await collect(flow)).toEqual([[stream]])
+      expect((await collect(flow))[0][0]).toBe(stream)
     }))
 
   it('does not count a result that an abort may have cut short', () =>

@@ -41,6 +41,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       for (const delivery of shown.deliveries) {
         delivery.held.setInLoop(true)
         this.#given.add(delivery)
+        if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
         if (this.#mustWarn) warnOfBarePipeline(delivery)
         this.#mustWarn = false
       }
@@ -86,6 +87,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     for (const { held } of unsettled.toReversed()) held.release()
     await returning
     await this.scope.closed()
+  }
+
+  /** The other deliveries move up in the buffers of the stream. So their sources have not stalled. */
+  #onWritten(): void {
+    for (const { held } of this.#given) held.reporter.onMoved()
   }
 
   #leave(): void {

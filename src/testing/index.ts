@@ -6,8 +6,7 @@
 
 export type { Inspection } from '../sources/memory/backend.js'
 export { type BrokerConformanceOptions, brokerConformance } from './broker/conformance.js'
-export type { BrokerFixture, OddMessage } from './broker/fixture.js'
-export type { BrokerAddress } from './broker/link.js'
+export type { BrokerAddress, BrokerFixture, OddMessage } from './broker/fixture.js'
 export { type CancelSweep, cancelSweep, type SweepReport } from './cancel-sweep.js'
 export { conformance } from './conformance/index.js'
 export type { ConformanceOptions, ScenarioInfo, TestRunner } from './conformance/kit.js'

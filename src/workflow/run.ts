@@ -145,6 +145,9 @@ export interface Run {
    * Millrace does not check the type `V`. A sender can address a later wait by its numbered name, such as `vote#2`.
    */
   waitFor<V = unknown>(name: string, options?: WaitForOptions): Promise<V>
+  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
+  receive<V = unknown>(name: string): Promise<V>
+  receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
   /**
    * Fulfils with the next posted value that has any of these names.
    *
@@ -155,9 +158,6 @@ export interface Run {
    */
   receive<V = unknown>(names: readonly string[]): Promise<NamedValue<V>>
   receive<V = unknown>(names: readonly string[], options: WaitOptions | undefined): Promise<NamedValue<V> | undefined>
-  /** Fulfils with the next value of `workflow.post(run.id, name, value)`, or with `undefined` if none comes within `timeoutMs`. */
-  receive<V = unknown>(name: string): Promise<V>
-  receive<V = unknown>(name: string, options: WaitOptions | undefined): Promise<V | undefined>
   /**
    * Names a step that runs if the run fails or is cancelled from here on. The undos run one by one, the last first.
    *

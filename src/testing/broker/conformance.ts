@@ -19,9 +19,9 @@ import {
   type Rules,
 } from '../../contract/options.js'
 import type { TestRunner } from '../conformance/kit.js'
-import { type BrokerFixture, Probe } from './fixture.js'
+import { type BrokerAddress, type BrokerFixture, Probe } from './fixture.js'
 import * as hardships from './hardships.js'
-import { type BrokerAddress, Link } from './link.js'
+import { Link } from './link.js'
 
 export interface BrokerConformanceOptions extends TestRunner {
   /** The adapter's name in the test titles. */

@@ -13,6 +13,12 @@ export interface OddMessage {
   readonly headers?: Readonly<Record<string, string>>
 }
 
+export interface BrokerAddress {
+  /** Default `'127.0.0.1'`. */
+  readonly host?: string
+  readonly port: number
+}
+
 /** An adapter on an empty queue of its own. */
 export interface BrokerFixture {
   readonly broker: Broker

@@ -3,15 +3,10 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { REAL_CLOCK as clock, sleep } from '../../contract/clock.js'
 import { deferred } from '../../engine/async/deferred.js'
+import type { BrokerAddress } from './fixture.js'
 
 /** A slow link passes an answer on in pieces, as a network does. */
 const PIECE_BYTES = 16_384
-
-export interface BrokerAddress {
-  /** Default `'127.0.0.1'`. */
-  readonly host?: string
-  readonly port: number
-}
 
 /** A chunk of this size carries a body, and no mere sign of life. */
 export const BODY_BYTES = 4_000

@@ -51,6 +51,7 @@ it("start may answer 'replaced' only if its options allow 'again'", () => {
 })
 
 it('receive takes a list of names', () => {
+  expectTypeOf<Parameters<typeof run.receive>[0]>().toEqualTypeOf<readonly string[]>()
   expectTypeOf(run.receive<number>(['add', 'remove'])).toEqualTypeOf<Promise<NamedValue<number>>>()
   expectTypeOf(run.receive<number>(['add'], { timeoutMs: 1 })).toEqualTypeOf<Promise<NamedValue<number> | undefined>>()
 })

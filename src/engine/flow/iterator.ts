@@ -38,13 +38,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
       if (this.#isLeft) return this.#release(result.value)
       const shown = show(result.value)
       if (!shown) continue
-      for (const delivery of shown.deliveries) {
-        delivery.held.setInLoop(true)
-        this.#given.add(delivery)
-        if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
-        if (this.#mustWarn) warnOfBarePipeline(delivery)
-        this.#mustWarn = false
-      }
+      for (const delivery of shown.deliveries) this.#give(delivery)
       return { done: false, value: shown.value }
     }
   }
@@ -64,6 +58,14 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async throw(error: unknown): Promise<Result<T>> {
     await this.#giveBack(isAbortError(error) ? undefined : () => error)
     throw error
+  }
+
+  #give(delivery: DeliveryHandle<unknown>): void {
+    delivery.held.setInLoop(true)
+    this.#given.add(delivery)
+    if (this.caller !== 'loop') void delivery.held.whenOver().then(() => this.#onWritten())
+    if (this.#mustWarn) warnOfBarePipeline(delivery)
+    this.#mustWarn = false
   }
 
   async #endStream(reason: unknown): Promise<Result<T>> {

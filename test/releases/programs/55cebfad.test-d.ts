@@ -1,6 +1,7 @@
 /** Types that a user of the release 55cebfad derived from methods, which a later overload could change. */
-import type { WaitOptions } from 'millrace/workflow'
+
 import type { ConsumeOptions, Delivery, Summary } from 'millrace'
+import type { WaitOptions } from 'millrace/workflow'
 import { type Run, type Started, type StartOptions, Task, Workflow } from 'millrace/workflow'
 import { expectTypeOf, it } from 'vitest'
 

@@ -25,7 +25,7 @@ export async function grown(
   return sample
 }
 
-function heapMiB(): number {
+export function heapMiB(): number {
   globalThis.gc?.()
   return process.memoryUsage().heapUsed / 2 ** 20
 }

@@ -1,7 +1,20 @@
 /** Stages together with requests, workflows, middleware, traces, brokers and crashes. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { SpanStatusCode } from '@opentelemetry/api'
-import { broadcast, concatMap, drain, flatMapPayload, mapPayload, mergeMap, pipe, Queue, run } from 'millrace'
+import { delay } from 'abort-controller-x'
+import {
+  batch,
+  broadcast,
+  concatMap,
+  drain,
+  flatMapPayload,
+  mapPayload,
+  merge,
+  mergeMap,
+  pipe,
+  Queue,
+  run,
+} from 'millrace'
 import { openTelemetry } from 'millrace/otel'
 import { marbles } from 'millrace/testing'
 import { Task, Workflow } from 'millrace/workflow'
@@ -200,4 +213,13 @@ it('a broker gets one ack for a message that was split', () =>
     const save = worker<number>(1)
     expect(await run(pipe(queue.source(), split(), double(), mergeMap(save, 1)))).toMatchObject({ acked: 2 })
     expect([save.done, queue.claimsOf('a').length]).toEqual([[0, 2, 0, 2, 4], 1])
+  }))
+
+it('counts no attempt for a member of a batch whose handler the stop of another source has aborted', () =>
+  marbles(async (helpers) => {
+    const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 1)]
+    const sources = merge([a.queue.source(), b.queue.source({ drainMs: 1 })])
+    const save = mergeMap(([first]) => delay(first.signal, 10), 1)
+    const summary = await run(pipe(sources, batch({ size: 2, withinMs: 1 }), save), { signal: stopAt(5), ...quiet })
+    expect(summary).toMatchObject({ released: 2, requeued: 0 })
   }))

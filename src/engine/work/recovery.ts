@@ -8,6 +8,7 @@
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/batch-error.js'
 import { cooldownMsOf } from '../../contract/checks.js'
+import { CancelledError } from '../../contract/errors.js'
 import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
@@ -39,7 +40,8 @@ export class Recovery {
 
   /** Fulfils when the deliveries have ended. Rejects with the error if there is no delivery that could fail. */
   async onFailure(deliveries: Deliveries, thrown: unknown, run: Run): Promise<void> {
-    if (deliveries.length === 0) throw thrown
+    const [first] = deliveries
+    if (!first) throw thrown
     // A handler may throw after its commit. Its message is acked then, and must not run again.
     if (deliveries.some(({ root }) => root.ackWatch))
       await Promise.all(deliveries.map(({ root }) => root.forgetTransaction()))
@@ -47,17 +49,22 @@ export class Recovery {
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
+    // Each source of a batch has its own stop, and the first abort can end the call. That is no fault of the other members.
+    if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped)) await this.#runAgain(unsettled, run)
     // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
-    if (run === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
+    else if (run === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
       await this.#runEachAlone(unsettled, error)
-    else {
-      const first = (blamed[0] ?? unsettled[0] ?? deliveries[0]) as DeliveryHandle<unknown>
-      const decision = await decide(first, error, run === 'group' ? LAST_RUN : run)
-      if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
-      if (unsettled.length === 0) report(first, error, decision)
-      else await this.#carryOut(decision, { unsettled, blamed, error, run })
-    }
+    else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, run })
     await this.worker.settle(others, (delivery) => fail(delivery, error), error)
+  }
+
+  /** The policies of `first` decide for the whole call. */
+  async #askPolicies(first: DeliveryHandle<unknown>, call: FailedCall): Promise<void> {
+    const { unsettled, error, run } = call
+    const decision = await decide(first, error, run === 'group' ? LAST_RUN : run)
+    if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
+    if (unsettled.length === 0) report(first, error, decision)
+    else await this.#carryOut(decision, call)
   }
 
   async #carryOut(decision: Decision, { unsettled, blamed, error, run }: FailedCall): Promise<void> {
@@ -129,6 +136,10 @@ function without(deliveries: Deliveries, some: Deliveries): Deliveries {
 
 function withoutCircuits(delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> {
   return delivery.with(delivery.payload, { policies: { ...delivery.policies, circuits: [] } })
+}
+
+function isStopped({ held }: DeliveryHandle<unknown>): boolean {
+  return held.abortReason instanceof CancelledError
 }
 
 function isWanted({ held, isHeldBack }: DeliveryHandle<unknown>): boolean {

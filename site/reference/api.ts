@@ -23,20 +23,24 @@ const INLINED = [
   'BatchCall',
   'BatchEntry',
   'BatchKey',
+  'CallOptions',
   'Death',
   'WeightedSource',
   'Details',
   'EffectOptions',
   'ErrorFacts',
+  'Items',
   'OperatingAction',
   'PrefetchObstacle',
   'RemoveOptions',
   'Sent',
   'Skipped',
   'SlotPolicy',
+  'Source',
   'SweptFunction',
   'SweptOptions',
   'Targets',
+  'TaskHandler',
   'Timing',
   'WaitingFilter',
 ]
@@ -44,6 +48,7 @@ const INLINED = [
 /** These types stay a bare name. Most only steer the compiler, and TypeDoc cannot spell out every generic type. */
 const OPAQUE = [
   'AmqpChannel',
+  'DeliveriesBeforeTheHandler',
   'DeliveryOf',
   'EXPORTED_STATES',
   'EnqueueOptions',
@@ -54,7 +59,7 @@ const OPAQUE = [
   'ResultIsNoJson',
   'Resumed',
   'Tried',
-  'WithDeliveries',
+  'ValueOfBranch',
   'WorkflowTarget',
 ]
 

@@ -20,9 +20,8 @@ export type FindingCode =
    */
   | 'failing'
   /**
-   * The queue or one of its keys is paused. A warning if messages wait, and otherwise a note.
-   *
-   * Or all queues are, because a `millrace copy` to the store has not finished. An alarm.
+   * The queue or one of its keys is paused. A warning if messages wait, and otherwise a note. An alarm if all queues are
+   * paused because a `millrace copy` to the store has not finished.
    */
   | 'paused'
   /** `maxClaimed`, `perKey` or a cooldown holds messages back. A note. A `rate` gives no finding. */

@@ -8,6 +8,7 @@ import {
   concatMap,
   drain,
   flatMapPayload,
+  handle,
   mapPayload,
   merge,
   mergeMap,
@@ -18,6 +19,7 @@ import {
 import { openTelemetry } from 'millrace/otel'
 import { marbles } from 'millrace/testing'
 import { Task, Workflow } from 'millrace/workflow'
+import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../otel/sdk.js'
@@ -222,4 +224,29 @@ it('counts no attempt for a member of a batch whose handler the stop of another 
     const save = mergeMap(([first]) => delay(first.signal, 10), 1)
     const summary = await run(pipe(sources, batch({ size: 2, withinMs: 1 }), save), { signal: stopAt(5), ...quiet })
     expect(summary).toMatchObject({ released: 2, requeued: 0 })
+  }))
+
+it('throws the error of a signal into a loop only when all sources of the loop have given their messages back', () =>
+  marbles(async (helpers) => {
+    const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 0)]
+    const signal = stopAt(5)
+    const slow = mapPayload(() => wait(10), { concurrency: 1 })
+    const flow = merge([pipe(a.queue.source({ signal }), slow), b.queue.source({ signal })])
+    const loop = async () => {
+      for await (const delivery of flow) await delivery.ack()
+    }
+    await expect(loop()).rejects.toMatchObject({ name: 'AbortError' })
+    expect(a.queue.inspect().messages).toMatchObject([{ state: 'ready' }])
+  }))
+
+it('warns of no stall while a message waits in RxJS for the handler of another source', () =>
+  marbles(async (helpers) => {
+    const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 1)]
+    const work = rx.mergeMap(
+      handle(() => wait(1_000)),
+      1,
+    )
+    const flow = pipe(merge([a.queue.source(), b.queue.source()]), work, rx.bufferTime(100))
+    for await (const results of flow) if (b.seen.acks.length > 0 && results.length > 0) break
+    expect([a.seen.warnings, b.seen.warnings].flat()).not.toContain('MILLRACE_STALLED')
   }))

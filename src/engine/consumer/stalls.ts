@@ -27,12 +27,12 @@ export class StallWatch {
   }
 
   /** User code has passed a message on without settling it. If its flow settles nothing soon, the stall is reported early. */
-  expectSettlement(hasSettled: () => boolean): void {
+  expectSettlement(isMoving: () => boolean): void {
     const { queue, workload } = this.context
     if (this.#firstSettlement || !workload.isOpen) return
     const seenAt = queue.clock.now()
     this.#firstSettlement = queue.clock.after(FIRST_SETTLEMENT_MS, () => {
-      if (this.#quietSince <= seenAt && !hasSettled()) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
+      if (this.#quietSince <= seenAt && !isMoving()) this.check(queue.clock.now(), FIRST_SETTLEMENT_MS)
     })
   }
 

@@ -33,7 +33,12 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.scope.route.loop?.onNext(this.#given.size)
     this.#reader ??= this.read(this.scope)
     for (;;) {
-      const result = await this.#reader.next()
+      let result: Result<T>
+      try {
+        result = await this.#reader.next()
+      } catch (error) {
+        return await this.#onError(error)
+      }
       if (result.done) return this.#onDone()
       if (this.#isLeft) return this.#release(result.value)
       const shown = show(result.value)
@@ -106,6 +111,18 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.#isDone = true
     void this.#reader?.return()
     return DONE
+  }
+
+  /**
+   * The signal of one source ends the loop, while the other sources of a `merge` still give messages back. The error waits for
+   * them, unless the loop holds deliveries that its `catch` may settle.
+   */
+  async #onError(error: unknown): Promise<never> {
+    if (isAbortError(error) && [...this.#given].every(({ settled }) => settled)) {
+      await this.#reader?.return()
+      await this.scope.closed()
+    }
+    throw error
   }
 
   /** Releases a value that came after the loop was left. */

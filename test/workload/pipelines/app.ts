@@ -1,6 +1,13 @@
 /** The functions that a generated pipeline gives to its operators. Each call notes when it begins and how it ends. */
 import { Writable } from 'node:stream'
-import { BatchError, type Delivery, type Queue, type QueueSource, type SourceOptions } from 'millrace'
+import {
+  BatchError,
+  type Delivery,
+  type Queue,
+  type QueueSource,
+  SettlementUnknownError,
+  type SourceOptions,
+} from 'millrace'
 import type { Random } from '../random.js'
 import { branchOf, isPoisonFor, partsOf, passes } from './model.js'
 import type { Work } from './pipeline.js'
@@ -112,10 +119,13 @@ export class App {
   /** The body of a loop over deliveries. */
   settle(name: string, work: Work): (delivery: Item) => Promise<unknown> {
     return (delivery) =>
-      this.#perform(name, work, [delivery]).then(
-        () => delivery.ack(),
-        (error) => delivery.fail(error),
-      )
+      this.#perform(name, work, [delivery])
+        .then(
+          () => delivery.ack(),
+          (error) => delivery.fail(error),
+        )
+        // In an outage a settlement rejects, and the lease brings the message back.
+        .catch((error) => (error instanceof SettlementUnknownError ? undefined : Promise.reject(error)))
   }
 
   /** A loop or a writer can only leave when it has a value in its hands. So its stop begins here, not at the abort. */

@@ -228,12 +228,12 @@ it('counts no attempt for a member of a batch whose handler the stop of another 
 
 it('throws the error of a signal into a loop only when all sources of the loop have given their messages back', () =>
   marbles(async (helpers) => {
-    const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 0)]
+    const [a, b] = [await numbers(helpers, 1), await numbers(helpers, 1)]
     const signal = stopAt(5)
     const slow = mapPayload(() => wait(10), { concurrency: 1 })
     const flow = merge([pipe(a.queue.source({ signal }), slow), b.queue.source({ signal })])
     const loop = async () => {
-      for await (const delivery of flow) await delivery.ack()
+      for await (const delivery of flow) await wait(6).then(() => delivery.ack())
     }
     await expect(loop()).rejects.toMatchObject({ name: 'AbortError' })
     expect(a.queue.inspect().messages).toMatchObject([{ state: 'ready' }])

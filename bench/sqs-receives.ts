@@ -57,8 +57,8 @@ function contender(name: string, work: Work, { count, handle, groups, idleMs }: 
       const queue = await openSqs(server.port, `${groups ? 'fifo' : 'standard'}-${randomUUID()}`, groups)
       let receives = 0
       queue.client.middlewareStack.add(
-        (next, { commandName }) =>
-          (call) => {
+        <Call, Answer>(next: (call: Call) => Answer, { commandName }: { commandName?: string }) =>
+          (call: Call) => {
             if (commandName === 'ReceiveMessageCommand') receives += 1
             return next(call)
           },

@@ -5,6 +5,8 @@ import { clients } from '../clients/index.js'
 import type { Rig, RigQueue } from './rig.js'
 
 type Connection = Awaited<ReturnType<typeof clients.connectNats>>
+/** Spelled out, because `npm test` checks the types without the client. */
+type Counts = Record<'num_pending' | 'num_ack_pending', number>
 
 export interface NatsQueue extends RigQueue {
   readonly connection: Connection
@@ -37,7 +39,7 @@ export async function openNats(port: number, stream: string, leaseMs: number, co
         await Promise.all(bodies.slice(at, at + 500).map((body) => js.publish(stream, body, { headers })))
     },
     async left() {
-      const info = await withLeader(() => consumers.info(stream, 'worker'))
+      const info: Counts = await withLeader(() => consumers.info(stream, 'worker'))
       return info.num_pending + info.num_ack_pending
     },
     async plainLoop(count, lanes, handle) {

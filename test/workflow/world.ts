@@ -131,10 +131,15 @@ export class World {
   /** Ends the `keepMs` of all ended runs now. Fulfils when the queue of the workflow is empty. */
   forgetRuns = async (flow: Pick<Workflow, 'name' | 'list'>) => {
     const driver = this.backend.open(`@workflow/${flow.name}`, { close: async () => {} })
-    for (const { id, end } of await all(flow.list()))
-      if (end) await driver.retry?.(id, { session: this.name('forget'), seq: 1, floor: 1 })
+    const forget = async () => {
+      for (const { id, end } of await all(flow.list()))
+        if (end) await driver.retry?.(id, { session: this.name('forget'), seq: 1, floor: 1 })
+    }
+    await forget()
     await until(async () => {
       const { ready, delayed, claimed, dead } = await driver.stats()
+      // A cancelled start behind a run may end after the first listing, and begins a new `keepMs`.
+      if (delayed > 0 && ready + claimed === 0) await forget()
       return ready + delayed + claimed + dead === 0
     })
     await driver.close()

@@ -26,7 +26,7 @@ export class Limits {
     return this.maxDeliveries ?? (limit && Math.max(1, limit.deliveries - (limit.keepsMessage ? 0 : 1)))
   }
 
-  /** What the broker does with a message that goes back after this delivery. */
+  /** Says how the broker treats a message that goes back after this delivery. */
   fateAfter(deliveryCount: number): 'returns' | 'kept' | 'deleted' {
     if (deliveryCount !== this.#ofBroker?.deliveries) return 'returns'
     return this.#ofBroker.keepsMessage ? 'kept' : 'deleted'

@@ -245,7 +245,7 @@ export interface QueueDriver {
   stopWaiting?(consumer: AbortSignal): void
   /** The consumer whose claims had this signal has settled its last message. Its stop awaits the answer. */
   leave?(consumer: AbortSignal): Promise<void>
-  /** What a counted `requeue` of this claim would cause, where a broker has delays and limits of its own. */
+  /** The effect of a counted `requeue` of this claim, where a broker has delays and limits of its own. */
   foreseeRetry?(
     token: string,
     delayMs: number,

@@ -19,10 +19,7 @@ export type FindingCode =
    * warning while the trouble is fresh, and an alarm if at least half of the ending messages die.
    */
   | 'failing'
-  /**
-   * The queue or one of its keys is paused. A warning if messages wait, and otherwise a note. An alarm if all queues are
-   * paused because a `millrace copy` to the store has not finished.
-   */
+  /** The queue or a key is paused. A warning if messages wait, otherwise a note. An alarm if an unfinished `millrace copy` is the cause. */
   | 'paused'
   /** `maxClaimed`, `perKey` or a cooldown holds messages back. A note. A `rate` gives no finding. */
   | 'limited'

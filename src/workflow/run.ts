@@ -7,7 +7,7 @@ import type { End } from '../engine/claims/report.js'
 
 interface AfterRetryOption {
   /**
-   * What `workflow.retry` does with this step if the step began after the failure, as in a `finally`. `'repeat'` runs the step
+   * Says how `workflow.retry` treats this step if the step began after the failure, as in a `finally`. `'repeat'` runs the step
    * again, with a new id. `'keep'` gives the function the earlier result. Default: `'keep'`, with the warning `MILLRACE_STEP_KEPT`.
    *
    * A retry never repeats an undo that has succeeded, or a step from before the failure. It may keep a step of a parallel branch
@@ -39,7 +39,7 @@ export interface WaitOptions {
 
 export interface WaitForOptions extends WaitOptions {
   /**
-   * What happens to a value that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
+   * Says where a value goes that is sent after the timeout, while no wait of this name is open. `'keep'` gives the value to the
    * next wait of this name. With `'refuse'` no other wait gets the value, and `workflow.send` answers `'finished'`. If no worker
    * has seen the timeout yet, the answer is `'sent'`, and the run reports the value as unused.
    *

@@ -1,4 +1,4 @@
-/** What a source does with the deliveries that a broker counts, and with a message that is odd or poison. */
+/** A source handles the deliveries that a broker counts, and messages that are odd or poison. */
 import {
   bytes,
   circuitBreaker,

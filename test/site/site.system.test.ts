@@ -120,7 +120,7 @@ it('documents each verb and each route', () => {
 it('gives a limit its unit, and a finding its comment and its remedy', () => {
   expect(read('reference/limits.md')).toMatch(/^\| 256\sMiB \| .*history/m)
   expect(read('reference/findings.md')).toMatch(
-    /`paused`\n\nThe queue [^>]*\n\n> The queue is paused.*\n>\n> \*\*Remedy:\*\* Resume/,
+    /`paused`\n\nThe queue .*\n\n> The queue is paused.*\n>\n> \*\*Remedy:\*\* Resume/,
   )
 })
 

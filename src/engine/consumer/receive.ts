@@ -106,7 +106,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Wait): Promise<De
  * Lets the calls with one signal fulfil one by one, each in a task of its own.
  *
  * A race aborts its signal some ticks after the winner has fulfilled, and drops all later results. A call that fulfilled within
- * those ticks would leave a claim that nobody can settle.
+ * those ticks would leave a claim that the caller cannot settle.
  */
 function awaitTurn(signal: AbortSignal, clock: Clock): Promise<void> {
   const turn = Promise.resolve(lastTurns.get(signal)).then(() => clock.yieldToEventLoop())

@@ -133,7 +133,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   #forgetSettled(): void {
     for (const delivery of this.#given) {
-      // The body of a loop is done with this delivery. After a stop, nobody would settle it any more.
+      // The body of a loop is done with this delivery. After a stop, the loop would never settle the delivery.
       if (delivery.held.isStopping && this.caller === 'loop') delivery.held.release()
       delivery.root.ackWatch?.finishLater()
       if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)

@@ -1,5 +1,5 @@
 /**
- * What follows a call of a handler that has failed: another call, or a settlement by the failure policies.
+ * Recovers from a failed call of a handler: calls the handler again, or settles its messages by the failure policies.
  *
  * An error does not say which member of a batch is at fault, unless it is a `BatchError`. So the handler runs again, and only a
  * message that fails alone counts an attempt. A large batch of n runs in groups of √n first. One bad row in 500 then costs 47 calls,

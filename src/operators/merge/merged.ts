@@ -124,7 +124,7 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
       const { turn } = next
       for (const branch of this.#branches) branch.turn -= turn
       admitted.add(next.admitOne())
-      // Of branches with the same turn, the one that was served last comes last.
+      // If two branches have the same turn, the branch that was served earlier goes first.
       this.#branches.push(...this.#branches.splice(this.#branches.indexOf(next), 1))
     }
     for (const loop of admitted) loop.resume()

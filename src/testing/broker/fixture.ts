@@ -1,4 +1,4 @@
-/** What `brokerConformance` needs of an adapter's author, and how its scenarios read a queue. */
+/** The fixture that an adapter's author gives to `brokerConformance`, and the probe with which the scenarios read a queue. */
 import { ok } from 'node:assert'
 import { checkMessages } from '../../broker/answers.js'
 import type { Broker, BrokerMessage } from '../../broker/broker.js'

@@ -6,9 +6,9 @@ import { consume } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { numbers, type Rig, type RigQueue } from '../test/broker/rigs/rig.js'
 import type { BrokerServer } from '../test/support/servers/brokers.js'
-import { runBench } from './runner.js'
-import type { Contender, Scenario } from './scenario.js'
-import { chosen, ROUNDS, scaled } from './trial.js'
+import { runBench } from './support/runner.js'
+import type { Contender, Scenario } from './support/scenario.js'
+import { chosen, ROUNDS, scaled } from './support/trial.js'
 
 execFileSync(process.execPath, ['scripts/setup.mjs', '--brokers'], { stdio: 'inherit' })
 const { RIGS } = await import('../test/broker/rigs/all.js')

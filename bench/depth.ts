@@ -1,9 +1,9 @@
 // The cost of a message at a depth of 1 000 and of 1 000 000 queued ones, in memory.
 import { type Entry, mergeMap, pipe, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { runBench } from './runner.js'
-import { type Contender, timed } from './scenario.js'
-import { MANY_ROUNDS, scaled } from './trial.js'
+import { runBench } from './support/runner.js'
+import { type Contender, timed } from './support/scenario.js'
+import { MANY_ROUNDS, scaled } from './support/trial.js'
 
 const MESSAGES = scaled(100_000)
 const DEPTHS = [1_000, scaled(1_000_000)]

@@ -1,10 +1,10 @@
 // Growth of the heap: a million messages, a million parts of one message, a million waits on one signal, many cancelled sources.
 import { batch, drain, flatMapPayload, mapPayload, mergeMap, pipe, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { grown, heapMiB, MESSAGES, MESSAGES_THROUGH_ONE_SOURCE } from './heap-growth.js'
-import { runBench } from './runner.js'
-import { type Sample, timed } from './scenario.js'
-import { scaled } from './trial.js'
+import { grown, heapMiB, MESSAGES, MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
+import { runBench } from './support/runner.js'
+import { type Sample, timed } from './support/scenario.js'
+import { scaled } from './support/trial.js'
 
 const SOURCES = scaled(100_000)
 

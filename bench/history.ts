@@ -1,13 +1,13 @@
 // The history: a million kept messages beside a thousand, and a worker beside BullMQ with kept jobs.
-import { keptScenarios } from './history/kept.js'
-import { installPeers, installServers } from './peers.js'
-import { bullmq } from './redis/bullmq.js'
-import { millraceWith } from './redis/millrace.js'
-import { Server } from './redis/server.js'
-import { consumeFilled, scenario } from './redis/throughput.js'
-import { runBench } from './runner.js'
-import type { Scenario } from './scenario.js'
-import { chosen, scaled } from './trial.js'
+import { keptScenarios } from './support/history/kept.js'
+import { installPeers, installServers } from './support/peers.js'
+import { bullmq } from './support/redis/bullmq.js'
+import { millraceWith } from './support/redis/millrace.js'
+import { Server } from './support/redis/server.js'
+import { consumeFilled, scenario } from './support/redis/throughput.js'
+import { runBench } from './support/runner.js'
+import type { Scenario } from './support/scenario.js'
+import { chosen, scaled } from './support/trial.js'
 
 /** The warm-up fills the history, so each measured message also deletes the oldest. */
 const KEPT = scaled(5_000)

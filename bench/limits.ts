@@ -6,12 +6,12 @@ import { type Backend, consume, Queue, type QueueOptions } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { PAYLOAD, type Payload } from './messages.js'
-import { installServers } from './peers.js'
-import { Server } from './redis/server.js'
-import { runBench } from './runner.js'
-import { type Contender, timed } from './scenario.js'
-import { scaled } from './trial.js'
+import { PAYLOAD, type Payload } from './support/messages.js'
+import { installServers } from './support/peers.js'
+import { Server } from './support/redis/server.js'
+import { runBench } from './support/runner.js'
+import { type Contender, timed } from './support/scenario.js'
+import { scaled } from './support/trial.js'
 
 const MESSAGES = scaled(20_000)
 const LANES = 10

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { startEtcd } from '../test/support/servers/etcd-server.js'
 import { cpuUsOf, infoOf } from '../test/support/servers/redis-info.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
-import { casesOf, fill, type Size } from './listings/cases.js'
-import { HEAP_MB, measure, type Usage } from './listings/measure.js'
-import { formatTable } from './report.js'
-import { runBench } from './runner.js'
-import { scaled } from './trial.js'
+import { casesOf, fill, type Size } from './support/listings/cases.js'
+import { HEAP_MB, measure, type Usage } from './support/listings/measure.js'
+import { formatTable } from './support/report.js'
+import { runBench } from './support/runner.js'
+import { scaled } from './support/trial.js'
 
 const USUAL: Size = { messages: scaled(2_000), queues: scaled(100), groups: scaled(10), large: scaled(10) }
 

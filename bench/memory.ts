@@ -2,9 +2,9 @@
 import { drain, mergeMap, pipe, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import PQueue from 'p-queue'
-import { runBench } from './runner.js'
-import { timed } from './scenario.js'
-import { chosen, scaled } from './trial.js'
+import { runBench } from './support/runner.js'
+import { timed } from './support/scenario.js'
+import { chosen, scaled } from './support/trial.js'
 
 const MESSAGES = scaled(100_000)
 const PAYLOADS = new Array(MESSAGES).fill({ text: 'x'.repeat(189) })

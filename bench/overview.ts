@@ -13,12 +13,12 @@ import { asyncScheduler } from 'rxjs'
 import { startEtcd } from '../test/support/servers/etcd-server.js'
 import { infoOf } from '../test/support/servers/redis-info.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
-import { fill } from './overview/fill.js'
-import { type Server, startCommand, startInProcess } from './overview/servers.js'
-import { formatTable } from './report.js'
-import { runBench } from './runner.js'
-import { spreadOf } from './statistics.js'
-import { scaled } from './trial.js'
+import { fill } from './support/overview/fill.js'
+import { type Server, startCommand, startInProcess } from './support/overview/servers.js'
+import { formatTable } from './support/report.js'
+import { runBench } from './support/runner.js'
+import { spreadOf } from './support/statistics.js'
+import { scaled } from './support/trial.js'
 
 const QUEUES = scaled(1_000)
 const STARTS = 3

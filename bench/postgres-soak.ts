@@ -5,11 +5,11 @@ import { type Backend, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
-import { installServers } from './peers.js'
-import { PAYLOAD } from './postgres/product.js'
-import { runBench } from './runner.js'
-import type { Sample } from './scenario.js'
-import { numbers } from './workflows/flows.js'
+import { installServers } from './support/peers.js'
+import { PAYLOAD } from './support/postgres/product.js'
+import { runBench } from './support/runner.js'
+import type { Sample } from './support/scenario.js'
+import { numbers } from './support/workflows/flows.js'
 
 const { values } = parseArgs({
   options: { minutes: { type: 'string', default: '60' }, rate: { type: 'string', default: '40' } },

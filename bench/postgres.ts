@@ -3,13 +3,13 @@
 // `--minutes 10` sets how long the transaction of `snapshot` stays open.
 import { parseArgs } from 'node:util'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
-import { installPeers, installServers } from './peers.js'
-import { depthScenarios } from './postgres/depth.js'
-import { rateScenarios, snapshotScenarios } from './postgres/rates.js'
-import { serviceScenario } from './postgres/service.js'
-import { Workers } from './postgres/workers.js'
-import { runBench } from './runner.js'
-import { chosen } from './trial.js'
+import { installPeers, installServers } from './support/peers.js'
+import { depthScenarios } from './support/postgres/depth.js'
+import { rateScenarios, snapshotScenarios } from './support/postgres/rates.js'
+import { serviceScenario } from './support/postgres/service.js'
+import { Workers } from './support/postgres/workers.js'
+import { runBench } from './support/runner.js'
+import { chosen } from './support/trial.js'
 
 const { values, positionals } = parseArgs({
   options: { minutes: { type: 'string', default: '1' } },

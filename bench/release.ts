@@ -5,12 +5,12 @@
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/releases/live/build-release.js'
-import { MESSAGES_THROUGH_ONE_SOURCE } from './heap-growth.js'
-import { Server } from './redis/server.js'
-import { besideCommit, contender, type Store } from './release/beside.js'
-import { runBench } from './runner.js'
-import type { Scenario } from './scenario.js'
-import { chosen, scaled } from './trial.js'
+import { MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
+import { Server } from './support/redis/server.js'
+import { besideCommit, contender, type Store } from './support/release/beside.js'
+import { runBench } from './support/runner.js'
+import type { Scenario } from './support/scenario.js'
+import { chosen, scaled } from './support/trial.js'
 
 const { values, positionals } = parseArgs({
   options: { commit: { type: 'string', default: '137cf761' }, rounds: { type: 'string', default: '11' } },

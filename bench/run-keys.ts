@@ -9,9 +9,9 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import { startPostgres } from '../test/support/servers/postgres/server.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
-import { runBench } from './runner.js'
-import { type Contender, timed } from './scenario.js'
-import { scaled } from './trial.js'
+import { runBench } from './support/runner.js'
+import { type Contender, timed } from './support/scenario.js'
+import { scaled } from './support/trial.js'
 
 const QUEUED = scaled(100_000)
 const STARTS = scaled(2_000)

@@ -6,9 +6,9 @@ import { consume } from 'millrace'
 import { brokerSource, sqs } from 'millrace/broker'
 import { numbers } from '../test/broker/rigs/rig.js'
 import type { SqsQueue } from '../test/broker/rigs/sqs.js'
-import { runBench } from './runner.js'
-import type { Contender, Scenario } from './scenario.js'
-import { chosen, scaled } from './trial.js'
+import { runBench } from './support/runner.js'
+import type { Contender, Scenario } from './support/scenario.js'
+import { chosen, scaled } from './support/trial.js'
 
 execFileSync(process.execPath, ['scripts/setup.mjs', '--brokers'], { stdio: 'inherit' })
 const { openSqs, sqsRig } = await import('../test/broker/rigs/sqs.js')

@@ -1,11 +1,11 @@
 // How soon a message wakes an idle worker, and what the message costs when thirty workers are idle.
 // Words choose scenarios: `latency` or `fleet`, and `redis`, `postgres`, `sqlite` or `etcd`.
-import { installPeers, installServers } from './peers.js'
-import { runBench } from './runner.js'
-import { POLL_MS } from './sqlite/store.js'
-import { chosen } from './trial.js'
-import { fleetScenario, latencyScenario } from './waking/scenarios.js'
-import { etcd, postgres, redis, sqlite } from './waking/stores.js'
+import { installPeers, installServers } from './support/peers.js'
+import { runBench } from './support/runner.js'
+import { POLL_MS } from './support/sqlite/store.js'
+import { chosen } from './support/trial.js'
+import { fleetScenario, latencyScenario } from './support/waking/scenarios.js'
+import { etcd, postgres, redis, sqlite } from './support/waking/stores.js'
 
 installPeers()
 installServers()

@@ -1,16 +1,16 @@
 // Workflows beside the flows of BullMQ, DBOS and OpenWorkflow, and the bytes that an agent moves.
 
 import { startPostgres } from '../test/support/servers/postgres/server.js'
-import { installPeers, installServers } from './peers.js'
-import { runBench } from './runner.js'
-import { type Sample, type Scenario, timed } from './scenario.js'
-import { chosen, scaled, warm } from './trial.js'
-import { trafficOfAgent } from './workflows/agent.js'
-import { openBullmq } from './workflows/bullmq.js'
-import { openDbos } from './workflows/dbos.js'
-import { type Flow, LANES, numbers, type Product, runChecked } from './workflows/flows.js'
-import { openMillrace } from './workflows/millrace.js'
-import { openOpenWorkflow } from './workflows/open-workflow.js'
+import { installPeers, installServers } from './support/peers.js'
+import { runBench } from './support/runner.js'
+import { type Sample, type Scenario, timed } from './support/scenario.js'
+import { chosen, scaled, warm } from './support/trial.js'
+import { trafficOfAgent } from './support/workflows/agent.js'
+import { openBullmq } from './support/workflows/bullmq.js'
+import { openDbos } from './support/workflows/dbos.js'
+import { type Flow, LANES, numbers, type Product, runChecked } from './support/workflows/flows.js'
+import { openMillrace } from './support/workflows/millrace.js'
+import { openOpenWorkflow } from './support/workflows/open-workflow.js'
 
 interface Load extends Flow {
   readonly atOnce: number

@@ -18,23 +18,15 @@ else process.exitCode = build() || bench(name, args)
 
 function list(): void {
   const files = readdirSync(join(root, 'bench')).filter((file) => file.endsWith('.ts'))
-  const benches = files.map((file) => file.slice(0, -'.ts'.length)).filter(isBench)
+  const benches = files.map((file) => file.slice(0, -'.ts'.length))
   console.log('npm run bench -- NAME, where NAME is one of:')
   for (const each of benches) console.log(`  ${each.padEnd(24)} ${summaryOf(each)}`)
 }
 
-/** A bench calls `runBench`. The other files in the folder are its parts. */
-function isBench(name: string): boolean {
-  return /^await runBench\(/m.test(textOf(name))
-}
-
 /** The first line of the comment at the head of a bench. */
 function summaryOf(name: string): string {
-  return /^(?:\/\/ |\/\*\*\s*(?:\*\s*)?)(.*?)(?:\s*\*\/)?$/m.exec(textOf(name))?.[1] ?? ''
-}
-
-function textOf(name: string): string {
-  return readFileSync(join(root, 'bench', `${name}.ts`), 'utf8')
+  const text = readFileSync(join(root, 'bench', `${name}.ts`), 'utf8')
+  return /^(?:\/\/ |\/\*\*\s*(?:\*\s*)?)(.*?)(?:\s*\*\/)?$/m.exec(text)?.[1] ?? ''
 }
 
 function refuse(name: string): void {

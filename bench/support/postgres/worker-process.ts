@@ -1,9 +1,9 @@
 /** A worker process of the bench of PostgreSQL. It answers each request with its counters. */
 import { randomInt } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Stop } from './postgres/product.js'
-import { PRODUCTS } from './postgres/products.js'
-import type { Counters, Request } from './postgres/workers.js'
+import type { Stop } from './product.js'
+import { PRODUCTS } from './products.js'
+import type { Counters, Request } from './workers.js'
 
 let handled = 0
 let stop: Stop | undefined

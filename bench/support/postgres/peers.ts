@@ -1,6 +1,6 @@
 /** pg-boss, graphile-worker and DBOS. Each interface has only the part of its package that the bench uses. */
 import assert from 'node:assert/strict'
-import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
+import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import { importPeer } from '../peers.js'
 import type { Dbos } from '../workflows/dbos.js'
 import { inBatches, PAYLOAD, type Product, repeat, STEPS } from './product.js'

@@ -7,7 +7,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 
 export type Size = Readonly<Record<'messages' | 'queues' | 'groups' | 'large', number>>
 
-const COMMAND = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 const CALL = fileURLToPath(new URL('./call.mjs', import.meta.url))
 const PAYLOAD = { text: 'x'.repeat(189) }
 

@@ -9,8 +9,8 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
-import { buildRelease, ROOT } from '../../test/releases/live/build-release.js'
-import { type PostgresServer, startPostgres } from '../../test/support/servers/postgres/server.js'
+import { buildRelease, ROOT } from '../../../test/releases/live/build-release.js'
+import { type PostgresServer, startPostgres } from '../../../test/support/servers/postgres/server.js'
 import { Server as EtcdServer } from '../etcd/server.js'
 import { type Server, timedWith } from '../redis/server.js'
 import type { Contender, Sample, Scenario } from '../scenario.js'
@@ -25,7 +25,7 @@ process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
 /** With the loader of TypeScript, each process would take a second longer to start. */
 const CHILD = join(folder, 'child.mjs')
 buildSync({
-  entryPoints: [join(ROOT, 'bench/release/child.ts')],
+  entryPoints: [join(ROOT, 'bench/support/release/child.ts')],
   outfile: CHILD,
   bundle: true,
   format: 'esm',

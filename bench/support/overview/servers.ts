@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import type { Backend } from 'millrace'
 import { dashboard } from 'millrace/http'
 
-const COMMAND = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 const KEY = 'the-key-of-the-bench'
 
 export interface Server extends AsyncDisposable {

@@ -1,5 +1,5 @@
 /**
- * Other libraries that benches compare with. They have their own package in `bench/peers`, so only people who run such a
+ * Other libraries that benches compare with. They have their own package in `peers/`, so only people who run such a
  * bench download and compile them.
  */
 import { spawnSync } from 'node:child_process'
@@ -15,18 +15,18 @@ type Packages = Readonly<Record<string, { readonly version?: string; readonly op
 /** Installs the locked versions unless they are installed already. */
 export function installPeers(): void {
   if (isInstalled()) return
-  console.log('bench/peers: running npm ci')
+  console.log('bench/support/peers: running npm ci')
   // `npm run` names its own npm. Without it, take the npm on the PATH.
   const own = process.env['npm_execpath']
   const [command, ...args] = own?.endsWith('.js') ? [process.execPath, own, 'ci'] : ['npm', 'ci']
   const shell = command === 'npm' && process.platform === 'win32'
   const { status } = spawnSync(command, [...args, '--loglevel=error'], { cwd: folder, stdio: 'inherit', shell })
-  if (status !== 0) throw new Error('npm ci failed in bench/peers')
+  if (status !== 0) throw new Error('npm ci failed in bench/support/peers')
 }
 
 /** Installs the servers that a bench starts, as the tests do. */
 export function installServers(): void {
-  const script = fileURLToPath(new URL('../scripts/setup-servers.mjs', import.meta.url))
+  const script = fileURLToPath(new URL('../../scripts/setup-servers.mjs', import.meta.url))
   if (spawnSync(process.execPath, [script], { stdio: 'inherit' }).status !== 0) throw new Error('a server is missing')
 }
 
@@ -41,7 +41,7 @@ export async function importPeer<T>(name: string): Promise<T | undefined> {
     if (!path.startsWith(join(folder, 'node_modules'))) throw new Error('it is not installed')
     return (await import(pathToFileURL(path).href)) as T
   } catch (error) {
-    console.log(`bench/peers: going on without ${name}: ${error instanceof Error ? error.message : error}`)
+    console.log(`bench/support/peers: going on without ${name}: ${error instanceof Error ? error.message : error}`)
     return undefined
   }
 }

@@ -1,5 +1,5 @@
 /** The interface of each contender in the bench of PostgreSQL. */
-import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
+import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import { numbers } from '../workflows/flows.js'
 
 export type Stop = () => Promise<unknown>

@@ -16,6 +16,6 @@ export async function openTracedBullmq(connection: Address, name: string): Promi
   const queue = new bullmq.Queue(name, { connection, telemetry: new otel.BullMQOtel({ enableMetrics: true }) })
   // A newer copy of the API ignores the providers of an older one, without an error.
   if (!JSON.stringify((await queue.add('bench', PAYLOAD)).opts).includes('traceparent'))
-    throw new Error('BullMQ records no spans: give bench/peers the version of @opentelemetry/api that Millrace has')
+    throw new Error('BullMQ records no spans: give the peers the version of @opentelemetry/api that Millrace has')
   return queue
 }

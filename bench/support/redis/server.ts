@@ -1,7 +1,7 @@
 /** A throwaway server that all contenders of a run share. */
 import { Redis } from 'ioredis'
-import { cpuUsOf, type Info, infoOf } from '../../test/support/servers/redis-info.js'
-import { type RedisServer, startRedis } from '../../test/support/servers/redis-server.js'
+import { cpuUsOf, type Info, infoOf } from '../../../test/support/servers/redis-info.js'
+import { type RedisServer, startRedis } from '../../../test/support/servers/redis-server.js'
 import { type Sample, timed } from '../scenario.js'
 import type { Address } from './store.js'
 

@@ -1,9 +1,9 @@
-/** The processes that run `postgres-worker.ts`, and the proxy that delays their requests. */
+/** The processes that run `worker-process.ts`, and the proxy that delays their requests. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
+import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import type { Sample } from '../scenario.js'
 import { sum } from '../workflows/flows.js'
 import { PRODUCTS, type ProductName } from './products.js'
@@ -55,7 +55,7 @@ export class Workers {
     await PRODUCTS[product].fill(this.server, DEPTH)
     await vacuum(this.server, PRODUCTS[product].schema)
     while (this.#children.length < shape.processes)
-      this.#children.push(fork(new URL('../postgres-worker.ts', import.meta.url)).on('exit', assertClean))
+      this.#children.push(fork(new URL('./worker-process.ts', import.meta.url)).on('exit', assertClean))
     this.#working = shape.processes
     await this.#ask({ kind: 'start', product, url: this.url, ...shape })
     while ((await this.#ask({ kind: 'count' })).some(({ handled }) => handled < shape.lanes)) await sleep(POLL_MS)

@@ -1,7 +1,7 @@
 /** Millrace's own script, called bare through ioredis. The gap to Millrace is the cost of the library. */
 import { Redis } from 'ioredis'
-import { keysOf, prefixOf } from '../../src/sources/redis/keys.js'
-import { SOURCE } from '../../src/sources/redis/source.js'
+import { keysOf, prefixOf } from '../../../src/sources/redis/keys.js'
+import { SOURCE } from '../../../src/sources/redis/source.js'
 import { millrace } from './millrace.js'
 import type { Product, Store } from './store.js'
 

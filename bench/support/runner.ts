@@ -1,7 +1,7 @@
 /**
  * Runs contenders against each other and reports medians, spread and ratios.
  *
- * A bench is a file of this folder that calls `runBench` at its top level; `npm run bench -- NAME` runs it against a
+ * Each file at the top of `bench/` is a bench, and calls `runBench`; `npm run bench -- NAME` runs it against a
  * fresh build. The list of benches shows the first line of the comment at its head.
  *
  * ```ts

@@ -78,7 +78,7 @@ function contenderOf<S extends Started>(
     async setUp() {
       store = await start()
       producer = await CLIENTS[name](store.url)
-      child = fork(new URL('../waking-workers.ts', import.meta.url), [name, store.url, `${workers}`])
+      child = fork(new URL('./worker-process.ts', import.meta.url), [name, store.url, `${workers}`])
       child.on('exit', (code) => assert.equal(code, 0, `the workers of ${name} have failed`))
       await once(child, 'message')
     },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { type Backend, type Delivery, type Entry, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
-import type { PostgresServer } from '../../test/support/servers/postgres/server.js'
+import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import { startInProcess } from '../overview/servers.js'
 import type { Amounts, Contender, Scenario } from '../scenario.js'
 import { quantile } from '../statistics.js'

@@ -129,6 +129,41 @@ describe('a wait that counts no attempt', () => {
   })
 })
 
+describe('an outage that is longer than a lease', () => {
+  /** Each receive waits for the end of the outage, so the source has sent several by then. */
+  function withOutage(count: number, delaysMs: readonly number[]) {
+    const rig = setUp(Array(count).fill({}), 21, { leaseMs: 10_000 })
+    const { receive } = rig.broker
+    let calls = 0
+    rig.broker.receive = (...call) => pass(delaysMs[calls++] ?? 0).then(() => receive(...call))
+    return rig
+  }
+
+  for (const [order, delaysMs] of [
+    ['in order', [25_000, 15_000, 5_000]],
+    ['newest first', [25_200, 15_100, 5_000]],
+  ] as const)
+    inFakeTime(`costs no message a delivery if the receives are answered ${order}`, async () => {
+      const { source, stored, acked, stopAfter } = withOutage(6, delaysMs)
+      await stopAfter(
+        27_000,
+        consume(source, () => pass(300), { concurrency: 2 }),
+      )
+      expect([acked.length, ...stored.map(({ count }) => count)]).toEqual([6, 1, 1, 1, 1, 1, 1])
+    })
+
+  inFakeTime('leaves no claim if a receive is answered during the stop', async () => {
+    const { source, stored } = withOutage(4, [12_000])
+    const working = consume(source, () => pass(5_000), { concurrency: 2 })
+    await pass(11_000)
+    await Promise.all([source.stop({ drainMs: 10_000 }), working])
+    expect(stored.slice(2).map(({ count, at }) => [count, at <= Date.now()])).toEqual([
+      [1, true],
+      [1, true],
+    ])
+  })
+})
+
 describe("the broker's limit", () => {
   inFakeTime('lets deadLetter({ to }) move a failing message before the broker deletes it', async () => {
     const { source, stored, warnings, stopAfter } = setUp([{}])

@@ -36,14 +36,14 @@ function fakeNats(count: number) {
       callback = options.callback
       return { unsubscribe() {} }
     },
-    flush: () => pass(1),
+    flush: vi.fn(() => pass(1)),
     isClosed: () => false,
   }
   const onWarning = vi.fn()
   const broker = jetStream(client, { stream: 'a', consumer: 'b' })
   const work = (handle = () => {}) =>
     consume(brokerSource('a', broker, { until: 'empty', onWarning }), handle, { concurrency: 4 })
-  return { server, work, onWarning }
+  return { server, client, work, onWarning }
 }
 
 describe('a source on JetStream', () => {
@@ -58,6 +58,13 @@ describe('a source on JetStream', () => {
     const { server, work } = fakeNats(1)
     server.pull.mockImplementationOnce(async () => {})
     expect(await work()).toMatchObject({ acked: 1 })
+  })
+
+  inFakeTime('pulls again if a pull is lost, and the ping behind it too', async () => {
+    const { server, client, work } = fakeNats(1)
+    server.pull.mockImplementationOnce(async () => {})
+    client.flush.mockReturnValueOnce(new Promise(() => {}))
+    expect(await Promise.race([work(), pass(100_000)])).toMatchObject({ acked: 1 })
   })
 
   inFakeTime('handles a message that comes after it has given up on the pull', async () => {

@@ -1,8 +1,8 @@
 /** What the adapter sends to `amqplib`, and what it makes of clients and errors that the test servers cannot show. */
-import { BackendError, consume, InvalidOptionError } from 'millrace'
+import { BackendError, consume, type Delivery, InvalidOptionError } from 'millrace'
 import { brokerSource, rabbitMq } from 'millrace/broker'
-import { expect, it, vi } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
+import { describe, expect, it, vi } from 'vitest'
+import { onFakeClock, pass } from '../support/fake-clock.js'
 
 const terms = { leaseMs: 30_000, waitMs: 0, signal: new AbortController().signal }
 const messageOf = (body: string) => ({ content: Buffer.from(body), fields: { routingKey: 'q' }, properties: {} })
@@ -46,3 +46,96 @@ it('rejects a failed message and nacks any other, because RabbitMQ 4.3 counts on
     await consume(source, ({ payload, requeue, release }) => (payload === 1 ? requeue() : release()))
     expect([channel.reject.mock.calls, channel.nack.mock.calls]).toEqual([[[failed, true]], [[other, false, true]]])
   }))
+
+describe('a source on a server that is silent', () => {
+  const LEASE_MS = 10_000
+  const never = () => new Promise<never>(() => {})
+  const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
+
+  /** Subscribes, and pushes the bodies. `null` is a cancel by the server. */
+  const pushes =
+    (...bodies: (string | null)[]) =>
+    async (_queue: string, push: (message: unknown) => void) => {
+      for (const body of bodies) push(body && messageOf(body))
+      return { consumerTag: 'tag' }
+    }
+
+  const pushesLater = (ms: number, body: string | null, subscribe: ReturnType<typeof pushes>) => (queue, push) => {
+    void pass(ms).then(() => pushes(body)(queue, push))
+    return subscribe(queue, push)
+  }
+
+  /** Runs one lane for `ms`, and fulfils with the payloads that it has got. */
+  async function work(createChannel, ms: number, handle = (_: Delivery<number>): unknown => {}) {
+    const source = brokerSource<number>('q', rabbitMq({ createChannel }, 'q'), { leaseMs: LEASE_MS, onWarning() {} })
+    const payloads: number[] = []
+    const working = consume(source, (delivery) => payloads.push(delivery.payload) && handle(delivery))
+    await pass(ms)
+    await Promise.all([source.stop(), working])
+    return payloads
+  }
+
+  it.each([
+    ['createChannel', never],
+    ['prefetch', async () => channelOf({ prefetch: never })],
+    ['consume', async () => channelOf({ consume: never })],
+  ])('opens another channel if %s gets no answer', (_, hangs) =>
+    onFakeClock(async () => {
+      const createChannel = vi.fn(async () => channelOf({ consume: pushes('1') })).mockImplementationOnce(hangs)
+      expect(await work(createChannel, 2 * LEASE_MS)).toEqual([1])
+    }),
+  )
+
+  inFakeTime(
+    'closes the silent channel only after the next has subscribed, or an auto-delete queue would go',
+    async () => {
+      const silent = channelOf({ consume: never })
+      const closesOfSilent: number[] = []
+      async function consume(): Promise<object> {
+        await pass(1_000)
+        closesOfSilent.push(silent.close.mock.calls.length)
+        void pass(1).then(() => closesOfSilent.push(silent.close.mock.calls.length))
+        return { consumerTag: 'tag' }
+      }
+      await work(vi.fn(async () => channelOf({ consume })).mockResolvedValueOnce(silent), 2 * LEASE_MS)
+      expect(closesOfSilent).toEqual([0, 1])
+    },
+  )
+
+  inFakeTime('keeps the first channel if that was only slow, so that its messages lose no delivery', async () => {
+    const linkIsBack = pass(1.5 * LEASE_MS)
+    const slow = channelOf({ consume: (queue, push) => linkIsBack.then(() => pushes('1')(queue, push)) })
+    const second = channelOf()
+    const createChannel = vi.fn(() => linkIsBack.then(() => pass(1)).then(() => second)).mockResolvedValueOnce(slow)
+    expect(await work(createChannel, 2 * LEASE_MS)).toEqual([1])
+    expect([slow.ack, second.consume, second.close].map(({ mock }) => mock.calls.length)).toEqual([1, 0, 1])
+  })
+
+  inFakeTime('asks for few channels in a long outage, and subscribes on only one of them', async () => {
+    const outage = pass(100 * LEASE_MS)
+    const channel = channelOf({ consume: vi.fn(pushes('1')) })
+    const createChannel = vi.fn(() => outage.then(() => channel))
+    expect(await work(createChannel, 101 * LEASE_MS)).toEqual([1])
+    expect([createChannel, channel.close, channel.consume].map(({ mock }) => mock.calls.length)).toEqual([7, 7, 1])
+  })
+
+  inFakeTime('subscribes again if the server cancels in the packet that confirms the subscription', async () => {
+    const channel = channelOf({ consume: vi.fn(pushes('1')).mockImplementationOnce(pushes(null)) })
+    expect(await work(async () => channel, 1_000)).toEqual([1])
+  })
+
+  inFakeTime('opens another channel if the subscription after a cancel gets no answer', async () => {
+    const cancelsSoon = pushesLater(100, null, pushes())
+    const first = channelOf({ consume: vi.fn(never).mockImplementationOnce(cancelsSoon) })
+    const createChannel = vi.fn(async () => channelOf({ consume: pushes('1') })).mockResolvedValueOnce(first)
+    expect(await work(createChannel, 2 * LEASE_MS)).toEqual([1])
+  })
+
+  inFakeTime('takes a pushed message while a fetch gets no answer', async () => {
+    const consume = pushesLater(600, '2', pushes('1'))
+    const channel = channelOf({ consume, get: vi.fn(never) })
+    const fillsPrefetch = ({ requeue }: Delivery<number>) => requeue({ delayMs: 500 })
+    expect(await work(async () => channel, 1_000, fillsPrefetch)).toEqual([1, 2])
+    expect(channel.get).toHaveBeenCalledOnce()
+  })
+})

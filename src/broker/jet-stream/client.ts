@@ -26,8 +26,8 @@ export interface NatsClient {
 export const NANOS_PER_MS = 1_000_000
 /** How long JetStream may take to answer a request that has reached the server. */
 const ANSWER_MS = 1_000
-/** Only frees the client's memory of a request. `afterSilence` decides that a request is lost. */
-const FORGET_MS = 60_000
+/** After this time a request is lost, even if the pings behind it have no answer either. */
+const LOST_MS = 60_000
 
 export function judged(client: NatsClient, error: Error): Error {
   return client.isClosed() || /permissions violation/i.test(error.message) ? refusal('NATS', error) : error
@@ -43,26 +43,29 @@ export function afterSilence(client: NatsClient, waitMs: number, work: () => voi
   let isStopped = false
   let timer = REAL_CLOCK.after(waitMs + ANSWER_MS, () => ping(waitAgain))
   function waitAgain(): void {
-    timer = REAL_CLOCK.after(waitMs + ANSWER_MS, () => ping(work))
+    timer.stop()
+    timer = REAL_CLOCK.after(waitMs + ANSWER_MS, () => ping(giveUp))
   }
   /** The client rejects a ping when its connection ends, and the answer is lost then too. */
   function ping(onPong: () => void): void {
-    Promise.resolve(client.flush?.()).then(
-      () => isStopped || onPong(),
-      () => isStopped || work(),
-    )
+    timer = REAL_CLOCK.after(LOST_MS, giveUp)
+    Promise.resolve(client.flush?.()).then(() => isStopped || onPong(), giveUp)
   }
-  return {
-    stop() {
-      isStopped = true
-      timer.stop()
-    },
+  function giveUp(): void {
+    if (isStopped) return
+    stop()
+    work()
   }
+  function stop(): void {
+    isStopped = true
+    timer.stop()
+  }
+  return { stop }
 }
 
 export function request(client: NatsClient, subject: string, data: string): Promise<NatsMessage> {
   return new Promise((resolve, reject) => {
-    const answer = client.request(subject, data, { timeout: FORGET_MS })
+    const answer = client.request(subject, data, { timeout: LOST_MS })
     const silence = afterSilence(client, 0, () => reject(new Error('NATS did not answer a request')))
     void answer.then(resolve, reject).finally(silence.stop)
   })

@@ -22,8 +22,6 @@ export interface Arrived {
 const MIN_WAIT_MS = 10
 /** No push announces the messages behind a full prefetch. */
 const POLL_MS = 200
-/** Each fetch is a round trip, during which the earlier messages wait. */
-const MAX_FETCHES = 10
 /** The default priority changes nothing. But a stream refuses the argument, and so shows its type before it delivers a message. */
 const NO_STREAM = { arguments: { 'x-priority': 0 } }
 
@@ -35,6 +33,7 @@ export class Subscription {
   #subscribing: Promise<void> | undefined
   #tag: string | undefined
   #fetcher: Promise<RabbitChannel> | 'refused' | undefined
+  #fetching: Promise<string | undefined> | undefined
   #change: Deferred<void> | undefined
 
   constructor(
@@ -46,20 +45,29 @@ export class Subscription {
     this.channel = this.#own(amqp)
   }
 
+  /** Subscribes, unless that is done. Fulfils when RabbitMQ has confirmed the subscription. */
+  join(consumer: AbortSignal): Promise<void> {
+    if (consumer.aborted) return Promise.resolve()
+    if (!this.#consumers.has(consumer)) consumer.addEventListener('abort', () => this.#leave(consumer))
+    this.#consumers.add(consumer)
+    this.#subscribing ??= this.#subscribe()
+    return this.#subscribing
+  }
+
   async take(max: number, terms: ReceiveTerms): Promise<Arrived[]> {
     const { leaseMs, waitMs, signal } = terms
     if (signal.aborted) return []
-    this.#join(signal)
-    this.#subscribing ??= this.#subscribe()
-    if (this.#tag === undefined) await this.#subscribing
+    const [tag, wasCancelled] = [this.#tag, this.#subscribing === undefined]
+    const joining = this.join(signal)
+    if (wasCancelled) void this.#closeIfSilent(joining, leaseMs)
     const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
     while (this.#mustWait(signal) && clock.now() < endsAt) {
-      if (this.#isFull) await this.#fetch(max, terms)
+      if (this.#isFull) await this.#awaitFetch(terms)
       if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
     }
     if (this.channel.closedBy) throw this.channel.closedBy
-    // The server has ended the subscription, because the queue was deleted, say. The next receive finds out.
-    if (this.#tag === undefined) terms.onWaiting?.()
+    // Only a whole wait on one subscription shows that the queue is empty. The server cancels that of a deleted queue, say.
+    if (tag === undefined || tag !== this.#tag || this.#fetching !== undefined) terms.onWaiting?.()
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
   }
 
@@ -80,21 +88,24 @@ export class Subscription {
   }
 
   #mustWait(consumer: AbortSignal): boolean {
-    return this.#arrived.length === 0 && this.#tag !== undefined && !consumer.aborted && !this.channel.closedBy
+    const hasEnded = this.#subscribing === undefined || consumer.aborted || this.channel.closedBy
+    return this.#arrived.length === 0 && !hasEnded
   }
 
   #own(amqp: AmqpChannel): RabbitChannel {
     return new RabbitChannel(amqp, this.#delayed, () => this.#onChange())
   }
 
-  #join(consumer: AbortSignal): void {
-    if (this.#consumers.has(consumer)) return
-    this.#consumers.add(consumer)
-    consumer.addEventListener('abort', () => {
-      this.#consumers.delete(consumer)
-      this.#cancelIfUnused()
-      this.#onChange()
-    })
+  #leave(consumer: AbortSignal): void {
+    this.#consumers.delete(consumer)
+    this.#cancelIfUnused()
+    this.#onChange()
+  }
+
+  /** The adapter then opens another channel. A failure has closed this channel too. */
+  async #closeIfSilent(joining: Promise<void>, leaseMs: number): Promise<void> {
+    await waitAtMost(clock, leaseMs, joining)
+    if (this.#tag === undefined && this.#subscribing === joining) void this.channel.close()
   }
 
   async #subscribe(): Promise<void> {
@@ -106,7 +117,7 @@ export class Subscription {
       this.#tag = (await channel.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag
       this.#cancelIfUnused()
     } catch (error) {
-      await channel.close()
+      void channel.close()
       throw error
     }
   }
@@ -130,26 +141,34 @@ export class Subscription {
     this.#onChange()
   }
 
-  async #fetch(max: number, { waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
-    const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch(Math.min(max, MAX_FETCHES), signal))
-    if (obstacle === undefined || waitMs === 0) return
+  /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */
+  async #awaitFetch({ waitMs, onBlocked }: ReceiveTerms): Promise<void> {
+    this.#fetching ??= this.#fetch(waitMs > 0).finally(() => {
+      this.#fetching = undefined
+    })
+    this.#change ??= deferred()
+    const obstacle = await Promise.race([this.#fetching, this.#change.promise])
+    if (obstacle !== undefined) onBlocked?.(obstacle)
+  }
+
+  /** With `explains`, says why it cannot get the messages that the queue has. */
+  async #fetch(explains: boolean): Promise<string | undefined> {
+    const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch())
+    if (obstacle === undefined || !explains) return undefined
     const queue = await this.channel.amqp.checkQueue?.(this.queue)
-    if (queue?.messageCount !== 0) onBlocked?.(obstacle)
+    return queue?.messageCount === 0 ? undefined : obstacle
   }
 
   /** Says why, if the queue allows no fetch. A quorum queue with a single active consumer does not. */
-  async #tryFetch(max: number, signal: AbortSignal): Promise<string | undefined> {
+  async #tryFetch(): Promise<string | undefined> {
     if (this.#fetcher === 'refused' || !this.channel.amqp.get)
       return `${this.prefetch} unsettled messages fill the prefetch. Give rabbitMq a larger prefetch`
     this.#fetcher ??= openChannel(this.client).then((amqp) => this.#own(amqp))
     const fetcher = this.#fetcher
     try {
       const channel = await fetcher
-      while (this.#arrived.length < max && this.#isFull && !signal.aborted) {
-        const message = await channel.amqp.get?.(this.queue)
-        if (!message) break
-        this.#onArrived(channel, message)
-      }
+      const message = this.#isFull && this.#consumers.size > 0 && (await channel.amqp.get?.(this.queue))
+      if (message) this.#onArrived(channel, message)
       return undefined
     } catch (error) {
       const isRefused = /RESOURCE.LOCKED/.test((error as Error).message)
@@ -159,7 +178,7 @@ export class Subscription {
         () => {},
       )
       if (!isRefused) throw error
-      return this.#tryFetch(max, signal)
+      return this.#tryFetch()
     }
   }
 

@@ -1,0 +1,55 @@
+/**
+ * Opens one subscription. `amqplib` has no time limits, so after a lease without an answer, a second try runs on another channel.
+ *
+ * The first try that RabbitMQ confirms wins, and only then do the others close. An earlier close could end the only subscription of
+ * an auto-delete queue, and RabbitMQ would delete that queue.
+ */
+import { REAL_CLOCK as clock } from '../../contract/clock.js'
+import { deferred } from '../../engine/async/deferred.js'
+import type { ReceiveTerms } from '../broker.js'
+import type { Subscription } from './subscription.js'
+
+export class Opening {
+  readonly #winner = deferred<Subscription>()
+  readonly #open = new Set<Subscription>()
+  #tries = 0
+  #triesAgainAt = 0
+  #isDecided = false
+
+  constructor(readonly openChannel: () => Promise<Subscription>) {}
+
+  /** Fulfils with the same subscription in each call. Rejects if the last try has failed. */
+  subscribe({ leaseMs, signal }: ReceiveTerms): Promise<Subscription> {
+    if (!this.#isDecided && clock.now() >= this.#triesAgainAt) {
+      // The pauses grow, because the client keeps each try during an outage, and a connection has only so many channels.
+      this.#triesAgainAt = clock.now() + leaseMs * 2 ** this.#tries
+      void this.#try(++this.#tries, signal)
+    }
+    return this.#winner.promise
+  }
+
+  close(): Promise<void> {
+    this.#winner.reject(new Error('the adapter has closed'))
+    return this.#closeAllBut(undefined)
+  }
+
+  async #try(number: number, consumer: AbortSignal): Promise<void> {
+    try {
+      const subscription = await this.openChannel()
+      // After an outage all tries get their channels at once. Messages on a second channel would each lose a delivery.
+      if (this.#isDecided || number < this.#tries) return await subscription.close()
+      this.#open.add(subscription)
+      await subscription.join(consumer)
+      if (this.#isDecided) return
+      this.#winner.resolve(subscription)
+      await this.#closeAllBut(subscription)
+    } catch (error) {
+      if (number === this.#tries) this.#winner.reject(error)
+    }
+  }
+
+  async #closeAllBut(winner: Subscription | undefined): Promise<void> {
+    this.#isDecided = true
+    await Promise.all([...this.#open].filter((each) => each !== winner).map((each) => each.close()))
+  }
+}

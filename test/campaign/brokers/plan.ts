@@ -19,6 +19,7 @@ export type BrokerName = keyof typeof BROKERS
 
 /** Long enough that a busy machine ends no lease. */
 export const LEASE_MS = 4_000
+export const MAX_DELIVERIES = 8
 
 export interface Plan {
   readonly broker: BrokerName

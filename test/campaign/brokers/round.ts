@@ -20,13 +20,13 @@ import { Host } from '../host.js'
 import { keepIfBroken, notesIn, type Round } from '../record.js'
 import { strike } from '../strike.js'
 import { BROKERS, type BrokerName, drawPlan, LEASE_MS, openRefused, type Plan } from './plan.js'
-import { type Entry, Ledger, type Note } from './rules.js'
+import { type DeadLetters, type Entry, Ledger, type Note } from './rules.js'
 
 /** It runs from its sources, because a bundle would not find the clients of the brokers. */
 const PROGRAM = fileURLToPath(new URL('worker.ts', import.meta.url))
 
-/** The time before the first fault. Only in this time can a wrong `attempt` show. */
-const PEACE_MS = 8_000
+/** The time before the first fault. A wrong `attempt` shows in this time, so it lasts for several leases. */
+const PEACE_MS = 4 * LEASE_MS
 /** No more messages are sent to a queue that has so many. That keeps the load light. */
 const BACKLOG = 12
 /** Longer than a retry, a batch and a call can keep a message out of sight. */
@@ -65,14 +65,20 @@ class BrokerRound {
     if (left !== 0) this.#note({ type: 'broken', rule: 'each message leaves the broker', detail: `${left} are left` })
     await Promise.all([...this.#queues.values()].map((queue) => queue.close()))
     const [history, refused] = [this.#history(), await this.#refused()]
-    const { sent, undisturbedRuns, violations } = new Ledger(history, plan.pipeline, refused)
+    const { sent, undisturbedRuns, healthyDeadLetters, violations } = new Ledger(history, plan.pipeline, refused)
     const lines = () => [
       JSON.stringify(plan.queues),
       sourceOf(plan.pipeline),
+      JSON.stringify([...refused]),
       ...history.map((entry) => JSON.stringify(entry)),
     ]
     return {
-      counts: { messages: sent.length, 'dead letters': refused.size, 'undisturbed first runs': undisturbedRuns.length },
+      counts: {
+        messages: sent.length,
+        'dead letters': refused.size,
+        'healthy dead letters': healthyDeadLetters.length,
+        'undisturbed first runs': undisturbedRuns.length,
+      },
       faults: history.flatMap((entry) => (entry.type === 'fault' ? [entry.kind] : [])),
       violations,
       history: keepIfBroken(folder, violations, lines),
@@ -117,7 +123,7 @@ class BrokerRound {
       const bodies = ids.map((id) => (random.chance(1 / 40) ? id : JSON.stringify(id)))
       const at = Date.now()
       if (await answerOf(queue.send(bodies).then(() => true)))
-        for (const id of ids) this.#note({ type: 'sent', id }, at)
+        for (const [index, id] of ids.entries()) this.#note({ type: 'sent', id, isJson: bodies[index] !== id }, at)
     }
   }
 
@@ -142,17 +148,14 @@ class BrokerRound {
     return [...this.#notes, ...notesIn<Entry>(this.folder)].sort((one, other) => one.at - other.at)
   }
 
-  /** The ids of the dead letters. */
-  async #refused(): Promise<Set<string>> {
+  async #refused(): Promise<DeadLetters> {
     await using refused = openRefused(this.plan)
-    const ids = new Set<string>()
-    for await (const { payload } of refused.peek())
-      ids.add(
-        Buffer.from(payload ?? [])
-          .toString()
-          .replaceAll('"', ''),
-      )
-    return ids
+    const letters = new Map<string, { at: number; attempt: number }>()
+    for await (const { payload, enqueuedAt, headers } of refused.peek()) {
+      const id = new TextDecoder().decode(payload).replaceAll('"', '')
+      letters.set(id, { at: enqueuedAt, attempt: Number(headers?.['millrace-attempts']) })
+    }
+    return letters
   }
 }
 

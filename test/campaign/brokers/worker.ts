@@ -8,7 +8,7 @@ import { App, isOwnStop } from '../../workload/pipelines/app.js'
 import { compile } from '../../workload/pipelines/source.js'
 import { Random } from '../../workload/random.js'
 import type { ProcessOrders } from '../host.js'
-import { BROKERS, LEASE_MS, openRefused, type Plan } from './plan.js'
+import { BROKERS, LEASE_MS, MAX_DELIVERIES, openRefused, type Plan } from './plan.js'
 import type { Note } from './rules.js'
 
 interface Orders extends ProcessOrders {
@@ -65,7 +65,7 @@ function open(queue: string): Promise<RigQueue> {
 
 function openSource(input: string, options: object | undefined): QueueSource<string> {
   const bounds = { drainMs: random.pick([0, 0, 1_000]), graceMs: random.pick([0, 2_000]) }
-  const settings = { leaseMs: LEASE_MS, maxDeliveries: 8, onWarning, ...bounds, ...options }
+  const settings = { leaseMs: LEASE_MS, maxDeliveries: MAX_DELIVERIES, onWarning, ...bounds, ...options }
   const source = brokerSource<string>(input, (queues.get(input) as RigQueue).broker, settings)
   sources.push(source)
   return source

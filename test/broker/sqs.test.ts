@@ -1,5 +1,5 @@
 /** The adapter on a client in memory, for the faults that no emulator has, and for counts that need exact times. */
-import { BackendError, consume, type Delivery, mergeMap, pipe, retryLater, run } from 'millrace'
+import { BackendError, consume, type Delivery, mergeMap, pipe, RetryAfter, retryLater, run } from 'millrace'
 import { brokerSource, sqs } from 'millrace/broker'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
@@ -215,6 +215,24 @@ describe('the delay of a retry on SQS', () => {
   )
 })
 
+inFakeTime('a RetryAfter of a day keeps its message hidden for nearly as long as SQS can', async () => {
+  const queue = fakeSqs(2)
+  const endsAt = Date.now() + 12 * HOUR_MS
+  const hide = queue.client.changeMessageVisibilityBatch.getMockImplementation()
+  queue.client.changeMessageVisibilityBatch.mockImplementation(async (input) => {
+    const isTooLong = input.Entries.some(({ VisibilityTimeout }) => Date.now() + 1_000 * VisibilityTimeout > endsAt)
+    return isTooLong ? Promise.reject(new Error('InvalidParameterValue')) : hide(input)
+  })
+  const source = queue.source({ leaseMs: HOUR_MS / 4, maxLeaseMs: 24 * HOUR_MS })
+  // The second message keeps the lane, so that the source does not poll all day.
+  const handle = ({ payload }: Delivery<number>) =>
+    payload === 0 ? Promise.reject(new RetryAfter(24 * HOUR_MS)) : pass(24 * HOUR_MS)
+  const working = consume(source, handle)
+  await pass(11 * HOUR_MS)
+  expect(queue.hidden()).toMatchObject([{ deliveries: 1 }, { deliveries: 1 }])
+  await Promise.all([source.stop(), working])
+})
+
 describe('the clients and errors of SQS', () => {
   const errorOf = (name: string, httpStatusCode: number, message = '') =>
     Object.assign(new Error(message), { name, $fault: 'client', $metadata: { httpStatusCode } })
@@ -259,6 +277,12 @@ describe('the clients and errors of SQS', () => {
       expect(getQueueAttributes).toHaveBeenCalledOnce()
     }),
   )
+
+  inFakeTime('ends if the client has no region', async () => {
+    const queue = fakeSqs(1)
+    queue.client.receiveMessage.mockRejectedValueOnce(new Error('Region is missing'))
+    await expect(consume(queue.source({ until: 'empty' }), () => {})).rejects.toThrow(BackendError)
+  })
 
   it.each(['receiveMessage', 'deleteMessageBatch'])('ends when SQS refuses %s', (call) =>
     onFakeClock(async () => {

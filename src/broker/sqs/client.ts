@@ -72,6 +72,7 @@ export function checkClient(client: SqsClient): void {
 }
 
 function isRefused(error: Error & { $fault?: string; $metadata?: { httpStatusCode?: number } }): boolean {
+  if (error.message === 'Region is missing') return true
   // The SDK blames the client for each error that it does not know, also for a 503.
   const isOurs = error.$fault === 'client' && (error.$metadata?.httpStatusCode ?? 400) <= 404
   return isOurs && !PASSING.test(error.name) && !PASSING_SIGNATURE.test(error.message)

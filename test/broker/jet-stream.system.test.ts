@@ -4,6 +4,7 @@ import { brokerSource, jetStream } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { block, pause } from '../support/real-time.js'
+import { startNats } from '../support/servers/nats.js'
 import { startSlowLink } from '../support/servers/slow-link.js'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
@@ -37,6 +38,15 @@ it('refuses a lease that is longer than ack_wait', async () => {
 it('ends with a BackendError when the connection has closed for good', async () => {
   const { broker, close } = await filled('closed', 1)
   await expect(consume(brokerSource('closed', broker), close)).rejects.toThrow(BackendError)
+})
+
+it('ends with a BackendError if its user may not pull', async () => {
+  const user = '{ user: ada, password: test, permissions: { publish: { deny: "$JS.API.CONSUMER.MSG.NEXT.>" } } }'
+  const server = await startNats(`no_auth_user: ada\nauthorization: { users: [${user}] }`)
+  onTestFinished(server.stop)
+  const source = brokerSource('denied', (await open('denied', {}, server.port)).broker, { onWarning() {} })
+  onTestFinished(async () => void (await source.stop()))
+  await expect(consume(source, fails)).rejects.toThrow(/NATS refused .*Permissions Violation .*MSG.NEXT/)
 })
 
 describe('a message that JetStream has sent', () => {

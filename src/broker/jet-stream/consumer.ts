@@ -50,6 +50,16 @@ export class Consumer {
     return this.#info
   }
 
+  /**
+   * Rejects with an error of Millrace if the user may not pull. The client reports that only for a request, and a pull is none. So
+   * this request is a malformed pull, which claims no message.
+   */
+  async checkPermission(): Promise<void> {
+    await request(this.client, this.subjectOf('MSG.NEXT'), '{').catch((error) =>
+      Promise.reject(judged(this.client, error)),
+    )
+  }
+
   /** The delay to name in a NAK. With `backoff`, the server adds the difference between this delivery's lease and `ack_wait`. */
   nakDelayMs(deliveryCount: number, delayMs: number): number {
     const { backoffMs = [], ackWaitMs = 0 } = this.#info ?? {}

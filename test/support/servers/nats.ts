@@ -1,5 +1,5 @@
 /** Starts NATS with JetStream on loopback: one server, or a cluster of three. */
-import { mkdtempSync } from 'node:fs'
+import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { NATS, pathOf } from '../../../scripts/programs.js'
@@ -11,8 +11,9 @@ export interface NatsCluster extends BrokerServer {
   readonly nodes: readonly BrokerServer[]
 }
 
-export async function startNats(): Promise<BrokerServer> {
-  return startNode((await reservePort()).port, [])
+/** `config` is the text of a configuration file. */
+export async function startNats(config = ''): Promise<BrokerServer> {
+  return startNode((await reservePort()).port, [], config)
 }
 
 /** The nodes elect a leader after this has fulfilled. They tell a client no other address, so a proxy sees all of its traffic. */
@@ -32,8 +33,10 @@ export async function startNatsCluster(): Promise<NatsCluster> {
   }
 }
 
-function startNode(port: number, flags: readonly string[]): Promise<BrokerServer> {
+function startNode(port: number, flags: readonly string[], config = ''): Promise<BrokerServer> {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-nats-'))
-  const command = [pathOf(NATS), '-a', '127.0.0.1', '-p', `${port}`, '-js', '-sd', folder, ...flags]
+  const file = join(folder, 'nats.conf')
+  writeFileSync(file, `host: 127.0.0.1\n${config}`)
+  const command = [pathOf(NATS), '-c', file, '-a', '127.0.0.1', '-p', `${port}`, '-js', '-sd', folder, ...flags]
   return start(port, folder, command, 'Server is ready')
 }

@@ -47,6 +47,36 @@ it('rejects a failed message and nacks any other, because RabbitMQ 4.3 counts on
     expect([channel.reject.mock.calls, channel.nack.mock.calls]).toEqual([[[failed, true]], [[other, false, true]]])
   }))
 
+it('ends with a BackendError when the recovery of the connection has given up', () =>
+  onFakeClock(async () => {
+    // From then on, `amqplib` rejects each call with the error of its last try.
+    const error = new Error('connect ECONNREFUSED')
+    const connection = { createChannel: () => Promise.reject(error), updateSecret() {} }
+    const source = brokerSource('q', rabbitMq(connection, 'q'), { onWarning() {} })
+    void pass(60_000).then(() => source.stop())
+    await expect(consume(source, () => {})).rejects.toThrow(BackendError)
+  }))
+
+it.each([2, 20])(
+  'counts the deliveries of a classic queue, although a producer has copied x-delivery-count %i',
+  (count) =>
+    onFakeClock(async () => {
+      let push = (_redelivered: boolean) => {}
+      const channel = channelOf({ reject: () => push(true), connection: { serverProperties: { version: '4.2.5' } } })
+      channel.consume.mockImplementation(async (_, onMessage) => {
+        const properties = { headers: { 'x-delivery-count': count } }
+        push = (redelivered) => onMessage({ ...messageOf('1'), fields: { redelivered, routingKey: 'q' }, properties })
+        push(false)
+        return { consumerTag: 'tag' }
+      })
+      const adapter = rabbitMq({ createChannel: async () => channel }, 'q')
+      const attempts: number[] = []
+      const source = brokerSource('q', adapter, { until: 'empty', onWarning() {} })
+      await consume(source, ({ attempt, requeue }) => attempts.push(attempt) < 5 && requeue())
+      expect([attempts, adapter.deliveryLimit?.()]).toEqual([[1, 2, 3, 4, 5], undefined])
+    }),
+)
+
 describe('a source on a server that is silent', () => {
   const LEASE_MS = 10_000
   const never = () => new Promise<never>(() => {})
@@ -124,11 +154,29 @@ describe('a source on a server that is silent', () => {
     expect(await work(async () => channel, 1_000)).toEqual([1])
   })
 
-  inFakeTime('opens another channel if the subscription after a cancel gets no answer', async () => {
-    const cancelsSoon = pushesLater(100, null, pushes())
-    const first = channelOf({ consume: vi.fn(never).mockImplementationOnce(cancelsSoon) })
-    const createChannel = vi.fn(async () => channelOf({ consume: pushes('1') })).mockResolvedValueOnce(first)
-    expect(await work(createChannel, 2 * LEASE_MS)).toEqual([1])
+  inFakeTime(
+    'ends the claims of a subscription that the server cancels, as after a consumer timeout of 4.3',
+    async () => {
+      const first = channelOf({ consume: vi.fn(pushes()).mockImplementationOnce(pushesLater(100, null, pushes('1'))) })
+      const createChannel = vi.fn(async () => channelOf({ consume: pushes('2') })).mockResolvedValueOnce(first)
+      expect(await work(createChannel, 2_000, () => pass(500))).toEqual([1, 2])
+      expect(first.ack).not.toHaveBeenCalled()
+    },
+  )
+
+  inFakeTime('opens another channel if it gets no answer while an earlier source drains', async () => {
+    const first = channelOf({ consume: vi.fn(never).mockImplementationOnce(pushes('1')) })
+    const createChannel = vi.fn(async () => channelOf({ consume: pushes('2') })).mockResolvedValueOnce(first)
+    const adapter = rabbitMq({ createChannel }, 'q')
+    const [earlier, later] = [0, 1].map(() => brokerSource('q', adapter, { leaseMs: LEASE_MS, onWarning() {} }))
+    const draining = consume(earlier, () => pass(200))
+    await pass(100)
+    const stopping = earlier.stop({ drainMs: 1_000 })
+    const handle = vi.fn(({ payload }) => payload)
+    const working = consume(later, handle)
+    await pass(2 * LEASE_MS)
+    await Promise.all([later.stop(), working, stopping, draining])
+    expect(handle).toHaveReturnedWith(2)
   })
 
   inFakeTime('takes a pushed message while a fetch gets no answer', async () => {

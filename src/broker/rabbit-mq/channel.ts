@@ -84,9 +84,9 @@ export class RabbitChannel {
   }
 
   /** RabbitMQ requeues all messages of a closed channel. Never rejects, because a channel that cannot close is lost already. */
-  async close(): Promise<void> {
+  async close(reason?: Error): Promise<void> {
     if (this.#closedBy) return
-    this.#forgetAll()
+    this.#forgetAll(reason)
     try {
       await this.amqp.close()
     } catch {}

@@ -24,21 +24,28 @@ export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryC
   }
 }
 
-/** How often a quorum queue has delivered the message before. On a first delivery, the header can only be the producer's. */
-export function countOfQuorum({ fields, properties }: AmqpMessage): number | undefined {
-  const count = fields.redelivered && properties.headers?.['x-delivery-count']
-  return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : undefined
+/** How often a quorum queue has delivered the message before. A classic queue passes the producer's header on. */
+function countInHeader({ properties }: AmqpMessage): number {
+  const count = properties.headers?.['x-delivery-count']
+  return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : 0
 }
 
 /** A classic queue only marks a message as redelivered. Without a count, no backoff would grow and no limit would be reached. */
 export class DeliveryCounts {
   /** Messages with the same id and body share an entry. */
-  readonly #released = new Map<string, number[]>()
+  readonly #released = new Map<string, { count: number; inHeader: number }[]>()
+  #hasHeaderRisen = false
+  #isQuorum = false
+
+  /** The queue seems to count the deliveries. Only a redelivery shows that. */
+  get isQuorum(): boolean {
+    return this.#isQuorum
+  }
 
   keep(message: AmqpMessage, count: number): void {
     const digest = digestOf(message)
     const counts = this.#released.get(digest) ?? []
-    if (counts.push(count) > MAX_WAITING) counts.shift()
+    if (counts.push({ count, inHeader: countInHeader(message) }) > MAX_WAITING) counts.shift()
     this.#released.set(digest, counts)
     const [oldest = ''] = this.#released.keys()
     if (this.#released.size > 2 * MAX_WAITING) this.#released.delete(oldest)
@@ -48,9 +55,13 @@ export class DeliveryCounts {
     if (!message.fields.redelivered) return 1
     const digest = digestOf(message)
     const counts = this.#released.get(digest) ?? []
-    const here = counts.shift() ?? 1
+    const [last, inHeader] = [counts.shift(), countInHeader(message)]
     if (counts.length === 0) this.#released.delete(digest)
-    return 1 + (countOfQuorum(message) || here)
+    if (last && inHeader > last.inHeader) this.#hasHeaderRisen = true
+    // A header that never rises is one that a producer has copied.
+    if (last && !this.#hasHeaderRisen) return 1 + last.count
+    this.#isQuorum ||= inHeader > 0
+    return 1 + (inHeader || (last?.count ?? 1))
   }
 }
 

@@ -57,17 +57,18 @@ export class Subscription {
   async take(max: number, terms: ReceiveTerms): Promise<Arrived[]> {
     const { leaseMs, waitMs, signal } = terms
     if (signal.aborted) return []
-    const [tag, wasCancelled] = [this.#tag, this.#subscribing === undefined]
-    const joining = this.join(signal)
-    if (wasCancelled) void this.#closeIfSilent(joining, leaseMs)
+    const wasSubscribed = this.#tag !== undefined
+    // The stop of an earlier consumer has cancelled the subscription, and its drain keeps the channel open.
+    if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
+    else void this.join(signal)
     const endsAt = clock.now() + Math.max(waitMs, MIN_WAIT_MS)
     while (this.#mustWait(signal) && clock.now() < endsAt) {
       if (this.#isFull) await this.#awaitFetch(terms)
       if (this.#mustWait(signal)) await this.#awaitChange(Math.min(endsAt - clock.now(), POLL_MS))
     }
     if (this.channel.closedBy) throw this.channel.closedBy
-    // Only a whole wait on one subscription shows that the queue is empty. The server cancels that of a deleted queue, say.
-    if (tag === undefined || tag !== this.#tag || this.#fetching !== undefined) terms.onWaiting?.()
+    // Only a whole wait shows that the queue is empty.
+    if (!wasSubscribed || this.#fetching !== undefined) terms.onWaiting?.()
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
   }
 
@@ -88,8 +89,7 @@ export class Subscription {
   }
 
   #mustWait(consumer: AbortSignal): boolean {
-    const hasEnded = this.#subscribing === undefined || consumer.aborted || this.channel.closedBy
-    return this.#arrived.length === 0 && !hasEnded
+    return this.#arrived.length === 0 && !consumer.aborted && !this.channel.closedBy
   }
 
   #own(amqp: AmqpChannel): RabbitChannel {
@@ -110,8 +110,11 @@ export class Subscription {
 
   async #subscribe(): Promise<void> {
     const { channel } = this
+    // RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too.
     const onMessage = (message: AmqpMessage | null): void =>
-      message ? this.#onArrived(channel, message) : this.#forgetTag()
+      message
+        ? this.#onArrived(channel, message)
+        : void channel.close(new Error('RabbitMQ has cancelled the subscription'))
     try {
       await channel.amqp.prefetch(this.prefetch)
       this.#tag = (await channel.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag
@@ -126,19 +129,14 @@ export class Subscription {
   #cancelIfUnused(): void {
     const tag = this.#tag
     if (tag === undefined || this.#consumers.size > 0) return
-    this.#forgetTag()
+    this.#tag = undefined
+    this.#subscribing = undefined
     const giveBack = (): void => {
       if (this.#consumers.size > 0) return
       for (const { channel, message } of this.#arrived.splice(0)) channel.send(message, 'release')
     }
     const cancel = async (): Promise<unknown> => this.channel.amqp.cancel(tag)
     cancel().then(giveBack, () => {})
-  }
-
-  #forgetTag(): void {
-    this.#tag = undefined
-    this.#subscribing = undefined
-    this.#onChange()
   }
 
   /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */

@@ -1,4 +1,5 @@
 /** The order in which runs get the lanes of a worker, and what a stop leaves of its offers. */
+import type { ClaimReply } from 'millrace/driver'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
 import { all, inVirtualTime, range, until, viewOf, type World, wait } from './world.js'
@@ -99,3 +100,32 @@ it.each(['keep', 'free'] as const)("on a slow store no key loses its turn, with 
     expect(log.lastIndexOf('ben')).toBeLessThanOrEqual(10)
   }),
 )
+
+it('a run keeps its turn when a busy worker gets the activation that was meant for a free lane', () =>
+  inVirtualTime(async ({ backend: store, deploy, log }) => {
+    const work = async (run: Run, [napMs, workMs]: number[]) => {
+      await run.sleep('nap', napMs)
+      await run.do('work', () => log.push(run.id) && wait(workMs))
+    }
+    // The busy worker is the quicker one. But after its long run, it claims only until it has had one activation of Ben's run.
+    let mayClaim: Promise<unknown> | undefined
+    let hasMetBen = false
+    const ofBusy = viewOf(store, async (verb, call) => {
+      if (verb === 'claim') await (hasMetBen ? new Promise(() => {}) : mayClaim)
+      const reply = (await call()) as Partial<ClaimReply> | undefined
+      hasMetBen ||= reply?.claims?.some(({ key }) => key === 'ben') ?? false
+      return reply
+    })
+    const order = new Workflow<number[]>('shared', { backend: viewOf(store, (_, call) => wait(1).then(call)) })
+    await order.start([1, 20_000], { id: 'long', key: 'anna' })
+    deploy(new Workflow<number[]>('shared', { backend: ofBusy }), work, { concurrency: 1 })
+    await until(() => log.length > 0)
+    mayClaim = wait(1_300)
+    await order.start([100, 1_300], { id: 'first', key: 'anna' })
+    await order.start([200, 1], { id: 'ben', key: 'ben' })
+    for (const id of ANNAS.slice(0, 3)) await order.start([300, 1_000], { id, key: 'anna' })
+    deploy(order, work, { concurrency: 1 })
+    await order.outcome('ben')
+    expect(hasMetBen).toBe(true)
+    expect(log.slice(0, 3)).toEqual(['long', 'first', 'ben'])
+  }))

@@ -131,17 +131,13 @@ export class World {
   /** Ends the `keepMs` of all ended runs now. Fulfils when the queue of the workflow is empty. */
   forgetRuns = async (flow: Pick<Workflow, 'name' | 'list'>) => {
     const driver = this.backend.open(`@workflow/${flow.name}`, { close: async () => {} })
-    const forget = async () => {
-      for (const { id, end } of await all(flow.list()))
-        if (end) await driver.retry?.(id, { session: this.name('forget'), seq: 1, floor: 1 })
-    }
-    await forget()
-    await until(async () => {
-      const { ready, delayed, claimed, dead } = await driver.stats()
-      // A cancelled start behind a run may end after the first listing, and begins a new `keepMs`.
-      if (delayed > 0 && ready + claimed === 0) await forget()
-      return ready + delayed + claimed + dead === 0
-    })
+    const untilNone = (...states: ('ready' | 'claimed' | 'delayed' | 'dead')[]) =>
+      until(() => driver.stats().then((stats) => states.every((state) => stats[state] === 0)))
+    // The activation of a value that comes after the end stores the record again, with the rest of `keepMs` as its delay.
+    await untilNone('ready', 'claimed')
+    for (const { id, end } of await all(flow.list()))
+      if (end) await driver.retry?.(id, { session: this.name('forget'), seq: 1, floor: 1 })
+    await untilNone('ready', 'claimed', 'delayed', 'dead')
     await driver.close()
   }
 

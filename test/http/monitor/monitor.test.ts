@@ -109,15 +109,17 @@ describe('the load on the store', () => {
       if (step % 10 < tabs) await Promise.all([monitor.overview(), monitor.overview()])
       pass(199)
     }
-    return backend.calls.length + lists.count
+    const load: Record<string, number> = { queues: lists.count }
+    for (const verb of backend.calls) load[verb] = (load[verb] ?? 0) + 1
+    return load
   }
 
   it('is the same for ten tabs that poll out of phase as for one', async () => {
-    const [none, one, ten] = [await loadOf(0), await loadOf(1), await loadOf(10)]
-    expect(none).toBe(0)
-    expect(one).toBeGreaterThan(40)
-    // The counters, the list and the findings of the store each have a period, whose last read can fall outside the minute.
-    expect(Math.abs(ten - one)).toBeLessThanOrEqual(3)
+    expect(await loadOf(0)).toEqual({ queues: 0 })
+    // Each search for the mark of an unfinished copy closes a driver.
+    expect(await loadOf(1)).toEqual({ queues: 10, stats: 30, settings: 3, close: 5 })
+    // The last of ten tabs asks 1.8 s later than the first, and so begins one more poll before the minute is over.
+    expect(await loadOf(10)).toEqual({ queues: 11, stats: 31, settings: 3, close: 6 })
   })
 
   it('leaves no timer after a request, and no driver after a close', async () => {

@@ -4,7 +4,7 @@
  * Each process has a seed of its own. So the other processes keep their choices when shrinking leaves one out.
  */
 import fc from 'fast-check'
-import { ACTS, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
+import { ACTS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
 import type { FaultKind } from './network.js'
 
 /** `start`, `life` and `at` are percentages of the storm. */
@@ -105,8 +105,33 @@ const CANCELS = {
   aims: aims('cut', 'silence').map((others) => [{ kind: 'cancel', share: 0.8 } as const, ...others]),
 }
 
+/** A backlog of slow work, and no setting that turns `prefetch` off. So messages wait for a lane when a pause begins. */
+const PAUSES = {
+  ...CALM,
+  plan: fc.record({
+    ...PLAN_FIELDS,
+    maxDeliveries: fc.constant(5),
+    maxClaimed: fc.constant(null),
+    rate: fc.constant(null),
+    timeoutMs: fc.constant(null),
+    waitMs: fc.constant(3_000),
+    faces: some(FACES_WITH_PREFETCH),
+    deeds: fc.constant(['wait'] as const),
+    verbs: fc.constant(['batch', 'pause'] as const),
+  }),
+  stormMs: fc.constant(20_000),
+  producers: fc.tuple(fc.record({ ...host, calls: fc.integer({ min: 10, max: 20 }) })),
+  workers: fc.array(fc.record({ ...host, start: fc.nat(20), life: fc.constant(100), consumers: fc.constant(1) }), {
+    minLength: 1,
+    maxLength: 3,
+  }),
+  finisher: fc.record({ ...host, start: fc.constant(200) }),
+  aims: aims('cancel'),
+}
+
 export const SCENARIOS: fc.Arbitrary<Scenario> = fc.oneof(
-  { arbitrary: fc.record(CALM), weight: 2 },
+  { arbitrary: fc.record(CALM), weight: 1 },
+  { arbitrary: fc.record(PAUSES), weight: 1 },
   { arbitrary: fc.record(OUTAGES), weight: 2 },
   { arbitrary: fc.record(STORM), weight: 5 },
   { arbitrary: fc.record(CANCELS), weight: 1 },

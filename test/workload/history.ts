@@ -15,7 +15,7 @@ export type Note =
   | { type: 'posted'; run: string; value: number }
   | { type: 'watched'; run: string; events: RunEvent[] }
   // Consumers.
-  | { type: 'consuming'; leaseMs: number; face: Face; lanes: number; timeoutMs: number | null }
+  | { type: 'consuming'; leaseMs: number; face: Face; lanes: number; prefetch: number; timeoutMs: number | null }
   | { type: 'event'; leaseMs: number; event: string; id?: string }
   | { type: 'stopped'; leaseMs: number; abandoned: number }
   // Handlers. The first fence is that of the delivery whose signal the handler reads.

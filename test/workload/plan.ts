@@ -16,6 +16,7 @@
 import fc from 'fast-check'
 
 const FACES = ['consume', 'pipe', 'batch', 'rxjs', 'loop', 'receive', 'merge', 'breaker', 'resume'] as const
+export const FACES_WITH_PREFETCH: readonly Face[] = ['consume', 'pipe', 'batch', 'merge', 'breaker']
 const DEEDS = ['rush', 'work', 'wait', 'throw', 'hang', 'ack', 'release', 'fail', 'forward', 'extend'] as const
 const STOPS = ['signal', 'stop', 'close', 'unsubscribe'] as const
 const VERBS = ['batch', 'cancel', 'retry', 'purge', 'request', 'outcome', 'publish', 'pause', 'stats'] as const

@@ -56,7 +56,7 @@ function verbsOf(actor: Actor, { jobs, news }: Queues): Record<Verb, () => Promi
     pause: () =>
       jobs
         .pause()
-        .finally(() => sleep(random.span(500)))
+        .finally(() => sleep(random.pick([0, 3_000]) + random.span(500)))
         .finally(() => jobs.resume()),
     stats: () => jobs.stats(),
   }

@@ -39,7 +39,7 @@ export async function runFinisher(actor: Actor, queues: Queues, calm: Promise<vo
 function succeedWithAll(actor: Actor, queue: Queue<string>, signal: AbortSignal): Promise<unknown> {
   const leaseMs = actor.random.pick(actor.plan.leases) + actor.nextLeaseOffset()
   const lanes = 8
-  actor.note({ type: 'consuming', leaseMs, face: 'consume', lanes, timeoutMs: null })
+  actor.note({ type: 'consuming', leaseMs, face: 'consume', lanes, prefetch: 0, timeoutMs: null })
   const source = queue.source({ leaseMs })
   noteEvents(actor, source, leaseMs)
   const handler = handlerOf(actor, leaseMs, ['rush'], queue)

@@ -1,5 +1,17 @@
 /** The order of delivery, delays, and the limits of the queue `jobs`. Fences give the order in which claims were granted. */
-import { follows, type Granted, isUndelivered, type Ledger, type Message, nameOf, type Rules } from './ledger.js'
+import {
+  type Call,
+  follows,
+  type Granted,
+  isUndelivered,
+  type Ledger,
+  type Message,
+  nameOf,
+  type Rules,
+} from './ledger.js'
+
+/** The second of the promise, and the way of a claim or a question through the network and the operators. */
+const NOTICES_PAUSE_MS = 1_000 + 200
 
 /** A message was surely ready at its first place from the tick `since` on, until the store granted the claim `until`. */
 interface Wait {
@@ -80,13 +92,31 @@ export const ORDER_RULES: Rules = {
 
   *'a paused queue grants nothing'(ledger) {
     const claims = claimsOfJobs(ledger)
-    for (const pause of ledger.calls('pause')) {
-      const resumes = ledger.calls('resume').filter(({ answered }) => answered.tick >= pause.sent.tick)
-      const endsAt = Math.min(...resumes.map(({ sent }) => sent.tick))
+    for (const { since, untilTick } of pausesIn(ledger))
       for (const claim of claims)
-        if (claim.call.sent.tick > pause.answered.tick && claim.call.answered.tick < endsAt) yield nameOf(claim)
-    }
+        if (claim.call.sent.tick > since.tick && claim.call.answered.tick < untilTick) yield nameOf(claim)
   },
+
+  *'a prefetched message does not start in a pause that has lasted a second'(ledger) {
+    const { isNetworkSound, slackMs } = ledger.facts
+    if (!isNetworkSound || ledger.notes('fault').length > 0) return
+    // A message that has lost a lease never waits for a lane, but it may wait until it can run alone.
+    const claims = claimsOfJobs(ledger).filter(({ lostLeases }) => !lostLeases)
+    for (const { since, untilTick } of pausesIn(ledger))
+      for (const claim of claims)
+        for (const { began, consumer } of claim.works) {
+          const isLate = began.at > since.at + NOTICES_PAUSE_MS + slackMs && began.tick < untilTick
+          if (isLate && consumer.prefetch > 0) yield `${nameOf(claim)} began ${began.at - since.at} ms after the pause`
+        }
+  },
+}
+
+/** The times in which the queue was surely paused. */
+function pausesIn(ledger: Ledger): { since: Call['answered']; untilTick: number }[] {
+  return ledger.calls('pause').map((pause) => {
+    const resumes = ledger.calls('resume').filter(({ answered }) => answered.tick >= pause.sent.tick)
+    return { since: pause.answered, untilTick: Math.min(...resumes.map(({ sent }) => sent.tick)) }
+  })
 }
 
 function claimsOfJobs({ claims }: Ledger): Granted[] {

@@ -15,12 +15,13 @@ function append(path: string, text: string): void {
   writeFileSync(join(ROOT, path), text, { flag: 'a' })
 }
 
+/** The copy requires `rxjs` itself, so that a mock or a mapping of Jest holds for Millrace too. */
 async function toCommonJs(text: string): Promise<string> {
-  const { code } = await transform(text, {
+  const { code } = await transform(text.replaceAll('from "#rxjs"', 'from "rxjs"'), {
     format: 'cjs',
     banner: '"use strict";',
     // Jest refuses `import()` without a flag of Node.
-    supported: { 'dynamic-import': false, 'import-attributes': false },
+    supported: { 'dynamic-import': false },
     // The library only passes it to `createRequire`, which also takes a path.
     define: { 'import.meta.url': '__filename' },
   })
@@ -33,7 +34,7 @@ async function copy(file: string): Promise<void> {
 }
 
 const files = readdirSync(join(ROOT, 'dist'), { recursive: true, encoding: 'utf8' })
-await Promise.all(files.filter((file) => /\.(c?js|json)$/.test(file) && !/^cli\b/.test(file)).map(copy))
+await Promise.all(files.filter((file) => /\.c?js$/.test(file) && !/^(rxjs|cli|joined.cli)\b/.test(file)).map(copy))
 append('dist/commonjs/package.json', '{ "type": "commonjs", "sideEffects": false }\n')
 
 const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))

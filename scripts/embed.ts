@@ -1,5 +1,5 @@
 /** A step of the build, for bundlers. Puts the files that are read at run time into modules. */
-import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { pageFiles } from '../src/http/dashboard/page-files.js'
 import { VERSION } from '../src/http/dashboard/version.js'
 import * as queue from '../src/sources/redis/source.js'
@@ -13,8 +13,6 @@ function writeModule(path: string, comment: string, name: string, value: unknown
 for (const [folder, { SOURCE }] of Object.entries({ sources: queue, upgrade })) {
   writeModule(`${folder}/redis/source.js`, ` The script, built from the Lua in src/${folder}/redis. `, 'SOURCE', SOURCE)
 }
-// Only the two replaced modules have imported these.
-rmSync(new URL('../dist/sources/redis/lua', import.meta.url), { recursive: true })
 
 const etcd3 = new URL('../node_modules/etcd3/', import.meta.url)
 const readEtcd3 = (path: string) => readFileSync(new URL(path, etcd3), 'utf8')
@@ -25,6 +23,3 @@ writeModule('sources/etcd/client/proto-texts.js', notice, 'PROTO_TEXTS', Object.
 const page = ' The page, built from src/page. Its script begins with the licences of the packages in it. '
 writeModule('http/dashboard/page-files.js', page, 'pageFiles', await pageFiles(), (json) => `async () => (${json})`)
 writeModule('http/dashboard/version.js', ' The version of the package. ', 'VERSION', VERSION)
-
-// npm sets this at an install, but `npx millrace` in a clone needs it after each build.
-chmodSync(new URL('../dist/cli/main.js', import.meta.url), 0o755)

@@ -89,6 +89,12 @@ it('a file tracer finds the build that Node takes for require', async () => {
   expect(await traced.run('node', 'main.cjs')).toBe('Queue\n')
 })
 
+it('a file tracer finds the files of RxJS that Node takes', async () => {
+  const program = readFileSync(new URL('with-rxjs.mjs', import.meta.url), 'utf8')
+  const traced = await traceProgram('with-rxjs.mjs', program, process.execPath)
+  expect(await traced.run('node', 'with-rxjs.mjs')).toBe('one RxJS\n')
+})
+
 it('a file tracer finds all that the worker needs', async () => {
   const traced = await traceProgram('worker.mjs', readFileSync(WORKER, 'utf8'), node)
   expect(await traced.run('node', 'worker.mjs', ...WAYS)).toBe(ALL_WORK)
@@ -103,18 +109,4 @@ it.each([
 ])('the command serves %s, and ends its streams at SIGTERM', async (_, project, url) => {
   cpSync(new URL('serving.mjs', import.meta.url), join(project.folder, 'serving.mjs'))
   expect(await project.run('node', 'serving.mjs', url)).toBe('200\n200\n200\n200\nevent: end [ 0, null ]\n')
-})
-
-it('a worker loads no part for operators, and the other verbs load no server', async () => {
-  const hook = `{ load: (url, context, next) => (process.stdout.write(url + '\\n'), next(url, context)) }`
-  bare.write('loads.cjs', `require('node:module').registerHooks(${hook})`)
-  const loadedBy = async (...words: string[]) => (await bare.run('node', '--require=./loads.cjs', ...words)).split('\n')
-  const [ofWorker, ofCommand] = await Promise.all([
-    loadedBy('--input-type=module', '--eval', `import 'millrace'; import 'millrace/memory'`),
-    loadedBy('node_modules/.bin/millrace', '--help'),
-  ])
-  const ofServer = /dist\/(http|otel)\/|node_modules\/(@?hono|prom-client|@opentelemetry)\//
-  for (const loaded of [ofWorker, ofCommand]) expect(loaded.join()).toContain('dist/queue.js')
-  expect([...ofWorker, ...ofCommand].filter((url) => ofServer.test(url))).toEqual([])
-  expect(ofWorker.filter((url) => url.includes('dist/diagnosis/'))).toEqual([])
 })

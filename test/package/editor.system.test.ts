@@ -53,6 +53,6 @@ describe.each(['main.mts', 'main.cts'])('in %s', (name) => {
 
 it('ships no source, no tool of the site, and no declaration of an inner module', () => {
   const files = readdirSync(join(project.folder, 'node_modules/millrace'), { recursive: true, encoding: 'utf8' })
-  expect(files).toContain('dist/cli/program.js')
+  expect(files).toContain('dist/cli/main.js')
   expect(files.filter((file) => /^(src|site)\b|^dist\/cli\/.*\.d\.ts$/.test(file))).toEqual([])
 })

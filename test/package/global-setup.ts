@@ -10,6 +10,8 @@
  *   types.system.test.ts    the published types, under each setting of the compiler
  *   editor.system.test.ts   what an editor shows of the published types
  *   bundle.system.test.ts   worker.mjs: as it is, bundled and traced
+ *   joined.system.test.ts   what a program loads of the joined files, and its stacks
+ *   rxjs.system.test.ts     with-rxjs.mjs: each version of RxJS, with each loader and bundler
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   peers.system.test.ts    the lowest and the highest versions of the peer ranges
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
@@ -35,7 +37,7 @@ declare module 'vitest' {
   }
 }
 
-const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', TRACE_SDK]
+const TOOLS = ['@vercel/nft@1.11.23', 'typescript@5.9.3', '@types/node@20', 'webpack@5', TRACE_SDK]
 
 export async function setup(project: TestProject): Promise<() => void> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-projects-')))

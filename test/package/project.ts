@@ -38,6 +38,17 @@ export class Project {
     return run(this.folder, command, this.#options)
   }
 
+  /** Runs Node. Also returns the files that it has loaded, and the modules of Millrace in them, such as `engine/work/work.js`. */
+  async watch(...args: string[]): Promise<{ output: string; files: string[]; modules: string[] }> {
+    const all = await this.run('node', `--require=${join(ROOT, 'test/package/list-files.cjs')}`, ...args)
+    const end = all.lastIndexOf('\n')
+    const files: string[] = JSON.parse(all.slice(end))
+    // In a joined file, each module begins with its path.
+    const modulesIn = (file: string) => readFileSync(file, 'utf8').match(/(?<=^\/\/(#region)? )\S+\.js$/gm) ?? []
+    const modules = files.filter((file) => file.includes('/millrace/dist/')).flatMap(modulesIn)
+    return { output: all.slice(0, end), files, modules }
+  }
+
   async install(...packages: string[]): Promise<void> {
     await this.run(...INSTALL, ...packages)
   }

@@ -7,16 +7,13 @@ import { BARE_ENTRIES, Project } from './project.js'
 
 const project = Project.sharing('bare', { node: inject('nodes')['24'] })
 
-/** Imports the entries, takes a message from a file, and prints it with the loaded modules that know an old format. */
+/** Imports the entries, takes a message from a file, and prints it. */
 const WORKER = `
-import { registerHooks } from 'node:module'
-const loaded = []
-registerHooks({ load: (url, context, next) => (loaded.push(...(url.match(/(?<=dist\\/)upgrade\\/.*/) ?? [])), next(url, context)) })
 for (const entry of ${JSON.stringify(BARE_ENTRIES.filter((entry) => entry !== 'millrace/upgrade'))}) await import(entry)
 const { Queue } = await import('millrace')
 const { sqliteBackend } = await import('millrace/sqlite')
 const queue = new Queue('bare', { backend: sqliteBackend(process.argv[2]) })
-console.log(JSON.stringify([await queue.tryTake(), ...loaded.sort()]))
+console.log(await queue.tryTake())
 await queue.close()`
 
 project.write('worker.mjs', WORKER)
@@ -24,8 +21,10 @@ project.write('worker.mjs', WORKER)
 it.each([
   ['57a0385', []],
   ['6f59bc4', ['upgrade/old-store.js', 'upgrade/sqlite/tables.js']],
-])('opens a file of %s, and loads the code for old formats only if it needs that', async (release, modules) => {
+])('opens a file of %s, and loads the code for old formats only if it needs that', async (release, expected) => {
   const file = join(project.folder, `${release}.db`)
   new Database(file).exec(readFileSync(fileOf(release, 'sqlite'), 'utf8')).close()
-  expect(JSON.parse(await project.run('node', 'worker.mjs', file))).toEqual(['plain', ...modules])
+  const { output, modules } = await project.watch('worker.mjs', file)
+  expect(output).toBe('plain\n')
+  expect(modules.filter((module) => module.startsWith('upgrade/')).sort()).toEqual(expected)
 })

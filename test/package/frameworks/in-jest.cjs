@@ -11,7 +11,7 @@ const { redisBackend } = require('millrace/redis')
 const { sqliteBackend } = require('millrace/sqlite')
 const { crashSweep, marbles } = require('millrace/testing')
 const { Task, Workflow } = require('millrace/workflow')
-const { delay, of } = require('rxjs')
+const { delay, Observable, of } = require('rxjs')
 
 /** Fulfils with the arguments of the next warning that Node accepts. */
 function nextWarning() {
@@ -48,6 +48,12 @@ it.each([
   const queue = new Queue('mails', { backend: open(), codec })
   await queue.enqueue('hello')
   expect(String(await queue.take())).toBe('hello')
+  await queue.close()
+})
+
+it("has the test's own RxJS", async () => {
+  const queue = new Queue('mails', { backend: memoryBackend() })
+  expect(queue.source()).toBeInstanceOf(Observable)
   await queue.close()
 })
 

@@ -1,4 +1,4 @@
-import { appendFileSync, renameSync } from 'node:fs'
+import { appendFileSync, mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { listening } from '../../http/mounted/mounts.js'
@@ -9,11 +9,25 @@ import { Application, installCopy, stop, TERMINATED } from './application.system
 
 const { newTab } = useBrowser()
 
+const RXJS_ROUTE = `
+  import { Queue } from 'millrace'
+  import { memoryBackend } from 'millrace/memory'
+  import { Observable } from 'rxjs'
+  export const dynamic = 'force-dynamic'
+  export const GET = () => Response.json(new Queue('mails', { backend: memoryBackend() }).source() instanceof Observable)`
+
 let project: Project
 
 beforeAll(async () => {
   project = await installCopy('examples/nextjs')
+  mkdirSync(join(project.folder, 'app/one-rxjs'))
+  project.write('app/one-rxjs/route.ts', RXJS_ROUTE)
 })
+
+async function expectOneRxjs({ url }: Application): Promise<void> {
+  const response = await fetch(`${url}/one-rxjs`, { headers: { connection: 'close' } })
+  expect(await response.text()).toBe('true')
+}
 
 it('builds without REDIS_URL, enqueues from a form, shows the page, and drains at SIGTERM', async () => {
   await project.run('npm', 'run', 'build')
@@ -22,6 +36,7 @@ it('builds without REDIS_URL, enqueues from a form, shows the page, and drains a
   renameSync(join(project.folder, '.next/standalone'), standalone)
   const app = await Application.of(project)
   const server = await app.serve(process.execPath, join(standalone, 'server.js'))
+  await expectOneRxjs(app)
   const tab = await newTab(app.url)
   await tab.load()
   await tab.enter('Address', 'ada@example.com')
@@ -38,6 +53,7 @@ it('shows the page in next dev, and opens no connection at a hot reload', async 
   const registry = await listening((_, response) => response.writeHead(404).end())
   const dev = ['node_modules/.bin/next', 'dev', '--hostname', '127.0.0.1']
   const server = await app.serve(`npm_config_registry=${registry}`, process.execPath, ...dev)
+  await expectOneRxjs(app)
   await app.expectPageToWork(await newTab(app.url))
 
   const countClients = async () =>

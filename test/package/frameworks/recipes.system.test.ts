@@ -42,10 +42,15 @@ it.each(['express', 'fastify', 'bun', 'deno'])('%s enqueues, shows the page, and
 it.each([
   ['bun', []],
   ['deno', ['run', '--allow-read', '--allow-env', '--allow-sys']],
-])('%s gives require and import the same copy', async (program, args) => {
+])('%s gives require and import the same copy, and has one RxJS', async (program, args) => {
   const code = `import('millrace').then(({ Queue }) => console.log(String(Queue === require('millrace').Queue)))`
   project.write('both.cjs', code)
   expect(await project.run(pathOf(program), ...args, 'both.cjs')).toBe('true\n')
+
+  const imports = `import { Queue } from 'millrace'; import { memoryBackend } from 'millrace/memory'; import { Observable } from 'rxjs'`
+  const isOne = `new Queue('mails', { backend: memoryBackend() }).source() instanceof Observable`
+  project.write('one.mjs', `${imports}; console.log(String(${isOne}))`)
+  expect(await project.run(pathOf(program), ...args, 'one.mjs')).toBe('true\n')
 })
 
 it.each([

@@ -13,6 +13,7 @@ import {
   merge,
   mergeMap,
   pipe,
+  retryInPlace,
   retryLater,
   route,
   run,
@@ -71,6 +72,45 @@ describe('route and broadcast', () => {
       const summary = await run(pipe(queue.source({ until: 'idle' }), retryLater({ baseMs: 1 }), branches), quiet)
       expect(summary.acked).toBe(20)
       expect(summary.released).toBeLessThan(3)
+    }))
+
+  it('a circuit in a branch behind a split lets a bad part use the attempts of its message', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 2 })
+      const circuit = circuitBreaker({ failures: 1, windowMs: 100, halfOpenAfterMs: 20 })
+      const failOnOne = ({ payload }: Delivery<number>) => (payload === 1 ? Promise.reject(new Error('bad')) : wait(1))
+      const flow = pipe(
+        queue.source({ until: 'idle' }),
+        retryLater(() => 0),
+        flatMapPayload(() => upTo(2)),
+        broadcast([(all) => pipe(all, circuit, retryInPlace({ times: 1 }), concatMap(failOnOne))]),
+      )
+      await run(flow, { ...quiet, signal: stopAt(1_000) })
+      expect(await queue.stats()).toMatchObject({ ready: 0, dead: 1 })
+    }))
+
+  it('a loop that leaves does not wait for a copy that an operator of RxJS has not passed on', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const copies = broadcast<number, Delivery<number>>([(all) => all, rx.delay(3)])
+      for await (const delivery of pipe(queue.source(), copies)) {
+        await delivery.ack()
+        break
+      }
+      expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
+      expect(helpers.scheduler.now()).toBe(0)
+    }))
+
+  it('a loop that leaves does not wait for a copy that it has not read', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const copies = broadcast<number, Delivery<number>>([(all) => all, rx.delay(3)])
+      for await (const delivery of pipe(queue.source(), copies)) {
+        await wait(5).then(() => delivery.ack())
+        break
+      }
+      expect(await queue.stats()).toMatchObject({ ready: 1, claimed: 0 })
+      expect(helpers.scheduler.now()).toBe(5)
     }))
 
   it('a circuit behind a merge lets its trial through a stage', () =>

@@ -43,8 +43,7 @@ function drawScenario(random: Random): PipelineScenario {
       leaseMs: 3_000,
       drainMs: random.pick([0, 0, 10, 5_000]),
       graceMs: random.pick([0, 10, 10_000, 10_000]),
-      // Above the longest drain and grace, for which a stop keeps a message that RxJS may still settle.
-      ...(hangs && { maxLeaseMs: 16_000 }),
+      ...(hangs && { maxLeaseMs: 12_000 }),
       ...(gapMs === undefined && random.chance(0.4) && { until: 'idle' }),
     },
     messages: 2 + random.below(14),

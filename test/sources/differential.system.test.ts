@@ -25,6 +25,8 @@ import {
   settings,
   steps,
   topicSteps,
+  turnSettings,
+  turnSteps,
 } from '../support/differential/steps.system.js'
 import { STORES, type StoreName } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
@@ -41,6 +43,7 @@ it('random requests get the same answers from all backends', { timeout: scaled(2
   const kinds = [
     [stage, fc.tuple(settings, steps)],
     [having('claimLimits'), fc.tuple(limitedSettings, limitedSteps)],
+    [having('claimLimits'), fc.tuple(turnSettings, turnSteps)],
     [having('keyLengths'), fc.tuple(roomSettings, roomSteps)],
     [having('topics'), fc.tuple(settings, topicSteps)],
     [having('ephemeral'), fc.tuple(ephemeralSettings, topicSteps)],

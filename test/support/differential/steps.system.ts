@@ -56,7 +56,11 @@ const sketch: fc.Arbitrary<Sketch> = fc
     key: fc.constantFrom(undefined, undefined, 'k', 'l'),
     headers: maybe({ h: 'v' }),
   })
-  .map((fields) => Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)))
+  .map(withoutAbsent)
+
+function withoutAbsent(fields: object): Sketch {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
+}
 
 /** Makes the same ids on each backend. */
 function messages(player: Player, sketches: readonly Sketch[]): NewMessage[] {
@@ -66,14 +70,16 @@ function messages(player: Player, sketches: readonly Sketch[]): NewMessage[] {
   })
 }
 
-const enqueue = step('enqueue', fc.array(sketch, { minLength: 1, maxLength: 4 }), (player, sketches, by) => {
+const enqueue = step('enqueue', fc.array(sketch, { minLength: 1, maxLength: 4 }), playEnqueue)
+
+function playEnqueue(player: Player, sketches: readonly Sketch[], by: number) {
   const batch = messages(player, sketches)
   return player.change(by, (driver, token) => driver.enqueue(batch, token))
-})
+}
 
-const claimRequest = fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() })
+const claim = step('claim', fc.record({ max: fc.integer({ min: 1, max: 3 }), take: fc.boolean() }), playClaim)
 
-const claim = step('claim', claimRequest, async (player, request, by) => {
+async function playClaim(player: Player, request: { max: number; take: boolean }, by: number) {
   const asked = { ...request, leaseMs: HOUR_MS, consumer: 'c' }
   const { claims, paused, limited, losses } = await player.change(by, (driver, token) =>
     driver.claim({ ...asked, token }),
@@ -84,7 +90,7 @@ const claim = step('claim', claimRequest, async (player, request, by) => {
     return last === undefined || each.fence > last.fence
   })
   return { claims, paused, limited, isRising, missed: losses?.missed }
-})
+}
 
 /** How many claims before the last one. */
 const back = fc.oneof({ weight: 4, arbitrary: fc.nat({ max: 3 }) }, { weight: 1, arbitrary: fc.nat({ max: 20 }) })
@@ -255,6 +261,45 @@ export const limitedSteps = ofSteps(
   { weight: 2, arbitrary: changeClaimLimits },
   { weight: 2, arbitrary: pauseKey },
   { weight: 1, arbitrary: settleBy(rest) },
+)
+
+/** Many keys and large claims, so that one claim takes several turns of some keys. */
+const keyedSketch: fc.Arbitrary<Sketch> = fc
+  .record({
+    key: fc.constantFrom(undefined, 'k', 'k', 'k', 'l', 'l', 'm', 'n', 'o'),
+    priority: maybe(1),
+    delayMs: maybe(SHORT_MS, SHORT_MS, HOUR_MS),
+    ttlMs: maybe(HOUR_MS),
+  })
+  .map(withoutAbsent)
+export const turnSettings = fc.record({
+  perKey: fc.record({ concurrency: fc.constantFrom(null, null, 1, 2), whenFailed: fc.constantFrom('wait', 'pass') }),
+  rate: fc.constantFrom(
+    null,
+    { limit: 3, perMs: HOUR_MS, perKey: true },
+    { limit: 8, perMs: HOUR_MS, perKey: true },
+    { limit: 30, perMs: HOUR_MS, perKey: false },
+  ),
+})
+const ackLast = step('ack the last claims', fc.integer({ min: 1, max: 8 }), (player, count, by) => {
+  const commands = player.claims.slice(-count).map(({ id: claimed, token }) => ({ kind: 'ack', id: claimed, token }))
+  return player.change(by, async (driver, token) => commands[0] && driver.settle(commands as SettleCommand[], token))
+})
+
+/** The steps that compare the order of turns. */
+export const turnSteps = ofSteps(
+  { weight: 6, arbitrary: step('enqueue', fc.array(keyedSketch, { minLength: 4, maxLength: 12 }), playEnqueue) },
+  {
+    weight: 6,
+    arbitrary: step('claim', fc.record({ max: fc.integer({ min: 1, max: 12 }), take: fc.constant(false) }), playClaim),
+  },
+  { weight: 4, arbitrary: ackLast },
+  { weight: 4, arbitrary: settle },
+  { weight: 1, arbitrary: pauseKey },
+  {
+    weight: 1,
+    arbitrary: step('configure', turnSettings, (player, chosen, by) => player.driver(by).configure(chosen)),
+  },
 )
 
 const publish = step('publish', sketch, (player, message) => {

@@ -91,9 +91,10 @@ export class KeyQueueCopy implements KeyQueueStore {
     return this.#firstOf(key) ?? { rank: Number.MAX_SAFE_INTEGER, place: 0, arrival: ++this.#unknownFronts }
   }
 
-  next(): Message | undefined {
+  nextRound(): readonly Message[] {
     const keyQueue = this.#windowOf('openKeys', this.claims)?.first(1)[0]
-    return keyQueue && this.#firstOf(keyQueue.key)
+    const message = keyQueue && this.#firstOf(keyQueue.key)
+    return message ? [message] : []
   }
 
   nextDue(): KeyQueue | undefined {

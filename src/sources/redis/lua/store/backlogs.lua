@@ -8,7 +8,8 @@ local function backlogs_key(queue) return QueueStore.key_for(queue, 'backlogs') 
 local function backlog_of(key, ready) return key ~= NO_KEY and ready > 1 and ready or 0 end
 
 function Backlogs.note(queue, key, ready)
-  if backlog_of(key, ready) > 0 then call('ZADD', backlogs_key(queue), -ready, key) else call('ZREM', backlogs_key(queue), key) end
+  if backlog_of(key, ready) > 0 then call('ZADD', backlogs_key(queue), format('%d', -ready), key)
+  else call('ZREM', backlogs_key(queue), key) end
 end
 
 -- Compares the score of a key with the record of its key queue. Returns whether it has corrected the score.

@@ -1,0 +1,63 @@
+/** Reads and writes the row of a key queue. */
+import type { KeyQueue } from '../../lifecycle/key-queues.js'
+import { NEVER } from '../../lifecycle/message.js'
+import type { Statements } from '../database.js'
+import { ChangedColumns } from './changed-columns.js'
+
+const STORED = [
+  ...['turn', 'ready', 'claimed', 'waiting', 'isPaused', 'restsUntil', 'starts'],
+  ...['isOpen', 'rank', 'place', 'arrival', 'dueAt'],
+]
+
+export type KeyQueueRow = readonly [
+  ...[turn: number, ready: number, claimed: number, waiting: number],
+  ...[isPaused: number, restsUntil: number, starts: string | null],
+  ...[isOpen: number, rank: number, place: number, arrival: number, dueAt: number | null],
+  key: string,
+]
+
+/** Reads a `KeyQueueRow`. */
+export const SELECT_KEY_QUEUES = `SELECT ${STORED}, key FROM millrace_lines WHERE queue = ?`
+
+const INSERT = `INSERT INTO millrace_lines (${STORED}, key, queue) VALUES (${STORED.map(() => '?')}, ?, ?)`
+const OF_KEY = 'queue = ? AND key = ?'
+const DELETE = `DELETE FROM millrace_lines WHERE ${OF_KEY}`
+const COLUMNS = new ChangedColumns('millrace_lines', STORED, OF_KEY)
+
+/** Inserts, updates or deletes the row of a key. `undefined` stands for no row. */
+export function writeKeyQueueRow(
+  statements: Statements,
+  queue: number,
+  before: KeyQueueRow | undefined,
+  after: KeyQueueRow | undefined,
+): void {
+  if (before && after) COLUMNS.update(statements, before, after, queue, keyIn(after))
+  else if (after) statements.of(INSERT).run(...after, queue)
+  else if (before) statements.of(DELETE).run(queue, keyIn(before))
+}
+
+export function rowOf(keyQueue: KeyQueue): KeyQueueRow {
+  const { turn, ready, claimed, waiting, isPaused, restsUntil, starts, isOpen, rank, place, arrival, dueAt, key } =
+    keyQueue
+  // biome-ignore format: one line for each group of columns
+  return [
+    turn, ready, claimed, waiting,
+    Number(isPaused), restsUntil, starts.length > 0 ? JSON.stringify(starts) : null,
+    Number(isOpen), rank, place, arrival, dueAt === NEVER ? null : dueAt,
+    key,
+  ]
+}
+
+export function keyQueueOf(row: KeyQueueRow): KeyQueue {
+  const [turn, ready, claimed, waiting, isPaused, restsUntil, starts, isOpen, rank, place, arrival, dueAt, key] = row
+  // biome-ignore format: one line for each group of columns
+  return {
+    key, turn, ready, claimed, waiting,
+    isPaused: isPaused === 1, restsUntil, starts: starts === null ? [] : JSON.parse(starts),
+    isOpen: isOpen === 1, rank, place, arrival, dueAt: dueAt ?? NEVER,
+  }
+}
+
+export function keyIn(row: KeyQueueRow): string {
+  return row.at(-1) as string
+}

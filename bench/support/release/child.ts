@@ -5,9 +5,17 @@ import { pathToFileURL } from 'node:url'
 import type { Backend } from 'millrace'
 import type { Payload } from '../messages.js'
 import { timed } from '../scenario.js'
-import { closures, draining, enqueueing, messageSteps, working } from './loads.js'
+import { closures, draining, enqueueing, messageSteps, withKeys, working } from './loads.js'
 
-const LOADS = { draining, working, enqueueing, closures, 'message steps': messageSteps }
+const LOADS = {
+  draining,
+  working,
+  enqueueing,
+  closures,
+  'message steps': messageSteps,
+  'keys in turn': withKeys(false),
+  'random keys': withKeys(true),
+}
 
 export interface Job {
   /** The folder with the `dist` of the build. */

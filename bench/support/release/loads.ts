@@ -1,5 +1,6 @@
 /** The work that a build does in a round. Only types come from `millrace` here, because the build is an argument. */
 import assert from 'node:assert/strict'
+import { randomInt } from 'node:crypto'
 import type { Backend, Queue } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
@@ -46,6 +47,19 @@ export const working: Load = ({ queue }, concurrency, count) => ({
     return queue.work(handle, { concurrency, signal: stop.signal })
   },
 })
+
+const KEYS = 50
+
+/** A queue with `perKey`, whose messages have the keys in turn, or at random. */
+export function withKeys(isRandom: boolean): Load {
+  const keyOf = (index: number): string => `key ${isRandom ? randomInt(KEYS) : index % KEYS}`
+  return async (build, lanes, count) => {
+    const queue = new build.millrace.Queue<Payload>(`${build.queue.name}-keys`, { backend: build.backend, perKey: {} })
+    const enqueue = (payloads: readonly Payload[]): Promise<unknown> =>
+      queue.enqueueAll(payloads.map((payload, index) => ({ payload, key: keyOf(index) })))
+    return { ...(await working({ ...build, queue }, lanes, count)), prepare: () => fill(count, enqueue) }
+  }
+}
 
 export const enqueueing: Load = ({ queue }, atOnce, count) => ({
   prepare: () => queue.purge(),

@@ -3,6 +3,7 @@
  *
  * A source with `credit` has a bound of its own. All other sources of the loop share one.
  */
+import { YoungSet } from '../async/young-set.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 import type { Claimant, ClaimThrottle } from './throttles.js'
 
@@ -35,7 +36,7 @@ export class LoopCredit {
 
 class Credit implements ClaimThrottle {
   isClosed = false
-  readonly #claims = new Set<HeldClaim>()
+  readonly #claims = new YoungSet<HeldClaim>()
   /** How many messages the unanswered claims may still grant. */
   #requested = 0
   #isWaived = false

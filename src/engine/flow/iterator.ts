@@ -1,6 +1,7 @@
 import { isAbortError } from 'abort-controller-x'
 import { UnsettledError } from '../../contract/errors.js'
 import { DONE, type Reader, type Result } from '../async/reader.js'
+import { YoungSet } from '../async/young-set.js'
 import { type DeliveryHandle, deliveriesOf, show } from '../claims/delivery.js'
 import type { Scope } from '../consumer/scope.js'
 import { type Caller, warnOfBarePipeline } from './callers.js'
@@ -11,7 +12,7 @@ import { type Caller, warnOfBarePipeline } from './callers.js'
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   /** The deliveries that the loop has received and not settled. */
-  readonly #given = new Set<DeliveryHandle<unknown>>()
+  readonly #given = new YoungSet<DeliveryHandle<unknown>>()
   #reader: Reader<T> | undefined
   #isLeft = false
   #isDone = false

@@ -117,7 +117,7 @@ describe('the statements', () => {
     ['millrace_due', /min\(dueAt\)/],
     ['millrace_due', /state = 1 AND dueAt IS NOT NULL ORDER BY/],
     ['millrace_by_id', /SELECT.* queue = \? AND id = \?/s],
-    ['millrace_ready', /isOpen = 1/],
+    ['millrace_ready', /millrace_messages.*isOpen = 1/s],
     ['millrace_open_lines', /isOpen = 1/],
     ['millrace_due_lines', /millrace_lines.* ORDER BY dueAt/],
     ['millrace_history_by_id', /millrace_history.* id = \?/],

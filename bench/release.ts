@@ -56,6 +56,10 @@ const scenarios: Scenario[] = [
   row('worker', 'memory', 10, 40_000, 'draining'),
   row('worker', 'redis', 10, 5_000, 'working'),
   row('worker', 'etcd', 100, 1_000, 'working'),
+  ...(['keys in turn', 'random keys'] as const).flatMap((load) => [
+    { ...row('perKey', 'sqlite', 10, 3_000, load), goal: { contender: 'today', ratio: 1.3 } },
+    { ...row('perKey', 'redis', 10, 4_000, load), goal: { contender: 'today', ratio: 1.1 } },
+  ]),
   row('producer', 'redis', 1, 1_500, 'enqueueing'),
   row('producer', 'redis', 100, 10_000, 'enqueueing'),
   ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),

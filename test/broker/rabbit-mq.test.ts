@@ -77,6 +77,24 @@ it.each([2, 20])(
     }),
 )
 
+it('does not take a fetch that closes its channel for an empty queue', () =>
+  onFakeClock(async () => {
+    const first = channelOf({ get: vi.fn() })
+    first.consume.mockImplementation(async (_, push) => push(messageOf('1')) ?? { consumerTag: 'tag' })
+    async function fetcher() {
+      const channel = channelOf({ get: () => pass(1).then(fail) })
+      function fail(): never {
+        for (const [, listener] of channel.on.mock.calls) listener()
+        throw new Error('INTERNAL_ERROR')
+      }
+      return channel
+    }
+    const adapter = rabbitMq({ createChannel: vi.fn(fetcher).mockResolvedValueOnce(first) }, 'q')
+    await adapter.receive(1, terms)
+    await expect(adapter.receive(1, { ...terms, waitMs: 1_000 })).rejects.toThrow('INTERNAL_ERROR')
+    await adapter.close?.()
+  }))
+
 describe('a source on a server that is silent', () => {
   const LEASE_MS = 10_000
   const never = () => new Promise<never>(() => {})

@@ -68,7 +68,7 @@ export class Subscription {
     }
     if (this.channel.closedBy) throw this.channel.closedBy
     // Only a whole wait shows that the queue is empty.
-    if (!wasSubscribed || this.#fetching !== undefined) terms.onWaiting?.()
+    if (!wasSubscribed) terms.onWaiting?.()
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
   }
 
@@ -140,12 +140,16 @@ export class Subscription {
   }
 
   /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */
-  async #awaitFetch({ waitMs, onBlocked }: ReceiveTerms): Promise<void> {
+  async #awaitFetch({ waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
     this.#fetching ??= this.#fetch(waitMs > 0).finally(() => {
       this.#fetching = undefined
     })
-    this.#change ??= deferred()
-    const obstacle = await Promise.race([this.#fetching, this.#change.promise])
+    const fetching = this.#fetching
+    while (this.#fetching === fetching && this.#mustWait(signal)) {
+      this.#change ??= deferred()
+      await Promise.race([fetching, this.#change.promise])
+    }
+    const obstacle = this.#mustWait(signal) ? await fetching : undefined
     if (obstacle !== undefined) onBlocked?.(obstacle)
   }
 

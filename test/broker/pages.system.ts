@@ -1,11 +1,10 @@
-/** Compiles and runs the programs of a page that need the client of a broker. */
+/** Runs the programs of a page that need the client of a broker. `pages.system.test.ts` compiles them. */
 import { execFile } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
+import { cpSync, rmSync } from 'node:fs'
 import { promisify } from 'node:util'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type Program, writePrograms } from '../examples/document-code.js'
-
-const COMPILER = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
+import { bundle } from '../support/bundle.js'
 
 /**
  * Runs the programs in their order. A program that listens for SIGTERM gets that signal when it has printed all that it says.
@@ -16,16 +15,17 @@ export function runsPage(page: string, prepare: (program: Program) => Promise<Re
   const { folder, programs } = writePrograms([page], { withBrokers: true })
 
   describe(`the programs of ${page}`, () => {
-    it('compile', async () => {
-      expect(programs).not.toEqual([])
-      const compiling = promisify(execFile)(process.execPath, [COMPILER, '-p', folder])
-      expect((await compiling.catch((error) => ({ stdout: `${error}${error.stdout}` }))).stdout).toBe('')
+    beforeAll(async () => {
+      const bundled = await bundle(programs.map(({ file }) => file))
+      // Only beside their sources do the bundles find the clients.
+      cpSync(bundled.folder, folder, { recursive: true })
+      rmSync(bundled.folder, { recursive: true })
     })
 
     it.each(programs)('$name prints what it says', async (program) => {
-      const { file, code, output } = program
+      const { name, code, output } = program
       const env = { PATH: process.env['PATH'], ...(await prepare(program)) }
-      const running = promisify(execFile)(process.execPath, ['--import=tsx', fileURLToPath(file)], { cwd: folder, env })
+      const running = promisify(execFile)(process.execPath, [`${name}.mjs`], { cwd: folder, env })
       onTestFinished(() => void running.child.kill('SIGKILL'))
       let printed = ''
       running.child.stdout?.on('data', (text) => {

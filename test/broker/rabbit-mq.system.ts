@@ -257,11 +257,13 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       expect(await queue.stats()).toMatchObject({ ready: 3 })
     })
 
-    it('reaches maxDeliveries on a classic queue, also in several equal messages', async () => {
-      const { sourceOf } = await declare(['1', '1', '1'])
+    it('reaches maxDeliveries on a classic queue, also in equal messages and with a copied count', async () => {
+      const { name, channel, sourceOf } = await declare(['1', '1', '1'])
+      channel.sendToQueue(name, Buffer.from('2'), { headers: { 'x-delivery-count': 1 } })
+      await channel.waitForConfirms()
       const source = sourceOf({ until: 'empty', maxDeliveries: 4 }, { deadLetters: 'reject' })
       const summary = await consume(source, fails, { ...quietly, concurrency: 3 })
-      expect(summary).toMatchObject({ requeued: 9, deadLettered: 3 })
+      expect(summary).toMatchObject({ requeued: 12, deadLettered: 4 })
     })
   })
 

@@ -32,7 +32,7 @@ export function maxKeyLengthOf({ perKey }: SharedSettings): number | null {
   return perKey?.maxLength ?? null
 }
 
-export function isBounded({ settings }: QueueStore): boolean {
+export function isBounded({ settings }: Pick<QueueStore, 'settings'>): boolean {
   return settings.limits.maxLength !== null || settings.limits.maxBytes !== null || maxKeyLengthOf(settings) !== null
 }
 

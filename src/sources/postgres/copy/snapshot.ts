@@ -40,6 +40,7 @@ export interface InboxRow {
   readonly number: number
   readonly written_at: number
   readonly entry: string
+  readonly is_post?: boolean
 }
 
 /** Some rows of a queue. In each map, an entry with `undefined` says that the table has no such row. */

@@ -2,7 +2,7 @@
  * The view that shows the messages to people. An escape stays only for a character that no text of the database can hold.
  *
  * No index serves a condition on a name that the view has unescaped. So the view has two branches. Most rows have no escape in their
- * queue or id, and show both as they are indexed. The other rows have an index of their own.
+ * queue or id, and show both as they are indexed. The other rows have an index of their own. A third branch has the messages of posts.
  */
 
 /** With `E`, a literal does not depend on `standard_conforming_strings`. */
@@ -15,6 +15,11 @@ function unescaped(column: string): string {
 const IS_ESCAPED = `strpos(queue || id, ${ONE}) > 0`
 const OTHER_COLUMNS =
   'state, key, priority, attempt, consumer, enqueued_at, claimed_at, due_at, ended_at, payload, result, details'
+
+const POSTED = `SELECT true, ${unescaped('queue')}, ${unescaped('r.id')}, state, key, priority, attempt, NULL, written_at, NULL,
+    written_at + due_in, NULL, decode(payload, 'base64'), NULL, details
+  FROM inbox, jsonb_to_recordset(change->'inserts') r(id text, state text, key text, priority int, attempt int, due_in bigint, payload text, details text)
+  WHERE jsonb_exists(change, 'is_post')`
 
 export const ESCAPED_INDEX = `CREATE INDEX IF NOT EXISTS messages_escaped ON messages (${unescaped('id')}) WHERE ${IS_ESCAPED};`
 
@@ -36,5 +41,6 @@ CREATE OR REPLACE VIEW readable AS SELECT queue, id, state,
   to_timestamp(due_at / 1e3) AS due_at, to_timestamp(ended_at / 1e3) AS ended_at,
   as_text(payload) AS payload, as_text(result) AS result, ${DETAILS} AS details
 FROM (SELECT NOT ${IS_ESCAPED} AS is_shown, queue, id, ${OTHER_COLUMNS} FROM messages
-  UNION ALL SELECT ${IS_ESCAPED}, ${unescaped('queue')}, ${unescaped('id')}, ${OTHER_COLUMNS} FROM messages) branches
+  UNION ALL SELECT ${IS_ESCAPED}, ${unescaped('queue')}, ${unescaped('id')}, ${OTHER_COLUMNS} FROM messages
+  UNION ALL ${POSTED}) branches
 WHERE is_shown;`

@@ -15,7 +15,13 @@ export const OTHERS_MS = 2_000
 const MAX_WAITERS = 256
 
 /** The process that has called last, and so is most likely alive. */
-export const LAST_WAITER = 's.waiters[cardinality(s.waiters)]'
+const LAST_WAITER = 's.waiters[cardinality(s.waiters)]'
+
+/** While a backlog lasts and the line is empty, an earlier notice has woken all processes. */
+export const IS_BACKLOG = `${CLAIMABLE} > 0 AND s.waiters IS NULL`
+
+/** The notice of a new entry in the inbox. Its writer lacks the lock, so the chosen process stays in the line. */
+export const NOTICE_OF_ENTRY = `notice_of(s.queue, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]))`
 
 /** The end of a delay is for the last process of the line, whose claim has told it that time. The first process is its deputy. */
 export const DUE_AT_OF_WAITER = `${NEXT_DUE_AT} + CASE WHEN waiter = ${LAST_WAITER} THEN 0

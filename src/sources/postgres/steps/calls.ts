@@ -1,5 +1,5 @@
 /**
- * The calls of one process on one queue, one at a time. Finds out what became of a call whose answer got lost.
+ * Sends calls on one queue, one at a time. Finds out what became of a call whose answer got lost.
  */
 import { REAL_CLOCK, sleep } from '../../../contract/clock.js'
 import { BackendError, BackendUnavailableError, TokenExpiredError } from '../../../contract/errors.js'
@@ -13,6 +13,8 @@ import { RECEIPT_MS } from '../sql/clean-up.js'
 /** The argument of `store` in `sql/store.ts`. An exact call has the field `now`. */
 export interface Call extends Fields {
   readonly changes: readonly Fields[]
+  /** The entry for the inbox, if the call may become a post. */
+  readonly entry?: string | undefined
 }
 
 interface Reply {
@@ -21,13 +23,16 @@ interface Reply {
 }
 
 export interface Conflict extends Reply {
-  /** `'stale'`: a remembered row has changed, and a quick call may work after a read. `'state'`: only an exact call helps. */
-  readonly conflict: 'stale' | 'state'
+  /**
+   * `'stale'`: a remembered row has changed, and a quick call may work after a read. `'state'`: only an exact call helps.
+   * `'busy'`: another call has the lock, and this one has `never_waits`.
+   */
+  readonly conflict: 'stale' | 'state' | 'busy'
   readonly pinned?: readonly string[] | null
 }
 
 export interface StoredQueue {
-  /** `null` if the call has not changed the queue. */
+  /** `null` if the call has not changed the queue, and negative after a post. */
   readonly version?: number | null
   readonly wasHeldBack?: boolean
   readonly hasWoken?: boolean
@@ -49,9 +54,17 @@ export interface Stored extends Reply {
   readonly nextDueAt?: number | null
 }
 
+/** The versions of the rows that hold the last receipts. The next call of the same sort deletes its row. */
+export interface Receipts {
+  stored?: number
+  posted?: number
+}
+
 const RETRY_MS = 200
 
 export class Calls {
+  /** Whether the last call that could be a post has found the lock busy. */
+  hasPosted = false
   readonly #writer = newSecret()
   #count = 0
   /** A version of the queue that is on the server's disk. */
@@ -61,32 +74,40 @@ export class Calls {
   constructor(
     readonly queue: string,
     readonly database: Database,
+    readonly receipts: Receipts,
     readonly onOutage: (error: Error) => void,
   ) {}
 
   async load(wanted: ReadonlyMap<string, Wants>): Promise<Snapshots> {
-    const list = listOf(wanted, (queue) => (queue === this.queue ? this.#flushed : 0))
+    const list = listOf(wanted, (queue) => ({ flushed: queue === this.queue ? this.#flushed : 0 }))
     const snapshots = parseSnapshots(await this.database.select('load($1)', [list]), wanted)
     this.#flushed = snapshots.get(this.queue)?.state.version ?? 0
     return snapshots
   }
 
-  store(call: Call): Promise<Stored | Conflict> {
-    return this.#once((sign) => this.database.use(async (session) => JSON.parse(await session.store(sign(call)))))
+  async store(call: Call): Promise<Stored | Conflict> {
+    const { posted } = this.receipts
+    const reply = await this.#once<Stored | Conflict>((sign) =>
+      this.database.use(async (session) => JSON.parse(await session.store(sign(call)))),
+    )
+    if (call.entry) this.hasPosted = this.receipts.posted !== posted
+    return reply
   }
 
   /**
    * Locks the queues for a transaction. `plan` reads them, and returns the call to store. Fulfils with `undefined` if there is none.
    *
-   * `isLong` allows the call minutes instead of seconds.
+   * `isLong` allows the call minutes instead of seconds. Without `admitsPosts`, posts wait for the transaction too.
    */
   storeLocked(
+    admitsPosts: boolean,
     plan: (load: Calls['load']) => Promise<{ readonly call: Call; readonly isLong: boolean } | undefined>,
   ): Promise<Stored | Conflict | undefined> {
+    const fieldsOf = (): Fields => ({ admits_posts: admitsPosts || undefined })
     return this.#once((sign) =>
       this.database.transaction(async (session: Session) => {
         const planned = await plan(async (wanted) =>
-          parseSnapshots(await session.selectLocked('lock_and_load', listOf(wanted)), wanted),
+          parseSnapshots(await session.selectLocked('lock_and_load', listOf(wanted, fieldsOf)), wanted),
         )
         if (!planned) return undefined
         const [answer] = await session.selectLocked('store_exact', sign(planned.call), planned.isLong)
@@ -102,8 +123,9 @@ export class Calls {
     let receipt: string | undefined
     const sign = ({ changes: [own, ...others], ...call }: Call): string => {
       receipt = `${this.#writer}.${++this.#count}`
-      const answered = this.database.receipts.get(this.queue)
-      return JSON.stringify({ ...call, receipt, changes: [{ ...own, answered }, ...others] })
+      const { stored, posted } = this.receipts
+      const changes = [{ ...own, answered: stored }, ...others]
+      return JSON.stringify({ ...call, receipt, answered_post: call.entry && posted, changes })
     }
     const reply = await send(sign).catch(async (error: unknown) => {
       const found = receipt && (await this.#find(receipt, error))
@@ -111,8 +133,9 @@ export class Calls {
       throw error
     })
     const version = reply && 'queues' in reply && reply.queues[0]?.version
-    if (version) {
-      this.database.receipts.set(this.queue, version)
+    if (version && version < 0) this.receipts.posted = version
+    else if (version) {
+      this.receipts.stored = version
       this.#flushed = version
     }
     return reply
@@ -137,8 +160,8 @@ export class Calls {
   }
 }
 
-function listOf(wanted: ReadonlyMap<string, Wants>, flushedOf?: (queue: string) => number): string {
+function listOf(wanted: ReadonlyMap<string, Wants>, fieldsOf: (queue: string) => Fields): string {
   return JSON.stringify(
-    [...wanted].map(([queue, wants]) => ({ queue: toText(queue), flushed: flushedOf?.(queue), ...wants.toFields() })),
+    [...wanted].map(([queue, wants]) => ({ queue: toText(queue), ...fieldsOf(queue), ...wants.toFields() })),
   )
 }

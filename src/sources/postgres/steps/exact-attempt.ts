@@ -19,6 +19,8 @@ export interface Batch {
   readonly waiter: number | undefined
   /** The steps pass the inbox. */
   readonly isUrgent?: true
+  /** The call gives up if the lock is busy. */
+  readonly neverWaits?: true
   /** Whether a caller in this process waits for the outcome of a message that is no request. */
   isWatching(): boolean
 }

@@ -1,0 +1,39 @@
+/**
+ * Decides which enqueues may become posts: see `sql/posts.ts`. The answer to a post is `'enqueued'` before any call has stored its
+ * messages. So nothing may be able to refuse them.
+ */
+import { sizeOf } from '../../../contract/ceilings.js'
+import type { NewMessage } from '../../../contract/driver.js'
+import { isTopic } from '../../../contract/names.js'
+import { DEFAULT_SETTINGS } from '../../../contract/settings.js'
+import type { StepKind } from '../../backend/store-driver.js'
+import { isBounded } from '../../lifecycle/room.js'
+import type { Snapshots } from '../copy/snapshot.js'
+import { MAX_POSTED_MESSAGES } from '../sql/posts.js'
+import { formatEntry } from '../transactions/entries.js'
+
+/** The call has each payload twice: in its change, and in its entry. */
+const MAX_POSTED_BYTES = 64 * 1024
+
+/** Whether an operation is an enqueue with new ids. A time to live or a longest delay would begin only at the takeover. */
+export function isPlainEnqueue(
+  kind: StepKind | undefined,
+): kind is StepKind & { readonly newMessages: readonly NewMessage[] } {
+  const messages = kind?.verb === 'change' ? kind.newMessages : undefined
+  return messages?.every(({ ttlMs, maxDelayMs }) => ttlMs === undefined && maxDelayMs === undefined) ?? false
+}
+
+export function takesPosts(queue: string, snapshots: Snapshots): boolean {
+  const explicitSettings = snapshots.get(queue)?.state.explicitSettings
+  if (!explicitSettings || isTopic(queue)) return false
+  return !isBounded({ settings: { ...DEFAULT_SETTINGS, ...explicitSettings } })
+}
+
+/** The entry for the inbox, if these operations together may become a post. */
+export function entryOf(kinds: readonly (StepKind | undefined)[]): string | undefined {
+  if (!kinds.every(isPlainEnqueue)) return undefined
+  const messages = kinds.flatMap(({ newMessages }) => newMessages)
+  if (messages.length === 0 || messages.length > MAX_POSTED_MESSAGES) return undefined
+  const bytes = messages.reduce((sum, message) => sum + sizeOf(message), 0)
+  return bytes > MAX_POSTED_BYTES ? undefined : formatEntry({ messages, proposed: {} })
+}

@@ -6,6 +6,7 @@ import { startPostgres } from '../test/support/servers/postgres/server.js'
 import { installPeers, installServers } from './support/peers.js'
 import { depthScenarios } from './support/postgres/depth.js'
 import { rateScenarios, snapshotScenarios } from './support/postgres/rates.js'
+import { reserveReleaseFolder } from './support/postgres/release.js'
 import { serviceScenario } from './support/postgres/service.js'
 import { Workers } from './support/postgres/workers.js'
 import { runBench } from './support/runner.js'
@@ -20,6 +21,7 @@ if (!(minutes > 0)) throw new Error('--minutes must be a number above 0')
 
 installPeers()
 installServers()
+reserveReleaseFolder()
 const server = await startPostgres({ settings: { fsync: 'on', full_page_writes: 'on', max_connections: 250 } })
 const workers = await Workers.start(server)
 

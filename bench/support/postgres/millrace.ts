@@ -7,24 +7,39 @@ import { inBatches, PAYLOAD, type Product, repeat, STEPS } from './product.js'
 
 const KEYS = 1_000
 
+export interface Library {
+  readonly Queue: typeof Queue
+  readonly postgresBackend: typeof postgresBackend
+}
+
+async function today(): Promise<Library> {
+  return { Queue, postgresBackend }
+}
+
 /** With `refills`, each handler enqueues a new message, so the queue never runs empty. */
-export function millrace(schema: string, { refills = false, hasKeys = false, prefetches = false } = {}): Product {
+export function millrace(
+  schema: string,
+  { refills = false, hasKeys = false, prefetches = false, library = today } = {},
+): Product {
   const options = { onWarning() {}, ...(hasKeys && { perKey: { concurrency: 1 } }) }
-  const open = (url: string) => new Queue('jobs', { backend: postgresBackend(url, { schema }), ...options })
+  async function open(url: string): Promise<Queue<unknown>> {
+    const { Queue, postgresBackend } = await library()
+    return new Queue('jobs', { backend: postgresBackend(url, { schema }), ...options })
+  }
   const entryOf = (number: number) => ({ payload: PAYLOAD, ...(hasKeys && { key: `key ${number % KEYS}` }) })
   return {
     schema,
     async fill({ url }, depth) {
-      await using queue = open(url)
+      await using queue = await open(url)
       await queue.purge({ state: 'delayed' })
       await inBatches(depth - (await queue.size()), (batch) => queue.enqueueAll(batch.map(entryOf)))
     },
     async produce(url) {
-      const queue = open(url)
+      const queue = await open(url)
       return { enqueue: () => queue.enqueue(PAYLOAD), close: () => queue.close() }
     },
     async work(url, concurrency, handle) {
-      const [queue, stop] = [open(url), new AbortController()]
+      const [queue, stop] = [await open(url), new AbortController()]
       const refill = ({ key }: Delivery<unknown>) => queue.enqueue(PAYLOAD, key ? { key } : {}).then(handle)
       const prefetch = prefetches ? concurrency + 1 : 0
       const working = queue.work(refills ? refill : handle, { concurrency, prefetch, signal: stop.signal })

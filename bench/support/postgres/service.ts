@@ -8,6 +8,7 @@ import { sum } from '../workflows/flows.js'
 import { repeat } from './product.js'
 import { PRODUCTS, type ProductName } from './products.js'
 import { QUEUES } from './rates.js'
+import { RELEASE } from './release.js'
 import { DEPTH, type Workers } from './workers.js'
 
 const WINDOW_MS = scaled(3_000)
@@ -19,13 +20,21 @@ export function serviceScenario(workers: Workers): Scenario {
     title: 'a service: 16 processes, 20 lanes, handlers of 20 to 200 ms, and the time of an enqueue',
     baseline: QUEUES[0],
     isCold: true,
-    contenders: QUEUES.map((name) => ({ name, run: () => serve(workers, name) })),
+    contenders: [
+      ...([...QUEUES, RELEASE] as const).map((name) => ({ name, run: () => serve(workers, name) })),
+      // The workers of pg-boss leave the machine idle for much of the time, and those of Millrace do not.
+      {
+        name: "pg-boss's send beside millrace's workers",
+        setUp: () => PRODUCTS['pg-boss'].fill(workers.server, DEPTH),
+        run: () => serve(workers, 'millrace', 'pg-boss'),
+      },
+    ],
   }
 }
 
-async function serve(workers: Workers, product: ProductName): Promise<Sample> {
+async function serve(workers: Workers, product: ProductName, sender = product): Promise<Sample> {
   await workers.begin(product, { processes: 16, lanes: 20, handlerMs: [20, 200] })
-  const producer = (await PRODUCTS[product].produce?.(workers.url)) ?? assert.fail(`${product} has no producer`)
+  const producer = (await PRODUCTS[sender].produce?.(workers.url)) ?? assert.fail(`${sender} has no producer`)
   const observer = new pg.Client(workers.server.url)
   await Promise.all([observer.connect(), producer.enqueue()])
   const [latenciesMs, waiting]: [number[], number[]] = [[], []]

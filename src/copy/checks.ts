@@ -45,7 +45,7 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
   }
   if (!hasInbox) return
   const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'
-  throw new Error(`${queue} has not yet taken over what callers have committed in their transactions. ${advice}`)
+  throw new Error(`${queue} has enqueues or acks in its inbox that no process has taken over. ${advice}`)
 }
 
 /** Accepts what an earlier start of this copy has stored. */

@@ -20,16 +20,6 @@ async function open(options = {}) {
   return { rig, producer, stage: new Stage(server, rig) }
 }
 
-/** Begins a post, and stops it before its commit. The lock of the queue is then free. */
-async function beginPost(stage: Stage, producer) {
-  const resume = await stage.stopEach('post')
-  const release = await stage.holdLock()
-  const posted = producer.enqueue('posted')
-  await stage.waits(posted)
-  await release()
-  return () => Promise.all([resume(), posted])
-}
-
 describe('a lost answer', () => {
   /** The producer loses its next call. `after` gets a function that sends the call on another connection. */
   function loseCall(rig: Rig, after: (send: () => Promise<unknown>) => Promise<unknown>): void {
@@ -85,7 +75,7 @@ describe('a new bound', () => {
 
   it('waits for a post that runs, and comes after it', async () => {
     const { rig, producer, stage } = await open()
-    const endPost = await beginPost(stage, producer)
+    const endPost = await stage.beginPost(producer)
     const configured = rig.client(server.url).configure(BOUND)
     expect(await stage.waits(configured, 2)).toBe(true)
     await Promise.all([endPost(), configured])
@@ -115,7 +105,7 @@ it('a removal waits for a post that runs, and then finds the queue in use', asyn
   const { rig, producer, stage } = await open()
   await producer.purge({ state: 'ready' })
   const { driver } = await idleMember(rig.backend(server.url))
-  const endPost = await beginPost(stage, producer)
+  const endPost = await stage.beginPost(producer)
   const removed = driver.remove()
   await stage.waits(removed, 2)
   await endPost()
@@ -155,7 +145,7 @@ describe('waking', () => {
 
     it('wakes a worker for a post that has seen the backlog, and commits later', async () => {
       const { producer, member, stage } = await withBacklog()
-      const endPost = await beginPost(stage, producer)
+      const endPost = await stage.beginPost(producer)
       const claimed = member.claim(5)
       await stage.waits(claimed, 2)
       await endPost()

@@ -44,6 +44,16 @@ export class Stage {
     return work().finally(release)
   }
 
+  /** Begins a post, and stops it before its commit. The lock of the queue is then free. */
+  async beginPost(producer: Queue<string>): Promise<Release> {
+    const resume = await this.stopEach('post')
+    const release = await this.holdLock()
+    const posted = producer.enqueue('posted')
+    await this.waits(posted)
+    await release()
+    return () => Promise.all([resume(), posted])
+  }
+
   /** Fulfils with `true` when so many calls wait for a lock, or with `false` if `call` ends first. */
   async waits(call: Promise<unknown>, count = 1): Promise<boolean> {
     let hasEnded = false

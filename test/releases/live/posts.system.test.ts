@@ -1,0 +1,41 @@
+/** On PostgreSQL, earlier releases share a queue with enqueues that have found its lock busy. */
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { Rig } from '../../sources/postgres/operating/rig.js'
+import { Stage } from '../../sources/postgres/posts/stage.js'
+import { startPostgres } from '../../support/servers/postgres/server.js'
+import { WITH_CLOSURES } from '../versions.js'
+import { Process } from './process.js'
+
+const server = await startPostgres()
+afterAll(() => server.stop())
+
+describe.each(WITH_CLOSURES)('%s', (release) => {
+  /** The release makes the schema, and today's first enqueue migrates it. */
+  async function share() {
+    const rig = new Rig(onTestFinished)
+    const old = new Process(release, { url: `${server.url}?millraceSchema=${rig.schema}` })
+    await old.ask('call', 'jobs', 'enqueue', 'old')
+    const today = rig.client(server.url)
+    await today.enqueue('first')
+    return { old, today, stage: new Stage(server, rig) }
+  }
+
+  it('counts, cancels and receives posts, in their order', async () => {
+    const { old, today, stage } = await share()
+    const post = async () => (await stage.whileLocked(() => today.enqueue('posted'))).id
+    await old.ask('call', 'jobs', 'purge', { state: 'ready' })
+    const counted = await post()
+    expect(await old.ask('call', 'jobs', 'stats')).toMatchObject({ ready: 1 })
+    expect(await old.ask('call', 'jobs', 'cancel', await post())).toBe('cancelled')
+    for (const id of [counted, await post(), await post()]) expect(await old.ask('hold', 'jobs')).toBe(id)
+  })
+
+  it('makes no dead letter of a post that runs while it sets a bound', async () => {
+    const { old, today, stage } = await share()
+    const endPost = await stage.beginPost(today)
+    const configured = old.ask('call', 'jobs', 'configure', { limits: { maxLength: 1 } })
+    await stage.waits(configured, 2)
+    await Promise.all([endPost(), configured])
+    expect(await old.ask('call', 'jobs', 'stats')).toMatchObject({ ready: 3, dead: 0 })
+  })
+})

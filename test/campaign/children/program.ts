@@ -1,5 +1,6 @@
 /** One process of a campaign. It says `ready`, works until it hears `end`, and must then exit by itself. */
 import { openSync, writeSync } from 'node:fs'
+import type { Backend } from 'millrace'
 import { Actor, type Queues } from '../../workload/actor.js'
 import { lineOf, type Note, witnessed } from '../../workload/history.js'
 import type { Plan } from '../../workload/plan.js'
@@ -19,7 +20,7 @@ const { role, name, plan, seed, target, notes }: Orders = JSON.parse(process.arg
 const file = openSync(notes, 'w')
 // The write blocks. So `kill -9` cannot come between a call and the note that was written before it.
 const note = (each: Note) => void writeSync(file, `${lineOf({ at: Date.now(), process: name, ...each })}\n`)
-const backend = witnessed(backendOf(target), note)
+const backend = witnessed(role === 'producer' ? withNewIds(backendOf(target)) : backendOf(target), note)
 const actor = new Actor(name, plan, backend, new Random(seed), note)
 
 let hasEnded = false
@@ -41,6 +42,20 @@ else while (!hasEnded) await (role === 'producer' ? runProducer(actor, queues, 5
 await backend.close()
 process.off('disconnect', exitAsOrphan)
 process.disconnect()
+
+/** A producer gives each message a new id, for the checker. Most enqueues say so, as those with generated ids do. */
+function withNewIds(backend: Backend): Backend {
+  const open = backend.open.bind(backend)
+  backend.open = (queue, owner) => {
+    const driver = open(queue, owner)
+    const enqueue = driver.enqueue.bind(driver)
+    const isOwn = ({ id }: { readonly id: string }) => id.startsWith(`${name}-`)
+    driver.enqueue = (batch, token, hasNewIds) =>
+      enqueue(batch, token, hasNewIds || (token.seq % 4 > 0 && batch.every(isOwn)))
+    return driver
+  }
+  return backend
+}
 
 async function workOneShift(own: Queues): Promise<void> {
   await runWorker(actor, own, actor.random.pick([1, 1, 2]), 200 + actor.random.below(4_000))

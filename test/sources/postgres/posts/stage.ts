@@ -4,7 +4,7 @@ import type { PostgresServer } from '../../../support/servers/postgres/server.js
 import { until } from '../../../support/wait.js'
 import type { Rig } from '../operating/rig.js'
 
-export type Release = () => Promise<unknown>
+type Release = () => Promise<unknown>
 
 /** The rows of `queue_states` that a post and that any other call write, each shortly before its commit. */
 const ROWS = { post: 'NEW.version < 0', 'locked call': 'NEW.version > 0' }

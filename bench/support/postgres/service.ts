@@ -32,7 +32,7 @@ export function serviceScenario(workers: Workers): Scenario {
   }
 }
 
-async function serve(workers: Workers, product: ProductName, sender = product): Promise<Sample> {
+async function serve(workers: Workers, product: ProductName, sender: ProductName = product): Promise<Sample> {
   await workers.begin(product, { processes: 16, lanes: 20, handlerMs: [20, 200] })
   const producer = (await PRODUCTS[sender].produce?.(workers.url)) ?? assert.fail(`${sender} has no producer`)
   const observer = new pg.Client(workers.server.url)

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const folder = fileURLToPath(new URL('peers', import.meta.url))
+export const PEERS_FOLDER = fileURLToPath(new URL('peers', import.meta.url))
 
 type Packages = Readonly<Record<string, { readonly version?: string; readonly optional?: boolean }>>
 
@@ -20,7 +20,7 @@ export function installPeers(): void {
   const own = process.env['npm_execpath']
   const [command, ...args] = own?.endsWith('.js') ? [process.execPath, own, 'ci'] : ['npm', 'ci']
   const shell = command === 'npm' && process.platform === 'win32'
-  const { status } = spawnSync(command, [...args, '--loglevel=error'], { cwd: folder, stdio: 'inherit', shell })
+  const { status } = spawnSync(command, [...args, '--loglevel=error'], { cwd: PEERS_FOLDER, stdio: 'inherit', shell })
   if (status !== 0) throw new Error('npm ci failed in bench/support/peers')
 }
 
@@ -36,9 +36,9 @@ export function installServers(): void {
  */
 export async function importPeer<T>(name: string): Promise<T | undefined> {
   try {
-    const path = createRequire(join(folder, 'package.json')).resolve(name)
+    const path = createRequire(join(PEERS_FOLDER, 'package.json')).resolve(name)
     // A package of this name further up is another version.
-    if (!path.startsWith(join(folder, 'node_modules'))) throw new Error('it is not installed')
+    if (!path.startsWith(join(PEERS_FOLDER, 'node_modules'))) throw new Error('it is not installed')
     return (await import(pathToFileURL(path).href)) as T
   } catch (error) {
     console.log(`bench/support/peers: going on without ${name}: ${error instanceof Error ? error.message : error}`)
@@ -56,6 +56,6 @@ function isInstalled(): boolean {
 }
 
 function readPackages(file: string): Packages | undefined {
-  const path = join(folder, file)
+  const path = join(PEERS_FOLDER, file)
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).packages : undefined
 }

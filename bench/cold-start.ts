@@ -1,0 +1,80 @@
+// The files and the processor time of a cold start, beside those of 0.5.0 and of BullMQ.
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { buildRelease, ROOT } from '../test/releases/live/build-release.js'
+import { startRedis } from '../test/support/servers/redis-server.js'
+import { installPeers, installServers, PEERS_FOLDER } from './support/peers.js'
+import { runBench } from './support/runner.js'
+import type { Contender, Scenario } from './support/scenario.js'
+import { chosen } from './support/trial.js'
+
+const RELEASE = '137cf761'
+
+installPeers()
+installServers()
+const released = mkdtempSync(join(tmpdir(), 'millrace-release-'))
+process.once('exit', () => rmSync(released, { recursive: true }))
+buildRelease(RELEASE, released)
+const redis = await startRedis()
+
+const WITH_MILLRACE = `
+  const [{ Queue }, { redisBackend }] = await Promise.all([import('millrace'), import('millrace/redis')])
+  const queue = new Queue('mails', { backend: redisBackend('${redis.url}') })
+  await queue.enqueue({ to: 'ada' })
+  await queue.close()`
+const WITH_BULLMQ = `
+  const { Queue } = await import('bullmq')
+  const queue = new Queue('mails', { connection: { host: '127.0.0.1', port: ${redis.port} } })
+  await queue.add('send', { to: 'ada' })
+  await queue.close()`
+
+/** Runs the code in a new process, and returns the last line of its output. */
+async function runCode(cwd: string, code: string, ...flags: string[]): Promise<string> {
+  const args = [...flags, '--input-type=module', '--eval', code]
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env: {} })
+  return stdout.slice(stdout.lastIndexOf('\n'))
+}
+
+function contender(name: string, cwd: string, code: string): Contender {
+  const timedCode = `
+    const before = process.cpuUsage()
+    process.on('exit', () => process.stdout.write('\\n' + JSON.stringify(process.cpuUsage(before))))
+    ${code}`
+  let files: string[]
+  return {
+    name,
+    // The files are counted in a process of their own, because the count costs time.
+    async setUp() {
+      files = JSON.parse(await runCode(cwd, code, `--require=${join(ROOT, 'test/package/list-files.cjs')}`))
+    },
+    async run() {
+      const { user, system } = JSON.parse(await runCode(cwd, timedCode))
+      return { amounts: { 'CPU ms': (user + system) / 1_000, files: files.length } }
+    },
+  }
+}
+
+function scenario(title: string, code: string, ...peers: Contender[]): Scenario {
+  const contenders = [contender('today', ROOT, code), contender(RELEASE, released, code), ...peers]
+  // The count of the files has warmed the cache of the disk.
+  return { title, baseline: RELEASE, isCold: true, contenders }
+}
+
+await runBench({
+  title: 'a cold start',
+  payload: '12 bytes of JSON',
+  durability: 'none',
+  packages: ['millrace', 'rxjs', 'ioredis', 'bullmq'],
+  notes: ['Each run is a new process. The time leaves out the start of Node itself. The files are those with code.'],
+  rounds: 11,
+  scenarios: chosen([
+    scenario('import millrace', `await import('millrace')`),
+    scenario('import millrace and rxjs', `await Promise.all([import('millrace'), import('rxjs')])`),
+    scenario('import, and one enqueue on Redis', WITH_MILLRACE, contender('BullMQ', PEERS_FOLDER, WITH_BULLMQ)),
+    scenario('the command: --help', `process.argv.push('millrace', '--help'); await import('./dist/cli/main.js')`),
+  ]),
+})
+await redis.stop()

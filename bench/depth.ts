@@ -6,7 +6,7 @@ import { type Contender, timed } from './support/scenario.js'
 import { MANY_ROUNDS, scaled } from './support/trial.js'
 
 const MESSAGES = scaled(100_000)
-const DEPTHS = [1_000, scaled(1_000_000)]
+const DEPTHS = [1_000, 1_000_000]
 const LANES = 10
 const PAYLOAD = { text: 'x'.repeat(189) }
 
@@ -15,7 +15,7 @@ function atDepth(depth: number): Contender {
   const queue = new Queue<typeof PAYLOAD>(`depth-${depth}`, { backend: memoryBackend() })
   return {
     name: `${depth} queued`,
-    setUp: () => fill(queue, depth),
+    setUp: () => fill(queue, scaled(depth)),
     run: () => timed(MESSAGES, () => replace(queue)),
     tearDown: async () => {
       await queue.close()

@@ -9,7 +9,7 @@ import { casesOf, fill, type Size } from './support/listings/cases.js'
 import { HEAP_MB, measure, type Usage } from './support/listings/measure.js'
 import { formatTable } from './support/report.js'
 import { runBench } from './support/runner.js'
-import { scaled } from './support/trial.js'
+import { isTrial, scaled } from './support/trial.js'
 
 const USUAL: Size = { messages: scaled(2_000), queues: scaled(100), groups: scaled(10), large: scaled(10) }
 
@@ -72,7 +72,9 @@ await runBench({
 })
 
 try {
-  const named = process.argv.length > 2 ? process.argv.slice(2) : ['sqlite', 'redis']
+  // Each store starts fifty processes with the same cases, so a trial takes one store.
+  const usual = isTrial ? ['redis'] : ['sqlite', 'redis']
+  const named = process.argv.length > 2 ? process.argv.slice(2) : usual
   for (const store of STORES) if (named.includes(store.name)) await report(store)
 } finally {
   await Promise.all([redis.stop(), etcd.stop()])

@@ -21,12 +21,12 @@ import { spreadOf } from './support/statistics.js'
 import { scaled } from './support/trial.js'
 
 const QUEUES = scaled(1_000)
-const STARTS = 3
+const STARTS = scaled(3)
 /** A tab polls so often. */
 const POLL_MS = 2_000
 /** The server reads the details of a queue with claims once in this time. */
 const LOAD_MS = 12_000
-const IDLE_MS = 2_100
+const IDLE_MS = scaled(2_100)
 const MINUTE_MS = 60_000
 const HOUR_MS = 3_600_000
 
@@ -74,7 +74,7 @@ async function reportTimes({ url }: Store): Promise<void> {
   for (let start = 1; start <= STARTS; start += 1) {
     await using server = await startCommand(url)
     first.push(await server.get('queues'))
-    await sleep(POLL_MS)
+    await sleep(scaled(POLL_MS))
     later.push(await server.get('queues'))
     shared.push(await server.get('queues'))
     if (start === STARTS) scrapes.push(await server.get('metrics'))

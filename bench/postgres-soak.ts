@@ -9,6 +9,7 @@ import { installServers } from './support/peers.js'
 import { PAYLOAD } from './support/postgres/product.js'
 import { runBench } from './support/runner.js'
 import type { Sample } from './support/scenario.js'
+import { scaled } from './support/trial.js'
 import { numbers } from './support/workflows/flows.js'
 
 const { values } = parseArgs({
@@ -17,6 +18,7 @@ const { values } = parseArgs({
 const [minutes, rate] = [Number(values.minutes), Number(values.rate)]
 if (!(minutes > 0 && rate > 0)) throw new Error('--minutes and --rate must be numbers above 0')
 
+const MINUTE_MS = Math.max(1_000, scaled(60_000))
 const MESSAGES_PER_RUN = 40
 const KEEP_MS = 600_000
 const SIZES = `SELECT relname AS name, pg_total_relation_size(relid) / 1e6::float8 AS megabytes
@@ -67,8 +69,8 @@ async function soak(): Promise<Sample> {
   })
   const amounts: Record<string, number> = {}
   const beganAt = performance.now()
-  for (const minute of numbers(minutes).map((done) => done + 1)) {
-    await sleep(beganAt + minute * 60_000 - performance.now())
+  for (const minute of numbers(scaled(minutes)).map((done) => done + 1)) {
+    await sleep(Math.max(0, beganAt + minute * MINUTE_MS - performance.now()))
     for (const schema of Object.keys(LOADS)) {
       const tables = await server.query<{ name: string; megabytes: number }>(SIZES, [schema])
       const total = tables.reduce((sum, { megabytes }) => sum + megabytes, 0)

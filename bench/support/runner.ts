@@ -34,10 +34,11 @@
 import { headerOf } from './header.js'
 import { formatScenario } from './report.js'
 import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
+import { isTrial } from './trial.js'
 
 const DEFAULT_ROUNDS = 7
 /** `BENCH_ROUNDS=3 npm run bench -- redis` ends sooner, and its medians vary more. */
-const MAX_ROUNDS = Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
+const MAX_ROUNDS = isTrial ? 1 : Number(process.env['BENCH_ROUNDS']) || Number.POSITIVE_INFINITY
 
 /** Runs all scenarios one after the other and prints the report. Rejects when a contender does. */
 export async function runBench(bench: Bench): Promise<void> {
@@ -59,7 +60,7 @@ async function measure(scenario: Scenario, rounds: number): Promise<Samples> {
       ready.push(contender)
       await contender.setUp?.()
     }
-    if (!isCold) await runRound(scenario)
+    if (!isCold && !isTrial) await runRound(scenario)
     for (let round = 0; round < rounds; round += 1) {
       for (const [name, sample] of await runRound(scenario)) samples.get(name)?.push(sample)
     }

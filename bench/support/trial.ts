@@ -1,23 +1,22 @@
 /** Options of all benches: fewer messages for a trial, and the choice of scenarios. */
 import type { Sample, Scenario } from './scenario.js'
 
-/** `BENCH_SHARE=0.01 npm run bench -- redis` is a trial: a hundredth of the messages, in one round. */
+/** `BENCH_SHARE=0.01 npm run bench -- redis` is a trial: a hundredth of the messages, in one round without a warm-up. */
 const SHARE = Number(process.env['BENCH_SHARE'] ?? 1)
-const isTrial = SHARE < 1
+export const isTrial = SHARE < 1
 
-export const ROUNDS = isTrial ? 1 : 5
+export const ROUNDS = 5
 /** For the goals that allow a loss of 5 %, and the ratio of a single round varies by 20 %. */
-export const MANY_ROUNDS = isTrial ? 1 : 31
+export const MANY_ROUNDS = 31
 
+/** The system tests run each bench as a trial. So pass each number of messages and each long duration through this. */
 export function scaled(count: number): number {
   return Math.max(1, Math.round(count * SHARE))
 }
 
 /** `npm run bench -- redis enqueue: batches` runs the scenarios that have these words in their titles. */
 export function chosen(scenarios: readonly Scenario[], words = process.argv.slice(2)): Scenario[] {
-  return scenarios
-    .filter(({ title }) => words.every((word) => title.includes(word)))
-    .map((scenario) => (isTrial ? { ...scenario, rounds: 1 } : scenario))
+  return scenarios.filter(({ title }) => words.every((word) => title.includes(word)))
 }
 
 /** The same for all contenders. By a number of messages, a fast one would get less time than the compiler needs. */

@@ -9,7 +9,7 @@ const shared = globalThis as { millraceTarball?: Promise<string> }
 /**
  * Fulfils with the path of today's tarball, which a run packs only once.
  *
- * `npm pack` deletes and rebuilds `dist`. So only global set-ups call this, and no test reads the `dist` of the checkout.
+ * `npm pack` deletes and rebuilds `dist`. So only global set-ups call this, and only the benches read the `dist` of the checkout.
  */
 export function packed(): Promise<string> {
   shared.millraceTarball ??= pack()

@@ -11,7 +11,7 @@ import { numbers } from '../workflows/flows.js'
 import { inBatches, PAYLOAD } from './product.js'
 import { vacuum } from './workers.js'
 
-const CALLS = 30
+const CALLS = scaled(30)
 const READS = {
   overview: 'queues',
   queue: 'queues/jobs/history',

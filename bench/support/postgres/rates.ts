@@ -2,11 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
 import type { Contender, Sample, Scenario } from '../scenario.js'
-import { scaled } from '../trial.js'
+import { isTrial, scaled } from '../trial.js'
 import type { ProductName } from './products.js'
 import { DEPTH, type Shape, type Workers } from './workers.js'
 
-const WINDOW_MS = 1_200
+const WINDOW_MS = scaled(1_200)
 const WARM_UP_MS = scaled(5_000)
 export const QUEUES = [
   'millrace',
@@ -16,11 +16,17 @@ export const QUEUES = [
   'graphile-worker with batches',
 ] as const
 const DURABLE = ['millrace run.do', 'millrace run.step', 'DBOS'] as const
+const MATRIX = [1, 4].flatMap((processes) => [1, 10, 100].map((lanes) => ({ processes, lanes })))
 const DURABLE_SHAPES: readonly Shape[] = [
   { processes: 1, lanes: 1 },
   { processes: 1, lanes: 10 },
   { processes: 4, lanes: 10 },
 ]
+
+/** A trial scales all shapes down to about the same, so one is enough. */
+function distinct(shapes: readonly Shape[]): readonly Shape[] {
+  return isTrial ? shapes.slice(0, 1) : shapes
+}
 
 export function rateScenarios(workers: Workers): Scenario[] {
   const warmed = new Set<ProductName>()
@@ -35,7 +41,7 @@ export function rateScenarios(workers: Workers): Scenario[] {
 
   /** The processes stay for all scenarios, so each product needs one warm-up. */
   async function warmOnce(product: ProductName): Promise<void> {
-    if (!warmed.has(product)) await run(product, { processes: 4, lanes: 10 }, WARM_UP_MS)
+    if (!warmed.has(product) && !isTrial) await run(product, { processes: 4, lanes: 10 }, WARM_UP_MS)
     warmed.add(product)
   }
 
@@ -50,9 +56,9 @@ export function rateScenarios(workers: Workers): Scenario[] {
   }
 
   return [
-    ...[1, 4].flatMap((processes) => [1, 10, 100].map((lanes) => beside('matrix', QUEUES, { processes, lanes }))),
+    ...distinct(MATRIX).map((shape) => beside('matrix', QUEUES, shape)),
     beside('a tenth failing', QUEUES, { processes: 1, lanes: 10, failsEach: 10 }),
-    ...DURABLE_SHAPES.map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
+    ...distinct(DURABLE_SHAPES).map((shape) => beside('durable functions of 10 steps', DURABLE, shape)),
   ]
 }
 
@@ -66,7 +72,7 @@ export function snapshotScenarios(workers: Workers, minutes: number): Scenario[]
 /** One worker runs without a pause. The contenders are its time before the transaction, and the end of each fifth of it. */
 function underSnapshot(workers: Workers, kind: string, product: ProductName, minutes: number): Scenario {
   const holder = new pg.Client(workers.server.url)
-  const fifthMs = (minutes * 60_000) / 5
+  const fifthMs = scaled(minutes * 60_000) / 5
   const windowMs = Math.min(fifthMs, 10_000)
   const nameOf = (fifth: number) => `open for ${Math.round((fifth * fifthMs) / 1_000)} s (${fifth}/5)`
   const before: Contender = {

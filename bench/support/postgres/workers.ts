@@ -5,6 +5,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
 import type { Sample } from '../scenario.js'
+import { scaled } from '../trial.js'
 import { sum } from '../workflows/flows.js'
 import { PRODUCTS, type ProductName } from './products.js'
 
@@ -26,7 +27,8 @@ export interface Counters {
   readonly cpuUs: number
 }
 
-export const DEPTH = 20_000
+/** Also in a trial, one lane must not empty the queue before the measurement. */
+export const DEPTH = Math.max(1_000, scaled(20_000))
 const DELAY_MS = 1
 const POLL_MS = 50
 
@@ -51,7 +53,8 @@ export class Workers {
   }
 
   /** Fills the queue, and fulfils when each process is at work. */
-  async begin(product: ProductName, shape: Shape): Promise<void> {
+  async begin(product: ProductName, { processes, lanes, ...rest }: Shape): Promise<void> {
+    const shape = { processes: scaled(processes), lanes: scaled(lanes), ...rest }
     await PRODUCTS[product].fill(this.server, DEPTH)
     await vacuum(this.server, PRODUCTS[product].schema)
     while (this.#children.length < shape.processes)
@@ -62,13 +65,13 @@ export class Workers {
     await sleep(2 * POLL_MS)
   }
 
-  /** Measures for `ms`, or until the workers have handled `limit` jobs since they began. */
+  /** Measures for `ms` and at least one job, or until the workers have handled `limit` jobs since they began. */
   async measure(ms: number, limit = Number.POSITIVE_INFINITY): Promise<Sample> {
     const [before, beganAt] = [await this.#total(), performance.now()]
     for (;;) {
       await sleep(POLL_MS)
       const [{ handled, cpuUs }, elapsedMs] = [await this.#total(), performance.now() - beganAt]
-      if (elapsedMs >= ms || handled >= limit)
+      if ((elapsedMs >= ms && handled > before.handled) || handled >= limit)
         return { operations: handled - before.handled, elapsedMs, cpuUs: cpuUs - before.cpuUs }
     }
   }

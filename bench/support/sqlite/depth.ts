@@ -1,12 +1,12 @@
 /** The cost of a message in a long queue. */
 import { fill, replaceAll } from '../messages.js'
 import { type Contender, type Scenario, timed } from '../scenario.js'
-import { MANY_ROUNDS } from '../trial.js'
+import { MANY_ROUNDS, scaled } from '../trial.js'
 import { millrace } from './millrace.js'
 import { type Store, temporaryStore } from './store.js'
 
 /** Enough for several checkpoints of the log. A shorter run depends on whether one falls into it. */
-const MESSAGES = 25_000
+const MESSAGES = scaled(25_000)
 const LANES = 10
 const SHORT = 1_000
 const LONG = 1_000_000
@@ -31,7 +31,7 @@ function atDepth(depth: number): Contender {
     name: nameOf(depth),
     setUp: async () => {
       store = await temporaryStore(millrace, 'normal')
-      await fill(depth, store.enqueueAll)
+      await fill(scaled(depth), store.enqueueAll)
     },
     run: () => timed(MESSAGES, async () => store && replaceAll(store, LANES, MESSAGES)),
     tearDown: async () => {

@@ -1,6 +1,7 @@
 /** Messages enqueued and messages handled in a second. */
 import { consumeAll, fill, PAYLOAD, type Payload } from '../messages.js'
 import { type Contender, type Sample, type Scenario, timed } from '../scenario.js'
+import { scaled } from '../trial.js'
 import { type Durability, type Product, type Store, temporaryStore, withStore } from './store.js'
 
 const BATCH = 100
@@ -33,6 +34,10 @@ export function claimScenarios(products: readonly Product[], durability: Durabil
   ]
 }
 
+function countFor({ most }: Product, count: number): number {
+  return scaled(Math.min(count, most ?? count))
+}
+
 /** Keeps its file open through all rounds, as a worker does. */
 function onOneStore(product: Product, durability: Durability, count: number, run: Run): Contender {
   let store: Store
@@ -41,7 +46,7 @@ function onOneStore(product: Product, durability: Durability, count: number, run
     async setUp() {
       store = await temporaryStore(product, durability)
     },
-    run: () => run(store, Math.min(count, product.most ?? count)),
+    run: () => run(store, countFor(product, count)),
     tearDown: async () => void (await store?.close()),
   }
 }
@@ -49,7 +54,7 @@ function onOneStore(product: Product, durability: Durability, count: number, run
 function scenario(title: string, products: readonly Product[], durability: Durability, count: number, run: Run) {
   const contenders = products.map((product) => ({
     name: product.name,
-    run: () => withStore(product, durability, (store) => run(store, Math.min(count, product.most ?? count))),
+    run: () => withStore(product, durability, (store) => run(store, countFor(product, count))),
   }))
   return { title, baseline: 'millrace', contenders }
 }

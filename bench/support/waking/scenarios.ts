@@ -10,7 +10,7 @@ import { scaled } from '../trial.js'
 import { CLIENTS, type Client, type ClientName } from './clients.js'
 import type { Metered, MeteredStore, Started, Store } from './stores.js'
 
-const FLEET = { workers: 30, messages: scaled(100), apartMs: 50 }
+const FLEET = { workers: scaled(30), messages: scaled(100), apartMs: 50 }
 const SINGLE = { messages: scaled(200), meanPauseMs: 15 }
 
 /** Enqueues a message. Fulfils with the milliseconds from the call to the start of its handler. */

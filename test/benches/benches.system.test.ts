@@ -1,0 +1,20 @@
+/** Runs each bench as a tiny trial, so that none dies unnoticed. The figures mean nothing at this size. */
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { ROOT, run } from '../package/run.js'
+
+const BENCHES = readdirSync(join(ROOT, 'bench')).filter((file) => file.endsWith('.ts'))
+const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
+/** A row of a table, with a number in its second column. */
+const ROW = /^\|[^|]+\| -?\d/m
+
+it.concurrent.each(BENCHES)('%s reports figures for each of its scenarios', async (file) => {
+  const report = await run(ROOT, ['node', '--expose-gc', '--import', 'tsx', `bench/${file}`], { env })
+  const [head, ...scenarios] = report.split(/^## /m)
+
+  expect(head).toMatch(/^# .*\n\nhost /m)
+  expect(scenarios).not.toEqual([])
+  expect(scenarios.filter((scenario) => !ROW.test(scenario))).toEqual([])
+  expect(report).not.toMatch(/NaN|undefined|not installed|going on without/)
+})

@@ -9,6 +9,7 @@ interface Difference {
 }
 
 const MERGE_OF_SOURCES = 'merge checks its sources and their options'
+const LOAD_OF_TABS = 'is the same for ten tabs that poll out of phase'
 
 export const DIFFERENCES: readonly Difference[] = [
   {
@@ -19,7 +20,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     tests: {
       '55cebfad': ['a workflow refuses a setting,', 'a run refuses a key for a child run', MERGE_OF_SOURCES],
-      '137cf761': [MERGE_OF_SOURCES],
+      '137cf761': [MERGE_OF_SOURCES, 'to have its tickets opened'],
     },
     reason: 'The test expects an error for an input that has got a meaning.',
     line: 'accept an input that an earlier one refused',
@@ -34,5 +35,15 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { '55cebfad': ['only millrace/workflow and the dashboard load the code of workflows'] },
     reason: 'The test kit loads that code too, for crashSweep.',
     line: 'load more of its own code',
+  },
+  {
+    tests: { '137cf761': ['goes to the next wait, and only once', 'while no worker runs, leaves {"result":"yes"'] },
+    reason: 'The test allows no warning. The late value still goes to the next wait, but the worker now warns of it.',
+    line: 'give two new warnings, and the results stay the same',
+  },
+  {
+    tests: { '55cebfad': [LOAD_OF_TABS], '137cf761': [LOAD_OF_TABS] },
+    reason: 'The test counts the calls to the store, and the dashboard now also looks for the mark of a copy.',
+    line: 'one more read',
   },
 ]

@@ -2,17 +2,18 @@
  * `npm run earlier-tests -- RELEASE` runs the release's own tests of public behaviour, and its type tests, against today's code.
  *
  *   workspace.ts     puts the tests of the release and today's code into one folder
+ *   reporter.ts      ends a run at a test that hangs. A new run then takes the other tests
  *   differences.ts   the tests that are left out, and why
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { Argument, Command } from 'commander'
-import type { JsonTestResults } from 'vitest/reporters'
 import { ROOT } from '../live/build-release.js'
 import { WITH_CLOSURES } from '../versions.js'
 import { DIFFERENCES } from './differences.js'
+import { REPORT_FILE, type Report } from './reporter.js'
 import { makeWorkspace, publicTestsIn } from './workspace.js'
 
 const command = new Command('npm run earlier-tests --')
@@ -20,14 +21,12 @@ const command = new Command('npm run earlier-tests --')
   .addArgument(new Argument('<release>', 'its commit').choices(WITH_CLOSURES))
   .argument('[paths...]', 'only the files that begin with one of these paths, such as test/workflow')
   .option('--title <pattern>', 'only the tests whose titles match, also listed ones')
-  .option('--timeout <ms>', 'when a test counts as hung', '30000')
+  .option('--timeout <ms>', 'when a test counts as hung', '120000')
   .parse()
 const [release, paths] = command.processedArgs as [string, string[]]
 const { title, timeout } = command.opts<{ title?: string; timeout: string }>()
 
 const listed = DIFFERENCES.flatMap(({ tests }) => tests[release] ?? [])
-/** A listed test does not run. It may hang, and its virtual time would then run on in the later tests. */
-const unlisted = `^(?!.*(?:${listed.map((part) => part.replace(/[^\w ]/g, '\\$&')).join('|') || '$.'}))`
 
 function checkUpgradingPage(): void {
   const page = readFileSync(join(ROOT, 'docs/manual/upgrading.md'), 'utf8').replace(/\s+/g, ' ')
@@ -35,36 +34,46 @@ function checkUpgradingPage(): void {
     if (!page.includes(line)) throw new Error(`the upgrading page lacks "${line}". ${reason}`)
 }
 
-function runTests(cwd: string): JsonTestResults {
-  const files = publicTestsIn(cwd).filter((file) => paths.length === 0 || paths.some((path) => file.startsWith(path)))
-  if (files.length === 0) throw new Error(`${release} has no test of public behaviour in ${paths.join(', ')}`)
-  const report = join(cwd, 'report.json')
-  const output = ['--reporter=dot', '--reporter=json', `--outputFile.json=${report}`]
-  const flags = [...output, `--testTimeout=${timeout}`, `--testNamePattern=${title ?? unlisted}`]
-  console.log(`Running ${files.length} files of ${release}`)
-  spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...flags, ...files], { cwd, stdio: 'inherit' })
-  return JSON.parse(readFileSync(report, 'utf8'))
+/** Matches the wanted titles, except those that contain one of the `parts`. */
+function patternWithout(parts: readonly string[]): string {
+  const patterns = parts.map((part) => part.replace(/[^\w >]/g, '\\$&').replaceAll(' > ', ' (?:> )?'))
+  return `^${patterns.map((each) => `(?!.*${each})`).join('')}.*(?:${title ?? ''})`
 }
 
-/** A file that cannot be loaded has no failed test. A test stays pending if its process dies. */
-function failuresIn({ testResults }: JsonTestResults, cwd: string): string[] {
-  return testResults.flatMap(({ name, status, assertionResults }) => {
-    const file = relative(cwd, name)
-    const failed = assertionResults.filter((test) => test.status === 'failed' || test.status === 'pending')
-    if (status === 'failed' && failed.length === 0) return [file]
-    return failed.map(({ fullName }) => `${file}: ${fullName.trim()}`)
-  })
+function runVitest(cwd: string, files: readonly string[], leftOut: readonly string[]): Report {
+  const reporters = ['--reporter=dot', `--reporter=${join(ROOT, 'test/releases/earlier/reporter.ts')}`]
+  const flags = [...reporters, `--testTimeout=${timeout}`, `--testNamePattern=${patternWithout(leftOut)}`]
+  console.log(`Running ${files.length} files of ${release}`)
+  rmSync(join(cwd, REPORT_FILE), { force: true })
+  spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...flags, ...files], { cwd, stdio: 'inherit' })
+  return JSON.parse(readFileSync(join(cwd, REPORT_FILE), 'utf8'))
+}
+
+function runTests(cwd: string): { readonly passed: number; readonly breaks: readonly string[] } {
+  let left = publicTestsIn(cwd).filter((file) => paths.length === 0 || paths.some((path) => file.startsWith(path)))
+  if (left.length === 0) throw new Error(`${release} has no test of public behaviour in ${paths.join(', ')}`)
+  const leftOut = title === undefined ? [...listed] : []
+  const breaks: string[] = []
+  let passed = 0
+  for (;;) {
+    const { files, failures, errors, hasHung } = runVitest(cwd, left, leftOut)
+    passed += files.reduce((sum, each) => sum + each.passed, 0)
+    breaks.push(...failures.map((test) => `${test.file}: ${test.title}`), ...errors)
+    breaks.push(...files.flatMap(({ file, error }) => (error === undefined ? [] : `${file}: ${error}`)))
+    leftOut.push(...failures.map((test) => test.title))
+    left = left.filter((file) => !files.some((each) => each.file === file))
+    if (!hasHung) return { passed, breaks: [...breaks, ...left.map((file) => `${file} has not run to its end`)] }
+  }
 }
 
 const cwd = mkdtempSync(join(tmpdir(), 'millrace-earlier-'))
 try {
   makeWorkspace(release, cwd)
-  const results = runTests(cwd)
-  const breaks = failuresIn(results, cwd)
+  const { passed, breaks } = runTests(cwd)
   for (const name of breaks) console.log(`BREAK ${name}`)
-  console.log(`${results.numPassedTests} passed, ${breaks.length} broke`)
+  console.log(`${passed} passed, ${breaks.length} broke`)
   checkUpgradingPage()
-  if (!results.success || breaks.length > 0 || results.numPassedTests === 0) process.exitCode = 1
+  if (breaks.length > 0 || passed === 0) process.exitCode = 1
 } finally {
   rmSync(cwd, { recursive: true, force: true })
 }

@@ -19,7 +19,13 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     tests: {
-      '55cebfad': ['a workflow refuses a setting,', 'a run refuses a key for a child run', MERGE_OF_SOURCES],
+      '55cebfad': [
+        'a workflow refuses a setting,',
+        'a run refuses a key for a child run',
+        MERGE_OF_SOURCES,
+        'refuses bad arguments, and names the field',
+        'a long name, and options that a run does not have',
+      ],
       '137cf761': [MERGE_OF_SOURCES, 'to have its tickets opened'],
     },
     reason: 'The test expects an error for an input that has got a meaning.',
@@ -45,5 +51,15 @@ export const DIFFERENCES: readonly Difference[] = [
     tests: { '55cebfad': [LOAD_OF_TABS], '137cf761': [LOAD_OF_TABS] },
     reason: 'The test counts the calls to the store, and the dashboard now also looks for the mark of a copy.',
     line: 'one more read',
+  },
+  {
+    tests: { '55cebfad': ['finds a run whose record moves', 'reads names, runs and steps, and stores nothing'] },
+    reason: 'The test names the calls to the driver. A listing of runs now uses the optional verb findHeads.',
+    line: 'makes other calls to a driver',
+  },
+  {
+    tests: { '55cebfad': ['uses five more keys for limits on claims'] },
+    reason: 'The test lists the keys of a queue on Redis, and the format has grown by two.',
+    line: 'has two more keys',
   },
 ]

@@ -2,6 +2,7 @@
  * Records a run of Vitest, and ends the run at the first test that hangs.
  *
  * The virtual time of a test goes on after its timeout. So it would slow down or fail each later test of its process.
+ * A test whose timeout never fires still holds the run up, and must be listed in `differences.ts`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

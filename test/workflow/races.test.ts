@@ -1,6 +1,6 @@
 /** Each test holds one call to the store, and lets another process act meanwhile. */
 import type { Backend } from 'millrace'
-import { NonRetryableError, type Run, Workflow } from 'millrace/workflow'
+import { NonRetryableError, type Run, Task, Workflow } from 'millrace/workflow'
 import type { SchedulerLike } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { gate } from '../support/wait.js'
@@ -114,6 +114,32 @@ describe('the end of keepMs', () => {
 })
 
 describe('a worker', () => {
+  it.each([2, 101])('that hangs while it retries a map of %i inputs leaves the reason in the status', (inputs) =>
+    inVirtualTime(async ({ backend, flow, task, deploy }) => {
+      const { name } = task<number, void>(({ payload }) => {
+        if (payload === 0) throw new NonRetryableError('no stock')
+      })
+      const mapOn = (store: Backend) => {
+        const items = new Task<number, void>(name, { backend: store })
+        return (run: Run) => run.map('items', items, [...Array(inputs).keys()])
+      }
+      const order = flow<null, unknown>()
+      const stop = deploy(order, mapOn(backend))
+      await order.start(null, { id: 'r' })
+      await order.outcome('r')
+      await stop()
+      await order.retry('r')
+      const doomed = stalling(backend, order, (verb) => verb === 'cancel')
+      deploy(doomed.flow, mapOn(doomed.backend))
+      await doomed.stalled
+      const status = await order.status('r')
+      doomed.resume()
+
+      expect(status?.end).toBeUndefined()
+      expect(status?.steps[0]?.end).toMatchObject({ reason: expect.stringContaining('no stock') })
+    }),
+  )
+
   it('that stops while its checkpoint is on its way costs the closure no attempt', () =>
     inVirtualTime(async ({ backend, flow, deploy, forgetRuns }) => {
       const work = (run: Run) => run.do('once', ({ attempt }) => attempt, { maxDeliveries: 1 })

@@ -254,7 +254,8 @@ function compare(one: Call, other: Call): number {
 
 /** The repeats of a call have the same token. */
 function requestTokenOf({ verb, args }: Entry<'sent'>): string | undefined {
-  const token = (verb === 'claim' ? (args[0] as ClaimRequest).token : args.at(-1)) as ClaimRequest['token'] | undefined
+  const candidates = verb === 'claim' ? [(args[0] as ClaimRequest).token] : args
+  const token = candidates.findLast((each) => Object(each).session) as ClaimRequest['token'] | undefined
   return token?.session && `${token.session} ${token.seq}`
 }
 

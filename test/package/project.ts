@@ -38,7 +38,7 @@ export class Project {
     return run(this.folder, command, this.#options)
   }
 
-  /** Runs Node. Also returns the files that it has loaded, and the modules of Millrace in them, such as `engine/work/work.js`. */
+  /** Runs Node. Returns its output, the loaded files, and the modules of Millrace in those files, such as `queue/enqueue.js`. */
   async watch(...args: string[]): Promise<{ output: string; files: string[]; modules: string[] }> {
     const all = await this.run('node', `--require=${join(ROOT, 'test/package/list-files.cjs')}`, ...args)
     const end = all.lastIndexOf('\n')

@@ -1,7 +1,7 @@
 /** The place of a run that waits for child runs. `cases/parents.ts` has the rules that each backend must keep. */
-import type { Run, Workflow } from 'millrace/workflow'
+import { type Run, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { inVirtualTime, range, until, untilStep, wait } from './world.js'
+import { inVirtualTime, range, until, untilStep, viewOf, wait } from './world.js'
 
 const HOUR = 3_600_000
 const ONE_FOR_EACH_KEY = { perKey: { concurrency: 1 } }
@@ -92,4 +92,19 @@ it('the children of a map use all places, also that of their parent', () =>
     await untilStep(tree, 'children')
     await tree.outcome('r')
     expect((await tree.status('r'))?.endedAt).toBe(3 * HOUR)
+  }))
+
+it('a place comes back to the parent, although the run that it was passed to is cancelled before its offer', () =>
+  inVirtualTime(async ({ backend: store, deploy, task, note, log }) => {
+    const backend = viewOf(store, (_, call) => wait(5).then(call))
+    const quick = task(() => wait(500))
+    const tree: Workflow<string, unknown> = new Workflow('tree', { backend, limits: { maxRunning: 1 } })
+    deploy(tree, async (run, name) => {
+      if (name === 'parent') await run.step('child', tree, 'child')
+      if (name === 'child') return Promise.race([run.step('quick', quick, null), run.step('loser', tree, 'loser')])
+      return run.do('work', note(name))
+    })
+    for (const id of ['parent', 'next']) await tree.start(id, { id })
+    await tree.outcome('next')
+    expect(log).toEqual(['parent', 'next'])
   }))

@@ -75,14 +75,17 @@ export function leavePlace(activation: Activation, stepsAside?: true): void {
   if (record.turn || host.turns.isOn) editor.setTurn({ isUnderWay: stepsAside })
 }
 
-/** Frees a ticket that no run wants. A child may end in the place of its own child, and then passes that place to its parent. */
+/**
+ * Frees a ticket that its run does not want. The ticket of a child may carry the place of an ancestor, also when the child has ended
+ * before its offer. So such a ticket goes up to the parent, which chooses the next holder first.
+ */
 export async function onUnwantedOffer(
   host: Host,
   record: RunRecord | undefined,
-  { ticket, token }: Offer,
+  { ticket }: Offer,
   context: WorkerCallOptions,
 ): Promise<CarriedMessage[]> {
-  const parent = record && token === undefined && !isUnderWay(record) ? parentOf(host, record) : undefined
+  const parent = record && !isUnderWay(record) ? parentOf(host, record) : undefined
   if (parent) return [{ queue: host.records.name, message: offerMessage(parent.run, { ticket }) }]
   await host.turns.free(ticket, context)
   return []

@@ -1,6 +1,6 @@
 /** Every kind of call gets past a member that is frozen, and over a line that is slow. */
 import { connect, createServer, type Socket } from 'node:net'
-import { bytes } from 'millrace'
+import { bytes, mergeMap, pipe, run } from 'millrace'
 import { upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { REAL_CLOCK } from '../../../src/contract/clock.js'
@@ -120,7 +120,14 @@ describe.concurrent('over a slow line to three hosts', () => {
     const rig = new Rig(onTestFinished)
     const near = rig.queue(rig.backend(server.url), {}, 'many')
     await near.enqueueAll(new Array(60).fill({ payload: 'x'.repeat(16_000) }))
-    const far = rig.client(await Promise.all([1, 2, 3].map(() => slowLine(rig, 1_000))), 'many')
-    expect(await far.claim(60)).toHaveLength(60)
+    const far = rig.queue(rig.backend(await Promise.all([1, 2, 3].map(() => slowLine(rig, 1_000)))), {}, 'many')
+    // A worker repeats its claim until the deadlines are long enough. One call of the driver gives up after three tries.
+    const handled = await run(
+      pipe(
+        far.source({ until: 'idle' }),
+        mergeMap(() => {}, 60),
+      ),
+    )
+    expect(handled).toMatchObject({ acked: 60 })
   })
 })

@@ -94,17 +94,22 @@ it('the children of a map use all places, also that of their parent', () =>
     expect((await tree.status('r'))?.endedAt).toBe(3 * HOUR)
   }))
 
-it('a place comes back to the parent, although the run that it was passed to is cancelled before its offer', () =>
-  inVirtualTime(async ({ backend: store, deploy, task, note, log }) => {
-    const backend = viewOf(store, (_, call) => wait(5).then(call))
-    const quick = task(() => wait(500))
-    const tree: Workflow<string, unknown> = new Workflow('tree', { backend, limits: { maxRunning: 1 } })
-    deploy(tree, async (run, name) => {
-      if (name === 'parent') await run.step('child', tree, 'child')
-      if (name === 'child') return Promise.race([run.step('quick', quick, null), run.step('loser', tree, 'loser')])
-      return run.do('work', note(name))
-    })
-    for (const id of ['parent', 'next']) await tree.start(id, { id })
-    await tree.outcome('next')
-    expect(log).toEqual(['parent', 'next'])
-  }))
+it.each(range(12))(
+  'a place comes back to the parent, although its next holder is cancelled: offers take %i calls',
+  (calls) =>
+    inVirtualTime(async ({ backend: store, deploy, task, note, log }) => {
+      // Only an offer is enqueued outside an ack. So the sweep moves the offer past the cancel.
+      const backend = viewOf(store, (verb, call) => wait(verb === 'enqueue' ? 5 * calls : 5).then(call))
+      const quick = task(() => wait(500), { backend })
+      const tree: Workflow<string, unknown> = new Workflow('tree', { backend, limits: { maxRunning: 1 } })
+      deploy(tree, async (run, name) => {
+        if (name === 'loser') return run.waitFor('never')
+        if (name === 'child') return Promise.race([run.step('quick', quick, null), run.step('loser', tree, 'loser')])
+        if (name === 'parent') await run.step('child', tree, 'child')
+        return run.do('work', note(name))
+      })
+      for (const id of ['parent', 'next']) await tree.start(id, { id })
+      await tree.outcome('next')
+      expect(log).toEqual(['parent', 'next'])
+    }),
+)

@@ -147,21 +147,23 @@ it.each(['is open', 'has ended', 'is new'])(
     }),
 )
 
-it.each([[[]], [['replaced']]])('a start that meets the end of the run follows at once, after the starts %j', (earlier) =>
-  inVirtualTime(async ({ flow, deploy, note, log }) => {
-    const order = flow<string, unknown>()
-    const work = (run: Run, input: string) => run.do('note', note(input)).then(() => run.sleep('nap', 1_000))
-    const stop = deploy(order, work)
-    await order.start('first', { id: 'r' })
-    await untilStep(order, 'nap')
-    for (const input of earlier) await order.start(input, { id: 'r', ifExists: 'again' })
-    await wait(500).then(stop)
-    await wait(1_000)
-    await order.start('last', { id: 'r', ifExists: 'again' })
-    deploy(order, work)
-    await wait(5_000)
-    expect(log).toEqual(['first', 'last'])
-  }),
+it.each([[[]], [['replaced']]])(
+  'a start that meets the end of the run follows at once, after the starts %j',
+  (earlier) =>
+    inVirtualTime(async ({ flow, deploy, note, log }) => {
+      const order = flow<string, unknown>()
+      const work = (run: Run, input: string) => run.do('note', note(input)).then(() => run.sleep('nap', 1_000))
+      const stop = deploy(order, work)
+      await order.start('first', { id: 'r' })
+      await untilStep(order, 'nap')
+      for (const input of earlier) await order.start(input, { id: 'r', ifExists: 'again' })
+      await wait(500).then(stop)
+      await wait(1_000)
+      await order.start('last', { id: 'r', ifExists: 'again' })
+      deploy(order, work)
+      await wait(5_000)
+      expect(log).toEqual(['first', 'last'])
+    }),
 )
 
 it('a run that is past its maxDelayMs keeps its turn, however often it is started again', () =>

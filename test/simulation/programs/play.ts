@@ -69,7 +69,8 @@ export class ProgramPlay {
     process.off('unhandledRejection', onRejection)
     // While a storage is enabled, each promise of the later plays would be slower.
     this.#service.tenants.disable()
-    if (!this.#isOver) journal.break('a run ends without a person', journal.all('blocked').at(-1)?.error ?? 'no run is blocked')
+    if (!this.#isOver)
+      journal.break('a run ends without a person', journal.all('blocked').at(-1)?.error ?? 'no run is blocked')
     return {
       violations: check(journal, this.scenario),
       counts: { effects: journal.all('succeeded').length, faults: journal.all('fault').length },

@@ -55,7 +55,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Stores a message in each group, in one atomic step. Without a group, the message is gone.
+   * Stores a message in each group, in one atomic operation. Without a group, the message is gone.
    *
    * Fulfils, rejects and aborts as `queue.enqueue()` does, but never rejects because a group is full. Such a group drops its
    * oldest message or makes the new one a dead letter, as its `limits.whenFull` says. The status is `'duplicate'` if the

@@ -1,4 +1,4 @@
-/** Gathers the calls of one tick into batches of `max` items at most. A call fulfils with its batch's answer, and its place there. */
+/** Gathers the calls of one tick into batches of `max` items at most. A call fulfils with its batch's answer, and its index there. */
 export function batched<Item, Answer>(
   max: number,
   send: (items: readonly Item[]) => Promise<Answer>,

@@ -13,7 +13,7 @@ import { Load } from './load.js'
 /** A due message then goes back, because its consumer is paused, and another one may be free. */
 const MAX_DUE_MS = 300_000
 /** A longer delay takes several extensions. SQS would refuse a single one of a day, and deliver the message after one lease. */
-const MAX_STEP_MS = 3_600_000
+const MAX_EXTENSION_MS = 3_600_000
 
 interface Entry {
   readonly arrival: Arrival
@@ -75,8 +75,8 @@ export class Shelf {
     if (leftMs <= -MAX_DUE_MS) return this.#release(entry)
     // The engine must not settle a message whose extension is on its way.
     this.#due.delete(entry)
-    const stepMs = Math.min(Math.max(0, leftMs), MAX_STEP_MS)
-    const grantedMs = await arrival.extend(stepMs + arrival.leaseMs).catch(() => 0)
+    const extensionMs = Math.min(Math.max(0, leftMs), MAX_EXTENSION_MS)
+    const grantedMs = await arrival.extend(extensionMs + arrival.leaseMs).catch(() => 0)
     if (!this.#entries.has(entry)) return
     const now = this.clock.now()
     if (grantedMs === undefined || now >= arrival.leaseExpiresAt) return this.#remove(entry)

@@ -44,7 +44,7 @@ async function checkNoOtherQueue(backend: Backend, confirmed: UpgradePlan): Prom
   throw new Error(`${problem}. Stop the old processes, and run the upgrade again`)
 }
 
-/** An empty store may be new. More often the URL names another place than the code does. */
+/** An empty store may be new. More often the URL names another store than the code does. */
 async function sayThatNothingIsOld(backend: Backend, options: OutputOptions): Promise<void> {
   const { length } = await backend.queues()
   if (length === 0) process.stderr.write(`The store has no queues. If you expected some, check the URL: ${URLS}\n`)

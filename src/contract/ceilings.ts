@@ -21,7 +21,7 @@ export const CEILINGS = {
    */
   maxResultBytes: 16 * 1024 * 1024,
   /**
-   * The groups of one topic. A publish stores a copy in each, in one atomic step. One more causes a `LimitError`.
+   * The groups of one topic. A publish stores a copy in each, in one atomic operation. One more causes a `LimitError`.
    * @limit A queue
    */
   maxGroups: 10_000,

@@ -145,7 +145,7 @@ export interface StoredDeadLetter {
 /** A message in the history of its queue. Instants are epoch milliseconds by the store's clock. */
 export interface StoredFinished {
   readonly id: string
-  /** Its place in the history, which tells apart messages that had the same id. An empty history begins with 1. */
+  /** Its number in the history, which tells apart messages that had the same id. An empty history begins with 1. */
   readonly number: number
   /** `'dead-elsewhere'`: it has failed, and another queue has its dead letter, or a workflow has its error. */
   readonly state: 'done' | 'dead-elsewhere' | 'cancelled' | 'expired'

@@ -6,7 +6,7 @@ import type { Delivery } from './delivery.js'
 import type { Released, SourceEvent } from './events.js'
 import type { Flow } from './flow.js'
 
-/** How long each step of a stop may take, in milliseconds. */
+/** How long each phase of a stop may take, in milliseconds. */
 export interface StopBounds {
   /** How long handlers go on undisturbed. Default: the source's. */
   readonly drainMs?: number

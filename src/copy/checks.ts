@@ -2,14 +2,14 @@
  * The checks that come before a copy marks its target. Each throws an error that says what to do.
  */
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver.js'
-import { ATTEMPTS, holdsRecords, TURNS, WORKFLOW } from '../contract/names.js'
+import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/names.js'
 import { shellWord } from '../contract/safe-text.js'
 import { Comparison, describe, type OnPage } from './comparing.js'
 import { isMarked, isSameStore } from './mark.js'
 import type { Queues, Side } from './side.js'
 
-/** A claim of a workflow's ticket with a longer lease is the place of a run, which no process holds: see `workflow/turns.ts`. */
-const PLACE_MS = 365 * 86_400_000
+/** In the queue of a workflow, no lease of a step is due so late. */
+const FAR_MS = 365 * 86_400_000
 const USE_EMPTY_TARGET = 'Copy to an empty store'
 
 export async function checkStores(source: Backend, target: Backend, queues: Queues): Promise<void> {
@@ -34,14 +34,14 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
     const advice = `Stop its workers. If they were killed, wait ${Math.ceil(leftMs / 1_000)} s for the end of the lease`
     if (leftMs > 0) throw new Error(`${queue} has ${work}. ${advice}`)
   }
-  const isFar = ({ dueAt = 0 }: ExportedMessage): boolean => dueAt - now >= PLACE_MS
+  const isOfWorker = ({ dueAt = 0 }: ExportedMessage): boolean => !isPlaceOfRun(dueAt - now)
   for await (const claims of from.pages(['claimed']))
-    refuseLive('a live claim', from.name.startsWith(TURNS) ? claims.filter((claim) => !isFar(claim)) : claims)
+    refuseLive('a live claim', from.name.startsWith(TURNS) ? claims.filter(isOfWorker) : claims)
   for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
     const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
     refuseLive('a step at work', leases)
     // The histories of all runs follow.
-    if (delayed.some(isFar)) break
+    if (delayed.some(({ dueAt = 0 }) => dueAt - now >= FAR_MS)) break
   }
   if (!hasInbox) return
   const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'

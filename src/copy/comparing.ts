@@ -27,7 +27,7 @@ interface Difference {
 
 /**
  * Messages that each store keeps in the same order: the dead letters, or the ready messages of one priority. The order between
- * priorities follows from the arrivals and the settings. Only where ageing gives two of them the same place may a store decide.
+ * priorities follows from the arrivals and the settings. Only where ageing gives two of them the same sort key may a store decide.
  */
 type List = 'dead' | number
 

@@ -23,7 +23,7 @@ import type { Transport } from './transport/transport.js'
 /** Fulfils with the body of the response, unless it has written the response itself. */
 type Work = (httpCall: HttpCall) => Promise<object | undefined>
 
-/** Finds a queue or a topic in two steps. Only the second may wait for the store, because a stream begins meanwhile. */
+/** Finds a queue or a topic in two phases. Only the second may wait for the store, because a stream begins meanwhile. */
 type Find = () => Promise<() => Promise<Queue | Topic>>
 
 const MIB = 1_048_576

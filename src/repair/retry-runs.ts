@@ -33,10 +33,10 @@ export async function retryFailedRuns(
   let last: number | undefined
   let next: number | undefined
   for await (const run of indexedRuns(reader, { state: 'failed' }, from)) {
-    // Runs may share a place, and the next call can only begin before all of them.
-    if (last !== undefined && run.place !== last && isOver?.()) next = run.place
+    // Runs may share a sort key, and the next call can only begin before all of them.
+    if (last !== undefined && run.sortKey !== last && isOver?.()) next = run.sortKey
     if (next !== undefined) break
-    last = run.place
+    last = run.sortKey
     if (chosenGroup(run, choice) !== undefined && batch.push(run.id) === RETRIES_AT_ONCE) await retryBatch()
   }
   await retryBatch()

@@ -25,7 +25,7 @@ export interface ClaimWindow {
 }
 
 /** Called twice for each call of the driver: before the store runs it, and before it answers. */
-export type StepListener = (phase: 'before' | 'after', verb: Verb) => void
+export type CallListener = (phase: 'before' | 'after', verb: Verb) => void
 
 type LiveWindow = ClaimWindow & { token: string; leaseTimer: Subscription }
 
@@ -37,7 +37,7 @@ export class ClaimRecord {
   readonly released = new Subject<string>()
   /** Emits how many claims the store holds, now and whenever that changes. */
   readonly held: Observable<number>
-  onStep: StepListener | undefined
+  onStep: CallListener | undefined
   /** Called when the store has changed. */
   onChange: (() => void) | undefined
 

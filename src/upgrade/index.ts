@@ -47,9 +47,9 @@ export interface UpgradeProgress {
 
 /** Options of {@link upgrade}. */
 export interface UpgradeOptions {
-  /** Stops the upgrade after the present step. */
+  /** Stops the upgrade after the present batch. */
   readonly signal?: AbortSignal | undefined
-  /** Called after each step that the store has confirmed. */
+  /** Called after each batch that the store has confirmed. */
   readonly onProgress?: ((progress: UpgradeProgress) => void) | undefined
 }
 
@@ -88,11 +88,11 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
     const total = plan.queues.reduce((sum, queue) => sum + queue.messages + queue.outcomes, 0)
     let done = 0
     signal.throwIfAborted()
-    for await (const step of store.convert(plan.queues, signal)) {
+    for await (const batch of store.convert(plan.queues, signal)) {
       // An old process may have added messages after they were counted.
-      done = Math.min(total, done + step.done)
-      renamed += step.renamed
-      onProgress?.({ queue: step.queue, done, total })
+      done = Math.min(total, done + batch.done)
+      renamed += batch.renamed
+      onProgress?.({ queue: batch.queue, done, total })
       signal.throwIfAborted()
     }
   }
@@ -100,7 +100,7 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
   return first && { ...first, renamed }
 }
 
-/** A store that does not answer may have stored the last step or not. A new run finds out. */
+/** A store that does not answer may have stored the last batch or not. A new run finds out. */
 const RETRIES = {
   baseMs: 200,
   maxAttempts: 4,

@@ -22,9 +22,9 @@ export interface Found {
 }
 
 /** One change that the store has confirmed. */
-export interface Step {
+export interface ConvertedBatch {
   readonly queue: string
-  /** How many messages and outcomes the step has dealt with. */
+  /** How many messages and outcomes the batch has dealt with. */
   readonly done: number
   readonly renamed: number
 }
@@ -32,8 +32,8 @@ export interface Step {
 export interface OldStore {
   /** Changes nothing. `undefined` if all of the store has today's format. */
   inspect(): Promise<Found | undefined>
-  /** The caller may stop after any step. The next call goes on from what the store holds. */
-  convert(queues: readonly FoundQueue[], signal: AbortSignal): AsyncIterable<Step>
+  /** The caller may stop after any batch. The next call goes on from what the store holds. */
+  convert(queues: readonly FoundQueue[], signal: AbortSignal): AsyncIterable<ConvertedBatch>
 }
 
 export function isReserved(queue: string): boolean {

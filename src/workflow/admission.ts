@@ -4,12 +4,14 @@
  * A worker offers only as many places as it has room for. Otherwise a whole backlog would begin at once. While runs wait for its
  * lanes, the worker looks at one ticket for each of their turns, so that a queued run of another key gets its turn among them.
  */
+
 import { abortable } from 'abort-controller-x'
 import { sleep, waitAtMost } from '../contract/clock.js'
 import { json } from '../contract/codec.js'
 import type { Paged, StoredMessage } from '../contract/driver.js'
 import { ClosedError } from '../contract/errors.js'
 import { NOTHING_RELEASED, type Released } from '../contract/events.js'
+import { isPlaceOfRun } from '../contract/names.js'
 import { receiveOne } from '../engine/consumer/receive.js'
 import { describeReason } from '../engine/reporting/describe.js'
 import type { Member } from '../engine/store/hints.js'
@@ -20,7 +22,7 @@ import type { ClosureLanes } from './closures/lanes.js'
 import { commit } from './records.js'
 import type { Host } from './stored/host.js'
 import type { RunRecord } from './stored/record.js'
-import { offerMessage, PLACE_LEASE_MS } from './turns.js'
+import { offerMessage } from './turns.js'
 
 const MAX_OPEN_OFFERS = 4
 /** Each offer that lapses counts as an attempt. A ticket begins anew long before it would become a dead letter. */
@@ -173,5 +175,5 @@ export class Admission implements Member {
 }
 
 function isHeld({ claimedAt = 0, leaseExpiresAt = 0 }: StoredMessage): boolean {
-  return leaseExpiresAt - claimedAt > PLACE_LEASE_MS / 2
+  return isPlaceOfRun(leaseExpiresAt - claimedAt)
 }

@@ -25,8 +25,8 @@ export function backlog(facts: Facts): Finding | undefined {
 
 /** The backlog grows between most samples. A burst makes it grow only once. */
 function isSteady({ samples }: Trend): boolean {
-  const steps = samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
-  return 2 * steps.filter(({ arrived, finished }) => arrived > finished).length >= steps.length
+  const intervals = samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
+  return 2 * intervals.filter(({ arrived, finished }) => arrived > finished).length >= intervals.length
 }
 
 /** No sample shows a consumer or a limit, or the last such sign is long ago. */

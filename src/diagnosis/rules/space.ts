@@ -44,7 +44,7 @@ export function storeNearlyFull(space: StoreSpace, parts: readonly Part[]): Find
     severity,
     sentence: sentences.filter(Boolean).join(' '),
     remedy: {
-      text: `${largest ? stepFor(largest) : 'Delete data that you do not need'}, or ${remedy}.`,
+      text: `${largest ? actionFor(largest) : 'Delete data that you do not need'}, or ${remedy}.`,
       ...(largest?.kind === 'dead' &&
         !holdsRecords(largest.queue) && { action: { verb: 'dead', queue: largest.queue } }),
     },
@@ -56,9 +56,9 @@ function describe({ queue, kind }: Part): string {
   return `the ${{ backlog: 'backlog', dead: 'dead letters', history: 'history' }[kind]} of queue ${describeName(queue)}`
 }
 
-function stepFor({ queue, kind }: Part): string {
+function actionFor({ queue, kind }: Part): string {
   if (queue.startsWith(WORKFLOW)) return 'Lower keepMs of that workflow'
   const setting = { backlog: 'limits.maxBytes', dead: 'retention.maxDead', history: 'history.maxBytes' }[kind]
-  const step = `set ${setting} of ${describeName(queue)} with configure`
-  return kind === 'backlog' ? `Start more workers, ${step}` : `To free space, ${step}`
+  const action = `set ${setting} of ${describeName(queue)} with configure`
+  return kind === 'backlog' ? `Start more workers, ${action}` : `To free space, ${action}`
 }

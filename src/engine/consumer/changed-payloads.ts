@@ -14,11 +14,11 @@ export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): v
   if ((queue as OpenQueue<unknown>).codec !== json() || options.leavesProcess) return
   const change = changeIn(claim.bytes)
   if (!change) return
-  const place = change.kind === 'number' && change.name !== undefined ? ` at ${describeName(change.name)}` : ''
+  const where = change.kind === 'number' && change.name !== undefined ? ` at ${describeName(change.name)}` : ''
   const problem =
     change.kind === 'text'
       ? 'has text that is no UTF-8, so its payload has U+FFFD instead. Send UTF-8, or give the source a codec for that charset.'
-      : `has a number${place} with more digits than JavaScript keeps, so its payload has another one. Send it as a string.`
+      : `has a number${where} with more digits than JavaScript keeps, so its payload has another one. Send it as a string.`
   const message = `message ${describeName(claim.id)} ${problem}`
   reporter.emit({ type: 'backend-warning', code: 'MILLRACE_PAYLOAD_CHANGED', message })
 }

@@ -12,10 +12,10 @@ import { LOST_LEASES } from '../consumer/quarantine.js'
 export const prefetchRule = integer(0, 10_000)
 
 export class Prefetch {
-  /** A `merge` keeps lanes free, and a waiting message would take one of them. */
+  /** A `merge` reserves lanes for one of its sources. That turns the prefetch off, because a waiting message would take a reserved lane. */
   hasReserve = false
   #max: number
-  /** Begins at 0, because only the first claim shows the settings of the queue. */
+  /** Begins at 0, because the settings of the queue may forbid a prefetch, and only the first claim shows them. */
   #size = 0
   #wasSuspended = false
 
@@ -41,7 +41,8 @@ export class Prefetch {
     this.#wasSuspended = true
   }
 
-  /** Grows slowly after a suspension. Otherwise each message that cannot wait would send a full claim back. */
+  /** After a suspension the size grows by one for each message. Otherwise each message that may not wait would make the dispatcher claim
+   * and release a whole prefetch. */
   grow(): void {
     this.#size = this.#wasSuspended ? Math.min(this.#size + 1, this.#max) : this.#max
   }
@@ -54,7 +55,8 @@ export class Prefetch {
   }
 }
 
-/** The attempts must last until the message runs alone, where no neighbour can crash its worker. */
+/** A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so it
+ * needs at least so many spare attempts. */
 function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
   return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
 }

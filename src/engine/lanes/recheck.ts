@@ -7,7 +7,7 @@
 import type { AnyQueue } from '../claims/context.js'
 import type { HeldClaim } from '../claims/held-claim.js'
 
-/** A message starts without a question for so long after the store has granted or confirmed it. */
+/** A message that has waited longer than this needs the store's confirmation before it starts. */
 export const RECHECK_MS = 1_000
 
 export class Recheck {
@@ -18,7 +18,7 @@ export class Recheck {
     if (!this.#limits.has(queue)) this.#limits.set(queue, limitsOf(queue))
   }
 
-  /** Fulfils with the claims that must go back. Ends early when all claims are over, for example after a stop. */
+  /** Fulfils with the claims that the dispatcher must release. Ends early when all claims are over, for example after a stop. */
   async findRefused(claims: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
     const over = new AbortController()
     void Promise.all(claims.map((held) => held.whenOver())).then(() => over.abort())

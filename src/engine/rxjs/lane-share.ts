@@ -26,7 +26,7 @@ interface Pool {
 
 const pools = new WeakMap<Outlet, Pool>()
 
-/** The throttle of one source. It is open until the source joins an outlet that has others. */
+/** The throttle of one source. It admits every claim while no other source feeds the same lanes. */
 export class LaneShare implements ClaimThrottle {
   #pool: Pool | undefined
   #requested = 0
@@ -111,10 +111,11 @@ export class LaneShare implements ClaimThrottle {
     return Math.max(freeLanes, this.#mayClaimOneMore(this.#pool) ? 1 : 0)
   }
 
+  /** Whether this source may claim one message although no lane is free. That message waits for the next free lane. */
   #mayClaimOneMore({ outlet, holders, requested, notBegun }: Pool): boolean {
     // With `autoAck`, a message that is settled may still wait for a lane.
     if (this.#requested + this.#notBegun.size > 0 || (this.#isAutoAck && outlet.hasValues)) return false
-    // Otherwise a quick source would take, one by one, the lanes for which a slow one has claimed.
+    // Leaves the free lanes to the claims that are on their way. Otherwise a quick source would take them all, one by one.
     return !holders.has(this) || requested + notBegun < outlet.demand + holders.size
   }
 }

@@ -1,5 +1,6 @@
 /**
- * The operators of RxJS behind one subscription to a flow, as a tail: what becomes of their results when the flow is cancelled.
+ * Watches the operators of RxJS behind a handler. They hold results of messages that are already acked. So a stop lets these operators
+ * finish, or warns that results are lost.
  */
 import type { Subscriber } from 'rxjs'
 import type { Scope } from '../consumer/scope.js'
@@ -54,7 +55,7 @@ export class OperatorTail extends Tail {
     this.end()
   }
 
-  /** Flows that are merged in may stop too, by the same signal. An error would drop the results of their last handlers. */
+  /** The running stops of the other flows in this pipeline. The error of this flow waits for them, or it would drop their last results. */
   get othersStopping(): Promise<unknown>[] {
     return this.#otherScopes.flatMap(({ stopping }) => stopping)
   }

@@ -30,11 +30,11 @@ interface QueueState {
 }
 
 /** A call that has not started, or that runs alone. */
-interface Place {
+interface WaitingCall {
   isHeldUp: boolean
   /** Absent once the call has started or failed. */
   start: (() => void) | undefined
-  behind?: Place
+  behind?: WaitingCall
 }
 
 const ignore = () => {}
@@ -42,8 +42,8 @@ const ignore = () => {}
 export class CallOrder {
   readonly #orderedCalls: OrderedCalls
   readonly #queue: QueueState
-  #first: Place | undefined
-  #last: Place | undefined
+  #first: WaitingCall | undefined
+  #last: WaitingCall | undefined
   /** How many calls wait for their `before`. */
   #preparing = 0
 
@@ -82,7 +82,7 @@ export class CallOrder {
   }
 
   /**
-   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several steps, and for a
+   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several calls, and for a
    * verb without a token, which the store cannot put in order.
    */
   alone<R>(task: (send: Send) => Promise<R>): Promise<R> {
@@ -131,38 +131,38 @@ export class CallOrder {
     const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? CALL_BOUND_MS - (clock.now() - madeAt) : undefined)
     const { promise, resolve, reject } = deferred<R>()
     const goOn = () => {
-      place.isHeldUp = false
+      call.isHeldUp = false
       this.#startNext()
     }
     const start = () => {
       try {
         const answer = run(boundMs)
-        place.isHeldUp = isAlone
+        call.isHeldUp = isAlone
         if (isAlone) answer.then(goOn, goOn)
         answer.then(resolve, reject)
       } catch (error) {
         reject(error)
       }
     }
-    const place: Place = { isHeldUp: need !== undefined, start }
-    if (this.#last) this.#last.behind = place
-    this.#last = place
-    this.#first ??= place
+    const call: WaitingCall = { isHeldUp: need !== undefined, start }
+    if (this.#last) this.#last.behind = call
+    this.#last = call
+    this.#first ??= call
     need?.then(goOn, (error) => {
-      place.start = undefined
+      call.start = undefined
       reject(error)
       goOn()
     })
-    if (this.#first === place) this.#startNext()
+    if (this.#first === call) this.#startNext()
     return promise
   }
 
   #startNext(): void {
-    for (let place = this.#first; place && !place.isHeldUp; place = this.#first) {
-      const { start } = place
-      place.start = undefined
+    for (let call = this.#first; call && !call.isHeldUp; call = this.#first) {
+      const { start } = call
+      call.start = undefined
       if (start) start()
-      else this.#first = place.behind
+      else this.#first = call.behind
     }
     if (!this.#first) this.#last = undefined
   }

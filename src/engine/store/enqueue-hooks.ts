@@ -64,9 +64,9 @@ export async function passEnqueue(
 ): Promise<Enqueued[]> {
   const { enqueue: hooks = [], warn } = queue.hooks
   const given = entries.map(withValue)
-  const noting = <R>(step: () => R): R => {
+  const noting = <R>(action: () => R): R => {
     try {
-      return step()
+      return action()
     } catch (error) {
       onThrow?.(error)
       throw error

@@ -51,15 +51,15 @@ function observe<R>(observable: Observable<R>, { signal, emit }: StreamTaker<R>)
   })
 }
 
-/** A generator can be closed only at a `yield`, so this awaits each step, also after the abort. */
+/** A generator can be closed only at a `yield`, so this awaits each `next()`, also after the abort. */
 async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }: StreamTaker<R>): Promise<boolean> {
   let yields = 0
   const isCut = (): boolean => signal.aborted && !mayGoOn(yields)
   while (!isCut()) {
-    const step = await generator.next()
-    if (step.done) return !isCut()
+    const iteration = await generator.next()
+    if (iteration.done) return !isCut()
     if (signal.aborted) yields += 1
-    if (!isCut()) emit(step.value)
+    if (!isCut()) emit(iteration.value)
   }
   await generator.return?.()
   return false
@@ -74,12 +74,12 @@ async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTake
     stopWaiting()
   })
   while (!isAborted) {
-    const step = await new Promise<IteratorResult<R> | undefined>((resolve, reject) => {
+    const iteration = await new Promise<IteratorResult<R> | undefined>((resolve, reject) => {
       stopWaiting = () => resolve(undefined)
       Promise.resolve(iterator.next()).then(resolve, reject)
     })
-    if (step?.done) return true
-    if (step) emit(step.value)
+    if (iteration?.done) return true
+    if (iteration) emit(iteration.value)
   }
   await iterator.return?.()
   return false

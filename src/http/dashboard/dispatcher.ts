@@ -22,7 +22,7 @@ import { beginDocument } from './documents.js'
 import { checkHost, checkSite, SECURITY_HEADERS } from './guards.js'
 import { metricsOf } from './monitor/metrics.js'
 import { Monitor } from './monitor/monitor.js'
-import { type Place, placeOf, withLinksFrom } from './mount-path.js'
+import { type Location, locationOf, withLinksFrom } from './mount-path.js'
 import type { DashboardAccess, DashboardAction, DashboardOptions } from './options.js'
 import { pageFiles } from './page-files.js'
 import type { Route } from './route.js'
@@ -42,7 +42,7 @@ interface Endpoint {
 interface RoutedCall {
   readonly httpCall: HttpCall
   readonly access: DashboardAccess
-  readonly place: Place
+  readonly location: Location
   /** The `:name` of the path, and below `/queues` what it stands for. */
   readonly name: string
   readonly target: Target | undefined
@@ -71,7 +71,7 @@ export class Dispatcher {
       const { allowHosts = [], basePath = '' } = this.options
       checkHost(transport, allowHosts)
       if (allowOrigin(httpCall)) return undefined
-      return this.#dispatch(request, placeOf(request.url, original, basePath), httpCall)
+      return this.#dispatch(request, locationOf(request.url, original, basePath), httpCall)
     })
   }
 
@@ -104,15 +104,15 @@ export class Dispatcher {
     ]
   }
 
-  async #dispatch({ method, headers }: Request, place: Place, httpCall: HttpCall): Promise<object | undefined> {
-    const { found: endpoint, name: decoded } = this.#route(place.path)
+  async #dispatch({ method, headers }: Request, location: Location, httpCall: HttpCall): Promise<object | undefined> {
+    const { found: endpoint, name: decoded } = this.#route(location.path)
     if (!endpoint) throw unknownPath()
     // No URL keeps the names `.` and `..`, so they stand behind a comma. The comma of any other name is `%2C`.
-    const name = /^\/\w+\/,(\.\.?)\//.exec(place.path)?.[1] ?? decoded
+    const name = /^\/\w+\/,(\.\.?)\//.exec(location.path)?.[1] ?? decoded
     const { action, changes, path } = endpoint
     checkMethod(httpCall, action, endpoint)
     if (changes) checkSite(httpCall.transport, httpCall.shared.options.allowOrigins)
-    const request = requestOf({ url: place.url, method, headers })
+    const request = requestOf({ url: location.url, method, headers })
     const nameBelow = (prefix: string) => (path.startsWith(`${prefix}/:name`) ? name : undefined)
     const target = nameBelow('/queues') === undefined ? undefined : targetOf(name, groupOf(request))
     const [workflow, schedules] = [nameBelow('/workflows'), nameBelow('/schedules')]
@@ -120,7 +120,7 @@ export class Dispatcher {
     const access = { request, action, changes, queue: target?.queue, group: target?.group, workflow, schedules }
     await this.#admit(access, endpoint, httpCall)
     if (action !== 'page') this.#queues.stayConnected()
-    return endpoint.answer({ httpCall, access, place, name: target?.name ?? name, target })
+    return endpoint.answer({ httpCall, access, location, name: target?.name ?? name, target })
   }
 
   async #admit(access: DashboardAccess, { action, changes, consumes }: Endpoint, { signal }: HttpCall): Promise<void> {
@@ -174,12 +174,12 @@ export class Dispatcher {
   }
 }
 
-async function sendFile({ httpCall, place, name }: RoutedCall): Promise<object | undefined> {
+async function sendFile({ httpCall, location, name }: RoutedCall): Promise<object | undefined> {
   const file = (await pageFiles())[`/${name}`]
   if (!file) throw unknownPath()
   // The browser keeps the file, and asks each time whether its tag still holds. No shared cache may skip `authorize`.
   httpCall.transport.setHeader('cache-control', 'private, no-cache, no-transform')
-  const body = name === '' ? withLinksFrom(place, file.body) : file.body
+  const body = name === '' ? withLinksFrom(location, file.body) : file.body
   return beginDocument(httpCall, file.contentType, Buffer.from(body))
 }
 

@@ -5,7 +5,7 @@ import { describeValue, InvalidOptionError } from '../../contract/errors.js'
 import type { Rule } from '../../contract/options.js'
 import { Refusal } from '../errors.js'
 
-export interface Place {
+export interface Location {
   /** The whole URL, as the client has sent it. */
   readonly url: string
   /** The path below the dashboard. It begins with a slash. */
@@ -18,7 +18,7 @@ export const basePathRule: Rule = (value, field) => {
 }
 
 /** `original` is the path before a framework has shortened it. */
-export function placeOf(handed: string, original: string | undefined, basePath: string): Place {
+export function locationOf(handed: string, original: string | undefined, basePath: string): Location {
   const seen = new URL(handed)
   const whole = original?.startsWith('/') ? new URL(seen.origin + original) : seen
   const base = new URL(seen.origin + basePath).pathname.replace(/\/$/, '')
@@ -34,7 +34,7 @@ export function placeOf(handed: string, original: string | undefined, basePath: 
  * At `/ops` a browser would look for `page.js` in the root. A redirect to `/ops/` cannot mend that, because Next.js redirects
  * back. So the links get the last part of the path.
  */
-export function withLinksFrom({ url }: Place, html: string): string {
+export function withLinksFrom({ url }: Location, html: string): string {
   const last = new URL(url).pathname.replace(/.*\//, '').replaceAll('&', '&amp;')
   return last === '' ? html : html.replace(/ (?:src|href)="(?!#)/g, (attribute) => `${attribute}./${last}/`)
 }

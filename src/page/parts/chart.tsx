@@ -8,7 +8,7 @@ import { Card } from './layout.js'
 const HEIGHT = 148
 /** The least time that a chart spans. */
 const MIN_SPAN_MS = 60_000
-const TIME_STEPS = [15, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000)
+const TIME_INCREMENTS = [15, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000)
 
 export interface Line {
   readonly title: string
@@ -22,7 +22,7 @@ export interface Scale {
   readonly format: (value: number) => string
   readonly formatTick: (value: number) => string
   /** The distances that two ticks may have. The first is also the least height of the scale. */
-  readonly steps: readonly number[]
+  readonly increments: readonly number[]
   /** The value for the legend while the user points at no sample. Default: the last. */
   readonly latest?: (values: Line['values']) => number | undefined
 }
@@ -99,7 +99,7 @@ function describe(lines: readonly Line[], { format }: Scale): string {
 function optionsOf(
   figure: HTMLElement,
   lines: readonly Line[],
-  { formatTick, steps }: Scale,
+  { formatTick, increments }: Scale,
   onPoint: (index: number | undefined) => void,
 ): UPlot.Options {
   const canvas = figure.querySelector('.chart-canvas') as HTMLElement
@@ -117,14 +117,14 @@ function optionsOf(
     hooks: { setCursor: [({ cursor }) => onPoint(cursor.idx ?? undefined)] },
     scales: {
       x: { range: ({ data: [at] }) => [Math.min(at[0] ?? 0, lastOf(at) - MIN_SPAN_MS), lastOf(at)] },
-      y: { range: (_, __, max) => [0, Math.max((max ?? 0) * 1.1, steps[0] ?? 1)] },
+      y: { range: (_, __, max) => [0, Math.max((max ?? 0) * 1.1, increments[0] ?? 1)] },
     },
     axes: [
       {
         ...axis,
         size: 26,
         space: 70,
-        incrs: TIME_STEPS,
+        incrs: TIME_INCREMENTS,
         grid: { show: false },
         values: (_, ticks, __, ___, stepMs) => ticks.map((at) => formatTime(at, stepMs)),
       },
@@ -132,7 +132,7 @@ function optionsOf(
         ...axis,
         size: 52,
         space: 28,
-        incrs: [...steps],
+        incrs: [...increments],
         grid: { stroke: outlineColor, width: 1 },
         values: (_, ticks) => ticks.map((value) => (value === 0 ? '0' : formatTick(value))),
       },

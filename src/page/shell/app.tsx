@@ -22,8 +22,8 @@ export function App() {
   const current = address.value
   const { section, view } = viewAt(current)
   const isLocked = about.error?.isRefusal === true
-  const place = hrefOf(current.path)
-  useFocusOnHeading(place)
+  const location = hrefOf(current.path)
+  useFocusOnHeading(location)
   return (
     <>
       <button type="button" class="button skip" onClick={focusHeading}>
@@ -36,7 +36,7 @@ export function App() {
         {!isLocked && !about.data && <Loaded answer={about}>{() => null}</Loaded>}
         {about.data && (
           <AboutContext.Provider value={about.data}>
-            <Boundary key={place}>{view}</Boundary>
+            <Boundary key={location}>{view}</Boundary>
           </AboutContext.Provider>
         )}
       </main>
@@ -46,14 +46,14 @@ export function App() {
 }
 
 /** A screen reader then says where a link has led, and the Tab key goes on from there. */
-function useFocusOnHeading(place: string): void {
-  const shown = useRef(place)
+function useFocusOnHeading(location: string): void {
+  const shown = useRef(location)
   useLayoutEffect(() => {
-    if (shown.current === place) return
-    shown.current = place
+    if (shown.current === location) return
+    shown.current = location
     scrollTo(0, 0)
     focusHeading()
-  }, [place])
+  }, [location])
 }
 
 function focusHeading(): void {

@@ -142,7 +142,7 @@ export abstract class BaseDriver {
     await this.backend.release(this as unknown as QueueDriver)
   }
 
-  /** Throws if the store does not take a batch in one step. Returns its size in bytes. */
+  /** Throws if the store does not take a batch in one operation. Returns its size in bytes. */
   protected checkBatch(batch: readonly NewMessage[]): number {
     const { maxBatch, maxBatchBytes } = this.backend.features
     const bytes = batch.reduce((sum, message) => sum + sizeOf(message), 0)

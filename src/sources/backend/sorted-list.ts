@@ -12,7 +12,7 @@ const CAPACITY = 256
 export class SortedList<T> {
   /** Only the single chunk of an empty list has no items. */
   readonly #chunks: T[][] = [[]]
-  /** How many places at the start of the first chunk are vacant. `shift()` would move the whole chunk for each item. */
+  /** How many slots at the start of the first chunk are vacant. `shift()` would move the whole chunk for each item. */
   #vacant = 0
   #size = 0
 
@@ -36,7 +36,7 @@ export class SortedList<T> {
     const index = isLast ? this.#chunks.length - 1 : this.#chunkOf(item)
     const chunk = this.#chunks[index] as T[]
     if (isLast) chunk.push(item)
-    else chunk.splice(this.#placeIn(chunk, item), 0, item)
+    else chunk.splice(this.#indexIn(chunk, item), 0, item)
     this.#size += 1
     if (chunk.length <= CAPACITY) return
     if (index === 0 && this.#vacant > 0) this.#compact()
@@ -49,7 +49,7 @@ export class SortedList<T> {
     if (item === this.head) return this.#removeHead()
     const index = this.#chunkOf(item)
     const chunk = this.#chunks[index] as T[]
-    chunk.splice(this.#placeIn(chunk, item), 1)
+    chunk.splice(this.#indexIn(chunk, item), 1)
     if (chunk.length === 0) this.#chunks.splice(index, 1)
   }
 
@@ -82,7 +82,7 @@ export class SortedList<T> {
   countBefore(item: T): number {
     const index = this.#chunkOf(item)
     const before = this.#chunks.slice(0, index).reduce((sum, { length }) => sum + length, 0)
-    return before + this.#placeIn(this.#chunks[index] as T[], item)
+    return before + this.#indexIn(this.#chunks[index] as T[], item)
   }
 
   #removeHead(): void {
@@ -94,19 +94,19 @@ export class SortedList<T> {
     this.#vacant = 0
   }
 
-  /** Closes the vacant places. */
+  /** Closes the vacant slots. */
   #compact(): void {
     if (this.#vacant > 0) this.#chunks[0]?.splice(0, this.#vacant)
     this.#vacant = 0
   }
 
-  /** The index of the first chunk that does not end before the item. Leaves no vacant place, so that a search can follow. */
+  /** The index of the first chunk that does not end before the item. Leaves no vacant slot, so that a search can follow. */
   #chunkOf(item: T): number {
     this.#compact()
     return countLeading(this.#chunks, (chunk) => this.compare(chunk.at(-1) as T, item) < 0)
   }
 
-  #placeIn(chunk: readonly T[], item: T): number {
+  #indexIn(chunk: readonly T[], item: T): number {
     return countLeading(chunk, (other) => this.compare(other, item) < 0)
   }
 }

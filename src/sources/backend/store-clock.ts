@@ -21,7 +21,7 @@ let comparedAt = 0
 /** Epoch milliseconds. */
 export function storeNow(clock: Clock = REAL_CLOCK): number {
   const now = clock.now()
-  // Once a millisecond, because a step in memory takes little more time than to read the clocks.
+  // Once a millisecond, because an operation in memory takes little more time than to read the clocks.
   if (Math.floor(now) !== comparedAt) {
     comparedAt = Math.floor(now)
     // The wall clock is read first, so a pause between the two readings is no jump.

@@ -1,7 +1,7 @@
 /**
- * Decides which of the waiting steps go into the next transaction.
+ * Decides which of the waiting operations go into the next transaction.
  */
-import type { Step } from '../backend/store-driver.js'
+import type { Operation } from '../backend/store-driver.js'
 import { doWhatIsDue } from '../lifecycle/upkeep.js'
 import { EtcdQueue } from './etcd-queue.js'
 import type { Plan } from './plan.js'
@@ -11,8 +11,8 @@ import { Keys } from './records.js'
 /** One transaction. A larger one causes a `LimitError`. @limit etcd */
 export const MAX_TXN_BYTES = 1_450_000
 
-export interface PendingStep {
-  readonly step: Step<unknown>
+export interface PendingOperation {
+  readonly operation: Operation<unknown>
   readonly signal: AbortSignal | undefined
   readonly resolve: (value: never) => void
   readonly reject: (error: unknown) => void
@@ -20,20 +20,25 @@ export interface PendingStep {
 
 export interface Planned {
   readonly plan: Plan
-  /** The queue of the steps. */
+  /** The queue of the operations. */
   readonly queue: EtcdQueue
   /** Whether the plan stores new messages, in this queue or in another. */
   readonly hasArrivals: boolean
-  /** The functions that settle the promises of the steps in the plan. */
+  /** The functions that settle the promises of the operations in the plan. */
   readonly answers: readonly (() => void)[]
 }
 
 /**
- * Runs the steps on the known values until the transaction is full. Each sees the changes of those before it.
+ * Runs the operations on the known values until the transaction is full. Each sees the changes of those before it.
  *
- * Each step begins with the upkeep of the queue. If the two do not fit into one transaction, the plan has only the upkeep.
+ * Each operation begins with the upkeep of the queue. If the two do not fit into one transaction, the plan has only the upkeep.
  */
-export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: () => Plan, txnNumber: number): Planned {
+export function planOperations(
+  keys: Keys,
+  operations: readonly PendingOperation[],
+  newPlan: () => Plan,
+  txnNumber: number,
+): Planned {
   const plan = newPlan()
   const queues = new Map<string, EtcdQueue>()
   const open = (name: string): EtcdQueue => {
@@ -43,26 +48,27 @@ export function planSteps(keys: Keys, steps: readonly PendingStep[], newPlan: ()
   }
   const queue = open(keys.queue)
   const answers: (() => void)[] = []
-  if (steps.length === 0) doWhatIsDue(queue)
-  for (const pending of steps) {
-    answers.push(runStep(pending, queue))
+  if (operations.length === 0) doWhatIsDue(queue)
+  for (const pending of operations) {
+    answers.push(runOperation(pending, queue))
     if (queue.isFull || plan.removal) break
   }
-  if (plan.removal && answers.length > 1) return planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
+  if (plan.removal && answers.length > 1)
+    return planOperations(keys, operations.slice(0, answers.length - 1), newPlan, txnNumber)
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
   if (plan.bytes > MAX_TXN_BYTES && answers.length > 0) {
-    const shorter = planSteps(keys, steps.slice(0, answers.length - 1), newPlan, txnNumber)
-    // A step that is too large by itself must fail now. Otherwise it could wait for ever behind new upkeep.
+    const shorter = planOperations(keys, operations.slice(0, answers.length - 1), newPlan, txnNumber)
+    // An operation that is too large by itself must fail now. Otherwise it could wait for ever behind new upkeep.
     const fitsAlone = plan.bytes - shorter.plan.bytes <= MAX_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
   return { plan, queue, hasArrivals: [...queues.values()].some(({ hasArrivals }) => hasArrivals), answers }
 }
 
-/** Returns the function that settles the promise of the step. */
-function runStep({ step, resolve, reject }: PendingStep, queue: EtcdQueue): () => void {
+/** Returns the function that settles the promise of the operation. */
+function runOperation({ operation, resolve, reject }: PendingOperation, queue: EtcdQueue): () => void {
   try {
-    const value = step(queue)
+    const value = operation(queue)
     return () => resolve(value as never)
   } catch (error) {
     return () => reject(error)

@@ -12,7 +12,7 @@
  * once. If that does not help, or if it needs a second try again and again, it starts a watch.
  *
  * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
- * head decides. A process far from etcd needs longer than the others, so each place says how long to wait for it.
+ * head decides. A process far from etcd needs longer than the others, so each entry says how long to wait for it.
  */
 import type { Clock, Timer } from '../../contract/clock.js'
 import type { Get, KeyValue, Op } from './client/client.js'
@@ -33,15 +33,15 @@ export class WaitList {
   readonly #prefix: string
   /** The name of our key in the wait list. */
   readonly #own: string
-  /** The key that is our place in the wait list. */
-  #place: KeyValue | undefined
-  /** The places ahead of ours, the first of the wait list first. */
+  /** The key that is our entry in the wait list. */
+  #entry: KeyValue | undefined
+  /** The entries ahead of ours, the first of the wait list first. */
   #ahead: readonly KeyValue[] = []
-  /** The revisions of places that have changed since our last wait. The watch may be faster than an answer. */
+  /** The revisions of entries that have changed since our last wait. The watch may be faster than an answer. */
   readonly #changed = new Map<string, number>()
   /** How many other processes are in the wait list. */
   others = 0
-  /** The place of a process that did not write in time. Most likely it is gone. */
+  /** The entry of a process that did not write in time. Most likely it is gone. */
   #overdue: string | undefined
   /** How long a transaction takes, on average. */
   #txnMs = 1
@@ -62,7 +62,7 @@ export class WaitList {
   }
 
   get isInWaitList(): boolean {
-    return this.#place !== undefined
+    return this.#entry !== undefined
   }
 
   /** Whether others stand in the wait list, or our last two transactions had conflicts. The process then needs a watch. */
@@ -95,7 +95,7 @@ export class WaitList {
     return { delete: this.#own }
   }
 
-  /** Places are in the order of their revisions, so a new put is a place at the end. */
+  /** Entries are in the order of their revisions, so a new put is an entry at the end. */
   get #enterOp(): Op {
     return { put: this.#own, value: Buffer.from(this.#waitMs.toFixed()) }
   }
@@ -114,29 +114,29 @@ export class WaitList {
     this.#txnMs = (this.#txnMs + Math.min(txnMs, MAX_TXN_MS)) / 2
   }
 
-  /** Takes over the places that a transaction has read. */
-  update(places: readonly KeyValue[], hasCommitted: boolean): void {
+  /** Takes over the entries that a transaction has read. */
+  update(entries: readonly KeyValue[], hasCommitted: boolean): void {
     this.#conflicts = hasCommitted ? 0 : this.#conflicts + 1
     if (!hasCommitted) this.#extendStreak()
     this.#overdue = undefined
-    this.#place = places.find(({ key }) => key === this.#own)
-    const others = places.filter(({ key }) => key !== this.#own)
+    this.#entry = entries.find(({ key }) => key === this.#own)
+    const others = entries.filter(({ key }) => key !== this.#own)
     this.others = others.length
-    const { revision: ours = Number.POSITIVE_INFINITY } = this.#place ?? {}
+    const { revision: ours = Number.POSITIVE_INFINITY } = this.#entry ?? {}
     this.#ahead = others
-      .filter((place) => place.revision < ours && !this.#hasChanged(place))
+      .filter((entry) => entry.revision < ours && !this.#hasChanged(entry))
       .sort((a, b) => a.revision - b.revision)
   }
 
   /** This process leaves the wait list. */
-  forgetPlaces(): void {
+  forgetEntries(): void {
     this.update([], true)
   }
 
-  /** The watch shows that a process has changed its place, so it has written. */
+  /** The watch shows that a process has changed its entry, so it has written. */
   onChange(key: string, revision: number): void {
     this.#changed.set(key, revision)
-    const ahead = this.#ahead.filter((place) => !this.#hasChanged(place))
+    const ahead = this.#ahead.filter((entry) => !this.#hasChanged(entry))
     if (ahead.length === this.#ahead.length) return
     this.#ahead = ahead
     const wait = this.#wait

@@ -1,10 +1,10 @@
 import { NEVER } from './message.js'
 
-/** The changes of one step that consumers and callers wait for. The backend publishes them after the step. */
+/** The changes of one operation that consumers and callers wait for. The backend publishes them after the operation. */
 export interface Changes {
-  /** Whether the step has made a message ready. The end of a delay does not count: consumers have timers for it. */
+  /** Whether the operation has made a message ready. The end of a delay does not count: consumers have timers for it. */
   isReady: boolean
-  /** The earliest `dueAt` that this step has set. */
+  /** The earliest `dueAt` that this operation has set. */
   dueAt: number
   /** Ids of claimed messages whose cancel was requested, or whose claim a retry has ended. */
   cancelled: string[]

@@ -34,7 +34,7 @@ export function nextTrimAt(queue: QueueStore): number {
   return oldest ? dueAtOf(queue, oldest) : NEVER
 }
 
-/** Call this after a step has made `count` dead letters. It may delete as many, so that no flood of them outruns the upkeep. */
+/** Call this after an operation has made `count` dead letters. It may delete as many, so that no flood of them outruns the upkeep. */
 export function onDeaths(queue: QueueStore, count: number): void {
   trimDeadLetters(queue, count)
   queue.changes.dueAt = Math.min(queue.changes.dueAt, nextTrimAt(queue))

@@ -1,10 +1,13 @@
 /**
  * The order of the messages in each state.
  *
- * Ready messages stand in the order of `rank`, then `place`, then `arrival`. Without ageing the rank is the priority,
- * and the place is the instant of arrival. With ageing all priorities up to the cap share the first rank, and a
- * message's place is its arrival plus the waiting time that its priority costs. That sum never changes while the
- * message waits, so no timer has to raise anything. Priorities above the cap keep ranks of their own.
+ * Ready messages are sorted by `rank`, then `place`, then `arrival`. The stores have columns of these names. `place` is an instant:
+ *
+ *   without ageing  the rank is the priority, and `place` is the instant of arrival
+ *   with ageing     all priorities up to the cap share one rank, and `place` is the arrival plus the waiting time that the
+ *                   priority costs. Priorities above the cap keep ranks of their own
+ *
+ * The sort key never changes while a message waits, so no timer has to raise a priority.
  */
 import { type Ageing, MAX_PRIORITY } from '../../contract/settings.js'
 import type { Message } from './message.js'
@@ -12,22 +15,22 @@ import type { Message } from './message.js'
 /** The rank of all messages that age. */
 export const AGEING_RANK = -1
 
-/** About two years. A longer step would change no order, and its multiples would not be exact numbers. */
-const MAX_STEP_MS = Math.floor(Number.MAX_SAFE_INTEGER / 2 / MAX_PRIORITY)
+/** About two years. A longer time would change no order, and its multiples would not be exact numbers. */
+const MAX_MS_PER_PRIORITY = Math.floor(Number.MAX_SAFE_INTEGER / 2 / MAX_PRIORITY)
 
-/** How long a message has to wait for one step of priority. */
-export function stepOf({ stepMs }: Ageing): number {
-  return Math.min(stepMs, MAX_STEP_MS)
+/** How long a message has to wait to gain one level of priority. */
+export function msPerPriority({ stepMs }: Ageing): number {
+  return Math.min(stepMs, MAX_MS_PER_PRIORITY)
 }
 
-export interface Place {
+export interface SortKey {
   readonly rank: number
   readonly place: number
 }
 
-export function placeOf(priority: number, arrivedAt: number, ageing: Ageing | null): Place {
+export function sortKeyOf(priority: number, arrivedAt: number, ageing: Ageing | null): SortKey {
   if (ageing === null || priority > ageing.cap) return { rank: priority, place: arrivedAt }
-  const waitMs = Math.round(priority * stepOf(ageing))
+  const waitMs = Math.round(priority * msPerPriority(ageing))
   return { rank: AGEING_RANK, place: arrivedAt + waitMs }
 }
 
@@ -53,7 +56,7 @@ export function byArrival(a: Message, b: Message): number {
   return a.arrivedAt - b.arrivedAt || a.arrival - b.arrival
 }
 
-export function byPlace(a: Message, b: Message): number {
+export function bySortKey(a: Message, b: Message): number {
   return a.rank - b.rank || a.place - b.place || a.arrival - b.arrival
 }
 

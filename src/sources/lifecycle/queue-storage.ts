@@ -1,5 +1,5 @@
 /**
- * How one queue is read and stored during one atomic step. A backend implements the abstract members, and overrides the others
+ * How one queue is read and stored during one atomic operation. A backend implements the abstract members, and overrides the others
  * where its store differs. `QueueStore` makes the moves between the states of them.
  */
 import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings.js'
@@ -12,7 +12,7 @@ import type { Listed } from './order.js'
 
 export abstract class QueueStorage {
   abstract readonly name: string
-  /** Epoch milliseconds, a whole number, the same during one step. */
+  /** Epoch milliseconds, a whole number, the same during one operation. */
   abstract readonly now: number
   abstract readonly counters: Counters
   /** The settings that a process has set. The store keeps only these. */
@@ -23,7 +23,7 @@ export abstract class QueueStorage {
   /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
   readonly gate: QueueGate = newGate()
 
-  /** Replaces these settings. If the ageing changes, the ready messages get new places. */
+  /** Replaces these settings. If the ageing changes, the ready messages get new sort keys. */
   abstract configure(changes: Partial<SharedSettings>): void
   /** The message or the outcome that is stored under an id. */
   abstract read(id: string): Message | undefined
@@ -82,10 +82,10 @@ export abstract class QueueStorage {
   isAtClaimLimit?(): boolean
   /** Called when a process opens the queue. */
   onOpen?(warnOfOldFormat: () => void): void
-  /** Called after a step that counts as a use of the queue. Only stores with `ephemeral` have this method. */
+  /** Called after an operation that counts as a use of the queue. Only stores with `ephemeral` have this method. */
   onUse?(): void
 
-  /** Whether the step has reached the size that the store takes. The rest of the upkeep waits for the next step. */
+  /** Whether the operation has reached the size that the store takes. The rest of the upkeep waits for the next operation. */
   get isFull(): boolean {
     return false
   }

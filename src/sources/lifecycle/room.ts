@@ -12,12 +12,12 @@ import type { QueueStore } from './queue-store.js'
 
 type Sized = Pick<Message, 'key' | 'size'>
 
-/** How one step changes the contents of a queue. */
+/** How one operation changes the contents of a queue. */
 export interface Exchange {
   readonly coming: readonly Sized[]
   /** The waiting messages whose ids the coming ones take. */
   readonly replaced: readonly Message[]
-  /** A claimed message that leaves the queue in the same step. */
+  /** A claimed message that leaves the queue in the same operation. */
   readonly leaving?: Message | undefined
 }
 

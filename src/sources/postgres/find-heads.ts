@@ -6,7 +6,7 @@
 import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver.js'
 import { startOf } from '../lifecycle/administration.js'
 import type { Database } from './connection/database.js'
-import { fromText, toText } from './copy/rows.js'
+import { fromText, toText } from './working-set/rows.js'
 
 /** The columns of `positionIn`, and a condition that lets the search use an index. */
 export const LISTS = {

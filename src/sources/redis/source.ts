@@ -6,7 +6,7 @@
  *
  *   constants.ts    the words in capitals
  *   head.lua        the time, and how a queue is read and saved
- *   run.lua         runs the steps of a call
+ *   run.lua         runs the operations of a call
  *   fast-path.lua   the plain enqueue, claim and ack
  *   lifecycle/      the rules of a message's life. Files and functions have the names of their twins in `sources/lifecycle`
  *   store/          the parts that only Redis needs. Begin with `verbs.lua` and `wire.lua`

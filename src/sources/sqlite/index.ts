@@ -2,7 +2,7 @@
  * The SQLite backend: queues in a file, for any number of processes on one host.
  *
  *   backend.ts          puts the parts together
- *   group-commit.ts     runs the steps of one tick of the event loop in one transaction
+ *   group-commit.ts     runs the operations of one tick of the event loop in one transaction
  *   transaction.ts      one transaction: its time and its queues
  *   statements/         one queue during a transaction, and its statements. Read sqlite-queue.ts first
  *   schema.ts           the tables

@@ -3,11 +3,11 @@
  */
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver.js'
 import { InvalidOptionError } from '../../contract/errors.js'
-import type { Step } from '../backend/store-driver.js'
+import type { Operation } from '../backend/store-driver.js'
 import { proposeSettings } from '../lifecycle/administration.js'
 import { planEnqueue } from '../lifecycle/enqueueing.js'
 import { settle } from '../lifecycle/settling.js'
-import { runStep } from '../lifecycle/upkeep.js'
+import { runWithUpkeep } from '../lifecycle/upkeep.js'
 import type { Connection, Target } from './connection.js'
 import {
   inTransaction,
@@ -32,14 +32,14 @@ const files = new WeakMap<object, OpenFiles>()
 export function ownTransactionOf(queue: string, backend: Connection): OwnTransaction {
   const { target } = backend
   const checked = new WeakSet<object>()
-  function run<T>(connection: object, step: Step<T>): T {
+  function run<T>(connection: object, operation: Operation<T>): T {
     if (!checked.has(connection)) checkConnection(connection, target)
     checked.add(connection)
     const database = connection as SqliteDatabase
     try {
       return inTransaction(database, () => {
         if (!target.shared) checkFiles(database, backend)
-        return inSavepoint(database, queue, step)
+        return inSavepoint(database, queue, operation)
       })
     } catch (error) {
       throw asBackendError(error, target.path)
@@ -53,8 +53,8 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
   }
 }
 
-/** Runs a step in a savepoint. If it throws, only its own changes are undone. */
-function inSavepoint<T>(database: SqliteDatabase, queue: string, step: Step<T>): T {
+/** Runs an operation in a savepoint. If it throws, only its own changes are undone. */
+function inSavepoint<T>(database: SqliteDatabase, queue: string, operation: Operation<T>): T {
   database.exec('SAVEPOINT millrace')
   try {
     // Check the tables each time, because the caller may have rolled back the transaction that created them.
@@ -63,7 +63,7 @@ function inSavepoint<T>(database: SqliteDatabase, queue: string, step: Step<T>):
     prepared.set(database, statements)
     const transaction = new Transaction(statements)
     const store = transaction.queue(queue)
-    const value = runStep(store, step)
+    const value = runWithUpkeep(store, operation)
     transaction.save()
     database.exec('RELEASE millrace')
     return value

@@ -1,5 +1,5 @@
 /**
- * One transaction: its time, and the queues that it changes. After a rollback the object is thrown away, so a step can
+ * One transaction: its time, and the queues that it changes. After a rollback the object is thrown away, so an operation can
  * run again in a new one.
  */
 import { performance } from 'node:perf_hooks'

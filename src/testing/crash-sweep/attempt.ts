@@ -100,8 +100,8 @@ export class Attempt {
   }
 
   /** No code can make up for an undo that fails, and a cancel does not reach an undo. */
-  #pass(place: string, ways: readonly Way[]): Promise<void> {
-    return this.host.pass(`${place} step "${this.step}"`, this.isUndo ? [] : ways, this)
+  #pass(point: string, ways: readonly Way[]): Promise<void> {
+    return this.host.pass(`${point} step "${this.step}"`, this.isUndo ? [] : ways, this)
   }
 }
 

@@ -1,7 +1,7 @@
 /**
  * The cases of a sweep, and their names.
  *
- * A case is deterministic. So each point that one case has passed is a place at which a further case can differ from it.
+ * A case is deterministic. So each point that one case has passed is a chance for a further case to differ from it.
  */
 import { InvalidOptionError } from '../../contract/errors.js'
 

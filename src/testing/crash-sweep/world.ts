@@ -7,7 +7,7 @@ import { clockOf, sleep } from '../../contract/clock.js'
 import { duration } from '../../contract/options.js'
 import { deferred } from '../../engine/async/deferred.js'
 import { MemoryBackend } from '../../sources/memory/backend.js'
-import { placeOfCall } from '../../workflow/replay/stack.js'
+import { readCallSite } from '../../workflow/replay/stack.js'
 import { VirtualTime } from '../virtual-time.js'
 import type { Attempt } from './attempt.js'
 import { checkEffect, Effects } from './effects.js'
@@ -24,7 +24,7 @@ export const HORIZON_MS = 20 * 365 * DAY_MS
 const MAX_EVENTS = 30_000
 /** A long step renews its lease again and again. Only the store calls of so many instants after a step's point are points. */
 const MAX_QUIET_INSTANTS = 4
-/** The frames of `placeOfCall` and of `effect` stand above that of the fake. */
+/** The frames of `readCallSite` and of `effect` stand above that of the fake. */
 const FRAMES_TO_FAKE = 3
 
 /** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
@@ -107,7 +107,7 @@ export class World {
       const message = `The function has the effect "${name}" outside a step, so each replay repeats it. Put the call into run.do.`
       this.report({ kind: 'twice', step: this.step, message })
     }
-    const caller = options.undoneBy === undefined ? undefined : placeOfCall()[FRAMES_TO_FAKE]?.at
+    const caller = options.undoneBy === undefined ? undefined : readCallSite()[FRAMES_TO_FAKE]?.at
     const add = (number: number): Promise<never> =>
       this.effects.add(
         { name, key: options.key, undoneBy: options.undoneBy, attempt, number, caller },
@@ -131,14 +131,14 @@ export class World {
   }
 
   /** Returns how the run is disturbed at this point. A step that the sweep has failed fails here in each further attempt. */
-  onStepPoint(place: string, ways: readonly Way[], { step, id }: { step: string; id?: string }): Way | undefined {
+  onStepPoint(point: string, ways: readonly Way[], { step, id }: { step: string; id?: string }): Way | undefined {
     this.#quietInstants.clear()
     if (this.plan.length === 0 || this.pending.length > 0) this.step = step
-    if (this.#failing === `${id} ${place}`) return 'fail'
-    const visit = (this.#visits.get(place) ?? 0) + 1
-    this.#visits.set(place, visit)
-    const way = this.#pass(visit > 1 ? `${place} (${visit})` : place, ways)
-    if (way === 'fail') this.#failing = `${id} ${place}`
+    if (this.#failing === `${id} ${point}`) return 'fail'
+    const visit = (this.#visits.get(point) ?? 0) + 1
+    this.#visits.set(point, visit)
+    const way = this.#pass(visit > 1 ? `${point} (${visit})` : point, ways)
+    if (way === 'fail') this.#failing = `${id} ${point}`
     return way
   }
 

@@ -8,7 +8,7 @@ import { Known, Plan } from '../../sources/etcd/plan.js'
 import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.js'
 import { type Counters, TOTALS } from '../../sources/lifecycle/counters.js'
 import { type Ending, type EndState, type Message, NEVER } from '../../sources/lifecycle/message.js'
-import { placeOf } from '../../sources/lifecycle/order.js'
+import { sortKeyOf } from '../../sources/lifecycle/order.js'
 import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.js'
 
 export class Batch {
@@ -78,7 +78,7 @@ export class Batch {
     counters.bytes += message.size
     if (state === 'delayed') message.dueAt = message.arrivedAt
     else {
-      Object.assign(message, placeOf(message.priority, message.arrivedAt, this.before.named.ageing ?? null))
+      Object.assign(message, sortKeyOf(message.priority, message.arrivedAt, this.before.named.ageing ?? null))
       counters.readyBytes += message.size
       counters.latestArrivalAt = Math.max(counters.latestArrivalAt, message.arrivedAt)
     }

@@ -196,7 +196,7 @@ export class Conversion {
   }
 }
 
-/** Adds the old settings that the queue does not have yet. An ageing would not fit the places of its ready messages. */
+/** Adds the old settings that the queue does not have yet. An ageing would not fit the sort keys of its ready messages. */
 function withOldSettings(head: Head, { settings, paused }: Meta): Head {
   const { ageing, limits, ...others } = settings
   const old: Partial<SharedSettings> = {

@@ -1,7 +1,7 @@
 /**
  * Reads format 1 on etcd. A value is the digit of the format and then JSON. Under the root of a queue stand:
  *
- *   w/meta            the settings            r/<place>         a ready message, as an `Entry`
+ *   w/meta            the settings            r/<position>      a ready message, as an `Entry`
  *   m/<id>            a header and payload    d/<due at>…       a delayed message, as an `Entry`
  *   s/<session>       totals and claims       x/<id>            a dead letter
  *   c/<session>/<n>   a page of claims        e/<session>/…     a page of ended ids
@@ -152,7 +152,7 @@ function split(stored: Buffer): readonly [Header, Buffer] {
   return [JSON.parse(stored.toString('utf8', 5, end)), stored.subarray(end)]
 }
 
-/** The message of an entry, without its place. */
+/** The message of an entry, without its position. */
 export function messageOf(entry: Entry, stored: Buffer, arrivedAt: number): Message {
   const [id, priority, , , , attempt, deliveryCount, expiresAt, deadLettersOnExpiry, , ...errors] = entry
   const [{ enqueuedAt, key, headers }, bytes] = split(stored)

@@ -1,7 +1,7 @@
 /**
  * Finds the queues of format 1 on etcd.
  *
- *   conversion.ts   the steps for one queue, and why a kill between them loses nothing
+ *   conversion.ts   the phases for one queue, and why a kill between them loses nothing
  *   batch.ts        writes today's format
  *   old-format.ts   reads the old format
  *   reading.ts      reads keys and ranges

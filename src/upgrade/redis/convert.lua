@@ -1,8 +1,8 @@
--- Converts one queue of format 1. Each call is one atomic step, and the old hash `:q` says which comes next:
+-- Converts one queue of format 1. Each call is one atomic operation, and the old hash `:q` says which comes next:
 --
 --   format 1        begin   both releases are refused from now on; the settings and totals move
 --   stage listing   list    puts the ids of some records into `:upgrade`, in the order in which they have to move
---   stage moving    move    moves some records; the last step gives the queue today's version
+--   stage moving    move    moves some records; the last batch gives the queue today's version
 --
 -- `:q` stays with format 2, because that is how an old process learns that it must not write.
 --
@@ -14,7 +14,7 @@ local queue, verb, args = ownQueue, ARGV[2], cjson.decode(ARGV[3])
 local firstOldKey = ARRIVALS_KEY + 1
 local records, payloads, work, head = KEYS[firstOldKey], KEYS[firstOldKey + 1], KEYS[firstOldKey + 2], KEYS[#KEYS]
 
-local perStep, bytesPerStep = 500, 8 * 1024 * 1024
+local perBatch, bytesPerBatch = 500, 8 * 1024 * 1024
 -- The states of an old record. From `done` on it is an outcome, in the order of today's kinds.
 local delayed, claimed, dead, done = 1, 2, 3, 4
 local isTaken, isCancelled, deadLettersOnExpiry = 1, 2, 8
@@ -40,7 +40,7 @@ end
 
 -- The next cursor, and the id of a message that is reserved today.
 local function find_reserved(cursor)
-  local found = call('HSCAN', payloads, cursor, 'MATCH', REQUEST_PREFIX .. '*', 'COUNT', MAX_PER_STEP)
+  local found = call('HSCAN', payloads, cursor, 'MATCH', REQUEST_PREFIX .. '*', 'COUNT', MAX_PER_OPERATION)
   return { cursor = found[1], id = found[2][1] }
 end
 
@@ -70,7 +70,7 @@ end
 
 -- Outcomes come first, from the newest. Then come the messages by arrival, and then the dead letters by death.
 local function list()
-  local found = call('HSCAN', records, call('HGET', head, 'cursor'), 'COUNT', perStep)
+  local found = call('HSCAN', records, call('HGET', head, 'cursor'), 'COUNT', perBatch)
   for i = 1, #found[2], 2 do
     -- The old release too passes over a value that is no record.
     local isRecord, old = pcall(decode, found[2][i], found[2][i + 1])
@@ -120,10 +120,10 @@ local function store_dead(old, message)
   call('ZADD', queue[DEAD_KEY], call('HINCRBY', queue[QUEUE_KEY], 'deaths', 1), message.id)
 end
 
--- A claimed message becomes ready in its old place, as after a release.
+-- A claimed message becomes ready in its old position, as after a release.
 local function store_waiting(old, message)
   local arrivedAt = tonumber(sub(old.arrival, 1, 11), 16)
-  latest = math.max(arrivedAt, latest + ARRIVAL_STEP)
+  latest = math.max(arrivedAt, latest + ARRIVAL_GAP)
   message.arrival = pack_struct(ARRIVAL_LAYOUT, latest)
   -- An old time to live counts from the enqueue, and today's from the arrival.
   if old.expiresAt >= 0 then message.more.ttl = old.expiresAt - math.floor(latest) end
@@ -157,8 +157,8 @@ end
 -- Returns how many records it has moved.
 local function move()
   local moved, bytes = 0, 0
-  for _, entry in ipairs(call('ZRANGE', work, 0, perStep - 1)) do
-    if bytes > bytesPerStep then break end
+  for _, entry in ipairs(call('ZRANGE', work, 0, perBatch - 1)) do
+    if bytes > bytesPerBatch then break end
     local id = sub(entry, #noArrival + 1)
     local packed, payload = call('HGET', records, id), call('HGET', payloads, id) or ''
     -- The server may have evicted the records.

@@ -54,9 +54,9 @@ export function oldStoreOf(backend: RedisBackend): OldStore {
     async *convert(queues) {
       for (const { name } of queues) {
         for (;;) {
-          const step = await call(name, isReserved(name) ? 'discard' : 'step')
-          if (!step) break
-          const { moved, renamed } = step
+          const batch = await call(name, isReserved(name) ? 'discard' : 'batch')
+          if (!batch) break
+          const { moved, renamed } = batch
           yield { queue: name, done: numberIn(moved), renamed: numberIn(renamed) }
         }
       }

@@ -4,7 +4,7 @@
  * The caller's transaction makes this all or nothing. An old process reads the version in each of its transactions, so it is
  * refused from then on. Its claims stay until their leases end.
  */
-import { placeOf } from '../../sources/lifecycle/order.js'
+import { sortKeyOf } from '../../sources/lifecycle/order.js'
 import { prepare, type SqliteDatabase } from '../../sources/sqlite/database.js'
 import { checkNames, type FoundQueue } from '../old-store.js'
 
@@ -39,12 +39,12 @@ SELECT CASE state WHEN 0 THEN iif(deliveryCount = 0, expiresAt, NULL) WHEN 1 THE
   iif(state = 2, unixepoch() * 1000, NULL), taken, cancelRequested, ${SAME_COLUMNS}
 FROM millrace_old_messages WHERE queue IN (SELECT id FROM millrace_queues) AND id NOT GLOB '@request/*';`
 
-/** After a change of the ageing, the old release gave the messages their new places in several steps. */
-const HALF_PLACED = `SELECT seq, priority, arrivedAt, ifnull(settings -> 'ageing', 'null') AS ageing
+/** After a change of the ageing, the old release gave the messages their new sort keys in several transactions. */
+const HALF_SORTED = `SELECT seq, priority, arrivedAt, ifnull(settings -> 'ageing', 'null') AS ageing
   FROM millrace_old_queues q JOIN millrace_old_messages ON queue = q.id WHERE reranked IS NOT NULL AND state = 0`
-const PLACE = 'UPDATE millrace_messages SET rank = ?, place = ? WHERE seq = ?'
+const SET_SORT_KEY = 'UPDATE millrace_messages SET rank = ?, place = ? WHERE seq = ?'
 
-interface HalfPlaced {
+interface HalfSorted {
   readonly seq: number
   readonly priority: number
   readonly arrivedAt: number
@@ -63,10 +63,10 @@ export function upgradeTables(database: SqliteDatabase, createTables: string): v
   checkNames(inspectTables(database))
   setAside(database)
   database.exec(createTables + COPY_QUEUES + COPY_MESSAGES)
-  const place = prepare(database, PLACE)
-  for (const { seq, priority, arrivedAt, ageing } of prepare(database, HALF_PLACED).all() as HalfPlaced[]) {
-    const position = placeOf(priority, arrivedAt, JSON.parse(ageing))
-    place.run(position.rank, position.place, seq)
+  const setSortKey = prepare(database, SET_SORT_KEY)
+  for (const { seq, priority, arrivedAt, ageing } of prepare(database, HALF_SORTED).all() as HalfSorted[]) {
+    const position = sortKeyOf(priority, arrivedAt, JSON.parse(ageing))
+    setSortKey.run(position.rank, position.place, seq)
   }
   database.exec('DROP TABLE millrace_old_messages; DROP TABLE millrace_old_queues')
 }

@@ -2,11 +2,11 @@
  * Reads the call stack, whichever limit and format the application has chosen for its errors.
  */
 
-const MAX_PLACE_FRAMES = 50
+const MAX_CALL_SITE_FRAMES = 50
 const FRAMES_TO_RACE = 7
 
-/** Where in the code a call stands: its frames, the innermost first. Places compare only within one process. */
-export type Place = readonly Frame[]
+/** Where in the code a call stands: its frames, the innermost first. Call sites compare only within one process. */
+export type CallSite = readonly Frame[]
 
 interface Frame {
   readonly at: string
@@ -32,8 +32,8 @@ export function isCalledByRace(): boolean {
   )
 }
 
-export function placeOfCall(): Place {
-  return readStack(MAX_PLACE_FRAMES)
+export function readCallSite(): CallSite {
+  return readStack(MAX_CALL_SITE_FRAMES)
     .filter((frame) => (frame.getLineNumber() ? !frame.getFileName()?.startsWith('node:') : frame.isAsync()))
     .map((frame) => ({
       at: `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
@@ -43,7 +43,7 @@ export function placeOfCall(): Place {
 }
 
 /** An earlier `await` cuts a stack short, or turns its outer frames into async ones. So only the frames before that count. */
-export function isSamePlace(one: Place, other: Place): boolean {
+export function isSameCallSite(one: CallSite, other: CallSite): boolean {
   for (const [depth, { at, isAsync }] of one.entries()) {
     if (other[depth]?.isAsync !== isAsync) return true
     if (other[depth].at !== at) return false
@@ -51,7 +51,7 @@ export function isSamePlace(one: Place, other: Place): boolean {
   return true
 }
 
-/** Whether two calls at the same place come from different members of a `Promise.all`. */
-export function isOtherBranch(one: Place, other: Place): boolean {
+/** Whether two calls at the same call site come from different members of a `Promise.all`. */
+export function isOtherBranch(one: CallSite, other: CallSite): boolean {
   return one.some(({ branch }, depth) => branch !== null && (other[depth]?.branch ?? branch) !== branch)
 }

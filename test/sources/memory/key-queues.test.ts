@@ -10,7 +10,7 @@ import { planEnqueue } from '../../../src/sources/lifecycle/enqueueing.js'
 import { type KeyQueueStore, NO_KEY, roleOf } from '../../../src/sources/lifecycle/key-queues.js'
 import type { QueueStore } from '../../../src/sources/lifecycle/queue-store.js'
 import { settle } from '../../../src/sources/lifecycle/settling.js'
-import { nextDueOf, runStep } from '../../../src/sources/lifecycle/upkeep.js'
+import { nextDueOf, runWithUpkeep } from '../../../src/sources/lifecycle/upkeep.js'
 import type { MemoryQueue } from '../../../src/sources/memory/memory-queue.js'
 import { Queues } from '../../../src/sources/memory/queues.js'
 import { scaled } from '../../support/scale.js'
@@ -51,7 +51,7 @@ class Game {
   }
 
   run<T>(work: (queue: QueueStore) => T): T {
-    const reply = runStep(this.queue, work)
+    const reply = runWithUpkeep(this.queue, work)
     if (this.queue.keyQueues) this.#checkKeyQueues(this.queue.keyQueues)
     return reply
   }

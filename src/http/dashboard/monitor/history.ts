@@ -12,9 +12,9 @@ const POINT_MS = 10_000
 const MAX_POINTS = HOUR_MS / POINT_MS + 1
 const MAX_SAMPLES = 30
 /** A rate over a shorter time would be 0, or a spike. */
-const MIN_STEP_MS = 1_000
+const MIN_GAP_MS = 1_000
 /** A scrape each minute leaves no gap. */
-const MAX_STEP_MS = 75_000
+const MAX_GAP_MS = 75_000
 
 const COLUMNS = ['ready', 'delayed', 'claimed', 'dead', 'oldestMs', 'arrivals', 'finishes', 'deferrals'] as const
 const ARRIVALS = COLUMNS.indexOf('arrivals')
@@ -39,12 +39,12 @@ export class History {
 
   add(sample: Sample): void {
     const stepMs = sample.at - (this.#samples.at(-1)?.at ?? sample.at)
-    if (stepMs < 0 || stepMs > MAX_STEP_MS) this.addGap()
+    if (stepMs < 0 || stepMs > MAX_GAP_MS) this.addGap()
     // The clock was set back.
     if (sample.at < this.#lastInstant) this.#pointsAdded = 0
     const samples = this.#samples
     // Each change through the page adds a sample. Many of them must not push out the samples that give the trend.
-    if ((samples.at(-1)?.at ?? 0) - (samples.at(-2)?.at ?? -Infinity) < MIN_STEP_MS) samples.pop()
+    if ((samples.at(-1)?.at ?? 0) - (samples.at(-2)?.at ?? -Infinity) < MIN_GAP_MS) samples.pop()
     if (samples.push(sample) > MAX_SAMPLES) samples.shift()
     if (sample.at - (this.#lastPoint?.at ?? -Infinity) >= POINT_MS) this.#addPoint(sample)
   }
@@ -82,7 +82,7 @@ export class History {
   }
 
   #sampleBefore(sample: Sample): Sample | undefined {
-    return this.#samples.findLast(({ at }) => sample.at - at >= MIN_STEP_MS)
+    return this.#samples.findLast(({ at }) => sample.at - at >= MIN_GAP_MS)
   }
 
   #addPoint(sample: Sample): void {

@@ -1,24 +1,24 @@
 /**
  * The `after` of a listing, as clients see it. Any server of the store takes it.
  *
- * It has a checksum, because a driver may take a damaged cursor, or that of another listing, for a place in this one.
+ * It has a checksum, because a driver may take a damaged cursor, or that of another listing, for a position in this one.
  */
 import { createHash } from 'node:crypto'
 import { Refusal } from '../../errors.js'
 
 /** `listing` names the queue and the kind of listing. */
-export function encodeCursor(listing: unknown, place: unknown): string {
-  const text = Buffer.from(JSON.stringify(place)).toString('base64url')
+export function encodeCursor(listing: unknown, position: unknown): string {
+  const text = Buffer.from(JSON.stringify(position)).toString('base64url')
   return `${text}.${createHash('sha256')
     .update(JSON.stringify([listing, text]))
     .digest('base64url')
     .slice(0, 8)}`
 }
 
-export function decodeCursor<Place>(listing: unknown, cursor: string): Place {
+export function decodeCursor<Position>(listing: unknown, cursor: string): Position {
   try {
-    const place = JSON.parse(Buffer.from(cursor.split('.')[0] as string, 'base64url').toString())
-    if (encodeCursor(listing, place) === cursor) return place
+    const position = JSON.parse(Buffer.from(cursor.split('.')[0] as string, 'base64url').toString())
+    if (encodeCursor(listing, position) === cursor) return position
   } catch {
     // All bad cursors get the same error.
   }

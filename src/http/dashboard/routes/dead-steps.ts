@@ -5,7 +5,7 @@ import type { Page, Paged } from '../../../contract/driver.js'
 import { InvalidOptionError } from '../../../contract/errors.js'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/options.js'
 import { fitsError } from '../../../diagnosis/matching.js'
-import { DeadLetterScan, type DeadLetterVerb, type Place } from '../../../queue/dead-scan.js'
+import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../../../queue/dead-scan.js'
 import { insideOf } from '../../queues.js'
 import type { DeadSelection, DeadStep } from '../answers.js'
 import type { RouteContext } from '../route.js'
@@ -59,7 +59,7 @@ async function runStep(context: RouteContext, selection: DeadSelection, verb?: D
   const { ids, error, text, after, diedUntil = Infinity, limit = verb ? MAX_STEP_LETTERS : Infinity } = selection
   // The cursor of a count stands behind letters that a change must still meet.
   const listing = [context.name, verb, ids, error, text]
-  const given = after === undefined ? undefined : decodeCursor<Place>(listing, after)
+  const given = after === undefined ? undefined : decodeCursor<ScanPosition>(listing, after)
   const scan = new Scan(insideOf(await context.queue()), context.signal, context.hidePayloads)
   const unique = ids && [...new Set(ids)]
   const read = (page: Page, unread: number): Promise<Paged<Candidate>> =>
@@ -74,9 +74,9 @@ async function runStep(context: RouteContext, selection: DeadSelection, verb?: D
     // The client must learn of the letters that have changed. Its next step meets the error again.
     if (letterScan.count === 0 || context.signal.aborted) throw error
   }
-  const { count, lastDeadAt, place } = letterScan
-  const isDone = place.unread <= 0
-  const rest = !isDone && { after: encodeCursor(listing, place) }
+  const { count, lastDeadAt, position } = letterScan
+  const isDone = position.unread <= 0
+  const rest = !isDone && { after: encodeCursor(listing, position) }
   return { count, ...(lastDeadAt !== undefined && { lastDeadAt }), ...rest, isDone }
 }
 

@@ -41,11 +41,11 @@ export function entriesOf({ queues, workflows }: Pick<Overview, 'queues' | 'work
   const topicRanks = new Map<string | undefined, number>()
   for (const entry of entries)
     topicRanks.set(entry.topic, Math.min(rankOf(entry), topicRanks.get(entry.topic) ?? UNTROUBLED))
-  const placeOf = (entry: Entry) =>
+  const groupRankOf = (entry: Entry) =>
     entry.topic !== undefined && isTroubled(entry) ? (topicRanks.get(entry.topic) as number) : rankOf(entry)
   return entries.sort(
     (one, other) =>
-      placeOf(one) - placeOf(other) ||
+      groupRankOf(one) - groupRankOf(other) ||
       compare(one.topic ?? '', other.topic ?? '') ||
       rankOf(one) - rankOf(other) ||
       compare(one.title, other.title),

@@ -9,13 +9,13 @@ const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_
 const COUNTS: Scale = {
   format: (value) => (value < 100_000 ? count : shortCount)(value),
   formatTick: shortCount,
-  steps: ROUND_NUMBERS,
+  increments: ROUND_NUMBERS,
 }
-const RATES: Scale = { format: rate, formatTick: shortCount, steps: [0.5, ...ROUND_NUMBERS], latest: latestRate }
+const RATES: Scale = { format: rate, formatTick: shortCount, increments: [0.5, ...ROUND_NUMBERS], latest: latestRate }
 const AGES: Scale = {
   format: duration,
   formatTick: exactDuration,
-  steps: [...ROUND_SECONDS, ...ROUND_NUMBERS.map((days) => days * 86_400)].map((seconds) => seconds * 1000),
+  increments: [...ROUND_SECONDS, ...ROUND_NUMBERS.map((days) => days * 86_400)].map((seconds) => seconds * 1000),
 }
 
 /** The last hour, or the time since the server began to take samples. */

@@ -1,5 +1,5 @@
 /**
- * The claims of one queue, as the steps of a plan see them.
+ * The claims of one queue, as the operations of a plan see them.
  *
  * Each process stores its claims in one record, and keeps them alive with leases of etcd. Records outlast a crash of
  * their process, so each lease also has a marker: a key that etcd deletes when the lease ends. A claim whose marker is

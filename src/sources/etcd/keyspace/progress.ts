@@ -1,5 +1,5 @@
 /**
- * The progress of claims, as the steps of a plan see it.
+ * The progress of claims, as the operations of a plan see it.
  *
  * Each transaction of a process writes the record of its claims. So only a short progress stands in the record. A longer one has
  * a key of its own, which hangs on the lease of the claim: a process of an earlier release ends claims without deleting it.

@@ -2,7 +2,7 @@
  * Puts Lua files together into one script. It parses them, so it changes only names, and never a string.
  *
  * Throws for each name that the script could not use: a misspelt constant, variable or function of a module, and a command
- * that access lists do not allow. Redis would raise that error in the middle of a step, and undo nothing.
+ * that access lists do not allow. Redis would raise that error in the middle of an operation, and undo nothing.
  *
  * A module is a file whose functions others call by its name: `upkeep.lua` defines `Upkeep.sweep`. Lua creates each function
  * anew in each call of the script, which costs as much as a small command. So a call runs the file of a module only when it
@@ -75,7 +75,7 @@ interface Edit {
 class Linker {
   readonly #known = new Set(BUILT_INS)
   readonly #defined = new Set<string>()
-  /** The functions of modules that the files use, each with the place of a use. */
+  /** The functions of modules that the files use, each with the location of a use. */
   readonly #used = new Map<string, () => string>()
 
   constructor(
@@ -105,8 +105,8 @@ class Linker {
   }
 
   checkFunctions(): void {
-    for (const [name, place] of this.#used)
-      if (!this.#defined.has(name)) throw new Error(`${place()}: no file defines ${name}`)
+    for (const [name, location] of this.#used)
+      if (!this.#defined.has(name)) throw new Error(`${location()}: no file defines ${name}`)
   }
 
   #checkUse(node: Parsed<Node>, where: Where): void {

@@ -23,5 +23,5 @@ export function diskOf(path: string): Disk | undefined {
   }
 }
 
-/** No `MillraceError`, so that the steps of the transaction run again one by one. */
+/** No `MillraceError`, so that the operations of the transaction run again one by one. */
 export class ReserveError extends Error {}

@@ -2,8 +2,8 @@
 
 -- A dead letter has no notes and is in no key queue, so it can go unread.
 local function delete_oldest(queue, count)
-  for from = 1, count, MAX_PER_STEP do
-    local lastRank = math.min(count - from, MAX_PER_STEP - 1)
+  for from = 1, count, MAX_PER_OPERATION do
+    local lastRank = math.min(count - from, MAX_PER_OPERATION - 1)
     call('HDEL', queue[MESSAGES_KEY], unpack(call('ZRANGE', queue[DEAD_KEY], 0, lastRank)))
     call('ZREMRANGEBYRANK', queue[DEAD_KEY], 0, lastRank)
   end
@@ -40,7 +40,7 @@ end
 
 -- A call may delete as many more as it has made, so that no flood of dead letters outruns the upkeep.
 function DeadRetention.trim_dead_letters(queue)
-  local dueAt = DeadRetention.trim(queue, MAX_PER_STEP + (queue.deaths or 0))
+  local dueAt = DeadRetention.trim(queue, MAX_PER_OPERATION + (queue.deaths or 0))
   queue.deaths = nil
   QueueStore.update_next_due_at(queue, dueAt)
   return { hasMore = dueAt <= now }

@@ -99,7 +99,7 @@ function History.keep_finished(queue, id, record, kind, claim, detail)
   if trim_one(history) and trim_one(history) then queue[TIDY_AT] = now end
 end
 
--- Deletes messages that are past the setting, as many as one step may move and read.
+-- Deletes messages that are past the setting, as many as one operation may move and read.
 function History.trim_history(queue)
   local history, bytes = queue[HISTORY] and history_of(queue), 0
   if not history or history.last == 0 then return {} end
@@ -108,7 +108,7 @@ function History.trim_history(queue)
     queue.history = nil
     return {}
   end
-  for _ = 1, MAX_PER_STEP do
+  for _ = 1, MAX_PER_OPERATION do
     local size = delete_oldest(history) or trim_one(history)
     if not size then return {} end
     bytes = bytes + size

@@ -1,6 +1,6 @@
--- Finds out before the first write whether the server would refuse a later command, which would leave a step half done.
+-- Finds out before the first write whether the server would refuse a later command, which would leave an operation half done.
 --
--- The checks cost as much as several steps. So the client asks for them in its first call, and again after each failure.
+-- The checks cost as much as several operations. So the client asks for them in its first call, and again after each failure.
 -- Redis 6.2 cannot tell a script what its user may do. There only the types are checked.
 
 local function is_allowed(command, argumentCount, key)

@@ -26,7 +26,7 @@ end
 local function correct_from(queue, lines, cursor)
   local scan, keys = call('HSCAN', lines, format('%d', cursor), 'COUNT', CHECKED_BACKLOGS), {}
   local fields = scan[2]
-  for i = 1, math.min(#fields / 2, MAX_PER_STEP) do keys[i] = fields[2 * i - 1] end
+  for i = 1, math.min(#fields / 2, MAX_PER_OPERATION) do keys[i] = fields[2 * i - 1] end
   for i, score in ipairs(keys[1] and call('ZMSCORE', backlogs_key(queue), unpack(keys)) or {}) do
     correct(queue, keys[i], score, fields[2 * i])
   end
@@ -38,7 +38,7 @@ function Backlogs.largest_keys(queue)
   local lines, largest = QueueStore.key_for(queue, 'lines'), nil
   -- The clock chooses where to begin, because a stored cursor would make each reading a write.
   if call('HLEN', lines) < CHECKED_BACKLOGS or correct_from(queue, lines, nowMicros % 2 ^ 30) then correct_from(queue, lines, 0) end
-  for _ = 1, MAX_PER_STEP / MAX_LARGEST_KEYS do
+  for _ = 1, MAX_PER_OPERATION / MAX_LARGEST_KEYS do
     local first = call('ZRANGE', backlogs_key(queue), 0, MAX_LARGEST_KEYS - 1, 'WITHSCORES')
     largest = {}
     for i = 1, #first, 2 do

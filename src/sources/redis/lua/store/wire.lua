@@ -1,14 +1,14 @@
--- The arguments and replies of all steps but the fast ones. `calls/requests.ts` and `calls/replies.ts` are the other end.
+-- The arguments and replies of all operations but the fast ones. `calls/requests.ts` and `calls/replies.ts` are the other end.
 --
 -- The arguments are one JSON object. JSON cannot hold bytes, so those follow it as attachments, and the object has their
 -- numbers. A reply is a table with names. Redis would drop the names, so they travel in a list: name, value, name, value.
 
 local argumentsAt
 
--- Sets the index of the present step's first argument. Its attachments count from there.
-function Wire.begin_step(at) argumentsAt = at end
+-- Sets the index of the present operation's first argument. Its attachments count from there.
+function Wire.begin_operation(at) argumentsAt = at end
 
--- The bytes of an attachment of the present step, or nil without a number.
+-- The bytes of an attachment of the present operation, or nil without a number.
 function Wire.attachment(number) return number and ARGV[argumentsAt + number] end
 
 -- Turns the names of a reply into lists, at any depth. Leaves out the names whose value is false. Redis turns true into 1.

@@ -6,11 +6,11 @@ export interface Order<T> {
   includes(item: T): boolean
 }
 
-/** If steps use up the items of a list, the next read takes so many times as many. */
+/** If operations use up the items of a list, the next read takes so many times as many. */
 export const GROWTH = 8
 
 /**
- * The first items of a long list in the table, kept up to date while steps change them.
+ * The first items of a long list in the table, kept up to date while operations change them.
  *
  * The window ends at the position of the last item that was read. An item that moves behind that end leaves the window, because
  * unread items may stand before it.

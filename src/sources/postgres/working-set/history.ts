@@ -20,8 +20,8 @@ const OLDEST: ListName = { list: 'oldestFinished' }
 /** One more than the usual page has. */
 const FIRST_READ = 101
 
-/** The history of a queue, as far as a snapshot has it, with the messages that the steps have added. */
-export class HistoryCopy implements HistoryStore {
+/** The history of a queue, as far as a snapshot has it, with the messages that the operations have added. */
+export class LoadedHistory implements HistoryStore {
   /** The number of the last deleted message. */
   deleted: number
   /** The server must count or delete messages, to bring the history within `maxBytes`. */

@@ -1,7 +1,8 @@
 /**
- * Counts the values that a dispatcher has requested and holds. There is one place for each lane, and one for each prefetched value.
+ * Counts the values that a dispatcher has requested and holds. The capacity is the number of lanes plus the prefetch.
  *
- * A request cannot be taken back when its place has gone. So this throttle keeps the consumers from claiming for such requests.
+ * The capacity can shrink while a call of `next()` waits, and the dispatcher cannot take that call back. So this class is also a
+ * throttle: the consumers ask it before each claim, and claim nothing for the surplus calls.
  */
 import { BehaviorSubject } from 'rxjs'
 import type { HeldClaim } from '../claims/held-claim.js'
@@ -10,13 +11,13 @@ import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 import type { Reporter } from '../reporting/reporter.js'
 import type { Prefetch } from './prefetch.js'
 
-export class Places implements ClaimThrottle {
+export class Capacity implements ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
   #requested = 0
-  #taken = 0
+  #occupied = 0
   readonly #waiting = new Set<Claimant>()
-  /** The consumers behind this throttle, by their reporters. */
+  /** The consumers that ask this throttle. Each consumer has its own reporter, which stands for it here. */
   readonly #consumers = new WeakSet<Reporter>()
 
   constructor(
@@ -24,17 +25,17 @@ export class Places implements ClaimThrottle {
     readonly onSuspect: (granted: readonly HeldClaim[]) => void,
   ) {}
 
-  /** Negative while more values are held than there are places. */
+  /** How many more values fit. Negative if the capacity has shrunk below the number of held values. */
   get free(): number {
     const lanes = this.lanes.value
-    return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#taken
+    return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#occupied
   }
 
   get isIdle(): boolean {
-    return this.#requested + this.#taken === 0
+    return this.#requested + this.#occupied === 0
   }
 
-  /** Without a lane, one request stays open all the same. Only a request can see the end of the source. */
+  /** With zero lanes, one call of `next()` stays open all the same. Otherwise the dispatcher would miss the end of the source. */
   get needsRequest(): boolean {
     return this.#requested < this.free || this.isIdle
   }
@@ -47,15 +48,15 @@ export class Places implements ClaimThrottle {
     this.#requested -= 1
   }
 
-  take(): void {
-    this.#taken += 1
+  occupy(): void {
+    this.#occupied += 1
   }
 
-  leave(): void {
-    this.#taken -= 1
+  vacate(): void {
+    this.#occupied -= 1
   }
 
-  /** Whether a released message would stay in its queue. Behind `share` or a `Subject`, a consumer may claim it again at once. */
+  /** Whether the consumer of a message asks this throttle. A consumer before a `share` does not, and would claim a released message again at once. */
   throttles({ reporter }: HeldClaim): boolean {
     return this.#consumers.has(reporter)
   }
@@ -64,7 +65,7 @@ export class Places implements ClaimThrottle {
     if (this.#waiting.size > 0 && this.free > 0) for (const claimant of this.#waiting) claimant.resume()
   }
 
-  /** Admits a share and not a count, because one request may stand for a whole batch. */
+  /** If only half of the open calls of `next()` fit, admits half of the `wanted` messages. One call may stand for a whole batch. */
   admit(claimant: Claimant, wanted: number): number {
     const { free } = this
     if (free <= 0 && wanted > 0) this.#waiting.add(claimant)

@@ -5,15 +5,15 @@ import {
   byDueAt,
   byEnding,
   byFence,
-  byPlace,
+  bySortKey,
   isAfter,
   type Listed,
   positionIn,
 } from '../../lifecycle/order.js'
-import type { QueueCopy } from './queue-copy.js'
 import { fromText } from './rows.js'
 import { idOfList, type ListName, type MessageList } from './snapshot.js'
 import { type Order, Window } from './window.js'
+import type { WorkingSet } from './working-set.js'
 
 const inState = (state: Listed, compare: Order<Message>['compare']): Order<Message> => ({
   compare,
@@ -21,7 +21,7 @@ const inState = (state: Listed, compare: Order<Message>['compare']): Order<Messa
 })
 
 const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
-  ready: inState('ready', byPlace),
+  ready: inState('ready', bySortKey),
   oldest: inState('ready', byArrival),
   oldestOfKey: inState('ready', byArrival),
   delayed: inState('delayed', byDueAt),
@@ -35,7 +35,7 @@ const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
 export class MessageLists {
   readonly #windows = new Map<string, Window<Message>>()
 
-  constructor(readonly queue: QueueCopy) {
+  constructor(readonly queue: WorkingSet) {
     const { lists, rows } = queue.snapshot
     for (const [listId, { name, items, isComplete }] of lists) {
       const order = orderOf(name)

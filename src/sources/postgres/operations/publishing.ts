@@ -3,20 +3,20 @@
  */
 import { noChanges } from '../../lifecycle/changes.js'
 import { NEVER } from '../../lifecycle/message.js'
-import { fromText } from '../copy/rows.js'
 import type { PostgresHints } from '../hints.js'
+import { fromText } from '../working-set/rows.js'
 import type { Conflict, Stored } from './calls.js'
-import type { ExactAttempt } from './exact-attempt.js'
-import type { QuickAttempt } from './quick-attempt.js'
+import type { ExactPlan } from './exact-plan.js'
+import type { QuickPlan } from './quick-plan.js'
 
-export function publishQuick(hints: PostgresHints, attempt: QuickAttempt, reply: Stored | Conflict): void {
+export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Stored | Conflict): void {
   const hasNotified = 'hasNotified' in reply && reply.hasNotified
   for (const [queue, acked] of Object.entries(reply.taken ?? {})) {
     const changes = { ...noChanges(), isReady: true, ended: acked.map(fromText) }
     hints.publish(fromText(queue), changes, 0, true, { ...changes, isReady: !hasNotified })
   }
   if ('conflict' in reply) return
-  for (const [index, { name, changes, now, hasDelay }] of [...attempt.copies.values()].entries()) {
+  for (const [index, { name, changes, now, hasDelay }] of [...plan.sets.values()].entries()) {
     const { wasHeldBack = true, hasWoken = false, isClaimable = true, isWatched = true } = reply.queues[index] ?? {}
     // If this call has claimed the message that it made ready, no other consumer need wake.
     changes.isReady = (changes.isReady || wasHeldBack || hasWoken) && isClaimable
@@ -25,11 +25,11 @@ export function publishQuick(hints: PostgresHints, attempt: QuickAttempt, reply:
   }
 }
 
-export function publishExact(hints: PostgresHints, attempt: ExactAttempt): void {
-  for (const { name, changes, counters, snapshot, now, watchedUntil } of attempt.copies.values()) {
+export function publishExact(hints: PostgresHints, plan: ExactPlan): void {
+  for (const { name, changes, counters, snapshot, now, watchedUntil } of plan.sets.values()) {
     // The end of a delay or a lease needs a notice too, because most processes have no exact timer for it.
     if (counters.ready > snapshot.state.counters.ready && snapshot.state.hasWaiters) changes.isReady = true
-    if (counters.ready === 0 && attempt.claims > 0) changes.isReady = false
+    if (counters.ready === 0 && plan.claims > 0) changes.isReady = false
     hints.publish(name, changes, now, watchedUntil > now)
   }
 }

@@ -1,0 +1,39 @@
+/**
+ * Counts the calls of `handle` that work on the offers of one source, and notices an operator that cancels one call for the next.
+ *
+ * `switchMap` does that. The cancelled message goes back to its queue, comes again, and cancels the next message, for ever. So
+ * from the first such switch on, the source offers one message at a time.
+ */
+import type { Reporter } from '../reporting/reporter.js'
+
+export class HandleCalls {
+  #running = 0
+  #wasJustCancelled = false
+  #hasSwitched = false
+
+  get running(): number {
+    return this.#running
+  }
+
+  get hasSwitched(): boolean {
+    return this.#hasSwitched
+  }
+
+  /** `isNewOffer`: the operator is receiving an offer right now. Otherwise it has taken this one from its buffer. */
+  onBegan(isNewOffer: boolean, reporter: Reporter | undefined): void {
+    if (this.#wasJustCancelled && (isNewOffer || this.#running === 0) && !this.#hasSwitched) {
+      this.#hasSwitched = true
+      reporter?.emit({ type: 'held-back', why: isNewOffer ? 'switched' : 'cancelled', limit: 1 })
+    }
+    this.#running += 1
+  }
+
+  onEnded(isCancelled: boolean): void {
+    this.#running -= 1
+    if (!isCancelled) return
+    this.#wasJustCancelled = true
+    queueMicrotask(() => {
+      this.#wasJustCancelled = false
+    })
+  }
+}

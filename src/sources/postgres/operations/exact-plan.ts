@@ -1,0 +1,82 @@
+/**
+ * Plans an exact call: applies the inbox of each queue to its snapshot, and then runs the operations.
+ */
+import { limitsDeadLetters } from '../../../contract/checks.js'
+import { takeOver } from '../transactions/entries.js'
+import { type ExactHost, ExactSet } from '../working-set/exact-set.js'
+import type { Row } from '../working-set/rows.js'
+import type { Snapshot, Snapshots, Wants } from '../working-set/snapshot.js'
+import type { Call } from './calls.js'
+import { type Pending, Plan } from './plan.js'
+
+/** The operations of one call, and what the earlier plans for them have found out. */
+export interface Batch {
+  readonly queue: string
+  readonly operations: readonly Pending[]
+  /** The rows to load. */
+  readonly wanted: Map<string, Wants>
+  /** The tokens of the claims that callers have acked in transactions that are still open. */
+  readonly pinned: Set<string>
+  readonly writer: number
+  readonly waiter: number | undefined
+  /** The operations run before the inbox is applied. */
+  readonly isUrgent?: true
+  /** The call gives up if the lock is busy. */
+  readonly neverWaits?: true
+  /** Whether a caller in this process waits for the outcome of a message that is no request. */
+  isWatching(): boolean
+}
+
+/** After a caller has asked for an outcome, all processes notify of each ended message for so long. A caller that still waits asks
+ * again before that time is over. */
+const WATCHED_MS = 120_000
+
+export class ExactPlan extends Plan<ExactSet> implements ExactHost {
+  readonly claims: number
+  readonly pinned: ReadonlySet<string>
+  readonly skipsUpkeep: boolean
+  isTakingOver = true
+  readonly call: Call
+
+  constructor({ queue, operations, wanted, pinned, waiter, isWatching }: Batch, snapshots: Snapshots) {
+    super(queue, snapshots, wanted)
+    this.claims = operations.reduce((sum, { kind }) => sum + (kind?.verb === 'claim' ? kind.request.max : 0), 0)
+    this.pinned = pinned
+    this.skipsUpkeep = operations.every(({ kind }) => kind?.verb === 'read') && isAtRest(snapshots.get(queue), this.now)
+    const own = this.enter(queue)
+    for (const name of wanted.keys()) takeOver(this.enter(name))
+    this.isTakingOver = false
+    this.runOperations(operations)
+    if (own.exists && own.watchedUntil < this.now + WATCHED_MS / 2 && isWatching())
+      own.watchedUntil = this.now + WATCHED_MS
+    const changes = [...this.sets.values()].map((set) => set.toChange())
+    this.call = { now: this.now, changes, ...(this.claims > 0 && { waiter }) }
+  }
+
+  /** No operation runs before the whole inbox is taken over, because the operation might miss a committed message or ack. */
+  override get isFull(): boolean {
+    return super.isFull || [...this.sets.values()].some((set) => set.isOutdated || set.hasEntriesLeft)
+  }
+
+  get hasChanges(): boolean {
+    return this.call.changes.some((change) => 'state' in change)
+  }
+
+  /** Whether the call may take minutes, because the server will rewrite or delete each message of a queue. */
+  get isLong(): boolean {
+    return [...this.sets.values()].some((set) => set.isOutdated)
+  }
+
+  protected newSet(queue: string, snapshot: Snapshot): ExactSet {
+    return new ExactSet(queue, this, snapshot)
+  }
+}
+
+/** Whether no upkeep could change the loaded rows: the inbox is empty, and none of the rows is due. A read may then skip the upkeep. */
+function isAtRest(snapshot: Snapshot | undefined, now: number): boolean {
+  if (snapshot?.inbox.length !== 0) return false
+  const trims = limitsDeadLetters(snapshot.state.explicitSettings?.retention)
+  const mayChange = (row: Row | undefined): boolean =>
+    row !== undefined && (row.message.dueAt <= now || (trims && row.message.state === 'dead'))
+  return ![...snapshot.rows.values()].some(mayChange)
+}

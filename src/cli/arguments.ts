@@ -1,5 +1,5 @@
 /**
- * Declares the arguments that all verbs share. Prepares the words of a command line for commander, which knows no optional
+ * Declares the arguments that all subcommands share. Prepares the words of a command line for commander, which knows no optional
  * first argument, and takes every word that begins with a dash for an option.
  */
 
@@ -16,7 +16,7 @@ const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']
 
 interface Word {
   readonly text: string
-  /** `'dashed'`: it begins with a dash, but is no option of the verb. */
+  /** `'dashed'`: it begins with a dash, but is no option of the subcommand. */
   readonly kind: 'option' | 'operand' | 'dashed'
 }
 
@@ -33,7 +33,7 @@ export function idVerb(program: Command, name: string, description: string): Com
   return verb(program, name, description).argument('<queue>', 'a queue, or a workflow').argument('<id>')
 }
 
-/** Returns `VERB OPTIONS -- URL OPERANDS`. A word with a dash is an operand if the verb would otherwise lack one. */
+/** Returns `SUBCOMMAND OPTIONS -- URL OPERANDS`. A word with a dash is an operand if one would otherwise be missing. */
 export function sorted(command: Command, given: readonly string[]): string[] {
   if (command.commands.length > 0) {
     const [name = '', ...rest] = given

@@ -1,5 +1,5 @@
 /**
- * Prints finished messages and logs, for `peek` and `why`, and has the verb `rerun`.
+ * Prints finished messages and logs, for `peek` and `why`, and has the subcommand `rerun`.
  */
 import type { Command } from 'commander'
 import { shellWord } from '../contract/safe-text.js'

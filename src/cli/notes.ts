@@ -1,5 +1,5 @@
 /**
- * The text at the end of `--help`: the behaviour that the line of a verb or of an option has no room for.
+ * The text at the end of `--help`: the behaviour that the line of a subcommand or of an option has no room for.
  */
 import type { Command } from 'commander'
 import { MEMORY } from './store.js'

@@ -43,13 +43,13 @@ const VERBS = [
   addUpgrade,
 ]
 
-/** Runs the verb that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
+/** Runs the subcommand that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
 export async function runCommand(words: readonly string[]): Promise<void> {
   const program = programFor(words)
   await program.parseAsync(sorted(program, words), { from: 'user' })
 }
 
-/** The parser, with all verbs. It needs the words to keep their secrets out of its errors. */
+/** The parser, with all subcommands. It needs the words to keep their secrets out of its errors. */
 export function programFor(words: readonly string[]): Command {
   const program = new Command('millrace')
     .description('Shows the queues of a store, and acts on them.')

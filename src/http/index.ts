@@ -21,7 +21,7 @@
  *   budget.ts            bounds the bytes that all requests hold together
  *   wire.ts              messages and tokens as clients see them
  *   errors.ts            errors as clients and logs see them
- *   dashboard/           `dashboard()`: all queues of a store, and the page. Read dashboard.ts first
+ *   dashboard/           `dashboard()`: all queues of a store, and the dashboard. Read dashboard.ts first
  */
 export { dashboard } from './dashboard/dashboard.js'
 export type {

@@ -1,5 +1,5 @@
 /**
- * The page of the dashboard. Each folder uses only those below it, except that dialogs are made of parts:
+ * The dashboard in the browser. Each folder uses only those below it, except that dialogs are made of parts:
  *
  *   shell/     the top bar, the form for the key, and the view for each address. Read app.tsx first
  *   views/     one folder for each kind of thing: queues, messages, workflows, schedules

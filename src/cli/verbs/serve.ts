@@ -7,7 +7,7 @@ import { wholeNumber } from '../values.js'
 const PORT = 6455
 
 export function addServe(program: Command): void {
-  verb(program, 'serve', 'serve the page, /metrics and the HTTP API for all queues')
+  verb(program, 'serve', 'serve the dashboard, /metrics and the HTTP API')
     .option('--host <address>', 'the address to listen on', '127.0.0.1')
     .option('--port <number>', 'the port to listen on; 0 takes a free one', wholeNumber(0, 65_535), PORT)
     .option('--read-only', 'refuse all changes')
@@ -17,7 +17,7 @@ export function addServe(program: Command): void {
     )
     .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
     .action(async (url, options) => {
-      // No other verb loads the server.
+      // No other subcommand loads the server.
       const { serveStore } = await import('../serve.js')
       await onBackend(url, (backend, signal) => serveStore(backend, options, signal), { isServer: true })
     })

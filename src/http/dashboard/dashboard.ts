@@ -1,5 +1,5 @@
 /**
- * `dashboard()`: all queues of a store over HTTP, with the routes that steer them, the metrics and the page.
+ * `dashboard()`: all queues of a store over HTTP, with the routes that steer them, the metrics and the dashboard's files.
  *
  *   options.ts       what the application decides
  *   dashboard.ts     checks the options, and hands out the two handlers
@@ -10,7 +10,7 @@
  *   route.ts         the type of a route, and answers.ts those of its answers
  *   routes/          the routes that show and steer
  *   monitor/         samples the store for the overview and the metrics
- *   page-files.ts    the page
+ *   page-files.ts    the dashboard's files
  *   documents.ts     compresses an answer, and tags it
  */
 import { boolean, callable, checkOptions, type Rules, record } from '../../contract/options.js'
@@ -35,7 +35,7 @@ const RULES = {
 } satisfies Rules<DashboardOptions>
 
 /**
- * Makes the handlers that show and steer all queues of a store: the page, `/metrics`, and the HTTP API. It does no I/O before
+ * Makes the handlers that show and steer all queues of a store: the dashboard, `/metrics`, and the HTTP API. It does no I/O before
  * the first request that `authorize` allows.
  *
  * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not have.
@@ -45,7 +45,7 @@ const RULES = {
  * every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour. So a chart has a
  * gap for each time in which nobody has asked.
  *
- * The page has a strict Content-Security-Policy, so no other page can show it in a frame.
+ * The dashboard has a strict Content-Security-Policy, so no other page can show it in a frame.
  *
  * @example
  * ```ts

@@ -1,5 +1,5 @@
 /**
- * The files of the page, bundled from `src/page` at first use. The build replaces this module by one with the finished
+ * The files of the dashboard, bundled from `src/page` at first use. The build replaces this module by one with the finished
  * files, so that the published package needs no esbuild, reads no files and can be bundled.
  */
 import { readFile } from 'node:fs/promises'

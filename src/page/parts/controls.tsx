@@ -32,7 +32,7 @@ export function Button({ icon, look, onClick, children }: ButtonProps) {
   )
 }
 
-/** A button that changes the store. A read-only page has none. */
+/** A button that changes the store. A read-only dashboard has none. */
 export function Action(props: ButtonProps) {
   return useAbout().isReadOnly ? null : <Button {...props} />
 }
@@ -54,7 +54,7 @@ export function LinkButton({ href, children }: { href: string; children: Compone
   )
 }
 
-/** Stands beside an answer that the page does not poll. */
+/** Stands beside an answer that the dashboard does not poll. */
 export function Refresh({ at }: { at: number | undefined }) {
   return (
     <span class="row">

@@ -1,4 +1,4 @@
-/** Requests to the server. Their URLs are relative to this script, so the page works under any path. */
+/** Requests to the server. Their URLs are relative to this script, so the dashboard works under any path. */
 import { key } from './navigation.js'
 
 /** A server that says nothing for so long counts as down. */

@@ -1,6 +1,6 @@
 /**
  * Counts, requeues or purges many dead letters, one bounded step after the other. The server keeps no job, so the work ends
- * with the page's last request.
+ * with the dashboard's last request.
  */
 import type { DeadSelection, DeadStep } from '../../http/dashboard/answers.js'
 

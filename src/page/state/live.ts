@@ -1,4 +1,4 @@
-/** Decides when the page reads again, and when it may move rows. */
+/** Decides when the dashboard reads again, and when it may move rows. */
 
 import { signal } from '@preact/signals'
 import { serverNow } from './api.js'
@@ -11,7 +11,7 @@ export const isPaused = signal(false)
 export const isHidden = signal(document.hidden)
 /** Counts the changes that this tab has made. After each, all views read again, also while updates are paused. */
 export const changes = signal(0)
-/** Counts the refusals of the server. After each, the page checks its key. */
+/** Counts the refusals of the server. After each, the dashboard checks its key. */
 export const refusals = signal(0)
 /** How many of the answers on the screen have failed to load. */
 export const outages = signal(0)
@@ -19,7 +19,7 @@ export const outages = signal(0)
 export const isAiming = signal(false)
 /** Ticks while updates are live, so that `3 s ago` stays true. */
 export const ticks = signal(0)
-/** The present of a paused page: when it was paused, or when it last read for a link or a change. */
+/** The present of a paused dashboard: when it was paused, or when it last read for a link or a change. */
 export const pausedAt = signal(0)
 
 export function togglePause(): void {

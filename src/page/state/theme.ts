@@ -1,4 +1,4 @@
-/** Light or dark. The page follows the system until the user chooses the other one. */
+/** Light or dark. The dashboard follows the system until the user chooses the other one. */
 import { signal } from '@preact/signals'
 import { storedSignal } from './stored-signal.js'
 

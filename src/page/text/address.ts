@@ -1,5 +1,5 @@
 /**
- * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the page works under any path and the
+ * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the dashboard works under any path and the
  * server needs no route for a view.
  */
 import { queueTitle } from './names.js'

@@ -1,4 +1,4 @@
-/** Numbers, durations and instants as the page writes them. */
+/** Numbers, durations and instants as the dashboard writes them. */
 import * as words from '../../diagnosis/words.js'
 
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })

@@ -43,7 +43,7 @@ export class History {
     // The clock was set back.
     if (sample.at < this.#lastInstant) this.#pointsAdded = 0
     const samples = this.#samples
-    // Each change through the page adds a sample. Many of them must not push out the samples that give the trend.
+    // Each change through the dashboard adds a sample. Many of them must not push out the samples that give the trend.
     if ((samples.at(-1)?.at ?? 0) - (samples.at(-2)?.at ?? -Infinity) < MIN_STEP_MS) samples.pop()
     if (samples.push(sample) > MAX_SAMPLES) samples.shift()
     if (sample.at - (this.#lastPoint?.at ?? -Infinity) >= POINT_MS) this.#addPoint(sample)

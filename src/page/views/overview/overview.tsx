@@ -17,7 +17,7 @@ import { entriesOf, isTroubled } from './order.js'
 import { QueueTable } from './rows.js'
 import { type ScheduleCounts, summaryOf } from './summary.js'
 
-/** The page draws so many rows, until the user asks for more. So a refresh costs the same with 1,000 queues. */
+/** The dashboard draws so many rows, until the user asks for more. So a refresh costs the same with 1,000 queues. */
 const ROWS = 100
 
 export function OverviewView({ query }: { query: Query }) {

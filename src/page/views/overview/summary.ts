@@ -10,7 +10,7 @@ export interface ScheduleCounts {
   readonly troubled: number
 }
 
-/** `schedules` is `undefined` until the page has read them. */
+/** `schedules` is `undefined` until the dashboard has read them. */
 export function summaryOf(
   { findings, queues, workflows }: Pick<Overview, 'findings' | 'queues' | 'workflows'>,
   schedules: ScheduleCounts | undefined,

@@ -1,6 +1,9 @@
 import { CLEAR_LINE } from './output.js'
 
-/** The progress of a long subcommand, on the error stream. Rewrites one line at a terminal. Writes a line for each tenth into a log. */
+/**
+ * The progress of a long subcommand, on the error stream. Rewrites one line at a terminal. Writes a line for each tenth into
+ * a log.
+ */
 export class ProgressLine {
   #shownTenths = -1
 

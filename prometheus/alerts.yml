@@ -1,6 +1,6 @@
 # Alerts for the /metrics of `millrace serve` and `dashboard()`.
 #
-# The server makes the findings with the same diagnosis as the page and the command, so these rules set no thresholds. They only
+# The server makes the findings with the same diagnosis as the dashboard and the command, so these rules set no thresholds. They only
 # say how long a finding must last. `max_over_time` bridges a scrape without it, which would start that time anew.
 #
 # Each trouble gives a warning. One that the diagnosis calls an alarm also gives MillraceQueueAlarm, which is critical.
@@ -30,7 +30,7 @@ groups:
           severity: critical
         annotations:
           summary: The store of job {{ $labels.job }} cannot be read.
-          description: The page and millrace status show the error.
+          description: The dashboard and millrace status show the error.
 
       - alert: MillraceStoreNearlyFull
         expr: max by (job) (max_over_time(millrace_store_findings{code="nearly-full"}[2m]))
@@ -39,7 +39,7 @@ groups:
           severity: critical
         annotations:
           summary: The store of job {{ $labels.job }} has a fifth of its space left, or less.
-          description: The page and millrace status name the queues that fill it.
+          description: The dashboard and millrace status name the queues that fill it.
 
       - alert: MillraceQueueUnreadable
         expr: max by (job, queue) (millrace_queue_up) == 0
@@ -48,7 +48,7 @@ groups:
           severity: critical
         annotations:
           summary: Queue {{ $labels.queue }} cannot be read.
-          description: The page shows the error.
+          description: The dashboard shows the error.
 
       - alert: MillraceQueueAlarm
         expr: max by (job, queue, code) (max_over_time(millrace_queue_findings{severity="alarm"}[2m]))
@@ -57,7 +57,7 @@ groups:
           severity: critical
         annotations:
           summary: Queue {{ $labels.queue }} has the alarm {{ $labels.code }}.
-          description: The page and millrace status say what is wrong, and how to mend it.
+          description: The dashboard and millrace status say what is wrong, and how to mend it.
 
       - alert: MillraceNoConsumer
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="no-consumer", severity!="note"}[2m]))
@@ -76,7 +76,7 @@ groups:
           severity: warning
         annotations:
           summary: Queue {{ $labels.queue }} falls behind.
-          description: The page and millrace status say how many lanes would keep up.
+          description: The dashboard and millrace status say how many lanes would keep up.
 
       - alert: MillraceStuck
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="stuck", severity!="note"}[2m]))
@@ -85,7 +85,7 @@ groups:
           severity: warning
         annotations:
           summary: A message of queue {{ $labels.queue }} is stuck in its handler.
-          description: The page and millrace status name the message and its consumer.
+          description: The dashboard and millrace status name the message and its consumer.
 
       - alert: MillraceFailing
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="failing", severity!="note"}[2m]))
@@ -94,7 +94,7 @@ groups:
           severity: warning
         annotations:
           summary: Messages of queue {{ $labels.queue }} fail.
-          description: The page and millrace status name the most frequent error.
+          description: The dashboard and millrace status name the most frequent error.
 
       - alert: MillraceNearlyFull
         expr: max by (job, queue) (max_over_time(millrace_queue_findings{code="nearly-full", severity!="note"}[2m]))
@@ -130,4 +130,4 @@ groups:
           severity: warning
         annotations:
           summary: Workflow {{ $labels.workflow }} has the finding {{ $labels.code }}.
-          description: The page and millrace status name the run.
+          description: The dashboard and millrace status name the run.

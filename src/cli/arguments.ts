@@ -74,7 +74,7 @@ function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
   if (isUrl || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words
   if (url) return [{ text: url, kind: 'operand' }, ...words]
   if (words.filter(({ kind }) => kind !== 'option').length >= verb.registeredArguments.length) return words
-  return verb.error('error: the URL of the store is missing. Write it behind the verb, or set MILLRACE_URL')
+  return verb.error('error: the URL of the store is missing. Write it behind the subcommand, or set MILLRACE_URL')
 }
 
 /** A shell makes an empty word of a variable that is not set. As a filter it would select everything. */

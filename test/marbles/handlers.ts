@@ -37,3 +37,13 @@ export async function crash(queue: TestQueue<string>, max: number, times = 2): P
     await frames(10)
   }
 }
+
+/** A handler of `count` frames that fails the first time it sees a message. */
+export function failsOnce(count: number) {
+  const seen = new Set<string>()
+  return (delivery: { readonly id: string }) => {
+    if (seen.has(delivery.id)) return takes(count)(delivery)
+    seen.add(delivery.id)
+    return failsAfter(count)(delivery)
+  }
+}

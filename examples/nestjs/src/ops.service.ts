@@ -18,7 +18,7 @@ export class OpsService {
   }
 }
 
-/** The files of the page hold no data. All other requests need the key. Comparing hashes hides how much of a key is right. */
+/** The files of the dashboard hold no data. All other requests need the key. Comparing hashes hides how much of a key is right. */
 function authorize({ action, request }: DashboardAccess): boolean {
   const key = process.env.OPS_KEY
   const given = request.headers.get('authorization') ?? ''

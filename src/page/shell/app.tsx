@@ -22,8 +22,8 @@ export function App() {
   const current = address.value
   const { section, view } = viewAt(current)
   const isLocked = about.error?.isRefusal === true
-  const location = hrefOf(current.path)
-  useFocusOnHeading(location)
+  const href = hrefOf(current.path)
+  useFocusOnHeading(href)
   return (
     <>
       <button type="button" class="button skip" onClick={focusHeading}>
@@ -36,7 +36,7 @@ export function App() {
         {!isLocked && !about.data && <Loaded answer={about}>{() => null}</Loaded>}
         {about.data && (
           <AboutContext.Provider value={about.data}>
-            <Boundary key={location}>{view}</Boundary>
+            <Boundary key={href}>{view}</Boundary>
           </AboutContext.Provider>
         )}
       </main>
@@ -46,14 +46,14 @@ export function App() {
 }
 
 /** A screen reader then says where a link has led, and the Tab key goes on from there. */
-function useFocusOnHeading(location: string): void {
-  const shown = useRef(location)
+function useFocusOnHeading(href: string): void {
+  const shown = useRef(href)
   useLayoutEffect(() => {
-    if (shown.current === location) return
-    shown.current = location
+    if (shown.current === href) return
+    shown.current = href
     scrollTo(0, 0)
     focusHeading()
-  }, [location])
+  }, [href])
 }
 
 function focusHeading(): void {

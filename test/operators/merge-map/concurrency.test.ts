@@ -4,7 +4,7 @@ import { batch, ClosedError, consume, type Delivery, InvalidOptionError, merge, 
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { counts, frames, takes } from './handlers.js'
+import { counts, frames, takes } from '../../marbles/handlers.js'
 
 describe('a concurrency that is an Observable', () => {
   it.each([

@@ -1,7 +1,7 @@
 import { batch, type Delivery, mergeMap, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { takes } from './handlers.js'
+import { takes } from '../../marbles/handlers.js'
 
 /** Batches of the messages `a1`, `b1`, `a2` and so on, by their letter. Emits their digits. */
 const names = (deliveries: readonly Delivery<string>[]) => deliveries.map(({ id }) => id).join('')

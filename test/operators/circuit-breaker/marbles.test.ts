@@ -2,7 +2,7 @@ import { batch, circuitBreaker, type Delivery, deadLetter, mergeMap, pipe, retry
 import { marbles } from 'millrace/testing'
 import { filter, map } from 'rxjs'
 import { describe, it } from 'vitest'
-import { counts, failsAfter, takes } from './handlers.js'
+import { counts, failsAfter, takes } from '../../marbles/handlers.js'
 
 const breaker = () => circuitBreaker({ failures: 2, windowMs: 10, halfOpenAfterMs: 20 })
 

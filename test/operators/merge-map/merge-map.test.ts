@@ -1,9 +1,9 @@
 import { collect, concatMap, type Delivery, mergeMap, pipe, mergeMapSettled as processed, run } from 'millrace'
 import { map, NEVER, of, take, throwError, timer } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { gate, tick } from '../support/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { expectStats, filled, memoryQueue } from '../../support/queues.js'
+import { gate, tick } from '../../support/wait.js'
 
 aroundEach(onFakeClock)
 

@@ -21,7 +21,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../stages/kit.js'
 
 describe('route and broadcast', () => {
   it('route gives each branch its own batch and lanes, and claims no more than all hold', () =>

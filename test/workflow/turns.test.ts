@@ -166,6 +166,27 @@ it.each([[[]], [['replaced']]])(
     }),
 )
 
+it.each([
+  ['cancel', []],
+  ['post', ['for the last']],
+] as const)(
+  'a %s counts for a start that has come while a worker was cancelling the earlier starts',
+  (verb, received) =>
+    inVirtualTime(async ({ backend: store, deploy, log }) => {
+      const backend = viewOf(store, (name, call) => (name === 'settle' ? wait(100).then(call) : call()))
+      const [order, worker] = [new Workflow('order', { backend: store }), new Workflow('order', { backend })]
+      deploy(worker, async (run) => log.push((await run.receive<string>('note', { timeoutMs: 5_000 })) ?? 'no value'))
+      const start = () => order.start(null, { id: 'r', ifExists: 'again' })
+      for (const _ of range(2)) await start().then(() => wait(500))
+      await order.cancel('r')
+      await wait(50)
+      await start()
+      await (verb === 'cancel' ? order.cancel('r') : order.post('r', 'note', 'for the last'))
+      await wait(10_000)
+      expect(log).toEqual(received)
+    }),
+)
+
 it('a run that is past its maxDelayMs keeps its turn, however often it is started again', () =>
   inVirtualTime(async ({ flow, log }) => {
     const work = (run: Run) => run.do('work', () => log.push(run.id) && wait(10_000))

@@ -15,3 +15,4 @@ export const IS_CI: boolean
 export function isMissing(program: Program): boolean
 export function pathOf(program: Program): string
 export function adviceFor(programs: readonly Program[]): string
+export function condaCommand(prefix: string, specs: readonly string[]): string[]

@@ -84,6 +84,22 @@ export function isThere(program) {
   return find(program) !== undefined
 }
 
+/** The command that installs packages of conda-forge into the folder `prefix`. */
+export function condaCommand(prefix, specs) {
+  return [
+    'micromamba',
+    'create',
+    '--yes',
+    '--quiet',
+    '--prefix',
+    prefix,
+    '--override-channels',
+    '-c',
+    'conda-forge',
+    ...specs,
+  ]
+}
+
 /** A program that Debian lacks. The set-up installs `specs` of conda-forge into a folder that all clones share. */
 function fromConda(name, binary, specs) {
   const prefix = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'millrace', name)

@@ -14,13 +14,16 @@
  *   rxjs.system.test.ts     with-rxjs.mjs: each version of RxJS, with each loader and bundler
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
  *   peers.system.test.ts    the lowest and the highest versions of the peer ranges
+ *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
  *   orms/                   the manual's transactions, in the real ORMs
  */
+
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
+import { condaCommand } from '../../scripts/programs.js'
 import { packed } from './pack.js'
 import { CLIENTS, INSTALL, run, TRACE_SDK } from './run.js'
 
@@ -73,17 +76,7 @@ async function installFull(folder: string, node: string): Promise<void> {
 async function findNode(version: string, folder: string): Promise<string> {
   const [major] = version.split('.')
   const prefix = join(folder, `node-${major}`)
-  const fromCondaForge = [
-    'micromamba',
-    'create',
-    '--yes',
-    '--prefix',
-    prefix,
-    '--override-channels',
-    '-c',
-    'conda-forge',
-  ]
-  const program = await run(tmpdir(), [...fromCondaForge, `nodejs=${major}`]).then(
+  const program = await run(tmpdir(), condaCommand(prefix, [`nodejs=${major}`])).then(
     () => [join(prefix, 'bin/node')],
     () => ['npx', '--yes', '--prefer-offline', `--package=node@${version}`, '--', 'node'],
   )

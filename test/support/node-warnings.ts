@@ -1,0 +1,25 @@
+/** A warning of Node fails the test that is running: a deprecation, a leak of listeners, or a timer with an impossible delay. */
+import { afterAll, afterEach } from 'vitest'
+
+/** Millrace's own warnings, the note of a skipped scenario, and what Node 22 says of `node:sqlite`. */
+const EXPECTED = /^Millrace|^Warning: Not run, |^ExperimentalWarning: SQLite /
+
+const unexpected: Error[] = []
+
+function onWarning(warning: Error): void {
+  // Millrace also reports the errors of observers as warnings. Those keep their own names.
+  if (warning.name.endsWith('Warning') && !EXPECTED.test(`${warning.name}: ${warning.message}`))
+    unexpected.push(warning)
+}
+
+function throwFirst(): void {
+  const [first] = unexpected.splice(0)
+  if (first) throw first
+}
+
+process.on('warning', onWarning)
+afterEach(throwFirst)
+afterAll(() => {
+  process.off('warning', onWarning)
+  throwFirst()
+})

@@ -1,6 +1,7 @@
 /**
  * Turns the errors of SQLite into those of this library.
  */
+import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors.js'
 import { diskOf, ReserveError } from './file/disk.js'
@@ -76,6 +77,8 @@ export function asBackendError(error: unknown, path: string): MillraceError {
 
 function problemOf(error: unknown, path: string): string {
   if (error instanceof ReserveError) return NO_ROOM
+  if (hasCode(error, 'SQLITE_CANTOPEN', 14) && !existsSync(dirname(path)))
+    return 'cannot be opened, because its directory does not exist'
   // SQLite reports a full disk in these ways too, if it cannot make the log or its index.
   const mayBeFull = isFull(error) || hasCode(error, 'SQLITE_IOERR', 10) || hasCode(error, 'SQLITE_CANTOPEN', 14)
   const disk = mayBeFull && path !== ':memory:' ? diskOf(dirname(path)) : undefined

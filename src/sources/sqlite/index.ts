@@ -76,6 +76,7 @@ export interface SqliteBackendOptions {
  * forward counts as time that has passed for delays and rates, and a jump back lengthens the delays of stored messages.
  *
  * On Node 22, `node:sqlite` prints an `ExperimentalWarning`, and cuts a string at its first NUL, so ids and keys must have none.
+ * A database of `node:sqlite` does not show whether it is read-only, so the backend's own connection to its file can write.
  *
  * Do not `terminate()` a worker thread that uses the file, because `better-sqlite3` may then abort the whole process. Let the
  * thread close its queues.

@@ -1,9 +1,8 @@
 /** Effects of the caller's own database, and of other users of the file, on a working backend. */
 import { dirname } from 'node:path'
-import Database from 'better-sqlite3'
 import { StoreVersionError } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { backendOn, Client, clientOn, connect, freshPath, queueOn } from './rig.js'
+import { backendOn, Client, clientOn, connect, Database, firstValue, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
 
 it('a database that was opened by a relative path keeps its file when the process changes its directory', async () => {
   const [here, there] = [freshPath(), freshPath()]
@@ -16,18 +15,15 @@ it('a database that was opened by a relative path keeps its file when the proces
   connect('queues.db').exec('CREATE TABLE theirs (a)')
   try {
     await new Client(backend).enqueue('a')
-    expect(
-      connect(there).prepare(`SELECT count(*) FROM sqlite_schema WHERE name GLOB 'millrace_*'`).pluck().get(),
-    ).toBe(0)
-    expect(
-      connect(here).prepare(`SELECT count(*) FROM sqlite_schema WHERE name GLOB 'millrace_*'`).pluck().get(),
-    ).not.toBe(0)
+    expect(firstValue(connect(there), `SELECT count(*) FROM sqlite_schema WHERE name GLOB 'millrace_*'`)).toBe(0)
+    expect(firstValue(connect(here), `SELECT count(*) FROM sqlite_schema WHERE name GLOB 'millrace_*'`)).not.toBe(0)
   } finally {
     process.chdir(before)
   }
 })
 
-it('a shared database in memory works if its owner reads big integers', async () => {
+// `built-in.test.ts` has this option of `node:sqlite`.
+it.skipIf(IS_BUILT_IN)('a shared database in memory works if its owner reads big integers', async () => {
   const owner = connect(':memory:')
   owner.defaultSafeIntegers(true)
   const client = clientOn(owner)

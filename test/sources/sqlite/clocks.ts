@@ -1,7 +1,7 @@
 /** Clocks for tests on a real file. The timers that wait for locks and poll the file stay real. */
-import Database from 'better-sqlite3'
+import type BetterSqlite from 'better-sqlite3'
 import { onTestFinished, vi } from 'vitest'
-import { freshPath } from './rig.js'
+import { Database, freshPath } from './rig.js'
 
 function realUptime(): number {
   // biome-ignore lint/plugin: a replaced clock begins where the real one stands
@@ -20,10 +20,10 @@ export function stepClock(stepMs: number): Disposable {
 /** A database whose connections, also that of the backend, have the SQL functions that a test gives them. */
 export function databaseWith(
   functions: Record<string, () => unknown>,
-  connections: Database.Database[] = [],
-): Database.Database {
+  connections: BetterSqlite.Database[] = [],
+): BetterSqlite.Database {
   class Changed extends Database {
-    constructor(path: string, options?: Database.Options) {
+    constructor(path: string, options: BetterSqlite.Options = {}) {
       super(path, options)
       for (const [name, body] of Object.entries(functions)) this.function(name, { varargs: true }, body)
       connections.push(this)
@@ -38,7 +38,7 @@ export function databaseWith(
  * Stops the time of the engine and of a new database until the test ends. `vi.advanceTimersByTime` moves both.
  * `aheadMs` says how wrong the wall clock of the host is.
  */
-export function databaseInStoppedTime(aheadMs = () => 0): Database.Database {
+export function databaseInStoppedTime(aheadMs = () => 0): BetterSqlite.Database {
   const now = Math.ceil(performance.timeOrigin + realUptime())
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now })
   const uptime = vi.spyOn(performance, 'now').mockImplementation(() => Date.now() - performance.timeOrigin)

@@ -1,8 +1,10 @@
 /** A database in memory that the caller has opened, and its only connection. */
+
 import { BackendError } from 'millrace'
 import { describe, expect, it } from 'vitest'
+import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
 import { tick } from '../../support/wait.js'
-import { backendOn, clientOn, connect, expectWhole, queueOn } from './rig.js'
+import { backendOn, clientOn, connect, expectWhole, firstValue, queueOn } from './rig.js'
 
 describe('a database in memory', () => {
   it('is shared with the caller, and never used inside its transactions', async () => {
@@ -16,10 +18,10 @@ describe('a database in memory', () => {
       await new Promise((resolve) => setImmediate(resolve))
       ticks += 1
     }
-    expect(database.prepare('SELECT count(*) FROM millrace_messages').pluck().get()).toBe(1)
+    expect(firstValue(database, 'SELECT count(*) FROM millrace_messages')).toBe(1)
     database.exec('ROLLBACK')
     expect(await asked).toEqual(['enqueued'])
-    expect(database.prepare('SELECT count(*) FROM mine').pluck().get()).toBe(0)
+    expect(firstValue(database, 'SELECT count(*) FROM mine')).toBe(0)
     expect((await client.claim(9)).map(({ id }) => id)).toEqual(['a', 'b'])
     expectWhole(database)
   })
@@ -38,7 +40,7 @@ describe('a database in memory', () => {
     const client = clientOn(database)
     await client.enqueue('large', 'plain')
     const [large, plain] = [await client.one(), await client.one()]
-    database.pragma(`max_page_count = ${database.pragma('page_count', { simple: true })}`)
+    database.exec(`PRAGMA max_page_count = ${firstValue(database, 'PRAGMA page_count')}`)
     const acks = [
       { ...large, kind: 'ack', result: new Uint8Array(60_000) },
       { ...plain, kind: 'ack' },
@@ -69,7 +71,7 @@ describe('a database in memory', () => {
     await expect(queue.tryReceive()).rejects.toBeInstanceOf(BackendError)
     const other = connect(':memory:')
     await clientOn(other).backend.close()
-    expect(other.open).toBe(true)
+    expect(isOpenDatabase(other)).toBe(true)
   })
 
   it('shows the same queues to two backends, also after one has closed', async () => {

@@ -1,24 +1,28 @@
 /** The file or its log disappears under an open backend. Nothing that is confirmed afterwards may be lost. */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, renameSync, rmSync, symlinkSync } from 'node:fs'
-import Database from 'better-sqlite3'
+import type BetterSqlite from 'better-sqlite3'
 import { BackendError, consume } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { backendOn, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
+import { backendOn, clientOn, connect, Database, expectWhole, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
 
 const KILL = `process.kill(process.pid, 'SIGKILL')`
 
 /** Runs code on the file in another process, and returns what it prints. */
 function inOtherProcess(path: string, code: string): string {
-  const program = `const db = new (require('better-sqlite3'))(process.argv[1]); ${code}; db.close()`
-  const { stdout, stderr } = spawnSync(process.execPath, ['-e', program, path], { encoding: 'utf8' })
+  const Sqlite = IS_BUILT_IN ? `require('node:sqlite').DatabaseSync` : `require('better-sqlite3')`
+  const program = `const db = new (${Sqlite})(process.argv[1]); ${code}; db.close()`
+  const { stdout, stderr } = spawnSync(process.execPath, ['--no-warnings', '-e', program, path], { encoding: 'utf8' })
   expect(stderr).toBe('')
   return stdout.trim()
 }
 
 /** The ids that would be left if this process were killed now. */
 function survivors(path: string): string {
-  return inOtherProcess(path, `console.log(db.prepare('SELECT id FROM millrace_messages').pluck().all().join())`)
+  return inOtherProcess(
+    path,
+    `console.log(db.prepare('SELECT id FROM millrace_messages').all().map(({ id }) => id).join())`,
+  )
 }
 
 /** The copy drops the locks of this process. So the other process deletes the log when it closes the file. */
@@ -28,7 +32,7 @@ function loseLog(path: string): void {
   expect(existsSync(`${path}-wal`)).toBe(false)
 }
 
-async function opened(database: string | Database.Database) {
+async function opened(database: string | BetterSqlite.Database) {
   const warnings: string[] = []
   const queue = queueOn(backendOn(database), { onWarning: ({ code }) => void warnings.push(code) })
   await queue.enqueue('', { id: 'before' })

@@ -4,7 +4,7 @@ import { BackendError } from 'millrace'
 import { expect, it, vi } from 'vitest'
 import { withoutTimers } from '../../support/wait.js'
 import { databaseInStoppedTime, stepClock } from './clocks.js'
-import { backendOn, Client, clientOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
+import { backendOn, Client, clientOn, connect, expectWhole, freshPath, IS_BUILT_IN, queueOn } from './rig.js'
 
 const DAY_MS = 24 * 3_600_000
 
@@ -46,13 +46,16 @@ it('stores the settings of an open queue again in the new file', async () => {
   await expect(queue.enqueue('b')).rejects.toMatchObject({ name: 'QueueFullError' })
 })
 
-it('refuses a connection of the other SQLite package, whose locks the backend would not see', () => {
-  const path = freshPath()
-  const queue = queueOn(backendOn(connect(path)))
-  // Node 20 has no `node:sqlite`. This method is how the backend recognises it.
-  const other = Object.assign(connect(path), { createSession() {} })
-  expect(() => queue.enqueueIn(other, 'a')).toThrow('a connection of better-sqlite3')
-})
+it.skipIf(IS_BUILT_IN)(
+  'refuses a connection of the other SQLite package, whose locks the backend would not see',
+  () => {
+    const path = freshPath()
+    const queue = queueOn(backendOn(connect(path)))
+    // Node 20 has no `node:sqlite`. This method is how the backend recognises it.
+    const other = Object.assign(connect(path), { createSession() {} })
+    expect(() => queue.enqueueIn(other, 'a')).toThrow('a connection of better-sqlite3')
+  },
+)
 
 it('refuses a closed connection with an error that names the argument', () => {
   const path = freshPath()

@@ -1,8 +1,9 @@
 /** Enqueues and acks in transactions of the caller. */
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
+import type BetterSqlite from 'better-sqlite3'
 import {
   InvalidOptionError,
   mergeMap,
@@ -17,15 +18,17 @@ import {
 } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
+import { Database, transact } from './rig.js'
 
 let folder: string
-let db: Database.Database
+let db: BetterSqlite.Database
 let queues: Queue<string>[]
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'millrace-own-'))
   db = new Database(join(folder, 'app.db'))
-  db.pragma('journal_mode = WAL')
+  db.exec('PRAGMA journal_mode = WAL')
   db.exec('CREATE TABLE effects (name TEXT)')
   queues = []
 })
@@ -49,19 +52,19 @@ const effects = () => (db.prepare('SELECT name FROM effects').all() as { name: s
 function rolledBack(work: () => void): void {
   const undo = new Error('undo')
   expect(() =>
-    db.transaction(() => {
+    transact(db, () => {
       work()
       throw undo
-    })(),
+    }),
   ).toThrow(undo)
 }
 
 it('a message is stored with the rows of its transaction, in a file that had no queue before', async () => {
   const queue = opened()
-  const stored = db.transaction(() => {
+  const stored = transact(db, () => {
     effect('order')
     return queue.enqueueIn(db, 'order', { id: 'a', priority: 3, headers: { trace: '1' } })
-  })()
+  })
   expect(stored).toEqual({ id: 'a', status: 'enqueued' })
   const delivery = await queue.receive()
   expect([delivery.payload, delivery.priority, delivery.headers]).toEqual(['order', 3, { trace: '1' }])
@@ -85,20 +88,20 @@ it('the commit of another connection wakes a waiting consumer', async () => {
   const queue = opened()
   await queue.stats()
   const waiting = queue.receive()
-  db.transaction(() => queue.enqueueIn(db, 'x'))()
+  transact(db, () => queue.enqueueIn(db, 'x'))
   expect((await waiting)?.payload).toBe('x')
 })
 
 it('a refused enqueue throws a typed error, changes nothing, and leaves the transaction usable', async () => {
   const queue = opened({ limits: { maxLength: 1, maxPayloadBytes: 20 } })
-  db.transaction(() => {
+  transact(db, () => {
     queue.enqueueIn(db, 'first')
     expect(() => queue.enqueueIn(db, 'second')).toThrow(QueueFullError)
     expect(() => queue.enqueueIn(db, 'x'.repeat(30))).toThrow(/maxPayloadBytes/)
     expect(() => queue.enqueueIn(db, 1n as unknown as string)).toThrow(PayloadError)
     expect(() => queue.enqueueIn(db, 'x', { priority: 1.5 })).toThrow(/enqueueIn\.priority/)
     effect('kept')
-  })()
+  })
   expect(effects()).toEqual(['kept'])
   expect((await queue.stats()).ready).toBe(1)
 })
@@ -131,11 +134,11 @@ it('an ack is committed with the writes of its handler', async () => {
   const queue = opened()
   await queue.enqueue('a', { id: 'a' })
   const delivery = await queue.receive()
-  db.transaction(() => {
+  transact(db, () => {
     effect('done')
     expect(delivery.ackIn(db, { at: 1 })).toBe('settled')
     expect(delivery.ackIn(db)).toBe('already-settled')
-  })()
+  })
   expect(delivery.settled).toBe(true)
   expect(await queue.outcome('a')).toEqual({ state: 'done', result: { at: 1 } })
   expect(await delivery.ack()).toBe('already-settled')
@@ -161,10 +164,10 @@ it('an ack can be repeated in the next transaction after a rollback', async () =
   await queue.enqueue('a')
   const delivery = await queue.receive()
   rolledBack(() => delivery.ackIn(db))
-  db.transaction(() => {
+  transact(db, () => {
     effect('done')
     expect(delivery.ackIn(db)).toBe('settled')
-  })()
+  })
   expect(db.prepare('SELECT acked AS n FROM millrace_queues').get()).toEqual({ n: 1 })
   expect(await queue.stats()).toMatchObject({ claimed: 0, ackedTotal: 1 })
   expect(await delivery.ack()).toBe('already-settled')
@@ -193,11 +196,11 @@ it('a pipeline counts such an ack, and counts a rolled-back one as a failure', a
     pipe(
       source,
       mergeMap(async (delivery) => {
-        db.transaction(() => {
+        transact(db, () => {
           effect(delivery.payload)
           delivery.ackIn(db)
           if (delivery.payload === 'bad') throw new Error('undo')
-        })()
+        })
       }, 2),
     ),
   )
@@ -213,7 +216,7 @@ it('a loop goes on after such an ack, also if it is left right after one', async
   const seen: string[] = []
   for await (const delivery of queue.source()) {
     seen.push(delivery.payload)
-    db.transaction(() => delivery.ackIn(db))()
+    transact(db, () => delivery.ackIn(db))
     if (seen.length === 2) break
   }
   expect(seen).toEqual(['a', 'b'])
@@ -243,9 +246,9 @@ it('a database in memory can do both', async () => {
   queues.push(queue)
   await queue.stats()
   const waiting = queue.receive()
-  memory.transaction(() => queue.enqueueIn(memory, 'a'))()
+  transact(memory, () => queue.enqueueIn(memory, 'a'))
   const delivery = await waiting
-  memory.transaction(() => delivery.ackIn(memory))()
+  transact(memory, () => delivery.ackIn(memory))
   expect(await queue.stats()).toMatchObject({ claimed: 0, ackedTotal: 1 })
-  expect(memory.open).toBe(true)
+  expect(isOpenDatabase(memory)).toBe(true)
 })

@@ -1,7 +1,9 @@
 /** Frequent requests cost the same in a queue of any length, because they read an index in its order. */
-import Database from 'better-sqlite3'
+
+import type BetterSqlite from 'better-sqlite3'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { type Client, clientOn, connect, freshPath } from './rig.js'
+import { pathOf } from '../../../src/sources/sqlite/database.js'
+import { type Client, clientOn, connect, Database, freshPath } from './rig.js'
 
 const prepared = new Set<string>()
 /** The tables that grow with the messages or with their keys. */
@@ -80,14 +82,14 @@ async function useKeyQueues(client: Client): Promise<void> {
 }
 
 /** Returns the steps in which SQLite would run a statement. */
-function planOf(database: Database.Database, sql: string): string[] {
+function planOf(database: BetterSqlite.Database, sql: string): string[] {
   const values = Array.from({ length: sql.match(/\?/g)?.length ?? 0 }, () => 1)
   const steps = database.prepare(`EXPLAIN QUERY PLAN ${sql}`).all(...values) as { detail: string }[]
   return steps.map(({ detail }) => detail)
 }
 
 /** Returns the steps that would read or sort all messages. */
-function slowSteps(database: Database.Database): string[] {
+function slowSteps(database: BetterSqlite.Database): string[] {
   const found: string[] = []
   for (const sql of prepared) {
     // Changed settings may concern all messages.
@@ -102,7 +104,7 @@ function slowSteps(database: Database.Database): string[] {
 describe('the statements', () => {
   it('never read all messages, and never sort them', async () => {
     const database = connect(freshPath())
-    await useEverything(database.name)
+    await useEverything(pathOf(database))
     const aboutMessages = [...prepared].filter((sql) => TABLES.test(sql))
     expect(aboutMessages.length).toBeGreaterThan(20)
     expect(slowSteps(database)).toEqual([])
@@ -125,7 +127,7 @@ describe('the statements', () => {
     ['millrace_ended', /state > 3\s+ORDER BY endNumber LIMIT 1/],
   ])('read the index %s, which has only that state', async (index, shape) => {
     const database = connect(freshPath())
-    await useEverything(database.name)
+    await useEverything(pathOf(database))
     const statements = [...prepared].filter((sql) => shape.test(sql))
     expect(statements.length).toBeGreaterThan(0)
     for (const sql of statements) expect(planOf(database, sql).join('\n')).toContain(`INDEX ${index} `)
@@ -133,7 +135,7 @@ describe('the statements', () => {
 
   it('keep their plan when the application lets SQLite collect statistics of an uneven file', async () => {
     const database = connect(freshPath())
-    const client = clientOn(database.name)
+    const client = clientOn(pathOf(database))
     await client.enqueue(...Array.from({ length: 2_000 }, (_, index) => ({ id: `${index}`, delayMs: index % 3 })))
     await client.claim(900)
     await useEverything(freshPath())

@@ -18,7 +18,7 @@ async function ackAll(client: Client, claims: readonly Pick<Claim, 'id' | 'token
   return (await client.driver.settle(commands, client.token())).map(({ state }) => state)
 }
 
-describe('the claims of a run', () => {
+describe('the claims of a range', () => {
   it('are stored as they were granted, also around the row of another queue and a second delivery', async () => {
     const { path, client, claims } = await claimed()
     await client.requeue(claims[4] as Claim)
@@ -40,7 +40,7 @@ describe('the claims of a run', () => {
   })
 })
 
-describe('the acks of a run', () => {
+describe('the acks of a range', () => {
   it('end all its messages, in their order', async () => {
     const { path, client, claims } = await claimed()
     expect(await ackAll(client, claims)).toEqual(IDS.map(() => 'acked'))

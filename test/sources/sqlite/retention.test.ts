@@ -1,10 +1,12 @@
 /** Ended messages leave only the outcomes that the retention keeps. */
+
 import { statSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { requestId } from '../../../src/contract/names.js'
+import { pathOf } from '../../../src/sources/sqlite/database.js'
 import { until } from '../../support/wait.js'
 import { databaseInStoppedTime } from './clocks.js'
-import { type Client, clientOn, connect, expectWhole, freshPath } from './rig.js'
+import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from './rig.js'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }
 
@@ -22,7 +24,7 @@ async function runThrough(client: Client, count: number): Promise<void> {
 }
 
 function rowsOf(path: string): unknown {
-  return connect(path).prepare('SELECT count(*) FROM millrace_messages').pluck().get()
+  return firstValue(connect(path), 'SELECT count(*) FROM millrace_messages')
 }
 
 describe('outcomes', () => {
@@ -44,10 +46,10 @@ describe('outcomes', () => {
     const client = clientOn(database)
     await client.enqueue(...Array.from({ length: 50 }, (_, index) => requestId(1_500, `killed-${index}`)))
     await Promise.all((await client.claim(50)).map((claim) => client.ack(claim)))
-    expect(rowsOf(database.name)).toBe(50)
+    expect(rowsOf(pathOf(database))).toBe(50)
     vi.advanceTimersByTime(1_501)
     await client.stats()
-    expect(rowsOf(database.name)).toBe(0)
+    expect(rowsOf(pathOf(database))).toBe(0)
   })
 
   it('beyond the limit are forgotten, and the newest are known', async () => {

@@ -1,13 +1,18 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
+import type BetterSqlite from 'better-sqlite3'
 import { type Backend, Queue, type QueueOptions } from 'millrace'
 import { type SqliteBackendOptions, type SqliteDatabase, sqliteBackend } from 'millrace/sqlite'
 import { expect, onTestFinished } from 'vitest'
 import type { Claim, NewMessage, SettleCommand, SettleState } from '../../../src/contract/driver.js'
+import { installedSqlite, isOpenDatabase, packageOf } from '../../../src/sources/sqlite/database.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { message } from '../memory/harness.js'
+
+/** The package that the backend takes too. Two copies of SQLite in one process would not see each other's locks. */
+export const Database = installedSqlite() as unknown as typeof BetterSqlite
+export const IS_BUILT_IN = packageOf(Database.prototype) === 'node:sqlite'
 
 /** Makes a folder. It is deleted when the test ends, after all connections are closed. */
 export function freshFolder(): string {
@@ -29,10 +34,28 @@ export function backendOn(database: string | SqliteDatabase, options: SqliteBack
 }
 
 /** Opens a connection as an application would. It is closed when the test ends. */
-export function connect(path: string, options?: Database.Options): Database.Database {
-  const database = new Database(path, options)
-  onTestFinished(() => void database.close())
+export function connect(path: string, { readonly = false, timeout = 5_000 } = {}): BetterSqlite.Database {
+  const database = new Database(path, { [IS_BUILT_IN ? 'readOnly' : 'readonly']: readonly, timeout })
+  onTestFinished(() => void (isOpenDatabase(database) && database.close()))
   return database
+}
+
+/** The first column of the first row. */
+export function firstValue(database: SqliteDatabase, sql: string): unknown {
+  return Object.values(database.prepare(sql).get() as object)[0]
+}
+
+/** Runs `work` in a transaction, as an application would. */
+export function transact<T>(database: SqliteDatabase, work: () => T): T {
+  database.exec('BEGIN')
+  try {
+    const value = work()
+    database.exec('COMMIT')
+    return value
+  } catch (error) {
+    database.exec('ROLLBACK')
+    throw error
+  }
 }
 
 /** Locks the file with another connection until the test calls `release`. */

@@ -6,7 +6,7 @@ import type { SqliteBackendOptions } from 'millrace/sqlite'
 import { describe, expect, it } from 'vitest'
 import { gate } from '../../support/wait.js'
 import { databaseWith } from './clocks.js'
-import { backendOn, clientOn, connect, freshPath, queueOn } from './rig.js'
+import { backendOn, clientOn, connect, firstValue, freshPath, queueOn } from './rig.js'
 
 const HOUR_MS = 3_600_000
 
@@ -122,7 +122,7 @@ describe('the first use of a file', () => {
   ] as const)('with durability %s sets fullfsync to %d', async (durability, expected) => {
     const connections: Database.Database[] = []
     await clientOn(databaseWith({}, connections), { durability } satisfies SqliteBackendOptions).stats()
-    expect(connections[1]?.pragma('fullfsync', { simple: true })).toBe(expected)
+    expect(firstValue(connections[1] as Database.Database, 'PRAGMA fullfsync')).toBe(expected)
   })
 })
 

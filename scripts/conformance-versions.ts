@@ -43,10 +43,17 @@ function fromDebianStable(name: string, binary: string): Install {
     const ofDebian = ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian']
     const [mirror] = run(folder, ['apt-get', ...ofDebian]).split('\n')
     writeFileSync(join(folder, 'sources.list'), `deb ${mirror} stable main\n`)
-    const paths = { 'Etc::SourceList': 'sources.list', 'Etc::SourceParts': 'none', 'State::Lists': '.', Cache: '.' }
-    const apt = ['apt-get', '-qq', ...Object.entries(paths).map(([key, path]) => `-oDir::${key}=${join(folder, path)}`)]
+    for (const each of ['lists', 'empty']) mkdirSync(join(folder, each))
+    const paths = {
+      'Etc::SourceList': 'sources.list',
+      'Etc::SourceParts': 'empty',
+      'State::Lists': 'lists',
+      Cache: '.',
+    }
+    const options = Object.entries(paths).map(([key, path]) => `-oDir::${key}=${join(folder, path)}`)
+    const apt = ['apt-get', '-qq', ...options]
     run(folder, [...apt, 'update'])
-    run(folder, [...apt, 'download', name])
+    run(folder, [...apt, 'download', `${name}/stable`])
     run(folder, ['dpkg-deb', '--extract', ...readdirSync(folder).filter((file) => file.endsWith('.deb')), 'root'])
     return join(folder, 'root', binary)
   }

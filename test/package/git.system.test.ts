@@ -19,6 +19,7 @@ async function commitWorkingTree(): Promise<string> {
 
 it('installs from a git URL without a compiler, and runs the worker of the guide and the command', async () => {
   const project = new Project({ env: NO_COMPILER })
+  project.write('.npmrc', 'allow-git=root\n')
   await project.install(await commitWorkingTree(), 'rxjs')
   project.linkBetterSqlite()
   await project.expectGuideToWork()

@@ -1,6 +1,6 @@
 import { type Deferred, deferred } from '../async/deferred.js'
 
-/** The results of one value, until those of all earlier values are emitted. */
+/** Holds the results of one call of the handler, until the results of all earlier calls are emitted. */
 export interface ResultBuffer<O> {
   readonly results: O[]
   readonly emitted: Deferred<void>

@@ -15,6 +15,7 @@ export class HandleCalls {
     return this.#running
   }
 
+  /** An operator has cancelled one call for the next. */
   get hasSwitched(): boolean {
     return this.#hasSwitched
   }

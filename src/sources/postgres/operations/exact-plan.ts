@@ -17,13 +17,14 @@ export interface Batch {
   readonly wanted: Map<string, Wants>
   /** The tokens of the claims that callers have acked in transactions that are still open. */
   readonly pinned: Set<string>
+  /** The number that names this process in notices. `waiter` is the same number, if the process listens for notices. */
   readonly writer: number
   readonly waiter: number | undefined
   /** The operations run before the inbox is applied. */
   readonly isUrgent?: true
   /** The call gives up if the lock is busy. */
   readonly neverWaits?: true
-  /** Whether a caller in this process waits for the outcome of a message that is no request. */
+  /** Whether a caller in this process waits for an outcome. The reply to a `request()` does not count, because it always has a notice. */
   isWatching(): boolean
 }
 

@@ -187,6 +187,19 @@ it.each([
     }),
 )
 
+it.each([1, 2, 3, 5, 8])('outcome follows a second start without a poll, if calls of the worker take %i ms', (ms) =>
+  inVirtualTime(async ({ backend: store, deploy }) => {
+    const slow = (callMs: number) => ({ backend: viewOf(store, (_, call) => wait(callMs).then(call)) })
+    const order = new Workflow('order', slow(5))
+    deploy(new Workflow('order', slow(ms)), (run) => run.sleep('nap', 1_000))
+    await order.start(1, { id: 'r' })
+    await untilStep(order, 'nap')
+    await order.start(2, { id: 'r', ifExists: 'again' })
+    const isPrompt = await Promise.race([order.outcome('r').then(() => true), wait(3_000).then(() => false)])
+    expect(isPrompt).toBe(true)
+  }),
+)
+
 it('a run that is past its maxDelayMs keeps its turn, however often it is started again', () =>
   inVirtualTime(async ({ flow, log }) => {
     const work = (run: Run) => run.do('work', () => log.push(run.id) && wait(10_000))

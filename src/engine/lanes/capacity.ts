@@ -56,7 +56,10 @@ export class Capacity implements ClaimThrottle {
     this.#occupied -= 1
   }
 
-  /** Whether the consumer of a message asks this throttle. A consumer before a `share` does not, and would claim a released message again at once. */
+  /**
+   * Whether the consumer of a message asks this throttle. A consumer before a `share` does not, and would claim a released message
+   * again at once.
+   */
   throttles({ reporter }: HeldClaim): boolean {
     return this.#consumers.has(reporter)
   }

@@ -41,8 +41,10 @@ export class Prefetch {
     this.#wasSuspended = true
   }
 
-  /** After a suspension the size grows by one for each message. Otherwise each message that may not wait would make the dispatcher claim
-   * and release a whole prefetch. */
+  /**
+   * After a suspension the size grows by one for each message. Otherwise each message that may not wait would make the dispatcher
+   * claim and release a whole prefetch.
+   */
   grow(): void {
     this.#size = this.#wasSuspended ? Math.min(this.#size + 1, this.#max) : this.#max
   }
@@ -55,8 +57,10 @@ export class Prefetch {
   }
 }
 
-/** A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so it
- * needs at least so many spare attempts. */
+/**
+ * A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so
+ * it needs at least so many spare attempts.
+ */
 function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
   return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
 }

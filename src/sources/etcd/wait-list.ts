@@ -75,7 +75,7 @@ export class WaitList {
     return this.#streak.conflicts >= FREQUENT.conflicts && this.clock.now() < this.#streak.endsAt
   }
 
-  /** Reads the wait list. Must be the last operation of a transaction, because the store passes the last result to `update`. */
+  /** Reads the wait list. Must be the last `Op` of a transaction, because the store passes the last result to `update`. */
   get readOp(): Get {
     return { get: this.#prefix, end: endOf(this.#prefix) }
   }

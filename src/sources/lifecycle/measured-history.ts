@@ -4,8 +4,8 @@
  *   oldest ········ first ━━━━━━━━━━━━ last ········ newest
  *      not counted yet      counted       added since, maybe by an earlier release
  *
- * The counted range begins with the newest message, and grows at both ends by a bounded amount in each operation. Its sum is never too high, so no
- * message is deleted too early. If an earlier release deletes a counted message, the count begins anew.
+ * The counted range begins with the newest message, and grows at both ends by a bounded amount in each operation.
+ * Its sum is never too high, so no message is deleted too early. If an earlier release deletes a counted message, the count begins anew.
  */
 import type { Stamp } from './history.js'
 

@@ -6,7 +6,7 @@
  *   silence.ts      holds repeats back while no member answers
  *   options.ts      takes over a few of the user's options
  *   watch.ts        keeps one watch on a member that answers
- *   nesting.ts      fits many operations into one transaction
+ *   nesting.ts      fits many gets, puts and deletes into one transaction
  *   errors.ts       tells a refusal that lasts from an outage
  *   proto-files.ts  lets the package load in a bundle
  */
@@ -55,7 +55,7 @@ export interface KeyValue {
 export interface TxnReply {
   readonly succeeded: boolean
   readonly revision: number
-  /** The rows that each operation has read, in the order of the operations. A put or a delete has none. */
+  /** The rows that each `Op` has read, in the order of the request. A put or a delete has none. */
   readonly found: readonly (readonly KeyValue[])[]
 }
 

@@ -1,7 +1,7 @@
 /**
- * Fits any number of operations into one transaction, as transactions within it.
+ * Fits any number of ops (gets, puts and deletes) into one transaction, as transactions within it.
  *
- * The server takes 128 operations on each path through a transaction, and adds up the widest branch of each level.
+ * The server takes 128 ops on each path through a transaction, and adds up the widest branch of each level.
  */
 import type { IRequestOp, IResponseOp } from 'etcd3'
 
@@ -21,7 +21,7 @@ export function nested(ops: readonly IRequestOp[]): IRequestOp[] {
   return [...before.map(innerTxn), ...ops.slice(put, put + 1), ...after.map(innerTxn)]
 }
 
-/** The responses to nested operations, in their order. A response has only one of its fields, whatever its type says. */
+/** The responses to nested ops, in their order. A response has only one of its fields, whatever its type says. */
 export function flattened(responses: readonly IResponseOp[], flat: IResponseOp[] = []): IResponseOp[] {
   for (const one of responses) {
     if (one.response_txn) flattened(one.response_txn.responses, flat)

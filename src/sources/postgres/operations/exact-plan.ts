@@ -28,8 +28,10 @@ export interface Batch {
   isWatching(): boolean
 }
 
-/** After a caller has asked for an outcome, all processes notify of each ended message for so long. A caller that still waits asks
- * again before that time is over. */
+/**
+ * After a caller has asked for an outcome, all processes notify of each ended message for so long. A caller that still waits asks
+ * again before that time is over.
+ */
 const WATCHED_MS = 120_000
 
 export class ExactPlan extends Plan<ExactSet> implements ExactHost {

@@ -52,26 +52,27 @@ export async function expectSameWithAnyLost(fresh: () => Promise<Life>, sequence
   // The first run may make more calls, because the server learns its scripts.
   await lived(fresh, sequence)
   const whole = await lived(fresh, sequence)
-  await expectSameAs(whole, fresh, sequence, placesIn(whole, lost), lost)
+  await expectSameAs(whole, fresh, sequence, lossesIn(whole, lost), lost)
 }
 
 /** Which replies to lose, and how many after each. */
-export function placesIn(whole: Account, lost: number): number[] {
+export function lossesIn(whole: Account, lost: number): number[] {
   return Array.from({ length: whole.calls - lost + 1 }, (_, index) => index + 1)
 }
 
-/** Checks for each of these k that the sequence ends like one without losses. */
+/** Checks for each of these k that the sequence ends like one without losses. It plays `atOnce` of them side by side. */
 export async function expectSameAs(
   whole: Account,
   fresh: () => Promise<Life>,
   sequence: Sequence,
   ks: readonly number[],
   lost: number,
+  atOnce = 8,
 ): Promise<void> {
   for (const stats of whole.stats) expect([stats.claimed, conserved(stats)]).toEqual([0, true])
-  expect(placesIn(whole, lost).length).toBeGreaterThan(3)
+  expect(lossesIn(whole, lost).length).toBeGreaterThan(3)
   let hits = 0
-  await inGroups(ks, 8, async (k) => {
+  await inGroups(ks, atOnce, async (k) => {
     const { answers, stats, hit } = await lived(fresh, sequence, k, lost)
     hits += Math.min(hit, 1)
     expect({ k, answers, stats }).toEqual({ k, answers: whole.answers, stats: whole.stats })

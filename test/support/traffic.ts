@@ -47,5 +47,5 @@ export function followed(queue: Queue<string>, signal?: AbortSignal) {
   const acked = () => events.filter(({ type }) => type === 'settled').length
   /** Wait for this before an outage. An ack gives up after 5 s, and that ends the loop. */
   const confirmed = () => until('all acks are confirmed', () => acked() === seen.length)
-  return { events, seen, ended, confirmed, stop: () => source.stop() }
+  return { events, seen, ended, acked, confirmed, stop: () => source.stop() }
 }

@@ -1,7 +1,7 @@
 import { type RequestToken, tokenExpired } from '../../contract/driver.js'
 import { BackendUnavailableError } from '../../contract/errors.js'
 
-interface Attempt {
+interface Execution {
   reply?: Promise<unknown>
   /** The request has changed nothing, so a repeat has to run. */
   isLost: boolean
@@ -10,7 +10,7 @@ interface Attempt {
 interface Session {
   floor: number
   /** The replies to request `floor` and to those behind it. A request may have parts, each with a reply of its own. */
-  replies: (Attempt | undefined)[][]
+  replies: (Execution | undefined)[][]
 }
 
 /** Remembers replies, so that a repeated request gets the first reply and does not run again. */
@@ -32,15 +32,15 @@ export class ReplyCache {
     replies[index] = parts
     const known = parts[part]
     if (known && !known.isLost) return known.reply as Promise<T>
-    const attempt: Attempt = { isLost: false }
-    parts[part] = attempt
+    const execution: Execution = { isLost: false }
+    parts[part] = execution
     const { after } = token
     const reply = run(
-      after === undefined || after < floor ? undefined : checkBehind(replies[after - floor]?.[0], attempt),
+      after === undefined || after < floor ? undefined : checkBehind(replies[after - floor]?.[0], execution),
     )
-    attempt.reply = reply
+    execution.reply = reply
     reply.catch((error) => {
-      if (error instanceof BackendUnavailableError) attempt.isLost = true
+      if (error instanceof BackendUnavailableError) execution.isLost = true
     })
     return reply
   }
@@ -59,11 +59,11 @@ export class ReplyCache {
   }
 }
 
-function checkBehind(earlier: Attempt | undefined, attempt: Attempt): () => void {
+function checkBehind(earlier: Execution | undefined, execution: Execution): () => void {
   return () => {
     if (earlier && !earlier.isLost) return
     // Set at once, because the next request may run in the same transaction.
-    attempt.isLost = true
+    execution.isLost = true
     throw new BackendUnavailableError('an earlier request has not reached the store')
   }
 }

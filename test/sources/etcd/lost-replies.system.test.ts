@@ -5,7 +5,7 @@ import {
   expectSameAs,
   type Life,
   lived,
-  placesIn,
+  lossesIn,
   SEQUENCES,
   type Sequence,
 } from '../../support/lost-replies.js'
@@ -47,7 +47,8 @@ function wholeOf(sequence: Sequence): Promise<Account> {
 
 async function expectSame(loss: Loss, sequence: Sequence, lost = 1): Promise<void> {
   const whole = await wholeOf(sequence)
-  await expectSameAs(whole, lifeWith(loss), sequence, placesIn(whole, lost), lost)
+  // All plays and their proxies share one event loop. With eight at once, an ack can outlast its 5 s on a busy machine.
+  await expectSameAs(whole, lifeWith(loss), sequence, lossesIn(whole, lost), lost, loss === 'silence' ? 4 : 2)
 }
 
 describe('after the reply to a transaction is lost with its connection,', () => {

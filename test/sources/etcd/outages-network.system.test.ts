@@ -39,9 +39,9 @@ describe.concurrent('a member', () => {
   )
 })
 
-// These keep the event loop busy, so they begin when the tests above have ended.
+// These keep the event loop busy, and an ack gives up after 5 s. So they run one by one, when the tests above have ended.
 describe('a watch', () => {
-  it.concurrent('that would begin at a compacted revision begins at the present one, and misses or repeats nothing', async ({
+  it('that would begin at a compacted revision begins at the present one, and misses or repeats nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -68,7 +68,7 @@ describe('a watch', () => {
     await waiting.stop()
   })
 
-  it.concurrent('that is cut again and again while it catches up with hundreds of changes misses nothing', async ({
+  it('that is cut again and again while it catches up with hundreds of changes misses nothing', async ({
     onTestFinished,
   }) => {
     const rig = new Rig(onTestFinished)
@@ -85,7 +85,9 @@ describe('a watch', () => {
         proxy.resetAll()
         await pause(40)
         // Otherwise a slow machine confirms no ack between two cuts.
+        const handled = waiting.seen.length
         await queue.stats()
+        await until('the acks so far are confirmed', () => waiting.acked() >= handled)
       }
     })()
     for (let from = 0; from < count; from += 2) {

@@ -74,7 +74,7 @@ it('posts values, and shows a long run page by page', async () => {
   await until('the run waits again', async () => (await chat.status('a'))?.steps.length === 2)
   expect(await onRun('post', 'line', '"hi"', '--value-id', 'x')).toContain('with this id already')
   expect(await onRun('why')).toContain(`npx millrace post ${url} chat a line JSON`)
-  expect(await onRun('send', 'line', '1')).toContain('needs the subcommand post')
+  expect(await onRun('send', 'line', '1')).toContain('needs the verb post')
   expect(await onRun('timeline', '--limit', '1')).toMatch(/line#2'? +receive +open .*\n\nSteps 2 to 2 of 2/)
   expect(await onRun('timeline', '--limit', '1', '--from', '0')).toMatch(/line +receive +done .*"hi"/)
   expect(await onRun('post', 'line', '2')).toBe('Run a has the value now.\n')

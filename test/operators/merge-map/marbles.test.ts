@@ -93,7 +93,7 @@ describe('mergeMap and concatMap', () => {
     marbles(({ testQueue, expectSubscriptions }) => {
       const queue = testQueue('a', undefined, { maxDeliveries: 3 })
       pipe(queue.source(), mergeMap(failsAfter(1), 1)).subscribe()
-      // Half of the jitter of a fifth is taken off in virtual time.
+      // The jitter shortens a delay by up to a fifth. The virtual clock always takes a tenth, so 1 s becomes 900 ms.
       expectSubscriptions(queue.claimsOf('a')).toBe(['^!', '901ms ^!', '2702ms ^!'])
     }))
 })

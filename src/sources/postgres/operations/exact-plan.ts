@@ -56,7 +56,7 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
     this.call = { now: this.now, changes, ...(this.claims > 0 && { waiter }) }
   }
 
-  /** No operation runs before the whole inbox is taken over, because the operation might miss a committed message or ack. */
+  /** The plan applies the whole inbox before it runs an operation. Otherwise the operation might miss a committed message or ack. */
   override get isFull(): boolean {
     return super.isFull || [...this.sets.values()].some((set) => set.isOutdated || set.hasEntriesLeft)
   }

@@ -23,7 +23,7 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
       if (/^[=.]/.test(term)) return term
       const word = term.toLowerCase()
       const filler =
-        /^(.|an|the|and|or|but|if|so|of|to|in|into|on|at|by|as|for|from|with|about|is|are|was|be|been|do|does|did|don|doesn|has|have|can|could|should|would|will|how|what|when|where|which|who|why|it|its|this|that|there|me|my|we|our|you|your|use|using|get|make|want|need|way|happens?)$/
+        /^(.|an|the|and|or|but|if|so|of|to|in|into|on|at|by|as|for|from|with|about|is|are|was|be|been|do|does|did|don|doesn|has|have|can|could|should|would|will|how|what|when|where|which|who|why|it|its|this|that|there|me|my|we|our|you|your|use|using|get|make|want|need|way|happens?|them|they|their|than|then|just|already|any|some|across|while|up)$/
       if (filler.test(word)) return null
       const stem = word
         .replace(/(?<=..[^su])s$/, '')
@@ -47,7 +47,10 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
       if (/decisions|CHANGELOG|CONTRIBUTING|http-types|api\/driver/.test(id)) return isName ? 1 : 0.2
       if (id.includes('/reference/')) return (isName ? 4 : 0.3) * (/api\/(queues|pipelines)/.test(id) ? 1.2 : 1)
       // These pages touch every subject, and teach none.
-      if (/manual\/(upgrading|performance|how-it-is-tested)|glossary/.test(id)) return 0.7
+      if (/manual\/(upgrading|performance|how-it-is-tested)|glossary|#words/.test(id)) return 0.6
+      // The page of one product is for a question that names the product.
+      const product = /manual\/(sqs|rabbitmq|nats|etcd|redis|sqlite|postgres)/.exec(id)?.[1]
+      if (product) return term.startsWith(product.slice(0, 5)) ? 1.5 : 0.7
       return /docs\/(guide|manual)/.test(id) ? 1 : 0.4
     },
   },

@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks'
 import {
   batch,
   collect,
@@ -23,6 +22,7 @@ import {
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
+import { asyncContext } from '../support/async-context.js'
 import { onFakeClock } from '../support/fake-clock.js'
 import { expectStats } from '../support/queues.js'
 import { gate, tick } from '../support/wait.js'
@@ -67,7 +67,7 @@ describe('work wraps each kind of handler, which runs in the context of next', (
   }
 
   it.each(Object.entries(KINDS))('%s', async (_, start) => {
-    const storage = new AsyncLocalStorage<string>()
+    const storage = asyncContext()
     const log: string[] = []
     const { queue, source } = await filled(async ({ queue, deliveries }, next) => {
       log.push(`${queue} begins in ${storage.getStore()}`)
@@ -77,7 +77,6 @@ describe('work wraps each kind of handler, which runs in the context of next', (
       log.push('ends')
     }, 'ab')
     await start(source, () => tick().then(() => void log.push(`handles in ${storage.getStore()}`)))
-    storage.disable()
     expect(log).toEqual(['a', 'b'].flatMap((id) => ['orders begins in undefined', `handles in ${id}`, 'ends']))
     await expectStats(queue, { ackedTotal: 2 })
   })

@@ -1,5 +1,5 @@
 /** Stages together with requests, workflows, middleware, traces, brokers and crashes. */
-import { AsyncLocalStorage } from 'node:async_hooks'
+
 import { SpanStatusCode } from '@opentelemetry/api'
 import { delay } from 'abort-controller-x'
 import {
@@ -23,6 +23,7 @@ import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../otel/sdk.js'
+import { asyncContext } from '../support/async-context.js'
 import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
 
 const double = () => mapPayload((n: number) => 2 * n, { concurrency: 2 })
@@ -83,7 +84,7 @@ describe('middleware', () => {
   }
 
   it('stageWork gives each stage a context, which the next operators do not inherit', async () => {
-    const context = new AsyncLocalStorage<string>()
+    const context = asyncContext()
     const seen: unknown[] = []
     const note = (n: number) => seen.push(context.getStore()) && n
     const stages = (source) =>

@@ -3,7 +3,6 @@
  */
 
 import assert from 'node:assert/strict'
-import { AsyncLocalStorage } from 'node:async_hooks'
 import {
   consume,
   type Delivery,
@@ -19,13 +18,14 @@ import {
 import { type Concern, scenario } from '../../../src/testing/conformance/kit.js'
 import { abortedAfter, assertDepth, gate } from '../../../src/testing/conformance/steps.js'
 import { range, soon, startWaiting, until } from '../../../src/testing/conformance/wait.js'
+import { asyncContext } from '../../support/async-context.js'
 
 /** A trace or a tenant in an async context belongs to the worker, not to the process that enqueues. */
 export const asyncContexts: Concern = {
   name: 'async contexts',
   scenarios: [
     scenario('runs every function of a worker in the async context of that worker', async (bench) => {
-      const context = new AsyncLocalStorage<string>()
+      const context = asyncContext()
       const queue = bench.queue<number>()
       const contexts = new Map<string, Set<string | undefined>>()
       /** Returns the value, and records the context of the call. */
@@ -59,7 +59,7 @@ export const asyncContexts: Concern = {
     }),
 
     scenario('keeps the async contexts of two workers separate', async (bench) => {
-      const context = new AsyncLocalStorage<string>()
+      const context = asyncContext()
       const queue = bench.queue<number>()
       const done = gate()
       const seen: [string, string | undefined][] = []

@@ -1,10 +1,11 @@
 /** The number of lanes follows an Observable. */
-import { AsyncLocalStorage } from 'node:async_hooks'
+
 import { batch, ClosedError, consume, type Delivery, InvalidOptionError, merge, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
 import { counts, frames, takes } from '../../marbles/handlers.js'
+import { asyncContext } from '../../support/async-context.js'
 
 describe('a concurrency that is an Observable', () => {
   it.each([
@@ -85,7 +86,7 @@ describe('a concurrency that is an Observable', () => {
 
   it('does not pass its async context on to the handlers', () =>
     marbles(async ({ testQueue }) => {
-      const [storage, lanes] = [new AsyncLocalStorage<string>(), new Subject<number>()]
+      const [storage, lanes] = [asyncContext(), new Subject<number>()]
       const seen: unknown[] = []
       const source = testQueue('(ab)|').source()
       const working = storage.run('worker', () =>
@@ -94,7 +95,6 @@ describe('a concurrency that is an Observable', () => {
       await frames(2)
       storage.run('admin', () => lanes.next(2))
       await working
-      storage.disable()
       expect(seen).toEqual(['worker', 'worker'])
     }))
 

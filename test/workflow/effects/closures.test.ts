@@ -1,13 +1,13 @@
 /** The async context of a closure, and its return after an abort. */
-import { AsyncLocalStorage } from 'node:async_hooks'
+
 import type { DoContext, Run } from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { asyncContext } from '../../support/async-context.js'
 import { aborted, inVirtualTime, untilStep, wait } from '../world.js'
 
 it('a closure runs in the context of its call, in each attempt and after a replay, and passes none on', () =>
   inVirtualTime(async ({ flow, deploy, log }) => {
-    const [order, tenant] = [flow(), new AsyncLocalStorage<string>()]
-    onTestFinished(() => tenant.disable())
+    const [order, tenant] = [flow(), asyncContext()]
     const query = ({ attempt }: DoContext) => {
       log.push(tenant.getStore() ?? 'none')
       tenant.enterWith('leaked')

@@ -3,7 +3,7 @@ import { PLANTED_FAULTS } from './planted-faults.js'
 import { replay, search } from './simulator.js'
 
 /** A search ends at the first seed that breaks the rule. Most faults need far fewer seeds than this. */
-const MAX_SEEDS = 3_000
+const MAX_SEEDS = 2_500
 
 it.each(Object.entries(PLANTED_FAULTS))('the simulator finds the planted fault %s', async (_, fault) => {
   const { from = 1, rule, family } = fault

@@ -15,24 +15,28 @@ export const PIPELINE_FAULTS = {
       'if (verdict) this.#onVerdict(verdict)': "if (verdict && verdict.as !== 'released') this.#onVerdict(verdict)",
     },
     rule: 'no ack before the last stage has finished',
+    from: 15,
   },
   'router-without-bound': {
     family,
     file: 'src/engine/stages/router.ts',
     changes: { 'room += inlet?.room ?? 0': 'room += Math.max(0, inlet?.room ?? 0)' },
     rule: 'a flow claims no more than its capacity',
+    from: 158,
   },
   'stage-out-of-order': {
     family,
     file: 'src/engine/stages/stage.ts',
     changes: { 'if (!this.#plan.ordered) return working': 'return working' },
     rule: 'an ordered stage keeps the order',
+    from: 46,
   },
   'silent-cut': {
     family,
     file: 'src/engine/consumer/tail.ts',
     changes: { "this.#origin?.reporter.emit({ type: 'results-cut'": "void ({ type: 'results-cut'" },
     rule: 'nothing is lost behind a handler in silence',
+    from: 40,
   },
   'silent-second-handler': {
     family,

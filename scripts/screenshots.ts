@@ -1,5 +1,5 @@
 /**
- * Takes screenshots of the page on the demo's shop: each view, light and dark, wide and narrow. Also of an empty store, and of
+ * Takes screenshots of the dashboard on the demo's shop: each view, light and dark, wide and narrow. Also of an empty store, and of
  * a Redis that has stopped. Checks each with axe-core, and ends with code 1 after a violation or an error in the page.
  *
  *   npm run screenshots              all, into screenshots/, and the pictures of the docs

@@ -3,7 +3,7 @@
  *
  *     npm run demo:operate
  *
- * Find its five troubles on the page or with the command, and mend them. Each run begins with a new store.
+ * Find its five troubles on the dashboard or with the command, and mend them. Each run begins with a new store.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -33,7 +33,7 @@ Ctrl-C ends the demo, and counts the messages. In another terminal, in this fold
 
   npx millrace status ${shellWord(url)}
 
-Or open the page:
+Or open the dashboard:
 `)
   await serveStore(backend, { host: '127.0.0.1', port: 0 }, stop.signal)
   await shop.close()

@@ -1,4 +1,4 @@
-/** The command, from the `--help` of each verb. */
+/** The command, from the `--help` of each subcommand. */
 import type { Command } from 'commander'
 import { programFor } from '../../src/cli/program.js'
 import { blocks, fence, heading, type ReferencePage } from '../page.js'

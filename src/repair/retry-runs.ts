@@ -1,5 +1,5 @@
 /**
- * Retries one failed run, or all with one error. The command and the page share it.
+ * Retries one failed run, or all with one error. The command and the dashboard share it.
  */
 import { InvalidOptionError } from '../contract/errors.js'
 import { shellWord } from '../contract/safe-text.js'

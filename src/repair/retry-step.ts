@@ -1,5 +1,5 @@
 /**
- * Runs the open work of a run again now. The command and the page share it.
+ * Runs the open work of a run again now. The command and the dashboard share it.
  *
  * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
  * retries a run that has failed.

@@ -35,7 +35,7 @@ export async function findDropped<T>(
   const suspect = claimed()
   if (!suspect) return undefined
   const copy = { payload: new Encoded(suspect.bytes) as T, ...(suspect.key !== undefined && { key: suspect.key }) }
-  // In growing steps, because a bounded queue refuses a whole step.
+  // In growing batches, because a bounded queue refuses a whole batch.
   for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
   await playUntil(() => claimed() === undefined, lastFrame)
   return claimed()?.id

@@ -1,18 +1,12 @@
-/**
- * Scenarios that no backend can get wrong. They use the bench of the conformance suite, and run in memory on the fake clock.
- */
-import { memoryBackend } from 'millrace/memory'
-import { describe, it } from 'vitest'
-import { registerConcern } from '../../src/testing/conformance/kit.js'
-import { onFakeClock } from '../support/fake-clock.js'
+/** The scenarios of the engine. Those of one operator are in its folder below `test/operators`. */
+import { describe } from 'vitest'
+import { testInMemory } from '../support/engine-scenarios.js'
 import { asyncContexts } from './scenarios/async-contexts.js'
 import { autoAck } from './scenarios/auto-ack.js'
-import { batches } from './scenarios/batches.js'
 import { calledOffWork } from './scenarios/called-off-work.js'
 import { claimsAndWork } from './scenarios/claims-and-work.js'
 import { closing } from './scenarios/closing.js'
 import { composedFlows } from './scenarios/composed-flows.js'
-import { failurePolicies } from './scenarios/failure-policies.js'
 import { leaseLimits } from './scenarios/lease-limits.js'
 import { leases } from './scenarios/leases.js'
 import { leaving } from './scenarios/leaving.js'
@@ -27,12 +21,10 @@ import { whatHandlersReturn } from './scenarios/what-handlers-return.js'
 const CONCERNS = [
   asyncContexts,
   autoAck,
-  batches,
   calledOffWork,
   claimsAndWork,
   closing,
   composedFlows,
-  failurePolicies,
   leaseLimits,
   leases,
   leaving,
@@ -45,8 +37,6 @@ const CONCERNS = [
   whatHandlersReturn,
 ]
 
-const options = { name: 'memory', backend: () => memoryBackend(), fakeClock: onFakeClock, describe, it }
-
 describe('the engine', () => {
-  for (const concern of CONCERNS) registerConcern(options, 'engine', concern)
+  for (const concern of CONCERNS) testInMemory(concern)
 })

@@ -109,7 +109,7 @@ async function openTarget(backend: Backend, given: string, { create }: EnqueueOp
   const opened = await openQueue(backend, name)
   const { codec } = opened.settings
   if (codec === 'json') return { backend, ...opened }
-  throw new Error(`${shellWord(name)} has the codec ${shellWord(codec)}, and this verb writes only JSON`)
+  throw new Error(`${shellWord(name)} has the codec ${shellWord(codec)}, and this subcommand writes only JSON`)
 }
 
 /** A name means the queue, and else the topic. A store lists the groups of a topic, and not the topic. */

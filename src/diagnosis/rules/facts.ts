@@ -23,7 +23,7 @@ export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {
   return ready === 1 ? `1 message has waited for ${wait}.` : `${amount(ready)} messages wait, the oldest for ${wait}.`
 }
 
-/** `configure` is both the method and the verb of the command. */
+/** `configure` is both the method and the subcommand. */
 export function raise(limit: 'maxClaimed' | 'maxLength' | 'maxBytes'): string {
   return `raise limits.${limit} with configure`
 }

@@ -18,28 +18,28 @@ export type Deliveries = readonly DeliveryHandle<unknown>[]
 export type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
 
 /** The number of a call under one claim, from 1. Or a call that searches a failed batch for the member at fault. */
-export type Run = number | 'group'
+export type CallNumber = number | 'group'
 
-/** The number of a run after which `retryInPlace` allows no other. */
-const LAST_RUN = Number.POSITIVE_INFINITY
+/** The number of a call after which `retryInPlace` allows no other. */
+const LAST_CALL = Number.POSITIVE_INFINITY
 
 /** Up to this size, groups would save too few calls. */
 const MAX_UNGROUPED = 16
 
 interface Worker {
   /** Calls the handler with these members of the value. Fulfils when they have ended. */
-  attempt(deliveries: Deliveries, run: Run): Promise<void>
+  attempt(deliveries: Deliveries, callNumber: CallNumber): Promise<void>
   settle(deliveries: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
 }
 
 export class Recovery {
-  /** A run has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
+  /** A call has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
   #retryAfter: unknown
 
   constructor(readonly worker: Worker) {}
 
   /** Fulfils when the deliveries have ended. Rejects with the error if there is no delivery that could fail. */
-  async onFailure(deliveries: Deliveries, thrown: unknown, run: Run): Promise<void> {
+  async onFailure(deliveries: Deliveries, thrown: unknown, callNumber: CallNumber): Promise<void> {
     const [first] = deliveries
     if (!first) throw thrown
     // A handler may throw after its commit. Its message is acked then, and must not run again.
@@ -50,34 +50,35 @@ export class Recovery {
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
     // Each source of a batch has its own stop, and the first abort can end the call. That is no fault of the other members.
-    if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped)) await this.#runAgain(unsettled, run)
+    if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped))
+      await this.#runAgain(unsettled, callNumber)
     // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
-    else if (run === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
+    else if (callNumber === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
       await this.#runEachAlone(unsettled, error)
-    else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, run })
+    else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, callNumber })
     await this.worker.settle(others, (delivery) => fail(delivery, error), error)
   }
 
   /** The policies of `first` decide for the whole call. */
   async #askPolicies(first: DeliveryHandle<unknown>, call: FailedCall): Promise<void> {
-    const { unsettled, error, run } = call
-    const decision = await decide(first, error, run === 'group' ? LAST_RUN : run)
+    const { unsettled, error, callNumber } = call
+    const decision = await decide(first, error, callNumber === 'group' ? LAST_CALL : callNumber)
     if (decision.kind === 'release' && decision.cooldownMs !== undefined) this.#retryAfter = error
     if (unsettled.length === 0) report(first, error, decision)
     else await this.#carryOut(decision, call)
   }
 
-  async #carryOut(decision: Decision, { unsettled, blamed, error, run }: FailedCall): Promise<void> {
+  async #carryOut(decision: Decision, { unsettled, blamed, error, callNumber }: FailedCall): Promise<void> {
     if (decision.kind === 'again') {
       await reportAndPause(unsettled, error, decision.delayMs)
-      await this.#runAgain(unsettled, Number(run) + 1)
+      await this.#runAgain(unsettled, Number(callNumber) + 1)
     } else if (unsettled.length === 1 || decision.kind === 'release')
       await this.worker.settle(unsettled, (delivery) => fail(delivery, error, decision), error)
     else if (blamed.length > 0) {
       const failOne: Settle = (delivery) =>
         delivery === blamed[0] ? fail(delivery, error, decision) : fail(withoutCircuits(delivery), error)
       await this.worker.settle(blamed, failOne, error)
-      await this.#runAgain(without(unsettled, blamed), run)
+      await this.#runAgain(without(unsettled, blamed), callNumber)
     } else if (unsettled.length > MAX_UNGROUPED) await this.#runInGroups(unsettled, error)
     else await this.#runEachAlone(unsettled, error)
   }
@@ -98,18 +99,18 @@ export class Recovery {
 
   async #runEachAlone(members: Deliveries, error: unknown): Promise<void> {
     await reportAndPause(members, error, 0)
-    for (const member of members) await this.#runAgain([member], LAST_RUN)
+    for (const member of members) await this.#runAgain([member], LAST_CALL)
   }
 
   /** Runs the handler again. Releases a message instead whose work was stopped or held back meanwhile. */
-  async #runAgain(deliveries: Deliveries, run: Run): Promise<void> {
+  async #runAgain(deliveries: Deliveries, callNumber: CallNumber): Promise<void> {
     const { worker } = this
     if (this.#retryAfter) return void (await worker.settle(deliveries, (each) => fail(each, this.#retryAfter)))
     const wanted = deliveries.filter(isWanted)
     const unwanted = without(deliveries, wanted)
     await Promise.all([
       unwanted.length > 0 && worker.settle(unwanted, ({ held }) => held.settle(RELEASE)),
-      wanted.length > 0 && worker.attempt(wanted, run),
+      wanted.length > 0 && worker.attempt(wanted, callNumber),
     ])
   }
 }
@@ -119,7 +120,7 @@ interface FailedCall {
   /** The unsettled deliveries that a `BatchError` names. */
   readonly blamed: Deliveries
   readonly error: unknown
-  readonly run: Run
+  readonly callNumber: CallNumber
 }
 
 /** Compares claims, because a handler with a time limit gets deliveries of its own. */

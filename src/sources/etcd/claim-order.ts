@@ -27,9 +27,9 @@ export class ClaimOrder {
 
   /** How many turns this process waits. In each turn as many processes claim as there are ready messages. */
   turnsToWait(ready: number): number {
-    const place = this.#holders.indexOf(this.own)
+    const index = this.#holders.indexOf(this.own)
     // Processes that have never claimed come last, in random order because there may be many of them.
-    const before = place < 0 ? this.#holders.length * (1 + this.clock.random()) + this.clock.random() * 4 : place
+    const before = index < 0 ? this.#holders.length * (1 + this.clock.random()) + this.clock.random() * 4 : index
     return Math.floor(before / ready)
   }
 }

@@ -109,7 +109,7 @@ export function recorded<T>(source: QueueSource<T>): SourceEvent[] {
   return events
 }
 
-/** Acks all ready messages. Returns their payloads, and each gap in its place among them. */
+/** Acks all ready messages. Returns their payloads, and each gap in its position among them. */
 export async function drainWithGaps<T>(queue: Queue<T>): Promise<(T | SourceEvent)[]> {
   const seen: (T | SourceEvent)[] = []
   const source = queue.source({ until: 'empty', autoAck: true })

@@ -8,7 +8,7 @@
  *   facts.ts       sorts these notes for the rules
  *   flow-rules.ts  what must hold for each message, and stop-rules.ts for each stop
  *
- * known-faults.ts lists the open faults of the library, and planted-faults.ts those that test these rules.
+ * planted-faults.ts lists the faults that test these rules.
  */
 import { Queue } from 'millrace'
 import type { MemoryBackend } from '../../../src/sources/memory/backend.js'

@@ -24,7 +24,7 @@ export const retrying: Concern = {
       assert.ok(a.signal.reason instanceof LeaseLostError)
       assert.match(a.signal.reason.message, /a retry/)
       assert.deepEqual([await a.ack(), b.signal.aborted, await b.ack()], ['stale', false, 'settled'])
-      assert.deepEqual(await drainPayloads(queue), ['a', 'c'], 'it has its old place')
+      assert.deepEqual(await drainPayloads(queue), ['a', 'c'], 'it has its old position')
       await assertDepths(queue, { ackedTotal: 3 })
     }),
 

@@ -113,7 +113,7 @@ function keepsTheOrder(bench: Bench): Promise<void> {
   })
 }
 
-function keepsThePlaceOfAKey(bench: Bench): Promise<void> {
+function holdsItsKey(bench: Bench): Promise<void> {
   return onStage(bench, ONE_AT_A_TIME, async (stage) => {
     const waiting = exported('waiting', { key: 'k', state: 'delayed', dueAt: FAR_AHEAD, deliveryCount: 1 })
     await importAll(stage, [waiting, exported('behind', { key: 'k' }), exported('other', { key: 'l' })])
@@ -207,7 +207,7 @@ export const copying: Concern = {
     scenario('an export answers each field of an imported message, and neither does what is due', keepsEveryField),
     scenario('an export has the settings, the pauses and the counts of a queue, but no outcome', exportsTheQueue),
     scenario('imported messages of one millisecond keep their order, and a new one comes last', keepsTheOrder),
-    scenario('an imported message that waits for its retry holds the place of its key', keepsThePlaceOfAKey),
+    scenario('an imported message that waits for its retry holds the place of its key', holdsItsKey),
     scenario('an imported claim ends as a lost lease does, and its follow-up takes its place', endsTheLease),
     scenario('an imported claim counts for its key while its lease lasts, and a retry can end it', keepsALiveClaim),
     scenario('no limit refuses or drops an imported message, and a repeat stores nothing', passesLimits),

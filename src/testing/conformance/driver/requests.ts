@@ -102,7 +102,7 @@ async function independentCommands(bench: Bench): Promise<void> {
   )
 }
 
-async function sweepsInSteps(stage: Stage<WaitingBench>): Promise<void> {
+async function sweepsInParts(stage: Stage<WaitingBench>): Promise<void> {
   await stage.put(...range(4).map((n) => ({ id: String(n), delayMs: 20 })), { id: 'late', delayMs: 600_000 })
   await stage.bench.pass(40)
   const { moved, nextDueMs } = await stage.driver.sweep(3)
@@ -143,7 +143,7 @@ export const requests: Concern = {
       having('claimLimits'),
     ),
     waitingScenario('a sweep changes as many messages as its limit allows, and answers when the next is due', (bench) =>
-      onStage(bench, {}, sweepsInSteps),
+      onStage(bench, {}, sweepsInParts),
     ),
   ],
 }

@@ -110,14 +110,14 @@ export const PLAYS: Readonly<Record<string, Play>> = {
   batch: { entries: [{}, {}, {}, {}, {}], act: severalAtOnce },
 }
 
-/** Each message is in one place: delivered here, dead, or counted as acked or forwarded. */
+/** Each message is in one state: delivered here, dead, or counted as acked or forwarded. */
 interface Found {
   readonly deliveries: readonly Delivery<string>[]
   readonly dead: number
   readonly gone: number
 }
 
-/** Claims messages until none is left, and checks after each that every message is in exactly one place. */
+/** Claims messages until none is left, and checks after each that every message is in exactly one state. */
 async function findAll(owner: Queue<string>): Promise<Found> {
   const deliveries: Delivery<string>[] = []
   let stats = await owner.stats()
@@ -131,7 +131,7 @@ async function findAll(owner: Queue<string>): Promise<Found> {
   await until('everything is found', nothingLeft)
   const dead = (await all(owner.deadLetters)).map(({ id }) => id)
   const held = deliveries.map(({ id }) => id)
-  assert.equal(new Set([...dead, ...held]).size, dead.length + held.length, 'in two places')
+  assert.equal(new Set([...dead, ...held]).size, dead.length + held.length, 'in two states')
   assert.equal(dead.length, stats.dead)
   assert.equal(stats.forwardedTotal, deliveries.filter(({ payload }) => payload === 'forwarded').length)
   return { deliveries, dead: dead.length, gone: stats.ackedTotal + stats.forwardedTotal }

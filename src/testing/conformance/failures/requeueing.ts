@@ -13,7 +13,7 @@ import { assertDepths, drainPayloads, receive } from '../steps.js'
 import { all, range, soon, until } from '../wait.js'
 
 /** Returns the first of three messages, and checks that it comes first again, with this attempt. */
-async function returnsToItsPlace(
+async function returnsToItsPosition(
   bench: Bench,
   giveBack: (delivery: Delivery<string>) => Promise<unknown>,
   attempt: number,
@@ -34,7 +34,7 @@ async function returnsToItsPlace(
   assert.deepEqual(await drainPayloads(queue), ['third', 'fourth'])
 }
 
-async function lapsesToItsPlace(bench: WaitingBench): Promise<void> {
+async function lapsesToItsPosition(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   await queue.enqueueAll([{ payload: 'first' }, { payload: 'second' }, { payload: 'third' }])
   await crashOnce(bench, queue)
@@ -78,7 +78,7 @@ async function delayedReturn(bench: WaitingBench, countAttempt: boolean): Promis
   bench.assertTook(clock(), bench.briefMs)
 }
 
-async function placeAfterDelay(bench: WaitingBench): Promise<void> {
+async function positionAfterDelay(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()
   await queue.enqueue('A')
   const a = await receive(queue)
@@ -199,15 +199,15 @@ export const requeueing: Concern = {
   name: 'requeueing',
   scenarios: [
     scenario('a requeued message returns to its old place, with attempt 2', (bench) =>
-      returnsToItsPlace(bench, (delivery) => delivery.requeue(), 2),
+      returnsToItsPosition(bench, (delivery) => delivery.requeue(), 2),
     ),
     scenario('a message that is requeued with countAttempt false returns to its old place, with attempt 1', (bench) =>
-      returnsToItsPlace(bench, (delivery) => delivery.requeue({ countAttempt: false }), 1),
+      returnsToItsPosition(bench, (delivery) => delivery.requeue({ countAttempt: false }), 1),
     ),
     scenario('a released message returns to its old place, with attempt 1', (bench) =>
-      returnsToItsPlace(bench, (delivery) => delivery.release(), 1),
+      returnsToItsPosition(bench, (delivery) => delivery.release(), 1),
     ),
-    waitingScenario('a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPlace),
+    waitingScenario('a message whose lease has ended returns to its old place, with attempt 2', lapsesToItsPosition),
     scenario('a requeued message keeps its priority', staysWithinItsPriority),
     waitingScenario('a message that is requeued with a delay comes after it, and its attempt counts', (bench) =>
       delayedReturn(bench, true),
@@ -215,7 +215,7 @@ export const requeueing: Concern = {
     waitingScenario('a message that is requeued with a delay and countAttempt false keeps its attempt', (bench) =>
       delayedReturn(bench, false),
     ),
-    waitingScenario('after its delay a message takes the place of a new arrival', placeAfterDelay),
+    waitingScenario('after its delay a message takes the place of a new arrival', positionAfterDelay),
     scenario('a requeue with a delay of zero or less makes the message ready at once', zeroAndLess),
     waitingScenario('a message that always fails is tried maxDeliveries times, with growing delays', hotLoop),
     scenario('a loop of requeues ends after maxDeliveries attempts', countedLoop),

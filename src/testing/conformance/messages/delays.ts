@@ -159,7 +159,7 @@ export const delays: Concern = {
         const token = { session: 'first', seq: 1, floor: 1 }
         const { claims } = await driver.claim({ token, max: 1, leaseMs: 30_000, take: false, consumer: 'first' })
         assert.equal(claims.length, 1)
-        // One step may end the delays of a smaller batch.
+        // One operation may end the delays of a smaller batch.
         if (count === 10_000) assert.ok((await driver.stats()).delayed > 0, 'one claim has ended all delays')
       }),
     ),

@@ -14,6 +14,7 @@ import type { Batch } from '../../../src/testing/conformance/consumers/batches.j
 import { type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, filled, nextNow } from '../../../src/testing/conformance/steps.js'
 import { range, soon, until } from '../../../src/testing/conformance/wait.js'
+import { testInMemory } from '../../support/engine-scenarios.js'
 
 type Stop = (queue: Queue<number>, source: QueueSource<number>, stop: AbortController) => unknown
 
@@ -23,7 +24,7 @@ const STOPS: readonly (readonly [name: string, stop: Stop])[] = [
   ['queue.close()', (queue) => queue.close()],
 ]
 
-export const batches: Concern = {
+const batches: Concern = {
   name: 'batches',
   scenarios: [
     ...STOPS.map(([name, stopBy]) =>
@@ -146,3 +147,5 @@ export const batches: Concern = {
     }),
   ],
 }
+
+testInMemory(batches)

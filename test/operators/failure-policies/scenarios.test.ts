@@ -28,6 +28,7 @@ import {
 import { type Bench, type Concern, scenario, waitingScenario } from '../../../src/testing/conformance/kit.js'
 import { assertDepth, drainPayloads, filled, gate, nextNow } from '../../../src/testing/conformance/steps.js'
 import { all, soon } from '../../../src/testing/conformance/wait.js'
+import { testInMemory } from '../../support/engine-scenarios.js'
 
 type Policy = Operator<Delivery<number>, Delivery<number>>
 
@@ -87,7 +88,7 @@ const BROKEN: Readonly<Record<string, () => unknown>> = {
 }
 
 /** The order of policies has no effect, and their functions may be async. */
-export const failurePolicies: Concern = {
+const failurePolicies: Concern = {
   name: 'failure policies',
   scenarios: [
     ...orders(Object.keys(POLICIES)).map((order) =>
@@ -316,3 +317,5 @@ async function failed(bench: Bench, policy: Policy): Promise<Queue<number>> {
   await soon('it ends', run(pipe(queue.source({ until: 'empty' }), policy, mergeMap(failing, 1))))
   return queue
 }
+
+testInMemory(failurePolicies)

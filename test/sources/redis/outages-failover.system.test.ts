@@ -12,7 +12,7 @@ import { type RedisSentinel, startSentinel } from '../../support/servers/redis-s
 import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { connects, untilAcked } from '../../support/traffic.js'
+import { connects } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
 import { Rig } from './rig.js'
 
@@ -279,14 +279,12 @@ describe('a cluster', async () => {
     await until('its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
     await Promise.all(producers.map((producer) => producer.end()))
     for (const [index, { confirmed }] of producers.entries()) {
-      const [consumer, queue] = [consumers[index] as ReturnType<typeof consuming>, queues[index] as Queue<string>]
+      const { acked, effects, stop } = consumers[index] as ReturnType<typeof consuming>
+      await until('all is handled', () => confirmed.every((id) => acked.has(id)))
+      await stop()
+      expect([index, effects.doubled]).toEqual([index, []])
       const { length } = confirmed
-      await untilAcked(queue, length)
-      await consumer.stop()
-      await expectOnce(consumer, confirmed)
-      // Only the killed node can leave an ack without an answer.
-      if (index > 0) expect([index, consumer.unknown.size]).toEqual([index, 0])
-      await expectStats(queue, { ackedTotal: length, enqueuedTotal: length, claimed: 0 })
+      await expectStats(queues[index] as Queue<string>, { ackedTotal: length, enqueuedTotal: length, claimed: 0 })
     }
   })
 

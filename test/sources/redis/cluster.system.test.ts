@@ -6,6 +6,7 @@ import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
 import { pause } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
+import { callsIn, infoOf } from '../../support/servers/redis-info.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
 import { tick, until } from '../../support/wait.js'
 import { backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
@@ -36,6 +37,16 @@ describe('a cluster', () => {
         expect(conserved(await queue.stats())).toBe(true)
       }),
     )
+  })
+
+  it('that has forgotten the script gets its text a few times, however many calls were on their way', async () => {
+    const backend = backendOn(client)
+    const queues = Array.from({ length: 300 }, (_, index) => new Client(backend, `forgotten-${index}`))
+    const nodes = cluster.servers.map((server) => inspect(server))
+    await Promise.all(nodes.flatMap((node) => [node.script('FLUSH'), node.config('RESETSTAT')]))
+    expect(await Promise.all(queues.map((queue) => queue.enqueue('a')))).toEqual(queues.map(() => ['enqueued']))
+    for (const node of nodes) expect(callsIn(infoOf(await node.info('commandstats')), 'eval')).toBeLessThan(10)
+    await Promise.all(queues.map((queue) => queue.driver.remove?.()))
   })
 
   it('moves a message through all states if a hash tag keeps the queues in one slot', async () => {

@@ -2,6 +2,7 @@ import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
+import { callsIn, infoOf } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf } from './harness.js'
 
@@ -31,6 +32,32 @@ describe('a server that has forgotten the script', () => {
     forgetting.on = false
     await forgotten
     expect(await queue.stats()).toMatchObject({ enqueuedTotal: 600, ackedTotal: 600, claimed: 0, ready: 0, dead: 0 })
+  })
+
+  /** Opens a hundred queues on a new server, and flushes its scripts. */
+  async function forgotten() {
+    const fresh = await freshServer()
+    const [backend, redis] = [backendOn(fresh.url), inspect(fresh)]
+    const queues = Array.from({ length: 100 }, () => new Client(backend))
+    await queues[0]?.stats()
+    await redis.script('FLUSH')
+    await redis.config('RESETSTAT')
+    const callsOf = async (command: string) => callsIn(infoOf(await redis.info('commandstats')), command)
+    return { queues, redis, callsOf }
+  }
+
+  it('gets its text once, however many calls were on their way', async () => {
+    const { queues, callsOf } = await forgotten()
+    expect(await Promise.all(queues.map((queue) => queue.enqueue('a')))).toEqual(queues.map(() => ['enqueued']))
+    expect(await callsOf('eval')).toBe(1)
+  })
+
+  it('and refuses its text fails each call after a few tries', async () => {
+    const { queues, redis, callsOf } = await forgotten()
+    await redis.acl('SETUSER', 'default', '-eval')
+    const errors = await Promise.all(queues.map((queue) => failureOf(() => queue.enqueue('a'))))
+    for (const { message } of errors) expect(message).toMatch(/NOPERM.*'eval'/)
+    expect(await callsOf('evalsha')).toBeLessThan(7 * queues.length)
   })
 })
 

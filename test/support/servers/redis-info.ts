@@ -14,6 +14,12 @@ export function numberIn(info: Info, name: string): number {
   return value
 }
 
+/** How often the server has got a command, also if the command was refused. Needs the section `commandstats`. */
+export function callsIn(info: Info, command: string): number {
+  const counts = (info.get(`cmdstat_${command}`) ?? '').matchAll(/(?:^|rejected_)calls=(\d+)/g)
+  return [...counts].reduce((sum, [, count]) => sum + Number(count), 0)
+}
+
 /** Processor time of the thread that runs the commands, since its start, in microseconds. */
 export function cpuUsOf(info: Info): number {
   return (numberIn(info, 'used_cpu_user_main_thread') + numberIn(info, 'used_cpu_sys_main_thread')) * 1e6

@@ -1,12 +1,10 @@
 /** Failovers, with Sentinel and in a cluster, while queues are at work. */
 import { Cluster } from 'ioredis'
-import { type Delivery, mergeMap, pipe, type Queue, run, SettlementUnknownError } from 'millrace'
+import type { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
-import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { block, pause } from '../../support/real-time.js'
-import { Effects } from '../../support/rig.js'
 import { type RedisCluster, startCluster } from '../../support/servers/redis-cluster.js'
 import { type RedisSentinel, startSentinel } from '../../support/servers/redis-sentinel.js'
 import { startRedis } from '../../support/servers/redis-server.js'
@@ -14,48 +12,8 @@ import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { connects } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
+import { consuming, producing, queuesOnAllNodes } from './at-work.system.js'
 import { Rig } from './rig.js'
-
-/** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
-function producing(queue: Queue<string>, prefix: string): { readonly confirmed: string[]; end(): Promise<void> } {
-  const confirmed: string[] = []
-  let isOver = false
-  const work = (async () => {
-    for (let number = 0; !isOver; number += 1) {
-      const id = `${prefix}${number}`
-      const { status } = await queue.enqueue(id, { id })
-      expect([id, status]).toEqual([id, 'enqueued'])
-      confirmed.push(id)
-      await pause(5)
-    }
-  })()
-  const end = async () => {
-    isOver = true
-    await work
-  }
-  return { confirmed, end }
-}
-
-/** Acks messages until the test calls `stop`. Records which acks were confirmed, and which are unknown. */
-function consuming(queue: Queue<string>) {
-  const effects = new Effects()
-  const acked = new Set<string>()
-  const unknown = new Set<string>()
-  const source = queue.source()
-  const events = eventsOf(source)
-  const work = async (delivery: Delivery<string>) => {
-    effects.note(delivery.id)
-    try {
-      if ((await delivery.ack()) === 'settled') acked.add(delivery.id)
-    } catch (error) {
-      if (error instanceof SettlementUnknownError) unknown.add(delivery.id)
-      throw error
-    }
-  }
-  const running = run(pipe(source, mergeMap(work, 4)))
-  running.catch(() => {})
-  return { effects, acked, unknown, events, stop: async () => [await source.stop(), await running] }
-}
 
 /**
  * Checks that every message was handled once. A failover can last longer than the 5 s that an ack may take. Such an ack
@@ -250,44 +208,6 @@ describe('a cluster', async () => {
   const cluster = await startCluster({ appendOnly: true, fullCoverage: false })
   afterAll(() => cluster.stop())
 
-  async function queuesOnAllNodes(rig: Rig, backend: ReturnType<Rig['backend']>): Promise<Queue<string>[]> {
-    const found = new Map<unknown, string>()
-    for (let number = 0; found.size < cluster.servers.length; number += 1) {
-      const name = `cluster-${number}-${crypto.randomUUID()}`
-      found.set(await cluster.nodeOf(`{${name}}`), name)
-    }
-    return cluster.servers.map((server) => rig.queue<string>(backend, {}, found.get(server) as string))
-  }
-
-  it('goes on after one node was killed and has come back, and the queues of the other nodes never stop', async ({
-    onTestFinished,
-  }) => {
-    const rig = new Rig(onTestFinished)
-    const client = new Cluster([...cluster.nodes], { lazyConnect: true })
-    const queues = await queuesOnAllNodes(rig, rig.backend(client))
-    const consumers = queues.map(consuming)
-    const producers = queues.map((queue, index) => producing(queue, `${index}-`))
-    await until('all are at work', () => consumers.every(({ acked }) => acked.size > 20))
-    const [victim] = cluster.servers
-    await victim?.kill()
-    const sizes = consumers.map(({ acked }) => acked.size)
-    const goOn = () => consumers.slice(1).every(({ acked }, index) => acked.size > (sizes[index + 1] ?? 0) + 30)
-    await until('the others go on meanwhile', goOn)
-    await victim?.restart()
-    await cluster.ready()
-    const before = consumers[0]?.acked.size ?? 0
-    await until('its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
-    await Promise.all(producers.map((producer) => producer.end()))
-    for (const [index, { confirmed }] of producers.entries()) {
-      const { acked, effects, stop } = consumers[index] as ReturnType<typeof consuming>
-      await until('all is handled', () => confirmed.every((id) => acked.has(id)))
-      await stop()
-      expect([index, effects.doubled]).toEqual([index, []])
-      const { length } = confirmed
-      await expectStats(queues[index] as Queue<string>, { ackedTotal: length, enqueuedTotal: length, claimed: 0 })
-    }
-  })
-
   it('lists its queues although the scan takes longer than a connection may be silent', async ({ onTestFinished }) => {
     const rig = new Rig(onTestFinished)
     const node = await cluster.nodeOf('{far}')
@@ -306,7 +226,7 @@ describe('a cluster', async () => {
     const rig = new Rig(onTestFinished)
     const network = await rig.use(relayed(cluster))
     const client = new Cluster(network.nodes, { natMap: network.natMap, lazyConnect: true })
-    const [quiet, busy] = (await queuesOnAllNodes(rig, rig.backend(client))) as [Queue<string>, Queue<string>]
+    const [quiet, busy] = (await queuesOnAllNodes(cluster, rig, rig.backend(client))) as [Queue<string>, Queue<string>]
     const relay = await network.relayOf(`{${quiet.name}}`)
     const consumer = consuming(busy)
     const producer = producing(busy, 'busy')

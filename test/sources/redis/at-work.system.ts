@@ -1,0 +1,62 @@
+/** Keeps queues at work while a test takes their servers away. */
+import { type Backend, type Delivery, mergeMap, pipe, type Queue, run, SettlementUnknownError } from 'millrace'
+import { expect } from 'vitest'
+import { eventsOf } from '../../support/events.js'
+import { pause } from '../../support/real-time.js'
+import { Effects } from '../../support/rig.js'
+import type { RedisCluster } from '../../support/servers/redis-cluster.js'
+import type { Rig } from './rig.js'
+
+/** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
+export function producing(
+  queue: Queue<string>,
+  prefix: string,
+): { readonly confirmed: string[]; end(): Promise<void> } {
+  const confirmed: string[] = []
+  let isOver = false
+  const work = (async () => {
+    for (let number = 0; !isOver; number += 1) {
+      const id = `${prefix}${number}`
+      const { status } = await queue.enqueue(id, { id })
+      expect([id, status]).toEqual([id, 'enqueued'])
+      confirmed.push(id)
+      await pause(5)
+    }
+  })()
+  const end = async () => {
+    isOver = true
+    await work
+  }
+  return { confirmed, end }
+}
+
+/** Acks messages until the test calls `stop`. Records which acks were confirmed, and which are unknown. */
+export function consuming(queue: Queue<string>) {
+  const effects = new Effects()
+  const acked = new Set<string>()
+  const unknown = new Set<string>()
+  const source = queue.source()
+  const events = eventsOf(source)
+  const work = async (delivery: Delivery<string>) => {
+    effects.note(delivery.id)
+    try {
+      if ((await delivery.ack()) === 'settled') acked.add(delivery.id)
+    } catch (error) {
+      if (error instanceof SettlementUnknownError) unknown.add(delivery.id)
+      throw error
+    }
+  }
+  const running = run(pipe(source, mergeMap(work, 4)))
+  running.catch(() => {})
+  return { effects, acked, unknown, events, stop: async () => [await source.stop(), await running] }
+}
+
+/** Makes one queue on each node, in the order of the nodes. */
+export async function queuesOnAllNodes(cluster: RedisCluster, rig: Rig, backend: Backend): Promise<Queue<string>[]> {
+  const found = new Map<unknown, string>()
+  for (let number = 0; found.size < cluster.servers.length; number += 1) {
+    const name = `cluster-${number}-${crypto.randomUUID()}`
+    found.set(await cluster.nodeOf(`{${name}}`), name)
+  }
+  return cluster.servers.map((server) => rig.queue<string>(backend, {}, found.get(server) as string))
+}

@@ -143,7 +143,8 @@ function stopwatch(): () => number {
 async function pass(ms: number): Promise<void> {
   const clock = stopwatch()
   // A native timer may fire a little early.
-  while (clock() < ms) await new Promise((resolve) => setTimeout(resolve, Math.ceil(ms - clock())))
+  for (let leftMs = ms - clock(); leftMs > 0; leftMs = ms - clock())
+    await new Promise((resolve) => setTimeout(resolve, Math.ceil(leftMs)))
 }
 
 async function stays(ms: number, what: string, promise: PromiseLike<unknown>): Promise<void> {

@@ -13,8 +13,6 @@ export async function pooler() {
   await server.query('CREATE TABLE halves ()')
   const bouncer = await startPgBouncer(server, { default_pool_size: 8, admin_users: 'postgres' })
   const front = await startHostedPooler(Number(new URL(bouncer.url).port))
-  const admin = new pg.Client(new URL('pgbouncer', bouncer.url).href)
-  await admin.connect()
 
   async function sendErrors(random: Random): Promise<void> {
     for (let left = 20; left > 0; left--) {
@@ -25,10 +23,23 @@ export async function pooler() {
   }
 
   async function between(begin: string, end: string, random: Random): Promise<void> {
-    await admin.query(begin)
-    await server.endSessions()
-    await pause(500 + random.below(3_000))
-    await admin.query(end)
+    const admin = new pg.Client(new URL('pgbouncer', bouncer.url).href)
+    let hasCrashed = false
+    admin.on('error', () => (hasCrashed = true))
+    try {
+      await admin.connect()
+      await admin.query(begin)
+      await server.endSessions()
+      await pause(500 + random.below(3_000))
+      await admin.query(end)
+    } catch (error) {
+      // PgBouncer itself sometimes crashes after `KILL`: https://github.com/pgbouncer/pgbouncer/issues/1401
+      // A supervisor would start it again, and the processes must keep every rule through that fault too.
+      if (!hasCrashed) throw error
+      await bouncer.restart()
+    } finally {
+      await admin.end()
+    }
   }
 
   return {
@@ -47,7 +58,6 @@ export async function pooler() {
     },
     async stop(): Promise<void> {
       const halves = await server.query('TABLE halves')
-      await admin.end()
       await Promise.all([front, bouncer, server].map((part) => part.stop()))
       assert.equal(halves.length, 0, 'a leaked transaction was committed')
     },

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { PGBOUNCER, pathOf } from '../../../../scripts/programs.js'
 import { until } from '../../wait.js'
 import { reservePort } from '../free-ports.js'
-import { spawnGuarded } from '../guarded-process.js'
+import { type GuardedProcess, spawnGuarded } from '../guarded-process.js'
 import type { PostgresServer } from './server.js'
 import { handOver, unprivileged, unprivilegedFolder } from './unprivileged.js'
 
@@ -11,6 +11,8 @@ export interface PgBouncer {
   readonly url: string
   /** The end of its log. */
   log(): string
+  /** Starts it again on the same port, having killed it if it runs. */
+  restart(): Promise<void>
   stop(): Promise<void>
 }
 
@@ -44,19 +46,31 @@ export async function startPgBouncer(
     '[pgbouncer]',
     ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`),
   )
+  let pooler = await launch(file, folder)
+  async function kill(): Promise<void> {
+    pooler.signal('SIGKILL')
+    await pooler.exited
+  }
+  return {
+    url: `postgres://postgres:s3cr3t@127.0.0.1:${port}/postgres`,
+    log: () => pooler.output(),
+    async restart() {
+      await kill()
+      pooler = await launch(file, folder)
+    },
+    async stop() {
+      await kill()
+      rmSync(folder, { recursive: true, force: true })
+      await release()
+    },
+  }
+}
+
+async function launch(file: string, folder: string): Promise<GuardedProcess> {
   const pooler = await spawnGuarded(...unprivileged(pathOf(PGBOUNCER), file), folder)
   await until('PgBouncer listens', () => {
     if (pooler.exitCode !== undefined) throw new Error(`pgbouncer has ended: ${pooler.output()}`)
     return pooler.output().includes('process up')
   })
-  return {
-    url: `postgres://postgres:s3cr3t@127.0.0.1:${port}/postgres`,
-    log: pooler.output,
-    async stop() {
-      pooler.signal('SIGKILL')
-      await pooler.exited
-      rmSync(folder, { recursive: true, force: true })
-      await release()
-    },
-  }
+  return pooler
 }

@@ -46,7 +46,6 @@ describe('a cluster', () => {
     await Promise.all(nodes.flatMap((node) => [node.script('FLUSH'), node.config('RESETSTAT')]))
     expect(await Promise.all(queues.map((queue) => queue.enqueue('a')))).toEqual(queues.map(() => ['enqueued']))
     for (const node of nodes) expect(callsIn(infoOf(await node.info('commandstats')), 'eval')).toBeLessThan(10)
-    await Promise.all(queues.map((queue) => queue.driver.remove?.()))
   })
 
   it('moves a message through all states if a hash tag keeps the queues in one slot', async () => {

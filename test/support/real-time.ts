@@ -1,4 +1,5 @@
 /** Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only system tests may. */
+import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'
 
 /** After this time a wait counts as a hang. It is far above what any machine needs, and below the timeout of a test. */
 export const HANG_MS = 100_000
@@ -7,6 +8,11 @@ export const HANG_MS = 100_000
 export function pause(ms: number): Promise<void> {
   // The rest of a time span is negative on a slow machine, and Node 24 warns of that.
   return new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)))
+}
+
+/** As `pause`, but on the library's clock, which leaves out stalls after `ignoreStalls()`. */
+export function elapse(ms: number): Promise<void> {
+  return sleep(REAL_CLOCK, ms)
 }
 
 /** Blocks the event loop, and leaves the processor to other tests. */

@@ -1,4 +1,11 @@
-import { type Backend, Queue, type QueueOptions } from 'millrace'
+import {
+  type Backend,
+  type Delivery,
+  Queue,
+  type QueueOptions,
+  type Settlement,
+  SettlementUnknownError,
+} from 'millrace'
 
 /** `onTestFinished`, of the context where tests run side by side: calls back when a test has ended, last first. */
 export type Finished = (work: () => Promise<void>) => void
@@ -38,21 +45,51 @@ export function withoutPoll(backend: Backend): Backend {
   return Object.assign(backend, { features: { ...backend.features, exactHints: true } })
 }
 
-/** Counts how often each message was handled. */
+/**
+ * Counts how often each message was handled.
+ *
+ * An ack that outlasts its bound is reported as unknown, and its message may rightly come again. A stall of the machine is enough
+ * for that. So a handler calls `handle`, which allows one repeat for each such ack, and no other.
+ */
 export class Effects {
   readonly #times = new Map<string, number>()
+  readonly #unknown: string[] = []
 
+  /** Counts an effect that may never repeat. */
   note(id: string): void {
     this.#times.set(id, (this.#times.get(id) ?? 0) + 1)
+  }
+
+  /** Counts the delivery and acks it. Fulfils with the answer to the ack, or with `'unknown'`. */
+  async handle(delivery: Delivery<unknown>): Promise<Settlement | 'unknown'> {
+    this.note(delivery.id)
+    try {
+      return await delivery.ack()
+    } catch (error) {
+      if (!(error instanceof SettlementUnknownError)) throw error
+      this.#unknown.push(delivery.id)
+      return 'unknown'
+    }
   }
 
   get size(): number {
     return this.#times.size
   }
 
-  /** The messages that were handled more than once. */
+  /** The message of each ack that was reported as unknown. */
+  get unknown(): readonly string[] {
+    return this.#unknown
+  }
+
+  /** The deliveries whose ack was not reported as unknown. The summaries of the consumers must count as many acks. */
+  get confirmed(): number {
+    return [...this.#times.values()].reduce((sum, times) => sum + times, 0) - this.#unknown.length
+  }
+
+  /** The messages that were handled more often than their unknown acks explain. */
   get doubled(): string[] {
-    return [...this.#times].filter(([, times]) => times > 1).map(([id]) => id)
+    const unknownAcksOf = (id: string) => this.#unknown.filter((other) => other === id).length
+    return [...this.#times].filter(([id, times]) => times > 1 + unknownAcksOf(id)).map(([id]) => id)
   }
 }
 

@@ -14,10 +14,10 @@ export function consume(
 ): { stop(): Promise<Summary[]> } {
   const cancel = new AbortController()
   let started = 0
-  const work = async ({ id }: Delivery<string>) => {
+  const work = async (delivery: Delivery<string>) => {
     // Handlers take from 0 to twice `ms`, so they end out of order.
     await pause((((started++ * 7) % 11) / 5) * ms)
-    effects.note(id)
+    await effects.handle(delivery)
   }
   const runs = queues.map((queue) => run(pipe(queue.source(), mergeMap(work, lanes)), { signal: cancel.signal }))
   for (const each of runs) each.catch(() => {})
@@ -39,7 +39,7 @@ export interface Disturbed {
   readonly betweenMs: number
 }
 
-/** Checks that every message is handled once, whatever disturbs the work. */
+/** Checks that every message is handled once, whatever disturbs the work. Only an unknown ack excuses a repeat. */
 export async function expectAllOnce(
   queues: readonly Queue<string>[],
   disturb: () => Promise<unknown>,
@@ -69,7 +69,7 @@ export async function expectAllOnce(
   await untilAcked(first, count).catch((error) => consumers.stop().then(() => Promise.reject(error)))
   const summaries = await consumers.stop()
   expect([effects.size, effects.doubled]).toEqual([count, []])
-  expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
+  expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(effects.confirmed)
   await expectStats(first, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
 }
 

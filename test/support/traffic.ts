@@ -2,6 +2,7 @@
 import type { Queue, SourceEvent } from 'millrace'
 import { expect } from 'vitest'
 import { eventsOf } from './events.js'
+import { Effects } from './rig.js'
 import { until } from './wait.js'
 
 export const idsOf = (count: number) => Array.from({ length: count }, (_, index) => `m${index}`)
@@ -33,19 +34,21 @@ export function untilAcked(queue: Queue<string>, count: number): Promise<void> {
 export const connects = (events: readonly SourceEvent[]) =>
   events.map(({ type }) => type).filter((type) => type.startsWith('reconnect'))
 
-/** Acks every message, and records its payload. */
+/** Acks every message, and records its id and its attempt. `seen` leaves out the repeat that follows an unknown ack. */
 export function followed(queue: Queue<string>, signal?: AbortSignal) {
   const source = queue.source({ graceMs: 0, ...(signal && { signal }) })
   const events = eventsOf(source)
+  const effects = new Effects()
   const seen: string[] = []
+  const mayRepeat = new Set<string>()
   const ended = (async () => {
     for await (const delivery of source) {
-      seen.push(`${delivery.id} ${delivery.attempt}`)
-      await delivery.ack()
+      if (!mayRepeat.delete(delivery.id)) seen.push(`${delivery.id} ${delivery.attempt}`)
+      if ((await effects.handle(delivery)) === 'unknown') mayRepeat.add(delivery.id)
     }
   })().then(() => 'complete', nameOf)
   const acked = () => events.filter(({ type }) => type === 'settled').length
-  /** Wait for this before an outage. An ack gives up after 5 s, and that ends the loop. */
-  const confirmed = () => until('all acks are confirmed', () => acked() === seen.length)
+  /** Wait for this before an outage, which would otherwise make an ack unknown. */
+  const confirmed = () => until('all acks have ended', () => acked() === effects.confirmed)
   return { events, seen, ended, acked, confirmed, stop: () => source.stop() }
 }

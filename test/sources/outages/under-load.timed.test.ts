@@ -3,16 +3,19 @@
  * over by then. That is a bound on real time.
  */
 import { describe, expect, it } from 'vitest'
-import { pause } from '../../support/real-time.js'
+import { elapse } from '../../support/real-time.js'
 import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'
 import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.js'
 import { startPostgresService } from '../../support/servers/postgres/service.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { expectAllOnce } from '../../support/traffic.system.js'
 import { ETCD } from '../etcd/outage-store.js'
 import { POSTGRES } from '../postgres/operating/outage-store.js'
 import { Rig } from '../postgres/operating/rig.js'
 import { REDIS } from '../redis/outage-store.js'
 import { OutageRig, type Server, type Store } from './store.js'
+
+ignoreStalls()
 
 /** A test calls `disturb` after each pause of `everyMs`. It stops after `most` calls, so that a slow machine can recover. */
 type Disturbance<S> = readonly [title: string, everyMs: number, most: number, disturb: (server: S) => Promise<unknown>]
@@ -25,7 +28,7 @@ const DISTURBANCES: readonly Disturbance<Server>[] = [
     1,
     async (server) => {
       server.freeze()
-      await pause(4_000)
+      await elapse(4_000)
       server.thaw()
     },
   ],

@@ -40,10 +40,7 @@ if (servers.length === 0) refuse('name the binaries of the servers: npm run conf
 
 const results = servers.map(({ binary, variable, tests, version }) => {
   const env = { ...process.env, [variable]: binary }
-  const { status } = spawnSync('vitest', ['run', '--project=quick', '--project=conformance', tests], {
-    env,
-    stdio: 'inherit',
-  })
+  const { status } = spawnSync('vitest', ['run', tests], { env, stdio: 'inherit' })
   if (status !== 0) process.exitCode = 1
   return `${status === 0 ? 'passed' : 'FAILED'}  ${version}  ${binary}`
 })

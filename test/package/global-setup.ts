@@ -13,8 +13,11 @@
  *   joined.system.test.ts   what a program loads of the joined files, and its stacks
  *   rxjs.system.test.ts     with-rxjs.mjs: each version of RxJS, with each loader and bundler
  *   upgrade.system.test.ts  the code for old formats loads only for an old store
- *   peers.system.test.ts    the lowest and the highest versions of the peer ranges
  *   node-sqlite.system.test.ts  the quick tests of SQLite, on Node 24
+ *
+ * Only `npm run test:release` runs these:
+ *
+ *   peers.release.test.ts   the lowest and the highest versions of the peer ranges
  *   frameworks/             the applications of examples/ and the recipes of the manual, in the real frameworks
  *   orms/                   the manual's transactions, in the real ORMs
  */

@@ -1,6 +1,6 @@
 /** Where a server is not installed, each test file that needs that server counts as one skipped test. In CI the run fails. */
-import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vitest/config'
 import { adviceFor, ETCD, IS_CI, isMissing, POSTGRES, REDIS } from '../../scripts/programs.js'
@@ -8,13 +8,27 @@ import { adviceFor, ETCD, IS_CI, isMissing, POSTGRES, REDIS } from '../../script
 const TESTS = fileURLToPath(new URL('..', import.meta.url))
 
 /** A test needs a server if it imports the file that starts it, directly or through other files. */
-export const MISSING_SERVERS = [
+const SERVERS = [
   { program: REDIS, starter: join(TESTS, 'support/servers/redis-server.ts') },
   { program: ETCD, starter: join(TESTS, 'support/servers/etcd-server.ts') },
   { program: POSTGRES, starter: join(TESTS, 'support/servers/postgres/server.ts') },
 ]
-  .filter(({ program }) => isMissing(program))
-  .map(({ program, starter }) => ({ starter, reason: `${program.binary} is missing. ${adviceFor([program])}` }))
+
+export const MISSING_SERVERS = SERVERS.filter(({ program }) => isMissing(program)).map(({ program, starter }) => ({
+  starter,
+  reason: `${program.binary} is missing. ${adviceFor([program])}`,
+}))
+
+/** The files `NAME.test.ts` that need a server, by their paths from the root. */
+export function testsOnServers(): string[] {
+  const tests = readdirSync(TESTS, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /^[^.]+\.test\.ts$/.test(file),
+  )
+  const needsServer = (imports: Set<string>) => SERVERS.some(({ starter }) => imports.has(starter))
+  return tests
+    .filter((file) => needsServer(importsOf(join(TESTS, file))))
+    .map((file) => `test/${file.replaceAll(sep, '/')}`)
+}
 
 export const skippingMissingServers: Plugin = {
   name: 'skipping-missing-servers',

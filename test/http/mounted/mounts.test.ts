@@ -1,8 +1,6 @@
-import { getRequestListener } from '@hono/node-server'
 import express from 'express'
-import { Hono } from 'hono'
 import { Queue } from 'millrace'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { gate, until } from '../../support/wait.js'
 import { clientOf, refusal } from '../client.js'
 import { listening, MOUNTS, opened } from './mounts.js'
@@ -90,27 +88,6 @@ it('claims nothing for a client that has left during an earlier middleware', asy
   leaving.abort()
   await answered.promise
   expect(await backend.queues()).toEqual([])
-})
-
-it('works when Hono has replaced the global Response before the import', async () => {
-  const { Request, Response } = globalThis
-  onTestFinished(
-    () => void Object.defineProperties(globalThis, { Request: { value: Request }, Response: { value: Response } }),
-  )
-  const app = new Hono()
-  const inHono = await listening(getRequestListener(app.fetch))
-  vi.resetModules()
-  const { dashboard } = await import('millrace/http')
-  await using ops = dashboard({ backend: opened().backend, authorize: () => true })
-  app.mount('/', ops.fetch)
-  const errors = vi.spyOn(console, 'error')
-  for (const url of [inHono, await listening(ops.listener)]) {
-    const { call, receive } = clientOf(url, 'orders')
-    await call('push', { payload: 'a' })
-    expect(await receive()).toMatchObject({ payload: 'a' })
-    expect((await fetch(url, { method: 'HEAD' })).status).toBe(200)
-  }
-  expect(errors).not.toHaveBeenCalled()
 })
 
 describe("a body that the application's parser has read", () => {

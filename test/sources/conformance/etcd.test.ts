@@ -1,3 +1,4 @@
-import { etcdConformance, QUICK } from './etcd.js'
+import { etcdConformance } from './etcd.js'
+import { QUICK } from './runner.js'
 
 await etcdConformance(QUICK)

@@ -3,14 +3,11 @@ import { etcdBackend } from 'millrace/etcd'
 
 import { afterAll } from 'vitest'
 import { startEtcd } from '../../support/servers/etcd-server.js'
-import { type Filter, runConformance } from './runner.js'
+import { type Filter, QUICK, runConformance } from './runner.js'
 
-/** Each call costs etcd several times as much as the other stores. So `npm test` runs only these parts of the suite. */
-const QUICK_PARTS = ['driver']
-/** The other scenarios take minutes, so two files share them. */
+/** On etcd the scenarios outside `npm test` take minutes, so two files share them. */
 const MESSAGE_PARTS = ['driver', 'messages', 'administration']
 
-export const QUICK: Filter = ({ part, waits }) => !waits && QUICK_PARTS.includes(part)
 export const OF_MESSAGES: Filter = (scenario) => !QUICK(scenario) && MESSAGE_PARTS.includes(scenario.part)
 export const OF_CONSUMERS: Filter = (scenario) => !QUICK(scenario) && !OF_MESSAGES(scenario)
 

@@ -1,23 +1,4 @@
-/** These scenarios run one after the other. They share a pool and two schemas, because a connection compiles each function anew. */
-import { postgresSchema } from 'millrace/postgres'
-import pg from 'pg'
-import { afterAll } from 'vitest'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { postgresConformance } from './postgres.js'
-import { NOT_WAITING } from './runner.js'
+import { postgresInTurn } from './postgres-in-turn.js'
+import { QUICK } from './runner.js'
 
-const TABLES = ['queues', 'queue_states', 'messages', 'key_queues', 'history', 'inbox']
-
-const server = await startPostgres()
-const pool = new pg.Pool({ connectionString: server.url, max: 4, idleTimeoutMillis: 0 }).on('error', () => {})
-afterAll(() => pool.end().finally(() => server.stop()))
-await pool.query(postgresSchema('t0') + postgresSchema('t1'))
-let count = 0
-
-async function emptySchema() {
-  const schema = `t${count++ % 2}`
-  await pool.query(TABLES.map((table) => `DELETE FROM ${schema}.${table};`).join(''))
-  return schema
-}
-
-postgresConformance(server, pool, emptySchema, NOT_WAITING)
+await postgresInTurn(QUICK)

@@ -1,8 +1,8 @@
 import { Redis } from 'ioredis'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { redisConformance } from './redis.js'
-import { NOT_WAITING } from './runner.js'
+import { QUICK } from './runner.js'
 
 const server = await startRedis()
 
-redisConformance('redis', { target: server.url, client: new Redis(server.url), stop: () => server.stop() }, NOT_WAITING)
+redisConformance('redis', { target: server.url, client: new Redis(server.url), stop: () => server.stop() }, QUICK)

@@ -1,11 +1,11 @@
 /**
  * Runs the conformance suite with Vitest. Each scenario runs once on each set-up:
  *
- *   set-up                `npm test`                           `npm run test:system`
- *   memory                all, on the fake clock
- *   SQLite, Redis         those that wait for no time          the waiting ones
- *   etcd                  the same, of the part `driver`       the others
- *   Cluster, Sentinel                                          all
+ *   set-up                       `npm test`          `npm run test:thorough`       `npm run test:system`
+ *   memory                       all, on a fake clock
+ *   SQLite, Redis, PostgreSQL    `QUICK`             `THOROUGH`                    `WAITING`
+ *   etcd                         `QUICK`                                           the others
+ *   Cluster, Sentinel                                                              those that can differ there
  */
 import { type ConformanceOptions, conformance, type ScenarioInfo } from 'millrace/testing'
 import { describe, it } from 'vitest'
@@ -13,7 +13,8 @@ import { describe, it } from 'vitest'
 export type Filter = (scenario: ScenarioInfo) => boolean
 
 export const WAITING: Filter = ({ waits }) => waits
-export const NOT_WAITING: Filter = ({ waits }) => !waits
+export const QUICK: Filter = ({ part, waits }) => !waits && part === 'driver'
+export const THOROUGH: Filter = ({ part, waits }) => !waits && part !== 'driver'
 
 /** Registers the waiting scenarios last, and leaves out nested groups, because Vitest runs only neighbours in one group together. */
 export function runConformance(options: Omit<ConformanceOptions, 'describe' | 'it'>): void {

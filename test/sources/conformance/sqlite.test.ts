@@ -1,4 +1,4 @@
-import { NOT_WAITING } from './runner.js'
+import { QUICK } from './runner.js'
 import { sqliteConformance } from './sqlite.js'
 
-sqliteConformance(NOT_WAITING)
+sqliteConformance(QUICK)

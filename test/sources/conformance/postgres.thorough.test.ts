@@ -1,0 +1,4 @@
+import { postgresInTurn } from './postgres-in-turn.js'
+import { THOROUGH } from './runner.js'
+
+await postgresInTurn(THOROUGH)

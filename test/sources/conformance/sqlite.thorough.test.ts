@@ -1,0 +1,4 @@
+import { THOROUGH } from './runner.js'
+import { sqliteConformance } from './sqlite.js'
+
+sqliteConformance(THOROUGH)

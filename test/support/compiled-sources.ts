@@ -1,0 +1,61 @@
+/**
+ * Lets Node itself load `src`. Vitest would compile each file on demand, send it to each worker, and turn each use of an import
+ * into the call of a getter. So the files are compiled once for a run, into a folder that Vitest leaves alone.
+ */
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { build } from 'esbuild'
+import type { Plugin } from 'vitest/config'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const SOURCES = join(ROOT, 'src/')
+/** Matches a compiled file. The folder lies outside `node_modules`, because Vitest measures no coverage there. */
+export const COMPILED = /\/\.cache\/sources-\w+\/src\//
+
+let compiling: Promise<string> | undefined
+
+export function compiledSources(): Plugin {
+  let isWatching = false
+  return {
+    name: 'compiled-sources',
+    enforce: 'pre',
+    configureVitest({ vitest }) {
+      isWatching = vitest.config.watch
+    },
+    async resolveId(id, importer, options) {
+      // A test adds a query to load a module once more, which only Vitest can do.
+      if (isWatching || !/^millrace\b|\/src\/(?!page\/)/.test(id) || COMPILED.test(id) || id.includes('?')) return
+      const path = (await this.resolve(id, importer, options))?.id
+      if (!path?.startsWith(SOURCES)) return
+      compiling ??= compile()
+      return join(await compiling, path.slice(SOURCES.length).replace(/\.ts$/, '.js'))
+    },
+  }
+}
+
+/** Fulfils with the folder that takes the place of `src`. */
+async function compile(): Promise<string> {
+  mkdirSync(join(ROOT, '.cache'), { recursive: true })
+  const folder = mkdtempSync(join(ROOT, '.cache/sources-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  const outdir = join(folder, 'src/')
+  const files = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).filter((file) => !file.startsWith('page'))
+  const { outputFiles } = await build({
+    entryPoints: files.filter((file) => file.endsWith('.ts')).map((file) => join(SOURCES, file)),
+    outdir,
+    outbase: SOURCES,
+    target: 'node20.19',
+    sourcemap: true,
+    write: false,
+  })
+  for (const { path, text } of outputFiles) {
+    // A module reads the files that lie beside its source.
+    const url = JSON.stringify(pathToFileURL(join(SOURCES, path.slice(outdir.length))))
+    mkdirSync(dirname(path), { recursive: true })
+    writeFileSync(path, path.endsWith('.js') ? text.replaceAll('import.meta.url', url) : text)
+  }
+  for (const file of files) if (/\.(cjs|json)$/.test(file)) cpSync(join(SOURCES, file), join(outdir, file))
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
+  return outdir
+}

@@ -1,0 +1,21 @@
+/** Vitest's coverage by V8, which also counts the files of `compiled-sources.ts`. Their source maps lead back to `src`. */
+import { readFile } from 'node:fs/promises'
+import v8 from '@vitest/coverage-v8'
+
+async function getProvider() {
+  const { V8CoverageProvider } = await import('@vitest/coverage-v8/dist/provider.js')
+  const { COMPILED } = await import('./compiled-sources.js')
+  return new (class extends V8CoverageProvider {
+    override isIncluded(path: string, root?: string): boolean {
+      return (COMPILED.test(path) && path.endsWith('.js')) || super.isIncluded(path, root)
+    }
+
+    override async transformFile(path: string, ...rest) {
+      if (!COMPILED.test(path)) return super.transformFile(path, ...rest)
+      return { code: await readFile(path, 'utf8'), map: JSON.parse(await readFile(`${path}.map`, 'utf8')) }
+    }
+  })()
+}
+
+// biome-ignore lint/style/noDefaultExport: Vitest loads a provider by its default export
+export default { ...v8, getProvider }

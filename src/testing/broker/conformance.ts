@@ -28,7 +28,7 @@ export interface BrokerConformanceOptions extends TestRunner {
   readonly name: string
   /** Set the queue up for the lease that you get. With the option `server`, connect to `port` on 127.0.0.1 whenever you get one. */
   readonly open: (leaseMs: number, port?: number) => BrokerFixture | Promise<BrokerFixture>
-  /** The lease of the tests that wait for one. They take two leases at most. Default 2,000. Raise it on a slow machine. */
+  /** The lease of the tests that wait for one. They take about two leases. Default 2,000. Raise it on a slow machine. */
   readonly leaseMs?: number
   /** Where the broker listens. Adds tests behind a proxy, with a slow link and a hung request. Each takes about 5 s. */
   readonly server?: BrokerAddress
@@ -54,7 +54,12 @@ const RULES = {
   blockMs: duration(1),
 } satisfies Rules<BrokerConformanceOptions>
 
-const SCENARIOS: Readonly<Record<string, (probe: Probe) => Promise<void>>> = {
+type Scenario = (probe: Probe) => Promise<void>
+
+const TOO_EARLY = 'a message came that should be hidden or gone'
+
+/** Their leases outlast the test. */
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
   async 'delivers each body with an id of its own, and no more messages than it was asked for'(probe) {
     const bodies = ['"a"', '"a"', '"b"', '"größer"']
     for (const body of bodies) await probe.fixture.send(body)
@@ -63,39 +68,52 @@ const SCENARIOS: Readonly<Record<string, (probe: Probe) => Promise<void>>> = {
     deepStrictEqual(messages.map(({ bytes }) => Buffer.from(bytes).toString()).sort(), bodies)
     ok(new Set(messages.map(({ id }) => id)).size === bodies.length, 'two messages have the same id')
   },
-  async 'never delivers an acked message again'(probe) {
-    const { receipt } = await probe.claimNew()
-    ok((await probe.broker.ack(receipt)) !== false, 'ack answered false for a live claim')
-    await probe.expectNone(1.5)
-  },
   async 'delivers a released message again before its lease ends, as the same message'(probe) {
     const first = await probe.claimNew()
     await probe.broker.release(first.receipt, 0)
-    const { id, enqueuedAt, deliveryCount } = await probe.next(0.7)
+    const { id, enqueuedAt, deliveryCount } = await probe.next()
     deepStrictEqual({ id, enqueuedAt }, { id: first.id, enqueuedAt: first.enqueuedAt })
     if (deliveryCount !== undefined) deepStrictEqual([first.deliveryCount, deliveryCount], [1, 2])
-  },
-  async 'hides a released message for its delay'(probe) {
-    await probe.broker.release((await probe.claimNew()).receipt, probe.leaseMs)
-    await probe.expectNone(0.5)
-    await probe.next()
-  },
-  async 'hides a claimed message until its lease ends'(probe) {
-    await probe.claimNew()
-    await probe.expectNone(0.5)
-    await probe.next()
-  },
-  async 'hides a message while its lease is extended'(probe) {
-    const { receipt } = await probe.claimNew()
-    for (let round = 0; round < 6; round += 1) {
-      ok((await probe.broker.extend(receipt, probe.leaseMs)) !== false, 'extend answered false for a live claim')
-      await probe.expectNone(0.25)
-    }
   },
   async 'ends a wait without a message, and receives again after a close'(probe) {
     deepStrictEqual(await probe.receive(WAIT_MS), undefined)
     await probe.broker.close?.()
     await probe.claimNew()
+  },
+}
+
+/** Their lease is one span. A call that a stall has kept from the broker until the end of the lease proves no fault. */
+const LEASE_SCENARIOS: Readonly<Record<string, Scenario>> = {
+  async 'never delivers an acked message again'(probe) {
+    const isLeased = probe.begin(0.75)
+    const answer = await probe.broker.ack((await probe.claimNew()).receipt)
+    if (!isLeased()) return
+    ok(answer !== false, 'ack answered false for a live claim')
+    ok(!(await probe.watch(1.5)), TOO_EARLY)
+  },
+  async 'hides a released message for its delay'(probe) {
+    const isHidden = probe.begin(0.5)
+    await probe.broker.release((await probe.claimNew()).receipt, probe.leaseMs)
+    await probe.next()
+    ok(!isHidden(), TOO_EARLY)
+  },
+  async 'hides a claimed message until its lease ends'(probe) {
+    const isHidden = probe.begin(0.5)
+    await probe.claimNew()
+    await probe.next()
+    ok(!isHidden(), TOO_EARLY)
+  },
+  async 'hides a message while its lease is extended'(probe) {
+    let isLeased = probe.begin(0.75)
+    const { receipt } = await probe.claimNew()
+    for (let round = 0; round < 6; round += 1) {
+      const isExtended = probe.begin(0.75)
+      const answer = await probe.broker.extend(receipt, probe.leaseMs)
+      if (!isLeased()) return
+      ok(answer !== false, 'extend answered false for a live claim')
+      isLeased = isExtended
+      if (await probe.watch(0.25)) return ok(!isLeased(), TOO_EARLY)
+    }
   },
 }
 
@@ -113,9 +131,9 @@ export function brokerConformance(options: BrokerConformanceOptions): void {
   const checked = checkOptions(options, 'brokerConformance', RULES)
   const { describe, it, open, leaseMs = 2_000, server, oddMessages, blockMs } = checked
 
-  function test(title: string, scenario: (probe: Probe) => Promise<void>, lease = hardships.LONG_LEASE_MS): void {
+  function test(title: string, scenario: Scenario, lease = hardships.LONG_LEASE_MS): void {
     it(title, async () => {
-      const probe = new Probe(await open(lease), lease)
+      const probe = new Probe(await open(lease), lease, leaseMs)
       await scenario(probe).finally(() => probe.close())
     })
   }
@@ -125,7 +143,8 @@ export function brokerConformance(options: BrokerConformanceOptions): void {
     it(title, async () => {
       const link = new Link(server)
       try {
-        const probe = new Probe(await open(hardships.LONG_LEASE_MS, await link.listen()), hardships.LONG_LEASE_MS)
+        const fixture = await open(hardships.LONG_LEASE_MS, await link.listen())
+        const probe = new Probe(fixture, hardships.LONG_LEASE_MS, leaseMs)
         await scenario(probe, link).finally(() => probe.close())
       } finally {
         link.close()
@@ -134,7 +153,8 @@ export function brokerConformance(options: BrokerConformanceOptions): void {
   }
 
   describe(`the adapter for ${options.name}`, () => {
-    for (const [title, scenario] of Object.entries(SCENARIOS)) test(title, scenario, leaseMs)
+    for (const [title, scenario] of Object.entries(SCENARIOS)) test(title, scenario)
+    for (const [title, scenario] of Object.entries(LEASE_SCENARIOS)) test(title, scenario, leaseMs)
     test('costs no message a delivery while its reader is slow to ask', (probe) =>
       hardships.waitsForSlowReader(probe, 0.75 * leaseMs))
     test('lets a source move the bodies that do not decode, and handle the others', hardships.movesUndecodableBodies)

@@ -33,7 +33,15 @@ export interface BrokerFixture {
   close?(): unknown
 }
 
-/** Receives one message at a time. Its waits are measured in leases. */
+/** A probe polls so many times in one span. */
+const POLLS = 20
+
+/**
+ * Receives one message at a time. Its waits are measured in spans, and a span is the lease of the tests that wait for one.
+ *
+ * The machine may stand still for longer than a lease. So the probe counts its polls, and blames the adapter for a message only if
+ * that message has come too early by the wall clock.
+ */
 export class Probe {
   readonly broker: Broker
   readonly #stop = new AbortController()
@@ -41,6 +49,7 @@ export class Probe {
   constructor(
     readonly fixture: BrokerFixture,
     readonly leaseMs: number,
+    readonly spanMs: number,
   ) {
     this.broker = fixture.broker
   }
@@ -60,14 +69,22 @@ export class Probe {
     return this.next()
   }
 
-  async next(leases = 2): Promise<BrokerMessage> {
-    const message = await this.#poll(leases)
-    ok(message, `no message came within ${leases * this.leaseMs} ms`)
+  async next(): Promise<BrokerMessage> {
+    let polls = 0
+    const message = await this.#poll(() => polls++ < 2.5 * POLLS)
+    ok(message, `no message came within ${2.5 * this.spanMs} ms`)
     return message
   }
 
-  async expectNone(leases: number): Promise<void> {
-    ok(!(await this.#poll(leases)), 'a message came that should be hidden or gone')
+  /** Fulfils with the first message that comes within so many spans. */
+  watch(spans: number): Promise<BrokerMessage | undefined> {
+    return this.#poll(this.begin(spans))
+  }
+
+  /** Begins a time of so many spans. The returned function tells whether that time still lasts. */
+  begin(spans: number): () => boolean {
+    const endsAt = Date.now() + spans * this.spanMs
+    return () => Date.now() < endsAt
   }
 
   async close(): Promise<void> {
@@ -76,9 +93,8 @@ export class Probe {
     await this.fixture.close?.()
   }
 
-  async #poll(leases: number): Promise<BrokerMessage | undefined> {
-    const endsAt = clock.now() + leases * this.leaseMs
-    for (; clock.now() < endsAt; await sleep(clock, this.leaseMs / 20)) {
+  async #poll(goesOn: () => boolean): Promise<BrokerMessage | undefined> {
+    for (; goesOn(); await sleep(clock, this.spanMs / POLLS)) {
       const message = await this.receive(0)
       if (message) return message
     }

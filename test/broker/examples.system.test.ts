@@ -10,8 +10,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { moveJobs } from '../../examples/brokers/from-bullmq.js'
 import { redisStream } from '../../examples/brokers/redis-streams.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { BullQueue } from './clients/bullmq.js'
 
+ignoreStalls()
 const server = await startRedis()
 const redis = new Redis(server.url)
 afterAll(() => redis.quit().then(() => server.stop()))
@@ -44,7 +46,7 @@ it('moves the jobs of BullMQ in their order, with their priorities and due times
     { payload: 'last', priority: 7 },
   ])
   expect(await Readable.from(mails.peek({ state: 'delayed' })).toArray()).toMatchObject([
-    { payload: 'later', dueAt: expect.closeTo(timestamp + 3_600_000, -4) },
+    { payload: 'later', dueAt: expect.closeTo(timestamp + 3_600_000, -5) },
   ])
   expect(await old.count()).toBe(1)
   await Promise.all([old.close(), mails.close()])

@@ -9,14 +9,12 @@ import { startSlowLink } from '../support/servers/slow-link.js'
 import { gate, until } from '../support/wait.js'
 import { clients } from './clients/index.js'
 import { runsPage } from './pages.system.js'
-import { givesUp, keepsPromises, SHORT_LEASE_MS } from './promises.system.js'
+import { describeBlocked, givesUp, keepsPromises, LONG_LEASE_MS, SHORT_LEASE_MS } from './promises.system.js'
 import { type NatsQueue, natsRig, openNats } from './rigs/nats.js'
 import { numbers } from './rigs/rig.js'
 
 const { filled, port } = await keepsPromises(natsRig)
 
-/** No test lasts as long, so a claim that is left never comes back. */
-const LONG_LEASE_MS = 600_000
 const NANOS_PER_MS = 1_000_000
 const untilEmpty = { until: 'empty' } as const
 const fails = () => Promise.reject(new Error('no'))
@@ -42,7 +40,7 @@ it('ends with a BackendError when the connection has closed for good', async () 
 
 it('ends with a BackendError if its user may not pull', async () => {
   const user = '{ user: ada, password: test, permissions: { publish: { deny: "$JS.API.CONSUMER.MSG.NEXT.>" } } }'
-  const server = await startNats(`no_auth_user: ada\nauthorization: { users: [${user}] }`)
+  const server = await startNats(`no_auth_user: ada\nauthorization: { timeout: 100, users: [${user}] }`)
   onTestFinished(server.stop)
   const source = brokerSource('denied', (await open('denied', {}, server.port)).broker, { onWarning() {} })
   onTestFinished(async () => void (await source.stop()))
@@ -76,21 +74,6 @@ describe('a message that JetStream has sent', () => {
     expect({ done: first.acked + rest.acked, abandoned: first.abandoned }).toEqual({ done: 16, abandoned: 0 })
   })
 
-  it('is handled after a handler has blocked the event loop', async () => {
-    const [queue, producer] = [await open('blocks'), await open('blocks')]
-    await queue.send(['0'])
-    async function handle({ payload }: Delivery<number>): Promise<void> {
-      if (payload !== 0) return
-      // The other lane waits in a pull by then.
-      await pause(300)
-      producer.connection.publish('blocks', '1')
-      await undefined
-      block(3_500)
-    }
-    const source = brokerSource<number>('blocks', queue.broker, untilEmpty)
-    expect(await consume(source, handle, { concurrency: 2 })).toMatchObject({ acked: 2 })
-  })
-
   it('is handled if the client cannot read its headers', async () => {
     const queue = await open('odd')
     const headers = 'NATS/1.0\r\nodd name: 1\r\n\r\n'
@@ -114,14 +97,33 @@ describe('a message that JetStream has sent', () => {
   })
 })
 
+describeBlocked('a source that ends when its queue is empty', () => {
+  it('handles a message that has come while a handler blocked the event loop', async () => {
+    const [queue, producer] = [await open('blocks'), await open('blocks')]
+    await queue.send(['0'])
+    const handled: number[] = []
+    async function handle({ payload }: Delivery<number>): Promise<void> {
+      if (handled.push(payload) > 1) return
+      // The other lane waits in a pull by then.
+      await pause(300)
+      producer.connection.publish('blocks', '1')
+      await undefined
+      block(3_500)
+    }
+    const source = brokerSource<number>('blocks', queue.broker, { ...untilEmpty, leaseMs: LONG_LEASE_MS })
+    await consume(source, handle, { concurrency: 2 })
+    expect([handled, await queue.left()]).toEqual([[0, 1], 0])
+  })
+})
+
 describe('the settings of a consumer', () => {
   it('do not lengthen the delay of a retry by their backoff', async () => {
     const queue = await open('backoff', {
-      backoff: [3_000 * NANOS_PER_MS, LONG_LEASE_MS * NANOS_PER_MS],
+      backoff: [LONG_LEASE_MS * NANOS_PER_MS, 2 * LONG_LEASE_MS * NANOS_PER_MS],
       max_deliver: 9,
     })
     await queue.send(['1'])
-    const source = brokerSource('backoff', queue.broker, { leaseMs: 3_000 })
+    const source = brokerSource('backoff', queue.broker, { leaseMs: LONG_LEASE_MS })
     const times: number[] = []
     const handle = () => (times.push(performance.now()) < 3 ? fails() : void source.stop())
     await run(

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type Program, writePrograms } from '../examples/document-code.js'
 import { bundle } from '../support/bundle.js'
+import { STEADY } from '../support/child.js'
 
 /**
  * Runs the programs in their order. A program that listens for SIGTERM gets that signal when it has printed all that it says.
@@ -25,7 +26,7 @@ export function runsPage(page: string, prepare: (program: Program) => Promise<Re
     it.each(programs)('$name prints what it says', async (program) => {
       const { name, code, output } = program
       const env = { PATH: process.env['PATH'], ...(await prepare(program)) }
-      const running = promisify(execFile)(process.execPath, [`${name}.mjs`], { cwd: folder, env })
+      const running = promisify(execFile)(process.execPath, [STEADY, `${name}.mjs`], { cwd: folder, env })
       onTestFinished(() => void running.child.kill('SIGKILL'))
       let printed = ''
       running.child.stdout?.on('data', (text) => {

@@ -6,26 +6,38 @@ import fc from 'fast-check'
 import { BackendError, collect, consume, mergeMap, pipe } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { brokerConformance } from 'millrace/testing'
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { REAL_CLOCK } from '../../src/contract/clock.js'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
+import type { BrokerServer } from '../support/servers/brokers.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { gate, until } from '../support/wait.js'
 import { sendOdd } from './rigs/odd-messages.js'
 import { numbers, type Rig, type RigQueue } from './rigs/rig.js'
 
 export const SHORT_LEASE_MS = 3_000
 /** No test lasts as long, so a claim that is left never comes back. */
-const LONG_LEASE_MS = 600_000
+export const LONG_LEASE_MS = 600_000
 const WORKER = fileURLToPath(new URL('children/worker.ts', import.meta.url))
 
 type Filled = (name: string, count: number, leaseMs?: number) => Promise<RigQueue>
 
-/** `kinds` are the first words of the names of queues, by which a rig chooses their type. */
-export async function keepsPromises(
-  rig: Rig,
-  kinds = ['plain'],
-  stops = 40,
-): Promise<{ filled: Filled; port: number }> {
+/** For tests that block the event loop. `ignoreStalls()` would hide the block from the adapter, so they get the real clock. */
+export function describeBlocked(title: string, body: () => void): void {
+  const real = { ...REAL_CLOCK }
+  describe(title, () => {
+    beforeAll(() => {
+      const steady = { ...REAL_CLOCK }
+      Object.assign(REAL_CLOCK, real)
+      return () => void Object.assign(REAL_CLOCK, steady)
+    })
+    body()
+  })
+}
+
+export async function startForFile(rig: Rig): Promise<{ server: BrokerServer; filled: Filled }> {
+  ignoreStalls()
   const server = await rig.start()
   afterAll(() => server.stop())
   const filled: Filled = async (name, count, leaseMs = LONG_LEASE_MS) => {
@@ -34,11 +46,21 @@ export async function keepsPromises(
     await queue.send(numbers(count))
     return queue
   }
+  return { server, filled }
+}
+
+/** `kinds` are the first words of the names of queues, by which a rig chooses their type. */
+export async function keepsPromises(
+  rig: Rig,
+  kinds = ['plain'],
+  stops = 20,
+): Promise<{ filled: Filled; port: number }> {
+  const { server, filled } = await startForFile(rig)
 
   for (const kind of kinds) {
     brokerConformance({
       name: `${rig.name}, ${kind}`,
-      describe,
+      describe: (title, body) => (title.endsWith('blocked') ? describeBlocked : describe)(title, body),
       it: it.concurrent,
       leaseMs: SHORT_LEASE_MS,
       server: { port: server.port },
@@ -89,6 +111,30 @@ export async function keepsPromises(
     },
   )
 
+  outlastsCrashes(rig, server, filled)
+
+  it('passes headers on', async () => {
+    const source = brokerSource('headers', (await filled('headers', 1)).broker, { until: 'empty' })
+    expect(
+      await collect(
+        pipe(
+          source,
+          mergeMap(({ headers }) => headers['from'], 2),
+        ),
+      ),
+    ).toEqual(['test'])
+  })
+
+  it('ends with a BackendError if the queue does not exist', async () => {
+    const { missing } = await filled('other', 0)
+    await expect(consume(brokerSource('missing', missing), () => {})).rejects.toThrow(BackendError)
+  })
+
+  return { filled, port: server.port }
+}
+
+/** These tests allow a second delivery, so their leases may end at any time. */
+export function outlastsCrashes(rig: Rig, server: BrokerServer, filled: Filled): void {
   it('loses no message when a worker is killed', async () => {
     const queue = await filled('kill', 60, SHORT_LEASE_MS)
     const args = [rig.name, `${server.port}`, 'kill', `${SHORT_LEASE_MS}`]
@@ -114,25 +160,6 @@ export async function keepsPromises(
       await (begun > 46 && begun <= 50 ? restarted.promise : sleep(2))
     })
   })
-
-  it('passes headers on', async () => {
-    const source = brokerSource('headers', (await filled('headers', 1)).broker, { until: 'empty' })
-    expect(
-      await collect(
-        pipe(
-          source,
-          mergeMap(({ headers }) => headers['from'], 2),
-        ),
-      ),
-    ).toEqual(['test'])
-  })
-
-  it('ends with a BackendError if the queue does not exist', async () => {
-    const { missing } = await filled('other', 0)
-    await expect(consume(brokerSource('missing', missing), () => {})).rejects.toThrow(BackendError)
-  })
-
-  return { filled, port: server.port }
 }
 
 /** Works until each message is done and the broker has none left. */

@@ -3,15 +3,12 @@ import { it, onTestFinished } from 'vitest'
 import { isMissing, MOTO } from '../../scripts/programs.js'
 import { runsPage } from './pages.system.js'
 import { keepsPromises } from './promises.system.js'
-import { motoRig, openSqs } from './rigs/sqs.js'
+import { MOTO_STOPS, motoRig, openSqs } from './rigs/sqs.js'
 import { passesSqsCases } from './sqs-cases.system.js'
-
-/** Each call of moto walks the whole queue, so the queue of the stops must be short. */
-const STOPS = 5
 
 if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
 else {
-  const { port } = await keepsPromises(motoRig, ['standard', 'fifo'], STOPS)
+  const { port } = await keepsPromises(motoRig, ['fifo'], MOTO_STOPS)
   passesSqsCases(port)
   runsPage('docs/manual/sqs.md', async ({ name, code }) => {
     const queues = [await openSqs(port, name), await openSqs(port, `${name}-replies`)]

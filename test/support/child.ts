@@ -2,6 +2,9 @@ import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { onTestFinished } from 'vitest'
 
+/** The flag of Node that keeps a stall of the machine from ending the time limits of a program. */
+export const STEADY = `--import=${new URL('children/steady-timers.js', import.meta.url)}`
+
 /** A child process that sends messages to the test. It is killed when the test ends. */
 export class Child<Said> {
   readonly process: ChildProcess

@@ -23,7 +23,7 @@ export async function openNats(port: number, stream: string, leaseMs: number, co
     reconnectTimeWait: 100,
   })
   const { streams, consumers } = await clients.jetstreamManager(connection, { checkAPI: false, timeout: 2_000 })
-  const js = clients.jetstream(connection)
+  const js = clients.jetstream(connection, { timeout: 100_000 })
   const replicas = connection.info?.cluster ? 3 : 1
   const worker = { durable_name: 'worker', ack_policy: 'explicit', ack_wait: leaseMs * 1e6, ...config } as const
   await withLeader(() => streams.add({ name: stream, subjects: [stream], num_replicas: replicas }))

@@ -15,6 +15,8 @@ export interface SqsQueue extends RigQueue {
 /** A queue whose name begins with `fifo` is a FIFO queue. */
 export const sqsRig: Rig = { name: 'SQS', start: startFauxqs, open: (port, name) => openSqs(port, name) }
 export const motoRig: Rig = { ...sqsRig, name: 'SQS on moto', start: startMoto }
+/** Each call of moto walks the whole queue, so the queue of the test of stops must be short. */
+export const MOTO_STOPS = 5
 
 /** With all of these options, the client asks no address but the emulator's. */
 function sqsClient(port: number): Client {

@@ -3,6 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { type Program, pathOf, RABBITMQ_4 } from '../../../scripts/programs.js'
+import { HANG_MS } from '../real-time.js'
 import { type BrokerServer, kill, start } from './brokers.js'
 import { reservePort } from './free-ports.js'
 import { spawnGuarded } from './guarded-process.js'
@@ -11,7 +12,7 @@ export async function startRabbitMq(program: Program): Promise<BrokerServer> {
   const script = pathOf(program)
   const { port } = await reservePort([1])
   const folder = mkdtempSync(join(tmpdir(), 'millrace-rabbitmq-'))
-  writeFileSync(join(folder, 'rabbitmq.conf'), `listeners.tcp.1 = 127.0.0.1:${port}\n`)
+  writeFileSync(join(folder, 'rabbitmq.conf'), `listeners.tcp.1 = 127.0.0.1:${port}\nhandshake_timeout = ${HANG_MS}\n`)
   // Erlang would start a port mapper that listens on all addresses, and that outlives the tests.
   const mapper = await spawnGuarded('epmd', ['-address', '127.0.0.1', '-port', `${port + 1}`])
   const variables = [

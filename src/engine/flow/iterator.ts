@@ -31,7 +31,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE
     this.#forgetSettled()
-    this.scope.route.loop?.onNext(this.#given.size)
+    this.scope.demand.loop?.onNext(this.#given.size)
     this.#reader ??= this.read(this.scope)
     for (;;) {
       let result: Result<T>
@@ -104,7 +104,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   #leave(): void {
     this.#isLeft = true
-    this.scope.route.loop?.close()
+    this.scope.demand.loop?.close()
   }
 
   /** A loop that ends by itself calls no `return()`. But behind `take`, say, the consumer waits for that. */

@@ -6,7 +6,7 @@
  * messages have begun. Otherwise a busy source would starve the others.
  */
 import type { HeldClaim } from '../claims/held-claim.js'
-import type { Outlet } from '../consumer/scope.js'
+import type { Outlet } from '../consumer/border.js'
 import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
 
 /** The counts of all sources before one outlet. */

@@ -21,7 +21,7 @@ export class OperatorTail extends Tail {
   #firstResults = 0
 
   constructor(chain: readonly Link[], scope: Scope) {
-    super('operators', scope.route.tail, scope.tails)
+    super('operators', scope.border.tail, scope.tails)
     this.#chain = chain
     this.#root = chain.at(-1) as Link
     this.#scope = scope
@@ -67,7 +67,7 @@ export class OperatorTail extends Tail {
   completeBefore(error: Error): boolean {
     const root = this.#root
     const operators = this.#chain.slice(0, -1)
-    const isShared = this.#scope.route.tail !== undefined && !(root instanceof ScopedSubscriber)
+    const isShared = this.#scope.border.tail !== undefined && !(root instanceof ScopedSubscriber)
     if (!this.origin || !(isShared || operators.slice(this.#firstResults).some(mayHoldValues))) return false
     // A program may count on the error in its `catchError`.
     if (isShared || operators.some(seesErrors)) {

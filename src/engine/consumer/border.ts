@@ -1,0 +1,30 @@
+/**
+ * What a part of a flow knows of the operators of RxJS that follow it. The files in `../rxjs` work at that border.
+ */
+import type { Tail } from './tail.js'
+
+export interface Border {
+  /** The next handler, or the next operators of RxJS. */
+  readonly tail: Tail | undefined
+  /** `undefined` if lanes or a stage stand before the next operator of RxJS. */
+  readonly outlet: Outlet | undefined
+  /** An operator of RxJS gets the messages, and not a subscriber at the end. */
+  readonly isOperator: boolean
+  /** A source has refused a subscription, because it is closed for good. */
+  readonly onClosed: (() => void) | undefined
+}
+
+/** The point at which lanes or a loop read what an operator of RxJS emits. */
+export interface Outlet {
+  /** False when the readers have left. */
+  readonly isOpen: boolean
+  /** How many calls of `next()` wait for a value. */
+  readonly demand: number
+  /** Values wait for a reader. */
+  readonly hasValues: boolean
+  readonly hasLanes: boolean
+  /** Calls `onChange` when a reader requests a value or leaves, until the returned function is called. */
+  watch(onChange: () => void): () => void
+}
+
+export const NO_BORDER: Border = { tail: undefined, outlet: undefined, isOperator: false, onClosed: undefined }

@@ -1,0 +1,38 @@
+/**
+ * Who requests the messages of a part of a flow. An operator that has lanes replaces the whole value for the operators before it.
+ */
+import type { BehaviorSubject, Observable } from 'rxjs'
+import type { LoopCredit } from './loop-credit.js'
+import type { ClaimThrottle } from './throttles.js'
+
+export interface Demand {
+  /** The consumers ask these before each claim. The throttle nearest to the source comes first. */
+  readonly throttles: readonly ClaimThrottle[]
+  /** How many messages the next stage or handler takes side by side, in no order. `undefined` if neither follows. */
+  readonly lanes: number | undefined
+  /** The name of the next stage or router. */
+  readonly stage: string | undefined
+  /** The handler of Millrace at the end. */
+  readonly handler: HandlerLanes | undefined
+  /** Whether the lanes at the end are all paused. `undefined` if their number is fixed. */
+  readonly paused: Observable<boolean> | undefined
+  /** The loop at the end, if no handler stands before it. */
+  readonly loop: LoopCredit | undefined
+}
+
+interface HandlerLanes {
+  /** How many lanes the handler has, also if they keep an order. */
+  readonly concurrency: number | BehaviorSubject<number>
+  /** Tells the lanes that a stage or a router stands before them. */
+  onStage(): void
+}
+
+/** The demand of a subscriber, who takes every value. */
+export const NO_DEMAND: Demand = {
+  throttles: [],
+  lanes: undefined,
+  stage: undefined,
+  handler: undefined,
+  paused: undefined,
+  loop: undefined,
+}

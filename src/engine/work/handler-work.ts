@@ -1,0 +1,183 @@
+/**
+ * Runs a handler inside the middleware `work`, emits its values, and acks its messages when it has ended.
+ */
+
+import { isObservable, tap } from 'rxjs'
+import { isolate } from '../../contract/background.js'
+import { CancelledError } from '../../contract/errors.js'
+import type { Handler, HandlerOptions } from '../../contract/handler.js'
+import { ackWithResult, isAwaited } from '../claims/ack-with.js'
+import { ACK } from '../claims/commands.js'
+import { type DeliveryHandle, deliveriesOf, warnIfShared, withOnly } from '../claims/delivery.js'
+import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
+import type { Deliveries, Settle } from './recovery.js'
+import { holdsWork, type Stream, streamOf, takeValues } from './results.js'
+import { refuseToResume, resume } from './resumable.js'
+import type { TimeLimit } from './time-limit.js'
+import { Work, type WorkObserver } from './work.js'
+import { hasWorkHooks, passWork } from './work-hooks.js'
+
+export interface HandlerObserver<R> extends WorkObserver<R> {
+  /** Aborts when the flow has ended. It ends a handler whose value has no delivery, and so no signal of its own. */
+  readonly ended: AbortSignal
+  onValue(value: R): void
+}
+
+/** One call of the handler. */
+interface Call<R> {
+  /** Fulfils with the result, or with the last value of a stream. */
+  readonly result: Promise<R | undefined>
+  /** `'cut'`: an abort has ended the stream, or the result is discarded. */
+  kind: 'value' | 'stream' | 'cut'
+}
+
+/** A call that has returned no stream. A class, so that V8 does not pretenure it. */
+class ValueCall<R> implements Call<R> {
+  readonly kind = 'value'
+  constructor(readonly result: Promise<R>) {}
+}
+
+export class HandlerWork<V, R> extends Work<V, R> {
+  /** The result of a batch is no reply. Otherwise each requester would see the answers to the others. */
+  #isBatch = false
+  /** How many runs of the handler inside middleware have not ended. */
+  #running = 0
+
+  constructor(
+    readonly handler: Handler<V, R>,
+    readonly options: HandlerOptions,
+    readonly observer: HandlerObserver<R>,
+    readonly index: number,
+    deliveries: Deliveries,
+  ) {
+    super(deliveries, options.timeoutMs, observer)
+  }
+
+  override run(value: V): Promise<void> {
+    const refusal = this.options.resumable && refuseToResume(value, this.deliveries)
+    if (refusal) return Promise.reject(refusal)
+    this.#isBatch = Array.isArray(value)
+    for (const { held } of this.deliveries) {
+      warnIfShared(held)
+      held.handlers.isTaken = true
+    }
+    return super.run(value)
+  }
+
+  protected async call(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Promise<void> {
+    if (hasWorkHooks(deliveries)) return void (await this.#callInHooks(input, deliveries, limit))
+    const given = limit ? deliveriesOf(input) : deliveries
+    const call = this.#begin(input, given, limit)
+    const result = await call.result
+    await this.#finish(deliveries, this.#endOf(call, given, limit), result)
+  }
+
+  protected override end(): void {
+    // A middleware has thrown, and left its handler at work on a message that is settled by now.
+    if (this.#running > 0) for (const { held } of this.deliveries) held.abort(new CancelledError('handling'))
+    super.end()
+  }
+
+  /** The time of the middleware counts towards the limit too. */
+  async #callInHooks(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Promise<unknown> {
+    /** Stays `undefined` if the handler has not run, or has failed. */
+    let end: Call<R>['kind'] | undefined
+    let last: R | undefined
+    const passing = passWork(deliveriesOf(input), async (left) => {
+      this.#running += 1
+      try {
+        const call = this.#begin(withOnly(input, left), left, limit)
+        last = await call.result
+        end = this.#endOf(call, left, limit)
+        if (end === 'cut') throw left.find(isAborted)?.abortReason
+        return last
+      } finally {
+        this.#running -= 1
+      }
+    })
+    let result: R | undefined
+    try {
+      result = (await (limit ? limit.bound(passing) : passing)) as R
+    } catch (error) {
+      if (end !== 'cut') throw error
+    }
+    end ??= result === undefined ? 'stream' : 'value'
+    return await this.#finish(deliveries, end, end === 'cut' ? last : result)
+  }
+
+  /** The handler and the stream or the thenable that it returns share one async context, which no other call inherits. */
+  #begin(input: V, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R> {
+    return isolate(() => {
+      const result = this.handler(input, this.index)
+      const stream = streamOf(result)
+      if (stream && this.options.resumable) return this.#resume(stream, deliveries[0] as DeliveryHandle<unknown>, limit)
+      if (stream) return this.#takeStream(stream, deliveries, limit)
+      return new ValueCall((limit ? limit.bound(result) : Promise.resolve(result)) as Promise<R>)
+    })
+  }
+
+  #takeStream(stream: Stream<R>, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R> {
+    let last: R | undefined
+    const taking = takeValues(stream, {
+      signal: deliveries.length > 0 ? signalOf(deliveries) : this.observer.ended,
+      emit: (value) => {
+        last = value
+        this.observer.onValue(value)
+      },
+      mayGoOn: (yields) => !limit?.isGraceOver && mayGeneratorGoOn(deliveries, this.options, yields),
+    })
+    const result = (limit ? limit.bound(taking) : taking).then((isComplete) => {
+      if (!isComplete) call.kind = 'cut'
+      return last
+    })
+    const call: Call<R> = { kind: 'stream', result }
+    return call
+  }
+
+  #resume(stream: Stream<R>, delivery: DeliveryHandle<unknown>, limit: TimeLimit | undefined): Call<R> {
+    if (isObservable(stream)) return this.#takeStream(stream.pipe(tap<R>(delivery.advance)), [delivery], limit)
+    const emit = (cursor: R): void => this.observer.onValue(cursor)
+    const resuming = resume(stream, { delivery, options: this.options, limit, emit })
+    const result = (limit ? limit.bound(resuming) : resuming).then((returned) => {
+      if (!returned) call.kind = 'cut'
+      return returned?.value
+    })
+    const call: Call<R> = { kind: 'stream', result }
+    return call
+  }
+
+  /** Throws if the time limit has cut the call short, because that is a failure. */
+  #endOf({ kind }: Call<R>, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R>['kind'] {
+    if (kind !== 'cut' && acceptReturn(deliveries, this.options)) return kind
+    if (limit?.error) throw limit.error
+    return 'cut'
+  }
+
+  #finish(deliveries: Deliveries, end: Call<R>['kind'], result: R | undefined): Promise<unknown> | undefined {
+    if (end === 'cut') return this.release(deliveries, result)
+    return end === 'value' ? this.#ackAndEmit(deliveries, result as R) : this.#ack(deliveries, result)
+  }
+
+  #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
+    // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
+    if (this.isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
+    if (holdsWork(value) && deliveries[0]?.settled === false)
+      deliveries[0].held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
+    // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
+    const acking = this.#ack(deliveries, value)
+    this.observer.onValue(value)
+    return acking
+  }
+
+  #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
+    const ack: Settle = ({ held, root }) => {
+      if (root.ackWatch) return root.ackWatch.finish()
+      if (value === undefined) return held.settle(ACK)
+      const { storeResult } = this.options
+      if (storeResult || (!this.#isBatch && isAwaited(held))) return ackWithResult(held, value, { isWanted: true })
+      const isForHistory = storeResult === undefined && !this.#isBatch && !held.parent && held.queue.settings?.history
+      return isForHistory ? ackWithResult(held, value, { isWanted: false }) : held.settle(ACK)
+    }
+    return this.settle(deliveries, ack, value)
+  }
+}

@@ -11,7 +11,7 @@ import type { BackendOwner, ClaimRequest } from '../contract/driver.js'
 import { checkMessages } from './answers.js'
 import { Arrival } from './arrival.js'
 import type { Broker, BrokerMessage } from './broker.js'
-import { Shelf } from './shelf.js'
+import type { Shelf } from './shelf.js'
 
 /** A stop awaits the receive, so the wait is short. */
 export const WAIT_MS = 1_000
@@ -32,7 +32,6 @@ type Request = ClaimRequest & { readonly signal: AbortSignal }
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
 
 export class Receiver {
-  readonly shelf: Shelf
   readonly #ofAdapter: Set<AbortSignal>
   readonly #consumers = new Set<AbortSignal>()
   /** The receive of each consumer that has outlived its claim. */
@@ -42,10 +41,10 @@ export class Receiver {
   constructor(
     readonly name: string,
     readonly broker: Broker,
+    readonly shelf: Shelf,
     readonly clock: Clock,
     readonly owner: BackendOwner,
   ) {
-    this.shelf = new Shelf(clock)
     this.#ofAdapter = consumersOf.get(broker) ?? new Set()
     consumersOf.set(broker, this.#ofAdapter)
   }

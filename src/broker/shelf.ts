@@ -10,7 +10,7 @@ import { deferred } from '../engine/async/deferred.js'
 import type { Arrival } from './arrival.js'
 import { Load } from './load.js'
 
-/** A due message then goes back, because its consumer is paused, and another one may be free. */
+/** A due message with deliveries to spare then goes back, because its consumer is paused, and another one may be free. */
 const MAX_DUE_MS = 300_000
 /** A longer delay takes several extensions. SQS would refuse a single one of a day, and deliver the message after one lease. */
 const MAX_EXTENSION_MS = 3_600_000
@@ -27,7 +27,10 @@ export class Shelf {
   readonly #due = new Set<Entry>()
   readonly #listeners = new Set<() => void>()
 
-  constructor(readonly clock: Clock) {}
+  constructor(
+    readonly clock: Clock,
+    readonly canSpareDelivery: (arrival: Arrival) => boolean,
+  ) {}
 
   add(arrival: Arrival, delayMs: number): void {
     const now = this.clock.now()
@@ -72,7 +75,7 @@ export class Shelf {
   async #extend(entry: Entry): Promise<void> {
     const { arrival, dueAt } = entry
     const leftMs = dueAt - this.clock.now()
-    if (leftMs <= -MAX_DUE_MS) return this.#release(entry)
+    if (leftMs <= -MAX_DUE_MS && this.canSpareDelivery(arrival)) return this.#release(entry)
     // The engine must not settle a message whose extension is on its way.
     this.#due.delete(entry)
     const extensionMs = Math.min(Math.max(0, leftMs), MAX_EXTENSION_MS)

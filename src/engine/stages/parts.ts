@@ -81,10 +81,10 @@ export class Parts implements Siblings {
     root.reporter.onPartDone()
   }
 
-  /** A failure counts for more than a release. Of two failures, the first counts. */
+  /** A failure counts for more than a release. Of two failures, or of two releases, the first counts. */
   #onVerdict(verdict: Verdict): void {
     const before = this.#verdict
-    if (!before || before.as === 'released') this.#verdict = verdict
+    if (!before || (before.as === 'released' && verdict.as !== 'released')) this.#verdict = verdict
     if (!before) for (const part of [...this.live]) if (part.isStaged) part.release()
   }
 

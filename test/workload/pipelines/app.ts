@@ -5,12 +5,14 @@ import {
   type Delivery,
   type Queue,
   type QueueSource,
+  RetryAfter,
   SettlementUnknownError,
   type SourceOptions,
 } from 'millrace'
+import { BehaviorSubject, map, type Observable } from 'rxjs'
 import type { Random } from '../random.js'
 import { branchOf, isPoisonFor, partsOf, passes } from './model.js'
-import type { Work } from './pipeline.js'
+import type { Split, Work } from './pipeline.js'
 
 type Item = Delivery<string>
 
@@ -21,9 +23,11 @@ export interface Seen {
   readonly attempt: number
 }
 
+type CallEvent = 'began' | 'finished' | 'failed' | 'hung' | 'aborted' | 'over quota' | 'sent back'
+
 /** `call` counts the calls of one process. A failure and a hang name only the deliveries that are at fault. */
 export type AppNote =
-  | { type: 'began' | 'finished' | 'failed' | 'hung' | 'aborted'; call: number; step: string; items: Seen[] }
+  | { type: CallEvent; call: number; step: string; items: Seen[] }
   | { type: 'saved'; step: string; payloads: string[] }
   | { type: 'stopping' }
 
@@ -32,6 +36,8 @@ export interface Surroundings {
   readonly refused: Queue<string> | Queue<Uint8Array>
   source(queue: string, options?: Pick<SourceOptions, 'signal'>): QueueSource<string>
   note(note: AppNote): void
+  /** Default: `delivery.fence`, which a broker lacks. */
+  fenceOf?(delivery: Item): number
 }
 
 /** Passing failures and hangs end after this attempt, so that each message can end. */
@@ -51,31 +57,45 @@ export class App {
   readonly source: Surroundings['source']
   readonly #random: Random
   readonly #note: Surroundings['note']
+  readonly #seenOf: (delivery: Item) => Seen
   /** The payloads that each filter has sent back once. */
   readonly #requeued = new Set<string>()
+  /** The current period of each step with a quota. */
+  readonly #periods = new Map<string, { readonly endsAt: number; calls: number }>()
+  readonly #isPaused = new BehaviorSubject(false)
   #calls = 0
 
-  constructor({ random, refused, source, note }: Surroundings) {
+  constructor({ random, refused, source, note, fenceOf = ({ fence }) => fence }: Surroundings) {
     this.refused = refused
     this.source = source
     this.#random = random
     this.#note = note
+    this.#seenOf = (delivery) => ({ payload: delivery.payload, fence: fenceOf(delivery), attempt: delivery.attempt })
   }
 
   readonly isPoison = (error: unknown): boolean => error instanceof Poison
   readonly keyOf = ({ payload }: Item): number => branchOf('key', payload, 3)
 
+  /** The concurrency of a handler that can pause. */
+  lanes(count: number): Observable<number> {
+    return this.#isPaused.pipe(map((isPaused) => (isPaused ? 0 : count)))
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.#isPaused.next(isPaused)
+  }
+
   map(name: string, work: Work): (payload: string, delivery: Item) => Promise<string> {
     return (payload, delivery) => this.#perform(name, work, [delivery]).then(() => `${payload}/${name}`)
   }
 
-  split(name: string, work: Work, { maxParts, isLazy }: { maxParts: number; isLazy?: true }) {
+  split(name: string, work: Work, { isLazy, ...counts }: Pick<Split, 'minParts' | 'maxParts' | 'isLazy'>) {
     const perform = (delivery: Item): Promise<void> => this.#perform(name, work, [delivery])
     if (!isLazy)
-      return (payload: string, delivery: Item) => perform(delivery).then(() => partsOf(name, payload, maxParts))
+      return (payload: string, delivery: Item) => perform(delivery).then(() => partsOf(name, payload, counts))
     // The work stands between the parts, so that it can fail while some of them are under way.
     return async function* (payload: string, delivery: Item): AsyncGenerator<string> {
-      const parts = partsOf(name, payload, maxParts)
+      const parts = partsOf(name, payload, counts)
       yield* parts.splice(0, parts.length / 2)
       await perform(delivery)
       yield* parts
@@ -87,7 +107,9 @@ export class App {
       await this.#perform(name, work, [delivery])
       const key = `${name} ${delivery.payload}`
       if (passes(name, delivery.payload) || this.#requeued.has(key)) return true
-      if (otherwise === 'requeue') this.#requeued.add(key)
+      if (otherwise !== 'requeue') return false
+      this.#requeued.add(key)
+      this.#note({ type: 'sent back', call: 0, step: name, items: [this.#seenOf(delivery)] })
       return false
     }
   }
@@ -138,7 +160,7 @@ export class App {
   writable(body: (value: unknown) => Promise<unknown>, signal?: AbortSignal): Writable {
     const write = (value: Item, _: string, done: (error?: Error) => void): void => {
       if (!this.leaves(signal)) return void body(value).then(() => done(), done)
-      if (value.payload) this.#note({ type: 'failed', call: 0, step: 'body', items: [seenOf(value)] })
+      if (value.payload) this.#note({ type: 'failed', call: 0, step: 'body', items: [this.#seenOf(value)] })
       done(new WriterFailed())
     }
     return new Writable({ objectMode: true, write })
@@ -146,13 +168,18 @@ export class App {
 
   async #perform(step: string, work: Work, deliveries: readonly Item[]): Promise<void> {
     const call = ++this.#calls
-    const note = (type: Exclude<AppNote['type'], 'saved' | 'stopping'>, some = deliveries): void =>
-      this.#note({ type, call, step, items: some.map(seenOf) })
+    const note = (type: CallEvent, some = deliveries): void =>
+      this.#note({ type, call, step, items: some.map(this.#seenOf) })
     const isHit = ({ attempt }: Item, share = 0): boolean => attempt <= LAST_BAD_ATTEMPT && this.#random.chance(share)
     note('began')
+    const waitMs = this.#takeQuota(step, work)
+    if (waitMs > 0) {
+      note('over quota')
+      throw new RetryAfter(waitMs)
+    }
     const hangs = deliveries.every((each) => isHit(each, 1)) && this.#random.chance(work.hangs ?? 0)
     if (hangs) note('hung')
-    const ms = hangs ? Number.POSITIVE_INFINITY : this.#random.below((work.ms ?? 0) + 1)
+    const ms = hangs ? Number.POSITIVE_INFINITY : this.#durationOf(work)
     try {
       await wait(ms, work.heedsSignal && deliveries[0]?.signal)
     } catch (error) {
@@ -166,10 +193,19 @@ export class App {
     const error = poisoned.length > 0 ? new Poison('poison') : new Error('a passing failure')
     throw work.namesFailures ? new BatchError(error, { failed: failing }) : error
   }
-}
 
-function seenOf({ payload, fence, attempt }: Item): Seen {
-  return { payload, fence, attempt }
+  #durationOf({ ms = 0, isSteady }: Work): number {
+    return isSteady ? ms : this.#random.below(ms + 1)
+  }
+
+  /** Counts a call. Returns 0 if the quota allows it, or else the time until the next period. */
+  #takeQuota(step: string, { quota }: Work): number {
+    if (!quota) return 0
+    const [now, last] = [Date.now(), this.#periods.get(step)]
+    const period = last && now < last.endsAt ? last : { endsAt: now + quota.perMs, calls: 0 }
+    this.#periods.set(step, period)
+    return ++period.calls <= quota.calls ? 0 : period.endsAt - now
+  }
 }
 
 /** `mergeMapSettled` wraps a result in an object, and `bufferTime` in an array. */

@@ -8,11 +8,14 @@ export interface Mood {
   readonly fails: boolean
   readonly poison: boolean
   readonly hangs: boolean
+  readonly quotas?: boolean
+  readonly pauses?: boolean
 }
 
 const MAX_DEPTH = 2
 
 const RXJS = ['rx.tap(() => {})', 'rx.delay(3)', 'rx.concatMap((delivery) => rx.of(delivery))', 'rx.share()']
+export const CIRCUIT = 'circuitBreaker({ failures: 2, windowMs: 1000, halfOpenAfterMs: 200 })'
 const POLICIES = [
   'retryLater({ baseMs: 20 })',
   'retryLater(() => 0)',
@@ -20,7 +23,7 @@ const POLICIES = [
   'deadLetter({ when: app.isPoison })',
   'deadLetter({ to: app.refused })',
   'deadLetter({ to: app.refused, when: app.isPoison })',
-  'circuitBreaker({ failures: 2, windowMs: 1000, halfOpenAfterMs: 200 })',
+  CIRCUIT,
 ]
 
 export function drawPipeline(random: Random, mood: Mood): Pipeline {
@@ -118,6 +121,7 @@ class Drawing {
       name: this.#name('handler'),
       operator,
       lanes: 1 + random.span(9),
+      canPause: this.#maybe(this.mood.pauses && operator !== 'rx.mergeMap' ? 0.8 : 0, true),
       batch: isBatched ? batch : undefined,
       options: { ...(operator !== 'rx.mergeMap' && ofLanes), timeoutMs: this.#timeoutMs() },
       work: { ...this.#work(), namesFailures: this.#maybe(isBatched ? 0.3 : 0, true) },
@@ -132,6 +136,7 @@ class Drawing {
       poison: this.#maybe(mood.poison ? 0.4 : 0, 0.05),
       hangs: this.#maybe(mood.hangs ? 0.5 : 0, 0.06),
       heedsSignal: this.#maybe(0.5, true),
+      quota: mood.quotas ? this.#maybe(0.4, { calls: 1 + random.span(12), perMs: 20 + random.span(2_000) }) : undefined,
     }
   }
 

@@ -10,6 +10,7 @@ import {
   type Input,
   isFork,
   type Pipeline,
+  type Split,
   type Step,
   type Steps,
   type Work,
@@ -26,8 +27,9 @@ export function idOf(payload: string): string {
   return payload.split('/', 1)[0] as string
 }
 
-export function partsOf(name: string, payload: string, maxParts: number): string[] {
-  const length = Math.floor(hash('parts', name, payload) * (maxParts + 1))
+export function partsOf(name: string, payload: string, split: Pick<Split, 'minParts' | 'maxParts'>): string[] {
+  const { minParts = 0, maxParts } = split
+  const length = minParts + Math.floor(hash('parts', name, payload) * (maxParts - minParts + 1))
   return Array.from({ length }, (_, index) => `${payload}/${name}.${index}`)
 }
 
@@ -47,8 +49,11 @@ export function isPoisonFor(name: string, payload: string, { poison = 0 }: Work)
 export class Fate {
   /** The calls that must have finished before the ack, each as `step payload`. A call behind a `broadcast` can stand twice. */
   readonly calls: string[] = []
+  /** The calls that work on a part: behind a split or a `broadcast`. */
+  readonly callsOfParts = new Set<string>()
   /** The message can only end as a dead letter. */
   isDoomed = false
+  #hasParts = false
 
   constructor({ inputs, steps, body }: Pipeline, id: string) {
     const input = inputs.find(({ queue }) => id.startsWith(queue)) as Input
@@ -64,13 +69,15 @@ export class Fate {
   #pass(step: Step, payload: string): string[] {
     if ('code' in step) return [payload]
     if (isFork(step)) {
+      this.#hasParts ||= step.kind === 'broadcast'
       const taken = branchOf(step.name, payload, step.branches.length)
       const branches = step.branches.filter((_, index) => step.kind === 'broadcast' || index === taken)
       return branches.flatMap((steps) => this.#follow(steps, [payload]))
     }
     this.#call(step.name, payload, step.work)
+    this.#hasParts ||= step.kind === 'split'
     if (step.kind === 'map') return [`${payload}/${step.name}`]
-    if (step.kind === 'split') return partsOf(step.name, payload, step.maxParts)
+    if (step.kind === 'split') return partsOf(step.name, payload, step)
     if (step.kind !== 'filter') return []
     if (step.otherwise === 'requeue' || passes(step.name, payload)) return [payload]
     this.isDoomed ||= step.otherwise === 'dead-letter'
@@ -79,6 +86,7 @@ export class Fate {
 
   #call(name: string, payload: string, work: Work): void {
     this.calls.push(`${name} ${payload}`)
+    if (this.#hasParts) this.callsOfParts.add(`${name} ${payload}`)
     this.isDoomed ||= isPoisonFor(name, payload, work)
   }
 }

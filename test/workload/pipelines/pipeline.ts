@@ -12,6 +12,10 @@
 export interface Work {
   /** The longest time that a call takes. */
   readonly ms?: number
+  /** Each call takes that long. */
+  readonly isSteady?: true
+  /** The service behind the function takes so many calls in each period. A further call throws a `RetryAfter`. */
+  readonly quota?: { readonly calls: number; readonly perMs: number }
   /** These calls throw, but only in the first two attempts of a message. */
   readonly fails?: number
   /** For this share of the payloads, each call throws. */
@@ -41,7 +45,17 @@ export interface Handler extends Working {
   readonly kind: 'handler'
   readonly operator: 'mergeMap' | 'mergeMapSettled' | 'rx.mergeMap'
   readonly lanes: number
+  /** It has no lanes during `App.setPaused(true)`. */
+  readonly canPause?: true
   readonly batch?: { readonly size: number; readonly withinMs: number; readonly hasKeys?: true }
+}
+
+export interface Split extends Working {
+  readonly kind: 'split'
+  /** Default 0. */
+  readonly minParts?: number
+  readonly maxParts: number
+  readonly isLazy?: true
 }
 
 export interface Fork {
@@ -53,7 +67,7 @@ export interface Fork {
 
 export type Step =
   | ({ readonly kind: 'map' } & Working)
-  | ({ readonly kind: 'split'; readonly maxParts: number; readonly isLazy?: true } & Working)
+  | Split
   | ({ readonly kind: 'filter'; readonly otherwise: 'ack' | 'requeue' | 'dead-letter' } & Working)
   /** These two pass each delivery on. */
   | { readonly kind: 'policy' | 'rxjs'; readonly code: string }

@@ -50,19 +50,21 @@ function operatorsOf(step: Step): string[] {
   const call = (...rest: unknown[]): string =>
     `app.${step.kind}(${[step.name, step.work, ...rest].map(literal).join(', ')})`
   if (step.kind === 'map') return [`mapPayload(${call()}${more(step.options)})`]
-  if (step.kind === 'split')
-    return [`flatMapPayload(${call({ maxParts: step.maxParts, isLazy: step.isLazy })}${more(step.options)})`]
+  if (step.kind === 'split') {
+    const { minParts, maxParts, isLazy, options } = step
+    return [`flatMapPayload(${call({ minParts, maxParts, isLazy })}${more(options)})`]
+  }
   if (step.kind === 'filter') return [`filter(${call(step.otherwise)}${more({ otherwise: step.otherwise })})`]
   if (step.kind === 'handler') return handling(step, call())
   if (step.operator === 'mergeMap') return [`mergeMap(${call()}, 2)`]
   return [...(step.operator === 'rx.bufferTime' ? ['rx.bufferTime(100)'] : []), `rx.concatMap(${call()})`]
 }
 
-function handling({ operator, lanes, batch, options }: Handler, call: string): string[] {
+function handling({ operator, lanes, canPause, batch, options }: Handler, call: string): string[] {
   const by = batch?.hasKeys ? ', by: app.keyOf' : ''
   const batching = batch ? [`batch({ size: ${batch.size}, withinMs: ${batch.withinMs}${by} })`] : []
   if (operator === 'rx.mergeMap') return [...batching, `rx.mergeMap(handle(${call}${more(options)}), ${lanes})`]
-  return [...batching, `${operator}(${call}, ${lanes}${more(options)})`]
+  return [...batching, `${operator}(${call}, ${canPause ? `app.lanes(${lanes})` : lanes}${more(options)})`]
 }
 
 function consuming({ way, stop, steps, body }: Pipeline): string {

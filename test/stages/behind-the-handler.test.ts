@@ -279,7 +279,7 @@ describe('what follows a handler', () => {
           batch({ size: 2, withinMs: 1 }),
           mergeMap((all) => all.map(enrich), 1),
         ),
-      true,
+      false,
     ],
     [
       'a promise of an Observable',

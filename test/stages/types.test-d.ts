@@ -1,7 +1,9 @@
 import {
+  type BatchOptions,
   batch,
   broadcast,
   type Delivery,
+  type FlatMapPayloadOptions,
   type Flow,
   flatMapPayload,
   mapPayload,
@@ -58,4 +60,30 @@ it('refuses a missing branch, lanes without a number, and an Observable of parts
   pipe(events, mapPayload(String, { timeoutMs: 5 }))
   // @ts-expect-error: an Observable cannot wait for room.
   flatMapPayload(() => of(1))
+})
+
+it('infers the payloads of cleanUp and bytesOf', () => {
+  const flow = pipe(
+    files,
+    flatMapPayload((events) => events, { cleanUp: (events) => expectTypeOf(events).toEqualTypeOf<Event[]>() }),
+    batch({
+      size: 5,
+      withinMs: 1,
+      bytes: 100,
+      bytesOf: ({ payload }) => payload.id,
+      by: ({ payload }) => payload.kind,
+    }),
+  )
+  expectTypeOf(flow).toEqualTypeOf<Flow<Delivery<Event>[]>>()
+})
+
+it('keeps the payloads with options that name no type of payload', () => {
+  const splitting: FlatMapPayloadOptions = { concurrency: 2 }
+  const batching: Omit<BatchOptions, 'by'> = { size: 5, withinMs: 1 }
+  const flow = pipe(
+    files,
+    flatMapPayload((events) => events, splitting),
+    batch(batching),
+  )
+  expectTypeOf(flow).toEqualTypeOf<Flow<Delivery<Event>[]>>()
 })

@@ -34,10 +34,19 @@ export async function ackWithResult(
     return await ackWith(held, value)
   } catch (error) {
     if (!held.isHeld) throw error
-    const { id, attempt } = held.claim
-    if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
-    return held.settle({ kind: 'ack', result: encodeResultError(error) })
+    return ackWithoutResult(held, error, result)
   }
+}
+
+/** Acks, and stores why the result is missing. */
+export function ackWithoutResult(
+  held: HeldClaim,
+  error: unknown,
+  result: { readonly isWanted: boolean },
+): Promise<unknown> {
+  const { id, attempt } = held.claim
+  if (result.isWanted) held.reporter.onFailed({ id, attempt, error, next: 'none', delayMs: 0 })
+  return held.settle({ kind: 'ack', result: encodeResultError(error) })
 }
 
 /** Whether another process waits for the result of the handler. */

@@ -2,36 +2,63 @@
  * The cooldowns of one consumer. After a `RetryAfter`, the store holds back the messages of the key, or of the queue. It cannot
  * hold back those that are claimed already, or on their way.
  */
-import type { Clock } from '../../contract/clock.js'
+import { hasKeyQueues } from '../../contract/checks.js'
+import type { Claim } from '../../contract/driver.js'
+import type { OpenQueue } from '../store/open-queue.js'
 
-export class Cooldowns<Claim extends object> {
+export interface CoolingClaim {
+  readonly claim: Claim
+  readonly queue: Pick<OpenQueue<never>, 'clock' | 'settings'>
+  readonly stagesPassed: number
+}
+
+interface Cooldown {
+  readonly until: number
+  /** How many stages stand before the step that has met the limit. */
+  readonly stagesBefore: number
+}
+
+export class Cooldowns {
   /** The cooldowns that the store has not confirmed, by their causes. */
-  readonly #unconfirmed = new Map<Claim, (other: Claim) => void>()
+  readonly #unconfirmed = new Map<CoolingClaim, (other: CoolingClaim) => void>()
   /** Made at the first cooldown, so that other consumers pay for no look-up. */
-  #ends: WeakMap<Claim, number> | undefined
+  #cooldowns: WeakMap<CoolingClaim, Cooldown> | undefined
 
-  constructor(readonly claims: Iterable<Claim>) {}
+  constructor(readonly claims: Iterable<CoolingClaim>) {}
 
-  begin(cause: Claim, until: number, isAffected: (other: Claim) => boolean): void {
-    this.#ends ??= new WeakMap()
-    const ends = this.#ends
-    const coolDown = (other: Claim): void => {
-      if (isAffected(other)) ends.set(other, Math.max(ends.get(other) ?? 0, until))
+  begin(cause: CoolingClaim, ms: number): void {
+    this.#cooldowns ??= new WeakMap()
+    const cooldowns = this.#cooldowns
+    const key = cooldownKeyOf(cause)
+    const until = cause.queue.clock.now() + ms
+    const coolDown = (other: CoolingClaim): void => {
+      if (key !== undefined && other.claim.key !== key) return
+      const before = cooldowns.get(other)
+      const stagesBefore = Math.max(before?.stagesBefore ?? 0, cause.stagesPassed)
+      cooldowns.set(other, { until: Math.max(before?.until ?? 0, until), stagesBefore })
     }
     for (const claim of this.claims) coolDown(claim)
     this.#unconfirmed.set(cause, coolDown)
   }
 
-  holdBack(claim: Claim, clock: Clock): boolean {
-    const until = this.#ends?.get(claim)
-    return until !== undefined && clock.now() < until
+  /** A message that has passed the limited step goes on. Otherwise each call that the limit allows could be work in vain. */
+  holdBack(held: CoolingClaim): boolean {
+    const cooldown = this.#cooldowns?.get(held)
+    return (
+      cooldown !== undefined && held.queue.clock.now() < cooldown.until && held.stagesPassed <= cooldown.stagesBefore
+    )
   }
 
-  onClaimed(claim: Claim): void {
-    if (this.#ends) for (const coolDown of this.#unconfirmed.values()) coolDown(claim)
+  onClaimed(held: CoolingClaim): void {
+    if (this.#cooldowns) for (const coolDown of this.#unconfirmed.values()) coolDown(held)
   }
 
-  onClaimEnded(claim: Claim): void {
-    if (this.#ends) this.#unconfirmed.delete(claim)
+  onClaimEnded(held: CoolingClaim): void {
+    if (this.#cooldowns) this.#unconfirmed.delete(held)
   }
+}
+
+/** The key for which a `RetryAfter` of this message holds. `undefined`: it holds for the whole queue. */
+export function cooldownKeyOf({ queue: { settings }, claim }: CoolingClaim): string | undefined {
+  return settings && hasKeyQueues(settings) ? claim.key : undefined
 }

@@ -19,8 +19,8 @@ export interface Siblings {
   readonly live: Set<HeldClaim>
   readonly hasVerdict: boolean
   /** Without `verdict` the part is done. Returns a promise only for the last part. It fulfils when the parent has ended. */
-  onSettled(verdict: Verdict | undefined): Promise<void> | undefined
-  onResult(index: number, result: unknown): void
+  onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined
+  onResult(part: PartClaim, result: unknown): void
 }
 
 export class PartClaim extends HeldClaim {
@@ -36,6 +36,10 @@ export class PartClaim extends HeldClaim {
     siblings.live.add(this)
   }
 
+  get isPart(): boolean {
+    return true
+  }
+
   get isStopping(): boolean {
     return this.parent.isStopping
   }
@@ -44,8 +48,9 @@ export class PartClaim extends HeldClaim {
     return this.parent.isLeaseOverdue
   }
 
+  /** A cooldown of the queue holds no part back, because the finished parts would be repeated. See `step-cooldowns.ts`. */
   get isHeldBack(): boolean {
-    return this.#siblings.hasVerdict || this.parent.isHeldBack
+    return this.#siblings.hasVerdict || (this.parent.isPart && this.parent.isHeldBack)
   }
 
   get payload(): unknown {
@@ -65,7 +70,7 @@ export class PartClaim extends HeldClaim {
   }
 
   ackWith(result: unknown): Promise<Settlement> {
-    if (this.canSettle) this.#siblings.onResult(this.index, result)
+    if (this.canSettle) this.#siblings.onResult(this, result)
     return this.settle(ACK)
   }
 
@@ -76,7 +81,14 @@ export class PartClaim extends HeldClaim {
 
   /** The lease belongs to the message, which waits when all its parts do. */
   beginWait(): void {}
-  endWait(): void {}
+
+  endWait(): void {
+    this.parent.onPartBegan()
+  }
+
+  onPartBegan(): void {
+    this.parent.onPartBegan()
+  }
 
   loseIfOverdue(): boolean {
     return this.parent.loseIfOverdue()
@@ -101,7 +113,7 @@ export class PartClaim extends HeldClaim {
 
   /** Only the last part waits for the store. Otherwise the parts of one message would fill all lanes, and wait for each other. */
   async #report(verdict: Verdict | undefined): Promise<Settlement> {
-    const parentEnding = this.#siblings.onSettled(verdict)
+    const parentEnding = this.#siblings.onSettled(this, verdict)
     if (parentEnding !== undefined) await parentEnding
     this.end(this.parent.endedAs ?? verdict?.as ?? 'acked')
     return this.endedAs === 'lost' ? 'stale' : 'settled'

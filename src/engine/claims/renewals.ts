@@ -48,6 +48,11 @@ export class Renewals {
     this.watch(claim)
   }
 
+  onPartDone(held: StoreClaim): void {
+    held.lease.onPartDone(this.#now)
+    this.watch(held)
+  }
+
   advance(held: StoreClaim, cursor: Uint8Array): void {
     if (held.isOver) return
     held.lease.advance(this.#now, cursor)
@@ -135,8 +140,15 @@ export class Renewals {
   /** Ends a claim whose lease is over, or that has waited too long for a handler. */
   #isStillHeld(held: StoreClaim, now: number): boolean {
     if (held.isOver) this.#watchHandler(held, now)
-    else if (!held.loseIfOverdue() && held.lease.hasWaitedOut(now)) held.release()
+    else if (!held.loseIfOverdue() && this.#hasWaitedOut(held, now)) held.release()
     return held.isHeld
+  }
+
+  /** A release would repeat the finished stages and parts of a message. So such a message waits for as long as others move on. */
+  #hasWaitedOut({ lease, stagesPassed, isSplit }: StoreClaim, now: number): boolean {
+    if (!lease.hasWaitedOut(now)) return false
+    if (stagesPassed > 0 || isSplit) lease.keepAlive(this.#context.reporter.progressedAt)
+    return lease.hasWaitedOut(now)
   }
 
   /** A handler may hang after it has settled its message. No lease ends then, so `maxLeaseMs` and the grace bound it. */

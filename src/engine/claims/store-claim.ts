@@ -2,7 +2,6 @@
  * The claim of one message: its lease, and its settlements with the store, also those in a transaction of the user.
  */
 
-import { hasKeyQueues } from '../../contract/checks.js'
 import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { Claim, RenewResult, SettleResult } from '../../contract/driver.js'
@@ -13,6 +12,7 @@ import { type Command, endOf, forClaim, withNotes } from './commands.js'
 import type { ClaimContext } from './context.js'
 import { HeldClaim } from './held-claim.js'
 import { Lease } from './lease.js'
+import { warnIfRepeating } from './repeats.js'
 import { atRequestTimeout } from './request-timeout.js'
 import type { Workload } from './workload.js'
 
@@ -40,6 +40,10 @@ export class StoreClaim extends HeldClaim {
     return undefined
   }
 
+  get isPart(): boolean {
+    return false
+  }
+
   get isStopping(): boolean {
     return !this.#workload.isOpen
   }
@@ -49,7 +53,7 @@ export class StoreClaim extends HeldClaim {
   }
 
   get isHeldBack(): boolean {
-    return this.#workload.cooldowns.holdBack(this, this.queue.clock)
+    return this.#workload.cooldowns.holdBack(this)
   }
 
   get payload(): unknown {
@@ -149,6 +153,10 @@ export class StoreClaim extends HeldClaim {
     this.lease.endWait(this.queue.clock.now())
   }
 
+  onPartBegan(): void {
+    this.lease.keepAlive(this.queue.clock.now())
+  }
+
   onRenewed(result: RenewResult, sentAt: number): void {
     if (result.state === 'stale') return this.#onStale()
     this.lease.onRenewed(result, sentAt)
@@ -175,7 +183,8 @@ export class StoreClaim extends HeldClaim {
 
   protected async send(command: Command): Promise<Settlement> {
     const isAfterStop = this.isStopping
-    if (command.kind === 'release' && command.restMs) this.#beginCooldown(command.restMs)
+    if (command.kind === 'release' && command.restMs) this.#workload.cooldowns.begin(this, command.restMs)
+    if (command.kind !== 'ack') warnIfRepeating(this, command)
     let result: SettleResult
     try {
       result = await this.queue.settlements.settle(
@@ -217,12 +226,6 @@ export class StoreClaim extends HeldClaim {
     await watch.check(this.#workload.settleBoundMs?.())
     if (watch.isOpen) this.#onUnknown(new SettlementUnknownError('the transaction of an ackWithin() is still open'))
     else this.release()
-  }
-
-  #beginCooldown(ms: number): void {
-    const { clock, settings } = this.queue
-    const key = settings && hasKeyQueues(settings) ? this.claim.key : undefined
-    this.#workload.cooldowns.begin(this, clock.now() + ms, (other) => key === undefined || other.claim.key === key)
   }
 
   #onSettled(as: SettledAs, isAfterStop: boolean): void {

@@ -148,7 +148,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     if (this.#stopping) this.#stopping.shorten(options)
     else {
       this.downstream.drain?.leave(waiter)
-      this.#calls.claimant.setExhausted(true)
+      this.#calls.claimant.setSupply('exhausted')
       this.#stopping = new Stopping(this.#context, this.#calls, options)
       void this.#stopping.run(cancelled, () => this.#close(cancelled))
     }

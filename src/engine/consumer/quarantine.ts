@@ -47,11 +47,11 @@ export class Quarantine {
     const { workload, reporter } = this.context
     this.#room = 0
     reporter.emit({ type: 'runs-alone', id: suspect.claim.id })
-    this.claimant.setExhausted(true)
+    this.claimant.setSupply('exhausted')
     await this.#waitUntil(() => workload.size <= 1 || !suspect.isHeld)
     await deliver()
     await this.#waitUntil(() => suspect.isOver && !suspect.handlers.isAtWork)
-    this.claimant.setExhausted(!workload.isOpen)
+    this.claimant.setSupply(workload.isOpen ? 'open' : 'exhausted')
     // Suspects come in rows. A full claim would have to release all but one of them, each time.
     this.#room = 1
   }

@@ -14,6 +14,8 @@ import type { Prefetch } from './prefetch.js'
 export class Capacity implements ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
+  /** The values are batches behind a stage. The next ones fill while the lanes are busy, and `batch` bounds them. */
+  letsBatchesFill = false
   #requested = 0
   #occupied = 0
   readonly #waiting = new Set<Claimant>()
@@ -65,14 +67,16 @@ export class Capacity implements ClaimThrottle {
   }
 
   resumeClaims(): void {
-    if (this.#waiting.size > 0 && this.free > 0) for (const claimant of this.#waiting) claimant.resume()
+    if (this.#waiting.size > 0 && (this.free > 0 || this.#isOpen))
+      for (const claimant of this.#waiting) claimant.resume()
   }
 
   /** If only half of the open calls of `next()` fit, admits half of the `wanted` messages. One call may stand for a whole batch. */
   admit(claimant: Claimant, wanted: number): number {
     const { free } = this
-    if (free <= 0 && wanted > 0) this.#waiting.add(claimant)
+    if (free <= 0 && wanted > 0 && !this.#isOpen) this.#waiting.add(claimant)
     else this.#waiting.delete(claimant)
+    if (this.#isOpen) return wanted
     return free <= 0 ? 0 : Math.ceil((wanted * free) / Math.max(free, this.#requested))
   }
 
@@ -83,5 +87,9 @@ export class Capacity implements ClaimThrottle {
 
   onReserve(): void {
     this.prefetch.hasReserve = true
+  }
+
+  get #isOpen(): boolean {
+    return this.letsBatchesFill && this.lanes.value > 0
   }
 }

@@ -61,7 +61,7 @@ export class Prefetch {
  * A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so
  * it needs at least so many spare attempts.
  */
-function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
+export function canAffordCrash({ claim, queue: { settings } }: HeldClaim): boolean {
   return !claim.lostLeases && (!settings || claim.attempt + LOST_LEASES <= settings.maxDeliveries)
 }
 

@@ -7,39 +7,53 @@
  *
  * Only the live parts are kept. So a message with millions of parts needs no more memory than a small one.
  */
-import { ackWithResult, isAwaited } from '../claims/ack-with.js'
-import { ACK } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { requeueRefused } from '../claims/failure.js'
-import type { HeldClaim } from '../claims/held-claim.js'
+import type { HeldClaim, Split } from '../claims/held-claim.js'
 import { PartClaim, type Siblings, type Verdict } from '../claims/part-claim.js'
+import { PartResults } from './part-results.js'
 
 /** The part that makes the others. The engine holds it, so it is never left alone. */
 class SplittingClaim extends PartClaim {
+  override get isPart(): boolean {
+    return this.parent.isPart
+  }
+
   override get isLeftAlone(): boolean {
     return false
   }
 
   override get isWaiting(): boolean {
-    return !this.handlers.isAtWork
+    return !this.handlers.isAtWork || this.isStaged
   }
 }
 
-export class Parts implements Siblings {
+export class Parts implements Siblings, Split {
   readonly live = new Set<HeldClaim>()
   /** Ack this part when all others were added. */
   readonly splitting: HeldClaim
+  wasHandled = false
+  /** Called when the first part has ended without being done. */
+  onVerdict: (() => void) | undefined
   readonly #delivery: DeliveryHandle<unknown>
+  readonly #results: PartResults
+  #cleanUp: (() => unknown) | undefined
   #count = 0
   #unsettled = 1
   #verdict: Verdict | undefined
-  /** The results of the parts by their index, if a requester or the option `storeResult` wants them. */
-  readonly #results: unknown[] = []
 
-  constructor(delivery: DeliveryHandle<unknown>) {
+  /** Calls `cleanUp` once: before it settles the message, or when the claim has ended in another way. */
+  constructor(delivery: DeliveryHandle<unknown>, cleanUp?: () => unknown) {
+    const { held } = delivery
     this.#delivery = delivery
-    this.splitting = new SplittingClaim(delivery.held, -1, this)
-    delivery.held.split(this.live)
+    this.#results = new PartResults(held)
+    this.#cleanUp = cleanUp
+    this.splitting = new SplittingClaim(held, -1, this)
+    held.split(this)
+    // The message has entered the stage, so its splitting begins also during `drainMs`.
+    this.splitting.stage()
+    this.splitting.tryDeliver()
+    if (cleanUp) void held.whenOver().then(() => this.#runCleanUp())
   }
 
   get count(): number {
@@ -63,21 +77,24 @@ export class Parts implements Siblings {
     return this.#delivery.withClaim(part, payload)
   }
 
-  onResult(index: number, result: unknown): void {
-    if (index >= 0) this.#results[index] = result
+  onResult(part: PartClaim, result: unknown): void {
+    this.#results.add(part, result)
   }
 
-  onSettled(verdict: Verdict | undefined): Promise<void> | undefined {
+  onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined {
+    const isSplitting = part === this.splitting
+    this.wasHandled ||= !isSplitting && part.wasHandled
     if (verdict) this.#onVerdict(verdict)
-    else this.#onDone()
+    else this.#onDone(isSplitting || part.isSplit)
     this.#unsettled -= 1
     return this.#unsettled === 0 ? this.#settle() : undefined
   }
 
   /** A message whose parts get done is not stuck, however long it takes. */
-  #onDone(): void {
+  #onDone(hasOnlySplit: boolean): void {
     const { root, renewals } = this.#delivery
-    renewals.heartbeat(root, undefined)
+    if (hasOnlySplit) renewals.heartbeat(root, undefined)
+    else renewals.onPartDone(root)
     root.reporter.onPartDone()
   }
 
@@ -85,23 +102,34 @@ export class Parts implements Siblings {
   #onVerdict(verdict: Verdict): void {
     const before = this.#verdict
     if (!before || (before.as === 'released' && verdict.as !== 'released')) this.#verdict = verdict
-    if (!before) for (const part of [...this.live]) if (part.isStaged) part.release()
+    if (before) return
+    for (const part of [...this.live]) if (part.isStaged) part.release()
+    this.onVerdict?.()
   }
 
   async #settle(): Promise<void> {
     const { held } = this.#delivery
+    // Cleans up first, so that the next attempt does not overlap with that.
+    if (this.#cleanUp) await held.whileLive(this.#runCleanUp())
     try {
-      await (this.#verdict ? this.#verdict.settle(held) : this.#ack())
+      await (this.#verdict ? this.#verdict.settle(held) : this.#results.ack(this.#count))
     } catch (refusal) {
       await requeueRefused(held, refusal)
     }
     await held.whenOver()
   }
 
-  #ack(): Promise<unknown> {
-    const { held } = this.#delivery
-    if (this.#results.length === 0 && !(this.#count === 0 && isAwaited(held))) return held.settle(ACK)
-    const results = Array.from({ length: this.#count }, (_, index) => this.#results[index] ?? null)
-    return ackWithResult(held, results, { isWanted: true })
+  /** A stop waits for the clean-up as for a handler. Its failure changes nothing about the message, whose parts have ended. */
+  async #runCleanUp(): Promise<void> {
+    const cleanUp = this.#cleanUp
+    if (!cleanUp) return
+    this.#cleanUp = undefined
+    this.splitting.beginWork()
+    try {
+      await cleanUp()
+    } catch (error) {
+      this.splitting.reporter.onError(error)
+    }
+    this.splitting.endWork()
   }
 }

@@ -64,6 +64,16 @@ export function encodeJson(value: unknown, field: string): Uint8Array {
   }
 }
 
+/** How many bytes a value has, as it is or as JSON. `undefined` if it has no such form. */
+export function weigh(value: unknown): number | undefined {
+  if (ArrayBuffer.isView(value)) return value.byteLength
+  try {
+    return Buffer.byteLength(JSON.stringify(value))
+  } catch {
+    return undefined
+  }
+}
+
 export function encodeResultError(error: unknown): Uint8Array {
   return Buffer.concat([Buffer.of(ERROR_PREFIX), Buffer.from(describeReason(error))])
 }

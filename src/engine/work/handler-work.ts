@@ -2,7 +2,7 @@
  * Runs a handler inside the middleware `work`, emits its values, and acks its messages when it has ended.
  */
 
-import { isObservable, tap } from 'rxjs'
+import { isObservable, Observable, tap } from 'rxjs'
 import { isolate } from '../../contract/background.js'
 import { CancelledError } from '../../contract/errors.js'
 import type { Handler, HandlerOptions } from '../../contract/handler.js'
@@ -11,7 +11,7 @@ import { ACK } from '../claims/commands.js'
 import { type DeliveryHandle, deliveriesOf, warnIfShared, withOnly } from '../claims/delivery.js'
 import { acceptReturn, isAborted, mayGeneratorGoOn, signalOf } from './after-abort.js'
 import type { Deliveries, Settle } from './recovery.js'
-import { holdsWork, type Stream, streamOf, takeValues } from './results.js'
+import { allOf, hasPromises, type Stream, streamOf, takeValues } from './results.js'
 import { refuseToResume, resume } from './resumable.js'
 import type { TimeLimit } from './time-limit.js'
 import { Work, type WorkObserver } from './work.js'
@@ -42,6 +42,8 @@ export class HandlerWork<V, R> extends Work<V, R> {
   #isBatch = false
   /** How many runs of the handler inside middleware have not ended. */
   #running = 0
+  /** The array of promises that the handler has returned, and the values to store in their place. */
+  #awaited: { readonly promises: unknown; readonly values: unknown } | undefined
 
   constructor(
     readonly handler: Handler<V, R>,
@@ -69,6 +71,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
     const given = limit ? deliveriesOf(input) : deliveries
     const call = this.#begin(input, given, limit)
     const result = await call.result
+    if (hasPromises(result)) await this.#awaitPromises(result, call, given, limit)
     await this.#finish(deliveries, this.#endOf(call, given, limit), result)
   }
 
@@ -88,6 +91,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
       try {
         const call = this.#begin(withOnly(input, left), left, limit)
         last = await call.result
+        if (hasPromises(last)) await this.#awaitPromises(last, call, left, limit)
         end = this.#endOf(call, left, limit)
         if (end === 'cut') throw left.find(isAborted)?.abortReason
         return last
@@ -146,6 +150,17 @@ export class HandlerWork<V, R> extends Work<V, R> {
     return call
   }
 
+  /** A handler that has settled its messages itself may leave work running. */
+  async #awaitPromises(
+    promises: readonly unknown[],
+    { kind }: Call<R>,
+    deliveries: Deliveries,
+    limit: TimeLimit | undefined,
+  ): Promise<void> {
+    if (kind !== 'value' || deliveries.every(({ settled }) => settled)) return
+    this.#awaited = { promises, values: await (limit ? limit.bound(allOf(promises)) : allOf(promises)) }
+  }
+
   /** Throws if the time limit has cut the call short, because that is a failure. */
   #endOf({ kind }: Call<R>, deliveries: Deliveries, limit: TimeLimit | undefined): Call<R>['kind'] {
     if (kind !== 'cut' && acceptReturn(deliveries, this.options)) return kind
@@ -161,7 +176,7 @@ export class HandlerWork<V, R> extends Work<V, R> {
   #ackAndEmit(deliveries: Deliveries, value: R): Promise<unknown> | undefined {
     // Goes on if any delivery is still held: a batch can have several consumers, and only one of them may have closed.
     if (this.isGivenUp && !deliveries.some(({ held }) => held.isHeld)) return undefined
-    if (holdsWork(value) && deliveries[0]?.settled === false)
+    if (value instanceof Observable && deliveries[0]?.settled === false)
       deliveries[0].held.reporter.emit({ type: 'acks-early', why: 'unawaited' })
     // Acks before it emits the value. An observer may unsubscribe on it, which would release the message.
     const acking = this.#ack(deliveries, value)
@@ -170,13 +185,14 @@ export class HandlerWork<V, R> extends Work<V, R> {
   }
 
   #ack(deliveries: Deliveries, value: R | undefined): Promise<unknown> {
+    const result = this.#awaited && this.#awaited.promises === value ? this.#awaited.values : value
     const ack: Settle = ({ held, root }) => {
       if (root.ackWatch) return root.ackWatch.finish()
       if (value === undefined) return held.settle(ACK)
       const { storeResult } = this.options
-      if (storeResult || (!this.#isBatch && isAwaited(held))) return ackWithResult(held, value, { isWanted: true })
+      if (storeResult || (!this.#isBatch && isAwaited(held))) return ackWithResult(held, result, { isWanted: true })
       const isForHistory = storeResult === undefined && !this.#isBatch && !held.parent && held.queue.settings?.history
-      return isForHistory ? ackWithResult(held, value, { isWanted: false }) : held.settle(ACK)
+      return isForHistory ? ackWithResult(held, result, { isWanted: false }) : held.settle(ACK)
     }
     return this.settle(deliveries, ack, value)
   }

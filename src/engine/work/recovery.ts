@@ -13,6 +13,7 @@ import { deferred } from '../async/deferred.js'
 import { RELEASE } from '../claims/commands.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
 import { type Decision, decide, fail, report } from '../claims/failure.js'
+import type { StepCooldowns } from './step-cooldowns.js'
 
 export type Deliveries = readonly DeliveryHandle<unknown>[]
 export type Settle = (delivery: DeliveryHandle<unknown>) => Promise<unknown>
@@ -26,15 +27,21 @@ const LAST_CALL = Number.POSITIVE_INFINITY
 /** Up to this size, groups would save too few calls. */
 const MAX_UNGROUPED = 16
 
+/** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
+const MIN_COOLDOWN_MS = 10
+
 interface Worker {
+  readonly cooldowns: StepCooldowns
   /** Calls the handler with these members of the value. Fulfils when they have ended. */
-  attempt(deliveries: Deliveries, callNumber: CallNumber): Promise<void>
+  attempt(deliveries: Deliveries, callNumber: CallNumber): Promise<unknown>
   settle(deliveries: Deliveries, settle: Settle, error?: unknown): Promise<unknown>
 }
 
 export class Recovery {
   /** A call has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
   #retryAfter: unknown
+  /** How long the parts have waited for cooldowns in their lane. */
+  #waitedMs = 0
 
   constructor(readonly worker: Worker) {}
 
@@ -49,14 +56,27 @@ export class Recovery {
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
+    if (this.#tryCooldown(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
     // Each source of a batch has its own stop, and the first abort can end the call. That is no fault of the other members.
-    if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped))
+    else if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped))
       await this.#runAgain(unsettled, callNumber)
     // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
     else if (callNumber === 'group' && unsettled.length > 1 && blamed.length === 0 && cooldownMsOf(error) === undefined)
       await this.#runEachAlone(unsettled, error)
     else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, callNumber })
     await this.worker.settle(others, (delivery) => fail(delivery, error), error)
+  }
+
+  /** Returns whether the deliveries wait out a `RetryAfter` in their lane. After `maxLeaseMs` of such waits, a part goes back too. */
+  #tryCooldown(deliveries: Deliveries, error: unknown): boolean {
+    const cooldownMs = cooldownMsOf(error)
+    const part = cooldownMs === undefined ? undefined : deliveries.find(({ held }) => held.isPart)
+    if (!part) return false
+    const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs ?? 0)
+    this.#waitedMs += ms
+    if (this.#waitedMs >= part.held.options.maxLeaseMs) return false
+    this.worker.cooldowns.begin(deliveries, ms)
+    return true
   }
 
   /** The policies of `first` decide for the whole call. */
@@ -130,7 +150,7 @@ function blamedBy(error: unknown, unsettled: Deliveries): Deliveries {
   return unsettled.filter(({ held }) => claims.has(held))
 }
 
-function without(deliveries: Deliveries, some: Deliveries): Deliveries {
+export function without(deliveries: Deliveries, some: Deliveries): Deliveries {
   const excluded = new Set(some)
   return deliveries.filter((delivery) => !excluded.has(delivery))
 }

@@ -1,9 +1,10 @@
 /**
  * Reads the values from what a handler returns: a stream, a promise or a plain value.
  */
-import { isGeneratorObject, isPromise } from 'node:util/types'
-import { from, isObservable, Observable } from 'rxjs'
+import { isGeneratorObject } from 'node:util/types'
+import { from, isObservable, type Observable } from 'rxjs'
 import type { HandlerResult } from '../../contract/handler.js'
+import { isThenable } from '../async/deferred.js'
 
 export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
 export type Stream<R> = Observable<R> | AnyIterator<R>
@@ -19,9 +20,18 @@ export function streamOf<R>(result: HandlerResult<R>): Stream<R> | undefined {
   return isObservableOfAnother ? (from(result as never) as Observable<R>) : undefined
 }
 
-/** Whether the plain value of a handler is work that has not ended: an array of promises, or an Observable inside a promise. */
-export function holdsWork(value: unknown): boolean {
-  return Array.isArray(value) ? isPromise(value[0]) : value instanceof Observable
+/** Whether the plain value of a handler is work that has not ended, as the value of `rows.map(save)` is. */
+export function hasPromises(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value) && value.some(isThenable)
+}
+
+/** As `Promise.all`, but rejects only when all have settled. Otherwise the next attempt would overlap with them. */
+export async function allOf(promises: readonly unknown[]): Promise<unknown[]> {
+  const outcomes = await Promise.allSettled(promises)
+  return outcomes.map((outcome) => {
+    if (outcome.status === 'rejected') throw outcome.reason
+    return outcome.value
+  })
 }
 
 export interface StreamTaker<R> {

@@ -130,7 +130,7 @@ export class Branch implements ClaimThrottle {
 
   /** A loop that stops, or that lets a message run alone, does not come back soon. */
   onExhausted(): void {
-    for (const loop of this.#absent.keys()) if (loop.isExhausted) this.#takeBack(loop)
+    for (const loop of this.#absent.keys()) if (loop.supply !== 'open') this.#takeBack(loop)
   }
 
   onArrived(held: HeldClaim): void {

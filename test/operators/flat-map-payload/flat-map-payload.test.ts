@@ -45,7 +45,8 @@ describe('flatMapPayload', () => {
       const { acked } = await drain(
         pipe(queue.source(), split, batch({ size: 100, withinMs: 60_000 }), mergeMap(save, 2)),
       )
-      expect([acked, save.done.length, ahead]).toEqual([1, 3_000, 200])
+      // Each of the two lanes has one batch at work, and one that fills.
+      expect([acked, save.done.length, ahead]).toEqual([1, 3_000, 400])
     }))
 
   it('fails a message once, after the parts at work, and moves the stored payload', () =>

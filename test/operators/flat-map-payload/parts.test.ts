@@ -101,7 +101,7 @@ describe('a flow that splits its messages', () => {
       await wait(900)
       expect(queue.inspect().messages).toMatchObject([{ state: 'ready', attempt: 1 }])
       await working
-      expect(seen.warnings).toEqual([])
+      expect(seen.warnings).toEqual(['MILLRACE_STALLED'])
     }))
 
   it('waits at a stop for the finally of its generator', () =>

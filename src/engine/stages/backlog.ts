@@ -1,0 +1,73 @@
+/**
+ * Bounds the messages that wait for the busy branches of a router, by the rule of `lanes/prefetch.ts`.
+ *
+ * Usually the room of all branches is the only bound. But a crash costs each waiting message an attempt. So when a message must wait
+ * that cannot afford a crash, the bound drops to the lanes of its branch, and the messages beyond it go back. The bound then grows by
+ * one for each message that had no such trouble.
+ */
+import type { DeliveryHandle } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { Claimant, ClaimThrottle } from '../consumer/throttles.js'
+import { canAffordCrash } from '../lanes/prefetch.js'
+import type { Reporter } from '../reporting/reporter.js'
+import type { Handover } from './handover.js'
+
+export class Backlog implements ClaimThrottle {
+  readonly allowsSecondClaim = true
+  #max = Number.POSITIVE_INFINITY
+  #size = 0
+  /** The last release for each branch, until the store has it. No later message may overtake the released ones. */
+  readonly #releasing = new Map<Handover, HeldClaim>()
+  readonly #waiting = new Set<Claimant>()
+  /** The consumers that ask this throttle. One before a `share` does not, and would claim a released message again at once. */
+  readonly #consumers = new WeakSet<Reporter>()
+
+  admit(claimant: Claimant, wanted: number): number {
+    const admitted = Math.min(wanted, this.#room)
+    if (admitted === 0 && wanted > 0) this.#waiting.add(claimant)
+    else this.#waiting.delete(claimant)
+    return admitted
+  }
+
+  onAnswer(_requested: number, [first]: readonly HeldClaim[]): void {
+    if (first) this.#consumers.add(first.reporter)
+  }
+
+  put(branch: Handover, delivery: DeliveryHandle<unknown>): void {
+    const { held } = delivery
+    if (held.isSeen || !this.#consumers.has(held.reporter)) return void branch.put(delivery)
+    const mustWait = branch.room <= 0
+    const isAtRisk = mustWait && !canAffordCrash(held)
+    if (isAtRisk) this.#max = branch.lanes
+    if (this.#releasing.has(branch) || (mustWait && this.#size >= this.#max)) return this.#release(branch, held)
+    const waiting = branch.put(delivery)
+    if (waiting === undefined) return this.#onLeft(isAtRisk)
+    this.#size += 1
+    void waiting.then(() => {
+      this.#size -= 1
+      this.#onLeft(isAtRisk)
+    })
+  }
+
+  get #room(): number {
+    return this.#releasing.size > 0 ? 0 : Math.max(0, this.#max - this.#size)
+  }
+
+  #release(branch: Handover, held: HeldClaim): void {
+    this.#releasing.set(branch, held)
+    held.release()
+    void held.whenOver().then(() => {
+      if (this.#releasing.get(branch) === held) this.#releasing.delete(branch)
+      this.#resumeClaims()
+    })
+  }
+
+  #onLeft(wasAtRisk: boolean): void {
+    if (!wasAtRisk) this.#max += 1
+    this.#resumeClaims()
+  }
+
+  #resumeClaims(): void {
+    if (this.#room > 0) for (const claimant of this.#waiting) claimant.resume()
+  }
+}

@@ -1,0 +1,51 @@
+/**
+ * The results of the parts of one claim, if a requester or the option `storeResult` wants them.
+ *
+ * They are weighed as they come. Once they exceed what a store takes, they are dropped, so that they cannot fill the memory.
+ */
+import { CEILINGS } from '../../contract/ceilings.js'
+import type { Claim } from '../../contract/driver.js'
+import { LimitError } from '../../contract/errors.js'
+import { ackWithoutResult, ackWithResult, isAwaited } from '../claims/ack-with.js'
+import { ACK } from '../claims/commands.js'
+import type { HeldClaim } from '../claims/held-claim.js'
+import type { PartClaim } from '../claims/part-claim.js'
+import { weigh } from '../store/stored-result.js'
+
+const WANTED = { isWanted: true }
+
+/** The bytes of all results of a message, also those of the parts of its parts. */
+const bytesOf = new WeakMap<Claim, number>()
+
+export class PartResults {
+  #byIndex: unknown[] = []
+
+  constructor(readonly whole: HeldClaim) {}
+
+  add({ index, isSplit }: PartClaim, result: unknown): void {
+    if (index < 0) return
+    const { claim, queue } = this.whole
+    // A `resultCodec` may compress, so only its output says whether the results fit.
+    if (!isSplit && !queue.resultCodec && !this.#areTooLarge) bytesOf.set(claim, this.#bytes + (weigh(result) ?? 0))
+    if (this.#areTooLarge) this.#byIndex = []
+    else this.#byIndex[index] = result
+  }
+
+  /** Acks the whole claim, which had `count` parts. */
+  ack(count: number): Promise<unknown> {
+    const { whole } = this
+    if (this.#areTooLarge && !whole.parent)
+      return ackWithoutResult(whole, new LimitError('maxResultBytes', CEILINGS.maxResultBytes, this.#bytes), WANTED)
+    if (this.#byIndex.length === 0 && !(count === 0 && isAwaited(whole))) return whole.settle(ACK)
+    const results = Array.from({ length: count }, (_, index) => this.#byIndex[index] ?? null)
+    return ackWithResult(whole, results, WANTED)
+  }
+
+  get #bytes(): number {
+    return bytesOf.get(this.whole.claim) ?? 0
+  }
+
+  get #areTooLarge(): boolean {
+    return this.#bytes > CEILINGS.maxResultBytes
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Finds the key and the size of a delivery for `batch`.
+ */
+import { isolate } from '../../contract/background.js'
+import type { Delivery } from '../../contract/delivery.js'
+import { InvalidOptionError } from '../../contract/errors.js'
+import { isThenable } from '../../engine/async/deferred.js'
+import type { DeliveryHandle } from '../../engine/claims/delivery.js'
+import { weigh } from '../../engine/store/stored-result.js'
+
+export interface Measures<T> {
+  readonly by: ((delivery: Delivery<T>) => unknown) | undefined
+  /** `undefined` if the batch has no limit on bytes. */
+  readonly bytesOf: ((delivery: Delivery<T>) => number) | undefined
+}
+
+export interface Member<T> {
+  readonly key: unknown
+  readonly bytes: number
+  readonly delivery: DeliveryHandle<T>
+}
+
+/** A delivery that has failed on its way, or fails here, is a batch of its own. The failure policies get it from there. */
+export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measures<T>): Member<T> | Promise<Member<T>> {
+  if (delivery.passage.failure) return { key: delivery, bytes: 0, delivery }
+  try {
+    const bytes = bytesOf ? checkedBytes(isolate(() => bytesOf(delivery))) : 0
+    const key = by && isolate(() => by(delivery))
+    if (!isThenable(key)) return { key, bytes, delivery }
+    return Promise.resolve(key).then(
+      (key) => ({ key, bytes, delivery }),
+      (error) => failed(delivery, error),
+    )
+  } catch (error) {
+    return failed(delivery, error)
+  }
+}
+
+/** The default of `bytesOf`. No store has seen the payload of a part. */
+export function usualBytesOf(delivery: Delivery<unknown>): number {
+  const { held, payload } = delivery as DeliveryHandle<unknown>
+  const isOwnPayload = held.isPart && payload !== held.payload
+  return (isOwnPayload ? weigh(payload) : undefined) ?? held.claim.bytes.length
+}
+
+function checkedBytes(bytes: unknown): number {
+  if (typeof bytes === 'number' && bytes >= 0) return bytes
+  throw new InvalidOptionError('the result of batch.bytesOf', bytes, 'a number of 0 or more')
+}
+
+function failed<T>(delivery: DeliveryHandle<T>, error: unknown): Member<T> {
+  return { key: delivery, bytes: 0, delivery: delivery.with(delivery.payload, { failure: { error } }) }
+}

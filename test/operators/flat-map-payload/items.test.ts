@@ -1,0 +1,193 @@
+/** What a split does with the arrays and streams that it gets, and how it cleans up. */
+import { EventEmitter, on } from 'node:events'
+import { PassThrough } from 'node:stream'
+import { drain, flatMapPayload, mergeMap, pipe, retryInPlace, run } from 'millrace'
+import { cancelSweep, marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../stages/kit.js'
+
+/** Drains one message with one attempt, and returns the messages of its failures. */
+async function failuresOf(helpers, ...operators): Promise<string[]> {
+  const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+  const failures: string[] = []
+  await drain(queue.source().pipe(...operators), { onFailure: ({ error }) => failures.push(String(error)) })
+  return failures
+}
+
+it('an array of promises fails its message if a later one rejects first, and no rejection stays unhandled', () =>
+  marbles(async (helpers) => {
+    const fetchRow = (row: number) => wait(30 - 10 * row).then(() => (row > 0 ? Promise.reject(`row ${row}`) : row))
+    const save = worker(1)
+    const split = flatMapPayload(() => upTo(3).map(fetchRow))
+    expect([await failuresOf(helpers, split, mergeMap(save, 1)), save.done]).toEqual([['row 1'], [0]])
+  }))
+
+it.each([Buffer.from('a,b'), new Uint8Array(3)])('bytes are refused: %o', (bytes) =>
+  marbles(async (helpers) => {
+    const failures = await failuresOf(
+      helpers,
+      flatMapPayload(async () => bytes),
+      mergeMap(worker(1), 1),
+    )
+    expect(failures).toEqual([expect.stringMatching(/PipelineError.*has returned bytes/)])
+  }),
+)
+
+/** Each has one item and then stalls. */
+const STALLING = {
+  'a Node stream'() {
+    const items = new PassThrough({ objectMode: true })
+    items.write('row')
+    return { items, isClosed: () => items.destroyed }
+  },
+  'a Web Stream'() {
+    let isClosed = false
+    const cancel = () => {
+      isClosed = true
+    }
+    return { items: new ReadableStream({ start: (to) => to.enqueue('row'), cancel }), isClosed: () => isClosed }
+  },
+  'an iterator of events'() {
+    const emitter = new EventEmitter()
+    const items = on(emitter, 'row')
+    emitter.emit('row')
+    return { items, isClosed: () => emitter.listenerCount('row') === 0 }
+  },
+}
+
+describe.each(Object.entries(STALLING))('%s that stalls is closed', (_, make) => {
+  it('at a stop, which does not wait for the grace', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 1)
+      const { items, isClosed } = make()
+      const working = run(
+        pipe(
+          queue.source(),
+          flatMapPayload(() => items),
+          mergeMap(worker(1), 1),
+        ),
+        { signal: stopAt(50) },
+      )
+      await Promise.race([working, wait(60)])
+      expect([isClosed(), queue.inspect().messages, seen.warnings]).toMatchObject([
+        true,
+        [{ state: 'ready', attempt: 1 }],
+        [],
+      ])
+    }))
+
+  it('after timeoutMs, and its parts are not made again in place', () =>
+    marbles(async (helpers) => {
+      const { items, isClosed } = make()
+      const save = worker(1)
+      const split = flatMapPayload(() => items, { timeoutMs: 100 })
+      const failures = await failuresOf(helpers, retryInPlace({ times: 2 }), split, mergeMap(save, 1))
+      expect([failures, isClosed(), save.done.length]).toEqual([
+        [expect.stringMatching(/HandlerTimeoutError/)],
+        true,
+        1,
+      ])
+    }))
+
+  it('when a part fails', () =>
+    marbles(async (helpers) => {
+      const { items, isClosed } = make()
+      const refuse = mergeMap(() => wait(5).then(() => Promise.reject('bad')), 1)
+      expect([
+        await failuresOf(
+          helpers,
+          flatMapPayload(() => items),
+          refuse,
+        ),
+        isClosed(),
+      ]).toEqual([['bad'], true])
+    }))
+
+  it('if it comes only after a stop', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const { items, isClosed } = make()
+      const split = flatMapPayload(() => wait(100).then(() => items))
+      await run(pipe(queue.source(), split, mergeMap(worker(1), 1)), { signal: stopAt(50) })
+      expect(isClosed()).toBe(true)
+    }))
+})
+
+describe('timeoutMs of a split', () => {
+  it('holds for each item, and not for the wait for room', () =>
+    marbles(async (helpers) => {
+      async function* slowRows() {
+        for (const row of upTo(5)) yield wait(90).then(() => row)
+      }
+      const split = flatMapPayload(slowRows, { timeoutMs: 100 })
+      expect(await failuresOf(helpers, split, mergeMap(worker(500), 1))).toEqual([])
+    }))
+
+  it('lets a function that has made no part run again in place', () =>
+    marbles(async (helpers) => {
+      const waits = [500, 10]
+      const save = worker(1)
+      const split = flatMapPayload(() => wait(waits.shift()).then(() => [1, 2]), { timeoutMs: 100 })
+      const failures = await failuresOf(helpers, retryInPlace({ times: 1 }), split, mergeMap(save, 1))
+      expect([failures.length, save.done]).toEqual([1, [1, 2]])
+    }))
+})
+
+describe('cleanUp', () => {
+  it.each([
+    ['the parts', {}, ['part 0', 'part 1', 'part 2', 'clean-up of 0', 'acked']],
+    ['a failed part', { failsAt: 0 }, ['part 0', 'part 1', 'clean-up of 0', 'dead-lettered']],
+    ['a failed split', { count: Number.NaN }, ['clean-up of 0', 'dead-lettered']],
+    ['a stop', { stopsAt: 5 }, ['part 0', 'part 1', 'clean-up of 0', 'released']],
+  ])('runs after %s, and before the message is settled', (_, { failsAt, count = 3, stopsAt = 1_000 }, expected) =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      const log: string[] = []
+      const source = queue.source()
+      source.events.subscribe((event) => event.type === 'settled' && log.push(event.as))
+      const cleanUp = (file: number) => wait(20).then(() => log.push(`clean-up of ${file}`))
+      const save = async ({ payload }) => {
+        await wait(10 + payload)
+        log.push(`part ${payload}`)
+        if (payload === failsAt) throw new Error('bad')
+      }
+      const split = flatMapPayload(() => [...new Array(count).keys()], { cleanUp })
+      await run(pipe(source, split, mergeMap(save, 2)), { signal: stopAt(stopsAt), ...quiet })
+      expect(log).toEqual(expected)
+    }),
+  )
+
+  it('runs once for each split, wherever a stop comes', () =>
+    cancelSweep({
+      arrivals: 'ab',
+      frames: 8,
+      scenario: (source, { doneWhen }) => {
+        const folders = new Set<string>()
+        doneWhen((id) => !folders.has(id))
+        const unpack = (_, { id }) => folders.add(id) && [1, 2]
+        const cleanUp = (_, { id }) => expect(folders.delete(id)).toBe(true)
+        return pipe(source, flatMapPayload(unpack, { cleanUp }), mergeMap(worker(2), 1))
+      },
+    }))
+
+  it('runs when the lease is lost', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      let cleanUps = 0
+      const split = flatMapPayload(() => [1, 2], { cleanUp: () => (cleanUps += 1) })
+      const working = run(pipe(queue.source({ leaseMs: 90 }), split, mergeMap(worker(500), 1)), { signal: stopAt(200) })
+      await wait(10)
+      await queue.pause()
+      await queue.retry('0')
+      await working
+      expect(cleanUps).toBe(1)
+    }))
+
+  it('warns if it fails, and the message is acked', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 1)
+      const split = flatMapPayload(() => [1], { cleanUp: () => Promise.reject(new Error('busy')) })
+      const { acked } = await drain(pipe(queue.source(), split, mergeMap(worker(1), 1)))
+      expect([acked, seen.warnings]).toEqual([1, ['MILLRACE_ERROR']])
+    }))
+})

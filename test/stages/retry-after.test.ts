@@ -1,0 +1,191 @@
+/** A `RetryAfter` in a pipeline of stages repeats no finished part, and work that does repeat is reported. */
+import {
+  batch,
+  broadcast,
+  drain,
+  filter,
+  flatMapPayload,
+  mapPayload,
+  mergeMap,
+  pipe,
+  RetryAfter,
+  retryInPlace,
+  run,
+} from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { numbers, quiet, stopAt, upTo, wait, worker } from './kit.js'
+
+/** An API that takes `limit` calls in each second. A call takes 10 ms, and a refusal none. */
+function limitedApi(limit: number) {
+  const api = { paid: [] as unknown[], refusals: 0, call }
+  let used = 0
+  async function call<T>(value: T): Promise<T> {
+    if (used === 0)
+      void wait(1_000).then(() => {
+        used = 0
+      })
+    if (used >= limit) {
+      api.refusals += 1
+      throw new RetryAfter(1_000)
+    }
+    used += 1
+    await wait(10)
+    api.paid.push(...[value].flat())
+    return value
+  }
+  return api
+}
+
+const rows = (count = 25) => flatMapPayload((file: number) => upTo(count).map((row) => `${file}.${row}`))
+const payloads = (value) => [value].flat().map(({ payload }) => payload)
+
+describe('a part that meets a limit waits, and no part is paid twice', () => {
+  it.each([
+    ['in a handler', (call) => mergeMap((row) => call(payloads(row)), 4)],
+    ['in a stage', (call) => (all) => pipe(all, mapPayload(call, { concurrency: 4 }), mergeMap(worker(1), 1))],
+    [
+      'in a batch',
+      (call) => (all) =>
+        pipe(
+          all,
+          batch({ size: 2, withinMs: 1 }),
+          mergeMap((two) => call(payloads(two)), 4),
+        ),
+    ],
+    ['with a time limit', (call) => mergeMap((row) => call(payloads(row)), 4, { timeoutMs: 100 })],
+    ['in one branch', (call) => broadcast([mergeMap((row) => call(payloads(row)), 4), mergeMap(worker(1), 1)])],
+    [
+      'in a second split',
+      (call) => (all) =>
+        pipe(
+          all,
+          flatMapPayload((row) => call([row]), { concurrency: 4 }),
+          mergeMap(worker(1), 1),
+        ),
+    ],
+  ])('%s', (_, stepOf) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 2)
+      const api = limitedApi(10)
+      const summary = await run(pipe(queue.source(), rows(), stepOf(api.call)), { signal: stopAt(6_000) })
+      expect([summary.acked, summary.released, seen.warnings]).toEqual([2, 0, []])
+      expect([api.paid.length, new Set(api.paid).size]).toEqual([50, 50])
+      // Lanes that begin in the same instant may each meet the limit once.
+      expect(api.refusals).toBeLessThanOrEqual(4 * 4)
+    }),
+  )
+})
+
+describe('while a part waits out a RetryAfter', () => {
+  /** Refuses the first call for row 2. */
+  function refusing(ms: number, calls: string[] = []) {
+    return async ({ payload }) => {
+      calls.push(payload)
+      await wait(payload === '0.2' ? 1 : 10)
+      if (payload === '0.2' && calls.indexOf(payload) === calls.lastIndexOf(payload)) throw new RetryAfter(ms)
+    }
+  }
+
+  it('the other lanes of its step begin nothing', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const calls: string[] = []
+      const working = drain(pipe(queue.source(), rows(8), mergeMap(refusing(500, calls), 3)))
+      await wait(500)
+      expect(calls).toEqual(['0.0', '0.1', '0.2'])
+      expect([(await working).acked, calls.length]).toEqual([1, 9])
+    }))
+
+  it('a stop gives its message back at once, uncounted and without a warning', () =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 1)
+      const working = run(pipe(queue.source(), rows(8), mergeMap(refusing(50_000), 3)), { signal: stopAt(100) })
+      await wait(101)
+      expect([queue.inspect().messages, seen.warnings]).toMatchObject([[{ state: 'ready', attempt: 1 }], []])
+      await working
+    }))
+
+  it('drainMs lets it end', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const flow = pipe(queue.source(), rows(8), mergeMap(refusing(500), 3))
+      expect(await run(flow, { signal: stopAt(100), drainMs: 1_000 })).toMatchObject({ acked: 1 })
+    }))
+
+  it('the failure of another part ends the wait', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      const refuse = refusing(50_000)
+      const save = (row) =>
+        row.payload === '0.0' ? wait(20).then(() => Promise.reject(new Error('bad'))) : refuse(row)
+      const summary = await run(pipe(queue.source(), rows(8), mergeMap(save, 3)), { signal: stopAt(100), ...quiet })
+      expect(summary).toMatchObject({ deadLettered: 1, settledDuringGrace: 0 })
+    }))
+
+  it('it keeps its tries of retryInPlace', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+      const errors = [new RetryAfter(10), new RetryAfter(0), new Error('once')]
+      const save = mergeMap(() => (errors.length > 0 ? Promise.reject(errors.shift()) : undefined), 1)
+      const flow = pipe(queue.source(), retryInPlace({ times: 1 }), rows(1), save)
+      expect(await drain(flow, quiet)).toMatchObject({ acked: 1 })
+    }))
+
+  it('the search of a failed batch goes on afterwards', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 1)
+      const errors = [new Error('a deadlock'), undefined, new RetryAfter(100)]
+      const saved: string[] = []
+      const save = (all) => {
+        const error = errors.shift()
+        if (error) throw error
+        saved.push(...payloads(all))
+      }
+      const flow = pipe(queue.source(), rows(25), batch({ size: 25, withinMs: 10 }), mergeMap(save, 1))
+      expect([(await drain(flow, quiet)).released, saved.length]).toEqual([0, 25])
+    }))
+})
+
+it('a whole message that has passed the limited stage goes on to its handler', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 9)
+    const api = limitedApi(3)
+    const flow = pipe(queue.source(), mapPayload(api.call, { concurrency: 8 }), mergeMap(worker(1), 1))
+    const { acked } = await run(flow, { signal: stopAt(5_000) })
+    expect([acked, api.paid.length]).toEqual([9, 9])
+  }))
+
+describe('the process warns when finished work goes back uncounted', () => {
+  const atRow3 = (end) => mergeMap((row) => (row.payload === '0.3' ? end(row) : wait(1)), 1)
+
+  it.each([
+    ['a wait of more than maxLeaseMs', () => [rows(), atRow3(() => Promise.reject(new RetryAfter(2_000)))]],
+    ['waits that add up to maxLeaseMs', () => [rows(), atRow3(() => Promise.reject(new RetryAfter(300)))]],
+    ['a release by hand', () => [rows(), atRow3((row) => row.release())]],
+    [
+      'a filter that requeues',
+      () => [rows(), filter(({ payload }) => payload !== '0.3', { otherwise: 'requeue' }), mergeMap(worker(1), 1)],
+    ],
+    [
+      'a RetryAfter in the middle of a split',
+      () => [
+        flatMapPayload(async function* () {
+          yield* [1, 2]
+          throw new RetryAfter(100)
+        }),
+        mergeMap(worker(1), 1),
+      ],
+    ],
+    [
+      'a handler that finds the limit used up by its own stage',
+      () => [mapPayload(() => wait(1), { concurrency: 1 }), mergeMap(() => Promise.reject(new RetryAfter(50)), 1)],
+    ],
+  ])('after %s', (_, operatorsOf) =>
+    marbles(async (helpers) => {
+      const { queue, seen } = await numbers(helpers, 1)
+      await run(queue.source({ leaseMs: 500, maxLeaseMs: 1_000 }).pipe(...operatorsOf()), { signal: stopAt(1_200) })
+      expect([seen.warnings, queue.inspect().messages]).toMatchObject([['MILLRACE_STALLED'], [{ attempt: 1 }]])
+    }),
+  )
+})

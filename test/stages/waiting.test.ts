@@ -1,0 +1,64 @@
+/** Messages that wait for a lane follow one rule, wherever they wait. */
+import { batch, concatMap, drain, mapPayload, mergeMap, pipe, route, run } from 'millrace'
+import { marbles } from 'millrace/testing'
+import { describe, expect, it } from 'vitest'
+import { numbers, stopAt, upTo, wait, worker } from './kit.js'
+
+const clicks = (count) => (all) => pipe(all, batch({ size: 100, withinMs: 10 }), mergeMap(count, 2))
+const ordersAndClicks = (order, isClick = (_: number) => false, count = worker(1)) =>
+  route(({ payload }) => (isClick(payload) ? 'click' : 'order'), { order, click: clicks(count) })
+
+describe.each([
+  ['the prefetch of a handler', (work) => mergeMap(work, 2, { prefetch: 50 })],
+  [
+    'the prefetch of a stage',
+    (work) => (all) =>
+      pipe(
+        all,
+        mapPayload((_, delivery) => work(delivery), { concurrency: 2, prefetch: 50 }),
+        concatMap(() => {}),
+      ),
+  ],
+  ['a branch', (work) => ordersAndClicks(mergeMap(work, 2))],
+  [
+    'the batches of many keys',
+    (work) => (all) => pipe(all, batch({ size: 25, withinMs: 1, by: ({ id }) => id }), mergeMap(work, 2)),
+  ],
+])('messages that wait in %s', (_, operatorOf) => {
+  it('do not start a second after a pause of their queue, and go on after it', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 60)
+      const save = worker<number>(1_500)
+      const working = run(pipe(queue.source(), operatorOf(save)), { signal: stopAt(70_000) })
+      await wait(5_000)
+      await queue.pause()
+      await wait(15_000)
+      expect([save.done.length, queue.inspect().stats.claimed]).toEqual([8, 0])
+      await queue.resume()
+      await working
+      expect(save.done.toSorted((one, other) => one - other)).toEqual(upTo(60))
+    }))
+})
+
+describe('a branch whose messages cannot afford a crash', () => {
+  it('lets no more of them wait than it has lanes', () =>
+    marbles(async (helpers) => {
+      const { queue } = await numbers(helpers, 300, { maxDeliveries: 2 })
+      const working = drain(pipe(queue.source(), ordersAndClicks(mergeMap(worker(100), 4))))
+      await wait(150)
+      expect(queue.inspect().stats.claimed).toBe(8)
+      // Only the first claim was too large.
+      expect(await working).toMatchObject({ acked: 300, released: 196 })
+    }))
+
+  it('keeps their order, and the other branch keeps its rate', () =>
+    marbles(async (helpers) => {
+      const latencies = { claim: { request: 2, reply: 2 }, settle: { request: 2, reply: 2 } }
+      const { queue } = await numbers(helpers, 1_000, { maxDeliveries: 1, latencies })
+      const isClick = (n: number) => n >= 20 && n % 100 !== 0
+      const [charge, count] = [worker<number>(5), worker<number>(1)]
+      const flow = pipe(queue.source(), ordersAndClicks(concatMap(charge), isClick, count))
+      expect(await run(flow, { signal: stopAt(600) })).toMatchObject({ acked: 1_000 })
+      expect(charge.done).toEqual(upTo(1_000).filter((n) => !isClick(n)))
+    }))
+})

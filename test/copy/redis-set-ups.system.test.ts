@@ -8,9 +8,12 @@ import { copyStore } from '../../src/copy/copy.js'
 import { millrace } from '../cli/in-process.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { idsOf } from '../support/traffic.js'
 import { contentOf, fillShop } from './shop.js'
 import { openStores, refusal } from './stores.js'
+
+ignoreStalls()
 
 const [cluster, sentinel] = await Promise.all([startCluster(), startSentinel()])
 afterAll(() => Promise.all([cluster.stop(), sentinel.stop()]))

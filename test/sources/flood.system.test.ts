@@ -4,6 +4,9 @@ import { nextNow } from '../../src/testing/conformance/steps.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
+import { ignoreStalls } from '../support/steady-clock.js'
+
+ignoreStalls()
 
 const FLOOD = scaled(2_000)
 

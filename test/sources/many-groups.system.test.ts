@@ -3,6 +3,9 @@ import { expect, it, onTestFinished } from 'vitest'
 import { CEILINGS } from '../../src/contract/ceilings.js'
 import { range } from '../../src/testing/conformance/wait.js'
 import { STORES } from '../support/differential/stores.js'
+import { ignoreStalls } from '../support/steady-clock.js'
+
+ignoreStalls()
 
 // SQLite and PostgreSQL share the rule with memory, but count all groups for each new one. So a lower ceiling tests their count.
 it.each([

@@ -1,4 +1,7 @@
-/** Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only system tests may. */
+/**
+ * Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only system tests may.
+ * After `ignoreStalls()` they keep steady time, as the timers of the library do.
+ */
 import { REAL_CLOCK, sleep } from '../../src/contract/clock.js'
 
 /** After this time a wait counts as a hang. It is far above what any machine needs, and below the timeout of a test. */
@@ -10,7 +13,7 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)))
 }
 
-/** As `pause`, but on the library's clock, which leaves out stalls after `ignoreStalls()`. */
+/** Lets time pass on the library's clock, so that its timers of at most this delay have fired. */
 export function elapse(ms: number): Promise<void> {
   return sleep(REAL_CLOCK, ms)
 }
@@ -22,9 +25,9 @@ export function block(ms: number): void {
 
 /** Fulfils with the milliseconds that the work took. */
 export async function timed(work: () => PromiseLike<unknown>): Promise<number> {
-  const began = performance.now()
+  const began = REAL_CLOCK.now()
   await work()
-  return performance.now() - began
+  return REAL_CLOCK.now() - began
 }
 
 /** Waits until the condition holds. Fails with the name of the condition after `deadlineMs`. */
@@ -33,9 +36,9 @@ export async function within(
   what: string,
   condition: () => boolean | Promise<boolean>,
 ): Promise<void> {
-  const begin = performance.now()
+  const begin = REAL_CLOCK.now()
   while (!(await condition())) {
-    const waitedMs = performance.now() - begin
+    const waitedMs = REAL_CLOCK.now() - begin
     if (waitedMs > deadlineMs) throw new Error(`not within ${deadlineMs} ms: ${what}`)
     // The pauses grow, because the condition may call a slow server.
     await pause(Math.min(100, Math.max(2, waitedMs / 8)))

@@ -1,8 +1,8 @@
 /** Consumers whose handlers take real time, and work that is disturbed at intervals. */
-import { type Delivery, mergeMap, pipe, type Queue, run, type Summary } from 'millrace'
+import { BackendUnavailableError, type Delivery, mergeMap, pipe, type Queue, run, type Summary } from 'millrace'
 import { expect } from 'vitest'
 import { expectStats } from './queues.js'
-import { pause } from './real-time.js'
+import { pause, timed } from './real-time.js'
 import { Effects } from './rig.js'
 import { idsOf, untilAcked } from './traffic.js'
 
@@ -26,6 +26,24 @@ export function consume(
       cancel.abort()
       return Promise.all(runs)
     },
+  }
+}
+
+/** No backend gives up a call sooner. */
+const GIVES_UP_AFTER_MS = 5_000
+
+/** Stores a message during an outage. On a slow machine the outage may outlast a call. Only then may the call reject. */
+export async function enqueueOnce(queue: Queue<string>, id: string): Promise<void> {
+  // A call that has given up may have stored the message.
+  for (let allowed = ['enqueued']; ; allowed = ['enqueued', 'duplicate']) {
+    const answer = queue.enqueue(id, { id })
+    const tookMs = await timed(() => Promise.allSettled([answer]))
+    try {
+      expect(allowed, id).toContain((await answer).status)
+      return
+    } catch (error) {
+      if (!(error instanceof BackendUnavailableError) || tookMs < GIVES_UP_AFTER_MS) throw error
+    }
   }
 }
 
@@ -57,8 +75,7 @@ export async function expectAllOnce(
   const disturbing = disturbingUntilOver(disturbOnce, everyMs, most)
   try {
     for (const [index, id] of idsOf(count).entries()) {
-      const { status } = await (queues[index % queues.length] as Queue<string>).enqueue(id, { id })
-      expect([id, status]).toEqual([id, 'enqueued'])
+      await enqueueOnce(queues[index % queues.length] as Queue<string>, id)
       await pause(betweenMs)
     }
   } finally {

@@ -13,6 +13,9 @@ import { filter, firstValueFrom } from 'rxjs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { asBackendError } from '../../../src/sources/redis/errors.js'
 import { reservePort } from '../../support/servers/free-ports.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+
+ignoreStalls()
 
 const { port, release } = await reservePort()
 const address = `127.0.0.1:${port}`

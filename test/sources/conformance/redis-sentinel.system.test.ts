@@ -1,12 +1,31 @@
 import { Redis } from 'ioredis'
 import { Redis as Redis6 } from 'ioredis6'
 import { startSentinel } from '../../support/servers/redis-sentinel.js'
-
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { redisConformance } from './redis.js'
+import type { Filter } from './runner.js'
 
-// A busy machine must not cause a failover, which could lose messages.
-const sentinel = await startSentinel({ downAfterMs: 60_000 })
+ignoreStalls()
+
+/**
+ * The master is a single server, so only the client can differ:
+ *
+ * - Another version of ioredis writes the arguments and reads the replies. The part `driver` sends each verb, and the first pattern
+ *   finds unusual values.
+ * - Each connection asks a sentinel first, and each reply waits two ticks. The second pattern finds hints and closes, which race with that.
+ */
+const CAN_DIFFER: Filter = ({ part, title, waits }) =>
+  !waits &&
+  (part === 'driver' ||
+    /byte string|bytes|JSON value|unchanged/.test(title) ||
+    /waiting consumer|arrives|wakes|waits? for (an|the|one)|aborts the signal|clos(e|ing)/.test(title))
+
+const sentinel = await startSentinel()
 // Tests the second supported major version of the client.
 const target = new Redis6({ ...sentinel.options, lazyConnect: true } as never)
 
-redisConformance('redis by Sentinel', { target, client: new Redis(sentinel.options), stop: () => sentinel.stop() })
+redisConformance(
+  'redis by Sentinel',
+  { target, client: new Redis(sentinel.options), stop: () => sentinel.stop() },
+  CAN_DIFFER,
+)

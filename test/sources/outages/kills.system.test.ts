@@ -1,22 +1,31 @@
 /** Workers in separate processes die while they hold claims. */
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { withoutPoll } from '../../support/rig.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
-import { OutageRig } from './store.js'
+import { OutageRig, type Server } from './store.js'
 import { STORES } from './stores.js'
+
+ignoreStalls()
 
 /** The lease is the shortest that etcd grants. */
 const OPTIONS = { leaseMs: 2_000, maxDeliveries: 2 }
 const program = await bundled(new URL('children/worker.ts', import.meta.url))
 
 describe.each(STORES)('on %s, workers in separate processes', (name, store) => {
-  async function shared() {
+  let server: Server
+  beforeAll(async () => {
+    server = await store.start()
+    return () => server.stop()
+  })
+
+  function shared() {
     const rig = new OutageRig(store, onTestFinished)
-    const { port } = await rig.server()
+    const { port } = server
     const queue = rig.queue(withoutPoll(store.backend(port)), { ...OPTIONS, leaseMs: 60_000 })
     const worker = (what: 'hold' | 'exit') =>
       new Child<WorkerMessage>(program, [name, String(port), queue.name, what, JSON.stringify(OPTIONS)])
@@ -24,7 +33,7 @@ describe.each(STORES)('on %s, workers in separate processes', (name, store) => {
   }
 
   it('lose five claims when one is killed, which return without a poll when their lease ends', async () => {
-    const { queue, worker } = await shared()
+    const { queue, worker } = shared()
     const ids = idsOf(5)
     await queue.enqueueAll(ids.map((id) => ({ payload: 'x', id })))
     const holder = worker('hold')
@@ -38,7 +47,7 @@ describe.each(STORES)('on %s, workers in separate processes', (name, store) => {
   })
 
   it('leave a dead letter after the last attempt if a message kills each process that handles it', async () => {
-    const { queue, worker } = await shared()
+    const { queue, worker } = shared()
     await queue.enqueue('poison', { id: 'poison' })
     for (const attempt of [1, 2]) {
       const child = worker('exit')

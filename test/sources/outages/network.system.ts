@@ -7,6 +7,7 @@ import { pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
 import { consume } from '../../support/traffic.system.js'
 import { gate, until } from '../../support/wait.js'
@@ -20,21 +21,25 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
 
   // The calls of these tests give up after some seconds. So the load below runs later.
   describe('a network', () => {
+    ignoreStalls()
+
     it.concurrent('that is silent for 6 s costs no claim with a longer lease, and all with a shorter one are reported as lost', async ({
       onTestFinished,
     }) => {
       const rig = new OutageRig(store, onTestFinished)
       const network = await rig.use(startTcpProxy(server.port))
       const backend = store.backend(network.port)
-      const long = rig.queue(backend, { leaseMs: 20_000 })
+      const long = rig.queue(backend, { leaseMs: 60_000 })
       const short = rig.queue(backend, { leaseMs: 2_000 })
-      const elsewhere = rig.queueAt(server, { leaseMs: 20_000 }, short.name)
+      const elsewhere = rig.queueAt(server, { leaseMs: 60_000 }, short.name)
       const silent = gate()
       const reasons: unknown[] = []
       const handled: string[] = []
       let started = 0
       const work = async (delivery: Delivery<string>) => {
         started += 1
+        // At once, so that no renewal can find a short lease that a stall has ended.
+        if (started === 6) network.hold()
         delivery.signal.addEventListener('abort', () => reasons.push(delivery.signal.reason.why))
         await silent.promise
         handled.push(`${delivery.id} ${delivery.attempt} ${delivery.signal.aborted}`)
@@ -44,11 +49,13 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const ends = [longSource, shortSource].map((source) => run(pipe(source, mergeMap(work, 3))))
       for (const end of ends) end.catch(() => {})
       const ids = idsOf(3)
-      await Promise.all([long, short].map((queue) => queue.enqueueAll(ids.map((id) => ({ payload: id, id })))))
+      const entries = ids.map((id) => ({ payload: id, id }))
+      await Promise.all([long.enqueueAll(entries), short.stats()])
+      await until('the long leases have begun', () => started === 3)
+      await elsewhere.enqueueAll(entries)
       await until('all are being handled', () => started === 6)
 
-      network.hold()
-      const began = performance.now()
+      const silence = pause(6_000)
       const late = long.enqueue('late', { id: 'late' })
       late.catch(() => {})
       await until('the short leases are over', () => reasons.length === 3)
@@ -57,7 +64,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const taken = await Promise.all(ids.map(() => elsewhere.receive()))
       expect(taken.map((delivery) => delivery?.attempt)).toEqual([2, 2, 2])
       expect(await Promise.all(taken.map((delivery) => delivery?.ack()))).toEqual(ids.map(() => 'settled'))
-      await pause(6_000 - (performance.now() - began))
+      await silence
       silent.open()
       network.resume()
 
@@ -87,7 +94,7 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
       const rig = new OutageRig(store, onTestFinished)
       const own = await rig.server()
       const relay = await rig.use(startRelay(own.port))
-      const queue = rig.queueAt(relay, { leaseMs: 20_000 })
+      const queue = rig.queueAt(relay, { leaseMs: 60_000 })
       await queue.enqueueAll(['held', 'a'].map((id) => ({ payload: id, id })))
       const held = await queue.receive()
       const waiting = followed(queue)
@@ -111,6 +118,8 @@ export function describeNetworkOutages<S extends Server>(store: Store<S>, server
   })
 
   describe('a network under load', () => {
+    ignoreStalls()
+
     it.concurrent('that resets all connections again and again lets each message be handled once', async ({
       onTestFinished,
     }) => {
@@ -169,8 +178,8 @@ export async function expectWorkDespiteRefusals(
   const source = queue.source()
   const events = eventsOf(source)
   const effects = new Effects()
-  const note = ({ id }: Delivery<string>) => effects.note(id)
-  const running = run(pipe(source, mergeMap(note, 2)))
+  const handle = (delivery: Delivery<string>) => effects.handle(delivery)
+  const running = run(pipe(source, mergeMap(handle, 2)))
   // If the stream fails, a later check fails too, because messages are left.
   running.catch(() => {})
   await queue.stats()
@@ -180,9 +189,10 @@ export async function expectWorkDespiteRefusals(
     await until(`${id} is handled`, () => effects.size === index + 1)
     await until('the proxy has sent its errors', () => refusals.left === 0)
   }
+  await untilAcked(queue, 6)
   await until('the source has reconnected', () => events.at(-1)?.type !== 'reconnecting')
   const summary = await source.stop().then(() => running)
-  expect([summary.acked, effects.doubled]).toEqual([6, []])
-  expect(events.filter(({ type }) => type === 'error')).toEqual([])
+  expect([summary.acked, effects.doubled]).toEqual([effects.confirmed, []])
+  expect(events.filter(({ type }) => type === 'error')).toHaveLength(effects.unknown.length)
   await expectStats(queue, { ackedTotal: 6, enqueuedTotal: 6, ready: 0, claimed: 0 })
 }

@@ -2,8 +2,10 @@
 import { mergeMap, pipe, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
+import { pause, timed } from '../../support/real-time.js'
 import { startRelay } from '../../support/servers/relay.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+import { skip } from '../../support/steady-time.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { OutageRig, type Server, type Store } from './store.js'
@@ -11,6 +13,8 @@ import { OutageRig, type Server, type Store } from './store.js'
 /** Registers the tests, each with a server of its own. */
 export function describeServerOutages<S extends Server>(store: Store<S>): void {
   describe.concurrent('a server that is down for 10 s', () => {
+    ignoreStalls()
+
     it('is reported once to each source, gets few calls, and cancels and waits work as ever', async ({
       onTestFinished,
     }) => {
@@ -32,7 +36,7 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
 
       await server.kill()
       const made = relay.made
-      const downAt = performance.now()
+      const outage = timed(() => pause(9_000))
       const size = queues[0].size().catch(nameOf)
       const reported = (count: number) => waiting.every(({ events }) => connects(events).length === count)
       await until('each source reports the outage', () => reported(1))
@@ -40,9 +44,9 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
       expect(await queues[0].receive({ timeoutMs: 700 }).catch(nameOf)).toBe('BackendUnavailableError')
       cancel.abort()
       expect(await cancelled.ended).toBe('AbortError')
-      await pause(9_000 - (performance.now() - downAt))
+      const outageMs = await outage
       // On a slow machine the pause ends late, and the client has had more time for its tries.
-      expect((relay.made - made) / (performance.now() - downAt)).toBeLessThan(store.maxConnectsInOutage / 9_000)
+      expect((relay.made - made) / outageMs).toBeLessThan(store.maxConnectsInOutage / 9_000)
       expect(await size).toBe('BackendUnavailableError')
       const tries = relay.made
       const enqueued = queues[0].enqueue('while down', { id: 'd' }).catch(nameOf)
@@ -63,14 +67,17 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
     })
   })
 
-  describe.concurrent('closing', () => {
+  // Runs alone, because it moves the time of the whole process.
+  describe('closing', () => {
+    ignoreStalls()
+
     it('with a handler that never ends sends nothing more to the server, and leaves no connection', async ({
       onTestFinished,
     }) => {
       const rig = new OutageRig(store, onTestFinished)
       const server = await rig.server()
       const relay = await rig.use(startRelay(server.port))
-      const queue = rig.queueAt(relay, { leaseMs: 6_000 })
+      const queue = rig.queueAt(relay, { leaseMs: 60_000 })
       let started = 0
       const stuck = mergeMap(() => {
         started += 1
@@ -84,7 +91,8 @@ export function describeServerOutages<S extends Server>(store: Store<S>): void {
       await until('no connection stays', () => relay.connections === 0)
       // A renewal would be due in this time, and would need a new connection.
       const made = relay.made
-      await pause(3_000)
+      skip(25_000)
+      await pause(300)
       expect(relay.made).toBe(made)
       expect(await store.heldForClients(server)).toEqual([])
       await expectStats(rig.queueAt(server, {}, queue.name), { ready: 2, claimed: 0 })

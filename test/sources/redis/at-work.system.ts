@@ -1,10 +1,10 @@
 /** Keeps queues at work while a test takes their servers away. */
-import { type Backend, type Delivery, mergeMap, pipe, type Queue, run, SettlementUnknownError } from 'millrace'
-import { expect } from 'vitest'
+import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { eventsOf } from '../../support/events.js'
 import { pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import type { RedisCluster } from '../../support/servers/redis-cluster.js'
+import { enqueueOnce } from '../../support/traffic.system.js'
 import type { Rig } from './rig.js'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
@@ -17,8 +17,7 @@ export function producing(
   const work = (async () => {
     for (let number = 0; !isOver; number += 1) {
       const id = `${prefix}${number}`
-      const { status } = await queue.enqueue(id, { id })
-      expect([id, status]).toEqual([id, 'enqueued'])
+      await enqueueOnce(queue, id)
       confirmed.push(id)
       await pause(5)
     }
@@ -30,25 +29,18 @@ export function producing(
   return { confirmed, end }
 }
 
-/** Acks messages until the test calls `stop`. Records which acks were confirmed, and which are unknown. */
+/** Acks messages until the test calls `stop`. Records which acks were confirmed. */
 export function consuming(queue: Queue<string>) {
   const effects = new Effects()
   const acked = new Set<string>()
-  const unknown = new Set<string>()
   const source = queue.source()
   const events = eventsOf(source)
   const work = async (delivery: Delivery<string>) => {
-    effects.note(delivery.id)
-    try {
-      if ((await delivery.ack()) === 'settled') acked.add(delivery.id)
-    } catch (error) {
-      if (error instanceof SettlementUnknownError) unknown.add(delivery.id)
-      throw error
-    }
+    if ((await effects.handle(delivery)) === 'settled') acked.add(delivery.id)
   }
   const running = run(pipe(source, mergeMap(work, 4)))
   running.catch(() => {})
-  return { effects, acked, unknown, events, stop: async () => [await source.stop(), await running] }
+  return { effects, acked, events, stop: async () => [await source.stop(), await running] }
 }
 
 /** Makes one queue on each node, in the order of the nodes. */

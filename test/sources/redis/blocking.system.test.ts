@@ -2,8 +2,11 @@
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { idsOf } from '../../support/traffic.js'
 import { backendOn, Client, freshServer, inspect, stopTidying, untilLater } from './harness.js'
+
+ignoreStalls()
 
 async function ownQueue(): Promise<{ readonly queue: Client; readonly redis: Redis }> {
   const server = await freshServer()

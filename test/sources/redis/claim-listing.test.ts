@@ -1,7 +1,10 @@
 import type { Claim } from 'millrace/driver'
 import { expect, it } from 'vitest'
 import { all, range } from '../../../src/testing/conformance/wait.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const DAY_MS = 86_400_000
 

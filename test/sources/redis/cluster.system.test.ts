@@ -4,13 +4,16 @@ import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { eventsOf } from '../../support/events.js'
-import { pause } from '../../support/real-time.js'
+import { HANG_MS, pause } from '../../support/real-time.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { callsIn, infoOf } from '../../support/servers/redis-info.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { tick, until } from '../../support/wait.js'
 import { backendOn, Client, failureOf, inspect, queueOn } from './harness.js'
 import { tour, VERBS } from './tour.js'
+
+ignoreStalls()
 
 const cluster = await startCluster()
 const client = new Cluster([...cluster.nodes])
@@ -158,7 +161,7 @@ describe('a slot that moves to another node', () => {
     for (;;) {
       const [one] = (await redis.cluster('GETKEYSINSLOT', slot, 1)) as string[]
       if (one === undefined) break
-      await redis.migrate('127.0.0.1', to.port, one, 0, 5_000)
+      await redis.migrate('127.0.0.1', to.port, one, 0, HANG_MS)
       await pause(15)
     }
     for (const each of [to, from, ...cluster.servers])

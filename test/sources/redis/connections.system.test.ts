@@ -4,12 +4,16 @@ import { describe, expect, it } from 'vitest'
 import { pause, timed } from '../../support/real-time.js'
 import { named, startProxy } from '../../support/servers/proxy.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
+import { skipBeside } from './harness.js'
 import { isScript, Rig } from './rig.js'
+
+ignoreStalls()
 
 const BLOCKING = named('blpop', 'brpop', 'blmove', 'brpoplpush', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop', 'xread')
 
-describe.concurrent('waiting', () => {
+describe('waiting', () => {
   it('of 200 sources on 20 queues costs less than one command a second, on two connections', async ({
     onTestFinished,
   }) => {
@@ -36,7 +40,7 @@ describe.concurrent('waiting', () => {
     // Long enough for two pings on the connection for hints.
     const before = claims()
     const commands = proxy.count()
-    const seconds = (await timed(() => pause(11_000))) / 1_000
+    const seconds = (await timed(() => skipBeside(server, 11_000))) / 1_000
     expect(claims() - before).toBeLessThan(seconds)
     expect(claims() - before).toBeGreaterThan(0)
     expect(proxy.count() - commands).toBeLessThan(seconds + 3)

@@ -4,10 +4,13 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { startProxy } from '../../support/servers/proxy.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until, withoutTimers } from '../../support/wait.js'
 import { closeEarly, TARGETS } from './early-closes.js'
 import { backendByHand } from './harness.js'
 import { Rig } from './rig.js'
+
+ignoreStalls()
 
 let server: RedisServer
 

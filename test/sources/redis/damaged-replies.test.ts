@@ -5,7 +5,10 @@ import { afterAll, expect, it } from 'vitest'
 import type { RedisBackend } from '../../../src/sources/redis/backend.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, Client } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

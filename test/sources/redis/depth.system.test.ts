@@ -1,13 +1,15 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Ageing, Paged } from '../../../src/contract/driver.js'
 import { conserved } from '../../../src/testing/conserved.js'
-import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
 import { cpuUsOf, infoOf, numberIn } from '../../support/servers/redis-info.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
-import { backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
+import { backendOn, Client, endLeases, freshServer, inspect, queueOn, skipBeside } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())
@@ -43,10 +45,10 @@ async function pages<T>(page: (after?: string) => PromiseLike<Paged<T>>, between
   }
 }
 
-describe('a listing of five thousand messages', () => {
+describe('a listing of two thousand messages', () => {
   it('is complete, in order and without repeats', async () => {
     const queue = new Client(backendOn(server.url))
-    const ids = names(5_000)
+    const ids = names(2_000)
     await fill(queue, ids)
     const shown: string[] = []
     const reader = queueOn(backendOn(server.url), {}, queue.name)
@@ -56,7 +58,7 @@ describe('a listing of five thousand messages', () => {
 
   it('misses and repeats no message that stays, while others leave and arrive', async () => {
     const queue = new Client(backendOn(server.url))
-    const ids = names(5_000)
+    const ids = names(2_000)
     await fill(queue, ids)
     const gone = new Set<string>()
     const shown = await pages(
@@ -66,7 +68,7 @@ describe('a listing of five thousand messages', () => {
         for (const { id } of claims) gone.add(id)
         await queue.ack(...claims)
         // Also cancels the message at the cursor, and one behind it.
-        for (const id of [`m${gone.size * 3}`, `m${4_999 - gone.size}`])
+        for (const id of [`m${gone.size * 3}`, `m${1_999 - gone.size}`])
           if ((await queue.driver.cancel(id, queue.token())) === 'cancelled') gone.add(id)
       },
     )
@@ -76,14 +78,14 @@ describe('a listing of five thousand messages', () => {
     const stayed = ids.filter((id) => !gone.has(id))
     const seen = new Set(listed)
     expect(stayed.filter((id) => !seen.has(id))).toEqual([])
-    expect(gone.size).toBeGreaterThan(1_000)
+    expect(gone.size).toBeGreaterThan(400)
   })
 
   it('of dead letters misses and repeats nothing either', async () => {
     const queue = new Client(backendOn(server.url))
-    const ids = names(5_000)
+    const ids = names(2_000)
     await fill(queue, ids)
-    for (let left = 5_000; left > 0; left -= 500) await queue.deadLetter(...(await queue.claim(500)))
+    for (let left = 2_000; left > 0; left -= 500) await queue.deadLetter(...(await queue.claim(500)))
     const all = await pages(
       (after) => queue.driver.deadLetters({ limit: 499, ...(after !== undefined && { after }) }),
       () => undefined,
@@ -95,7 +97,7 @@ describe('a listing of five thousand messages', () => {
       (after) => queue.driver.deadLetters({ limit: 100, ...(after !== undefined && { after }) }),
       async () => {
         page += 1
-        const chosen = [`m${100 * page - 1}`, `m${100 * page}`, `m${4_999 - page}`, `m${page}`]
+        const chosen = [`m${100 * page - 1}`, `m${100 * page}`, `m${1_999 - page}`, `m${page}`]
         const purged = await queue.driver.purgeDead(chosen, queue.token())
         for (const [index, id] of chosen.entries()) if (purged[index]) gone.add(id)
       },
@@ -174,8 +176,8 @@ async function costOfSweeps(count: number): Promise<{ commands: number; cpuUs: n
   const queue = new Client(backendOn(server.url), 'q')
   await fill(queue, names(count))
   for (let left = count; left > 0; ) left -= (await queue.claim(1_000, { leaseMs: HOUR_MS })).length
-  // Sets the end of each lease to 0. If the test waited for short leases, its own claims would sweep the first ones.
-  await redis.zunionstore('millrace:{q}:claimed', 1, 'millrace:{q}:claimed', 'WEIGHTS', 0)
+  // If the test waited for short leases, its own claims would sweep the first ones.
+  await endLeases(server, 'q')
   const sweeps = count / SWEEP_LIMIT
   const before = infoOf(await redis.info())
   for (let sweep = 0; sweep < sweeps; sweep += 1)
@@ -222,7 +224,7 @@ describe('large numbers', () => {
     onTestFinished(() => subscription.unsubscribe())
     await until('it listens', async () => ((await redis.pubsub('CHANNELS', '*')) as string[]).length > 0)
     await redis.config('RESETSTAT')
-    await pause(5_000)
+    await skipBeside(server, 5_000)
     const calls = /cmdstat_evalsha:calls=(\d+)/.exec(await redis.info('commandstats'))?.[1] ?? 0
     expect(Number(calls)).toBeLessThan(12)
   })

@@ -3,7 +3,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { NewMessage, SettleCommand } from '../../../src/contract/driver.js'
 import * as requests from '../../../src/sources/redis/calls/requests.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

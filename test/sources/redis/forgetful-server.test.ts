@@ -5,9 +5,12 @@ import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Claim } from '../../../src/contract/driver.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { tick, withoutTimers } from '../../support/wait.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, timeOf, untilLater } from './harness.js'
 import { startLiar } from './rig.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

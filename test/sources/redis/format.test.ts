@@ -2,8 +2,11 @@ import { StoreVersionError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from './harness.js'
 import { VERBS } from './tour.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

@@ -9,6 +9,7 @@ import { targetOf } from '../../../src/sources/redis/connection/target.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { HandClock } from '../../support/hand-clock.js'
 import { type RedisServer, type RedisServerOptions, startRedis } from '../../support/servers/redis-server.js'
+import { skip } from '../../support/steady-time.js'
 import { tick, until } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 
@@ -80,6 +81,20 @@ export async function stopTidying(redis: Redis, queue: string): Promise<void> {
   // `TIDY_AT` is the last counter.
   state.writeDoubleLE(Number.MAX_SAFE_INTEGER, state.length - 8)
   await redis.hset(key, 'state', state)
+}
+
+/** Sets the end of each lease of a queue to 0. The next sweep returns their messages. */
+export async function endLeases(server: RedisServer, queue: string): Promise<void> {
+  const key = `millrace:{${queue}}:claimed`
+  await server.command('ZUNIONSTORE', key, 1, key, 'WEIGHTS', 0)
+}
+
+/** Lets steady time pass in steps. After each step the server answers, so that no connection seems silent. */
+export async function skipBeside(server: RedisServer, ms: number): Promise<void> {
+  for (let left = ms; left > 0; left -= 250) {
+    skip(250)
+    await server.command('PING')
+  }
 }
 
 /** Connects a client that reads keys. It is closed when the test ends. */

@@ -6,10 +6,13 @@ import { DriverClient } from '../../support/driver-client.js'
 import { withoutPoll } from '../../support/rig.js'
 import { startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
 import { backendByHand } from './harness.js'
 import { Rig, urlOf } from './rig.js'
+
+ignoreStalls()
 
 it('a cancel aborts the signal, although it came before the subscription, and that overtakes the claim', async () => {
   const rig = new Rig(onTestFinished)

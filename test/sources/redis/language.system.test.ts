@@ -4,7 +4,10 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, freshServer, inspect, queueOn } from './harness.js'
+
+ignoreStalls()
 
 async function englishServer() {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-locale-'))

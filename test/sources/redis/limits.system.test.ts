@@ -3,8 +3,11 @@ import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import { allKeys, backendOn, freshServer, inspect, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const program = await bundled(new URL('./children/limited.ts', import.meta.url))
 

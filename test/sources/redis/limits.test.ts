@@ -1,7 +1,10 @@
 /** Limits on claims: what they cost the server, and what happens when it loses a part of them. */
 import type { Redis } from 'ioredis'
 import { expect, it } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, Client, freshServer, inspect, stopTidying } from './harness.js'
+
+ignoreStalls()
 
 const HOUR_MS = 3_600_000
 const LIMITS = {

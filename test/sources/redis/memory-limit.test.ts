@@ -2,9 +2,12 @@ import { BackendError, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import type { RedisServer } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { gate, tick } from '../../support/wait.js'
 import { message } from '../memory/harness.js'
 import { allKeys, backendOn, Client, failureOf, freshServer, inspect, queueOn, untilLater } from './harness.js'
+
+ignoreStalls()
 
 /** Sets a memory limit that the server already exceeds. */
 async function fillUp(server: RedisServer): Promise<void> {

@@ -4,7 +4,10 @@ import { channelOf, keysOf, prefixOf, tagOf } from '../../../src/sources/redis/k
 import { withoutPoll } from '../../support/rig.js'
 import { scaled } from '../../support/scale.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis({ cluster: true })
 afterAll(() => server.stop())

@@ -1,8 +1,11 @@
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { message } from '../memory/harness.js'
 import { backendOn, Client, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

@@ -10,19 +10,20 @@ import { type RedisSentinel, startSentinel } from '../../support/servers/redis-s
 import { startRedis } from '../../support/servers/redis-server.js'
 import { type Relay, startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { connects } from '../../support/traffic.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+import { connects, untilAcked } from '../../support/traffic.js'
 import { tick, until } from '../../support/wait.js'
 import { consuming, producing, queuesOnAllNodes } from './at-work.system.js'
+import { backendOn, Client, endLeases } from './harness.js'
 import { Rig } from './rig.js'
 
-/**
- * Checks that every message was handled once. A failover can last longer than the 5 s that an ack may take. Such an ack
- * rejects as unknown, and its message may come again when its lease ends.
- */
+ignoreStalls()
+
+/** Checks that every message was handled once. A failover can outlast an ack, whose message may then come again. */
 async function expectOnce(consumer: ReturnType<typeof consuming>, confirmed: readonly string[]): Promise<void> {
-  const { acked, unknown, effects } = consumer
-  await until('all is handled', () => confirmed.every((id) => acked.has(id) || unknown.has(id)))
-  expect(effects.doubled.filter((id) => !unknown.has(id))).toEqual([])
+  const { acked, effects } = consumer
+  await until('all is handled', () => confirmed.every((id) => acked.has(id) || effects.unknown.includes(id)))
+  expect(effects.doubled).toEqual([])
 }
 
 describe('a failover by Sentinel', async () => {
@@ -57,7 +58,7 @@ describe('a failover by Sentinel', async () => {
       expect(connects(events).join(' ')).toMatch(/^reconnecting reconnected( reconnecting reconnected)?$/)
     }
     const { length } = confirmed
-    if (consumer.unknown.size === 0) await expectStats(working, { ackedTotal: length, ready: 0, claimed: 0 })
+    if (consumer.effects.unknown.length === 0) await expectStats(working, { ackedTotal: length, ready: 0, claimed: 0 })
     await expectStats(working, { enqueuedTotal: length, dead: 0 })
   })
 
@@ -89,8 +90,7 @@ describe('a failover by Sentinel', async () => {
     const producer = producing(queue, 'f')
     await until('it is at work', () => consumer.acked.size > 30)
     const frozen = sentinel.master
-    frozen.freeze()
-    await sentinel.promoted()
+    await sentinel.failover('freeze')
     frozen.thaw()
     // The old master accepts changes until a sentinel demotes it. No replica confirms them.
     await sentinel.rejoined()
@@ -101,7 +101,7 @@ describe('a failover by Sentinel', async () => {
     await consumer.stop()
     const stats = await queue.stats()
     expect([stats.ready, conserved(stats)]).toEqual([0, true])
-    expect(stats.claimed).toBeLessThanOrEqual(consumer.unknown.size)
+    expect(stats.claimed).toBeLessThanOrEqual(consumer.effects.unknown.length)
   })
 })
 
@@ -166,7 +166,7 @@ describe('a master with one replica and no Sentinel', async () => {
 })
 
 describe('two sentinels, of which the first is silent', async () => {
-  const sentinel = await startSentinel({ sentinels: 2, downAfterMs: 60_000 })
+  const sentinel = await startSentinel({ sentinels: 2 })
   afterAll(() => sentinel.stop())
 
   it('let the client ask the second one, and a close in the meantime leaves nothing open', async ({
@@ -238,5 +238,38 @@ describe('a cluster', async () => {
     await producer.end()
     await consumer.stop()
     expect(consumer.effects.doubled).toEqual([])
+  })
+
+  it('goes on after one node was killed and has come back, and the queues of the other nodes never stop', async ({
+    onTestFinished,
+  }) => {
+    const rig = new Rig(onTestFinished)
+    const client = new Cluster([...cluster.nodes], { lazyConnect: true })
+    const queues = await queuesOnAllNodes(cluster, rig, rig.backend(client))
+    const consumers = queues.map(consuming)
+    const producers = queues.map((queue, index) => producing(queue, `${index}-`))
+    await until('all are at work', () => consumers.every(({ acked }) => acked.size > 20))
+    const [victim] = cluster.servers
+    await victim?.kill()
+    const sizes = consumers.map(({ acked }) => acked.size)
+    const goOn = () => consumers.slice(1).every(({ acked }, index) => acked.size > (sizes[index + 1] ?? 0) + 30)
+    await until('the others go on meanwhile', goOn)
+    await victim?.restart()
+    await cluster.ready()
+    const before = consumers[0]?.acked.size ?? 0
+    await until('its queue goes on', () => (consumers[0]?.acked.size ?? 0) > before + 20)
+    await Promise.all(producers.map((producer) => producer.end()))
+    for (const [index, { confirmed }] of producers.entries()) {
+      const [consumer, queue] = [consumers[index], queues[index]]
+      await expectOnce(consumer, confirmed)
+      // A message whose ack is unknown may still be claimed.
+      await endLeases(cluster.servers[index], queue.name)
+      await new Client(backendOn(client), queue.name).driver.sweep(100)
+      await untilAcked(queue, confirmed.length)
+      await consumer.stop()
+      expect([index, consumer.effects.doubled]).toEqual([index, []])
+      const { length } = confirmed
+      await expectStats(queue, { ackedTotal: length, enqueuedTotal: length, claimed: 0 })
+    }
   })
 })

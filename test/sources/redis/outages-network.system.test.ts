@@ -1,8 +1,11 @@
 import { afterAll, describe, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.system.js'
 import { REDIS } from './outage-store.js'
 import { Rig, startLiar } from './rig.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

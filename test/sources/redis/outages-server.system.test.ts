@@ -3,12 +3,16 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
 import { startRelay } from '../../support/servers/relay.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { describeServerOutages } from '../outages/server.system.js'
 import type { Said } from './children/outages.js'
+import { backendOn, Client, endLeases } from './harness.js'
 import { REDIS } from './outage-store.js'
 import { Rig, urlOf } from './rig.js'
+
+ignoreStalls()
 
 const CHILD = await bundled(new URL('./children/outages.ts', import.meta.url))
 
@@ -63,6 +67,8 @@ describe('a process in an outage', () => {
     expect(accounts.map(({ released }) => released)).toEqual([0, 0])
     expect(accounts.reduce((sum, { abandoned }) => sum + abandoned, 0)).toBeGreaterThanOrEqual(1)
     await server.restart()
+    await endLeases(server, queue.name)
+    await new Client(backendOn(server.url), queue.name).driver.sweep(1)
     expect((await queue.receive())?.attempt).toBe(2)
   })
 })

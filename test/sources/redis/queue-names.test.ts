@@ -1,6 +1,9 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, inspect, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

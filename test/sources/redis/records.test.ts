@@ -1,7 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { backendOn, Client, inspect } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

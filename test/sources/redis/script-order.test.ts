@@ -3,8 +3,11 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Script } from '../../../src/sources/redis/calls/script.js'
 import type { RedisClient } from '../../../src/sources/redis/client.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { gate, tick } from '../../support/wait.js'
 import { freshServer, inspect } from './harness.js'
+
+ignoreStalls()
 
 const NODES = [0, 1, 2]
 const nodeNumbers = (length: number) => fc.array(fc.constantFrom(...NODES), { minLength: length, maxLength: length })

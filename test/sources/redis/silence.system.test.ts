@@ -4,14 +4,18 @@ import { eventsOf } from '../../support/events.js'
 import { block } from '../../support/real-time.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { backendOn, Client, failureOf, freshServer, queueOn, watched } from './harness.js'
 
+// In real time, because steady time would hide the block.
 describe('a connection', () => {
   it('is not cut because this process was busy for longer than the silence limit', async () => {
     const server = await freshServer()
     const queue = new Client(backendOn(server.url))
+    // A stall may end the first attempt to connect.
+    await expect.poll(() => queue.stats()).toMatchObject({ ready: 0 })
     await queue.enqueue('a')
     const asked = queue.driver.stats()
     await Promise.resolve()
@@ -21,6 +25,8 @@ describe('a connection', () => {
 })
 
 describe('an outage', () => {
+  ignoreStalls()
+
   it('that is longer than answers are stored does not end a source', async () => {
     const server = await startRedis({ appendOnly: true })
     onTestFinished(() => server.stop())
@@ -51,6 +57,8 @@ describe('an outage', () => {
 })
 
 describe('a server that was never there', () => {
+  ignoreStalls()
+
   it('is named in the error of a call at its time limit, with the cause', async () => {
     const { port, release } = await reservePort()
     onTestFinished(release)

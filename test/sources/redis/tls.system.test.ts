@@ -6,7 +6,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { writeCertificate } from '../../support/servers/certificate.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, Client, failureOf, queueOn } from './harness.js'
+
+ignoreStalls()
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-tls-'))
 const { key: keyFile, cert: certFile } = writeCertificate(folder)

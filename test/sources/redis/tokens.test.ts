@@ -1,7 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/settings.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOn, Client } from './harness.js'
+
+ignoreStalls()
 
 const server = await startRedis()
 afterAll(() => server.stop())

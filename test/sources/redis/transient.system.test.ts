@@ -4,10 +4,13 @@ import { BackendUnavailableError, consume, type QueueOptions, Topic } from 'mill
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from './harness.js'
 import { urlOf } from './rig.js'
 import { VERBS } from './tour.js'
+
+ignoreStalls()
 
 async function behindProxy() {
   const server = await freshServer()
@@ -46,8 +49,10 @@ describe('a subscriber', () => {
   })
 
   it('that is cut off until its group is gone learns of the gap, and goes on', async () => {
-    const { topic, seen, cut, proxy, redis } = await subscribed({ ephemeral: { idleMs: 2_000 } })
+    const { topic, seen, cut, proxy, redis } = await subscribed({ ephemeral: { idleMs: 600_000 } })
     await cut()
+    // The test brings each expiry forward. A key without one would stay.
+    for (const key of await allKeys(redis)) if ((await redis.pttl(key)) > 0) await redis.pexpire(key, 1)
     await until('the server is empty', async () => (await redis.dbsize()) === 0)
     await topic.publish(1)
     await proxy.accept()

@@ -8,8 +8,11 @@ import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
 import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import type { Note } from './children/churn.js'
 import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
+
+ignoreStalls()
 
 const KILLS = scaled(16)
 /** Starting a process takes most of the time. */

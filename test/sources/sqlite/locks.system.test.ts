@@ -5,12 +5,15 @@ import { Queue } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { databaseInStoppedTime } from './clocks.js'
 import { backendOn, expectWhole, freshPath, lock, queueOn } from './rig.js'
 
 const hold = await bundled(new URL('./children/hold.ts', import.meta.url))
 
 describe('a process that holds the lock', () => {
+  ignoreStalls()
+
   it('makes all requests wait in the meantime', async () => {
     const path = freshPath()
     const queue = queueOn(backendOn(path))

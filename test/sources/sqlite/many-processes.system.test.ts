@@ -2,10 +2,13 @@
 import { describe, expect, it } from 'vitest'
 import { allBundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import type { Consumed } from './children/consume.js'
 import type { Produced } from './children/enqueue.js'
 import { backendOn, connect, expectWhole, freshPath, queueOn } from './rig.js'
+
+ignoreStalls()
 
 const [consume = '', enqueue = '', busy = '', mockedTimers = ''] = await allBundled([
   new URL('./children/consume.ts', import.meta.url),

@@ -1,9 +1,12 @@
-/** What the wait for a message costs. */
-import { expect, it } from 'vitest'
+/** What the wait for a message costs, and what ends it. `npm run bench -- waking` measures how soon. */
+import { syncBuiltinESMExports } from 'node:module'
+import timers from 'node:timers'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { until } from '../../support/wait.js'
 import type { Idle } from './children/idle.js'
-import { backendOn, freshPath, queueOn } from './rig.js'
+import { backendOn, clientOn, freshPath, queueOn } from './rig.js'
 
 const idle = await bundled(new URL('./children/idle.ts', import.meta.url))
 
@@ -23,4 +26,26 @@ it('waiting costs next to nothing, also while others write', async () => {
   // On an idle machine this is 0.02.
   expect(quiet.cpu).toBeLessThan(0.1)
   expect(busy.cpu).toBeLessThan(0.2)
+})
+
+// Only Linux is known to report each write to a file.
+it.runIf(process.platform === 'linux')('a commit of another connection sends a hint before the next poll', async () => {
+  const path = freshPath()
+  const [here, elsewhere] = [clientOn(path), clientOn(path)]
+  await Promise.all([here.enqueue('first'), elsewhere.stats()])
+  const setInterval = vi.spyOn(timers, 'setInterval').mockReturnValue(undefined as never)
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    setInterval.mockRestore()
+    syncBuiltinESMExports()
+  })
+  const kinds: string[] = []
+  const hints = here.driver.arrivals().subscribe(({ kind }) => kinds.push(kind))
+  onTestFinished(() => hints.unsubscribe())
+  // The only poll starts the watch of the log.
+  const [[poll]] = setInterval.mock.calls
+  poll()
+  kinds.length = 0
+  await elsewhere.enqueue('a')
+  await until('the hint has come', () => kinds.includes('ready'))
 })

@@ -29,7 +29,8 @@ export async function startCluster(options: RedisClusterOptions = {}): Promise<R
   const { fullCoverage = true, appendOnly = false } = options
   const args = [
     ...['--cluster-require-full-coverage', fullCoverage ? 'yes' : 'no'],
-    ...['--cluster-node-timeout', '1000'],
+    // The nodes must not take each other for dead after a stall of the machine.
+    ...['--cluster-node-timeout', '20000'],
     ...(options.args ?? []),
   ]
   const servers = await Promise.all([0, 1, 2].map(() => startRedis({ cluster: true, appendOnly, args })))
@@ -69,8 +70,9 @@ async function form(servers: readonly RedisServer[]): Promise<void> {
       await server.command('CLUSTER', 'SET-CONFIG-EPOCH', index + 1)
     }),
   )
-  const [first, ...others] = servers
-  await Promise.all(others.map((other) => first?.command('CLUSTER', 'MEET', HOST, other.port)))
+  // Each pair meets, because gossip is slow under a long timeout.
+  for (const [index, server] of servers.entries())
+    await Promise.all(servers.slice(index + 1).map(({ port }) => server.command('CLUSTER', 'MEET', HOST, port)))
 }
 
 async function allWell(servers: readonly RedisServer[]): Promise<boolean> {

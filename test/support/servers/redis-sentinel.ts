@@ -12,13 +12,18 @@ const NAME = 'millrace'
  */
 const PACE = { 'info-period': 500, 'publish-period': 200, 'ask-period': 100, 'tilt-period': 1_000 }
 
+/** No stall of the machine reaches these limits. */
+const PATIENT = { 'down-after-milliseconds': 600_000, 'failover-timeout': 600_000 }
+/**
+ * For a test that waits for a limit. A sentinel may connect to a new master only after a second. With less patience it would take
+ * that one for dead too. After a failed failover, the next begins after twice the timeout.
+ */
+const IMPATIENT = { 'down-after-milliseconds': 1_500, 'failover-timeout': 2_000 }
+
 export interface RedisSentinelOptions {
   /** The number of sentinels. Most of them must agree that the master is down. Default 1. */
   readonly sentinels?: number
-  /**
-   * How long the master may be silent before a sentinel counts it as dead. Default 1 500 ms. A sentinel may connect to a new
-   * master only after a second. With less it would take that one for dead too, and begin a second failover.
-   */
+  /** How long the master may be silent before a sentinel counts it as dead. Default: so long that no stall causes a failover. */
   readonly downAfterMs?: number
   /** Both servers keep their data and their role through a restart. */
   readonly appendOnly?: boolean
@@ -33,13 +38,13 @@ export interface RedisSentinel {
   readonly master: RedisServer
   /** The other one: the replica, or the master that died. */
   readonly replica: RedisServer
-  /** Kills the master. Fulfils when the replica is the new master, and all sentinels know it. */
-  failover(): Promise<void>
+  /** Kills or freezes the master. Fulfils when the replica is the new master, and all sentinels know it. */
+  failover(how?: 'kill' | 'freeze'): Promise<void>
   /** Asks a sentinel for a failover. Fulfils when the former master is a replica in touch with the new one. */
   switchOver(leader: RedisServer): Promise<void>
   /** Makes the replica refuse its promotion, so that a failover begins and fails. */
   refusePromotion(): Promise<void>
-  /** Fulfils when the replica is promoted, for instance after the test has frozen the master. */
+  /** Fulfils when the replica is promoted, for instance after `beginFailover`. */
   promoted(): Promise<void>
   /** Starts the server that died. Fulfils when it is a replica in touch with the master. */
   rejoin(): Promise<void>
@@ -104,6 +109,10 @@ function watched(
     master = replica
     replica = demoted
   }
+  const setLimits = (limits: Partial<typeof PATIENT>) =>
+    Promise.all(
+      sentinels.map((sentinel) => sentinel.command('SENTINEL', 'SET', NAME, ...Object.entries(limits).flat())),
+    )
   const rejoined = async () => {
     await untilFollowing(replica, master)
     await until('the sentinels know of all', () => allSee(sentinels))
@@ -124,9 +133,11 @@ function watched(
       return replica
     },
     promoted,
-    failover: async () => {
-      await master.kill()
+    failover: async (how = 'kill') => {
+      await master[how]()
+      await setLimits(IMPATIENT)
       await promoted()
+      await setLimits(PATIENT)
     },
     switchOver: async (leader) => {
       await beginFailover(leader)
@@ -135,6 +146,7 @@ function watched(
     },
     refusePromotion: async () => {
       await replica.command('ACL', 'SETUSER', 'default', '-slaveof', '-replicaof')
+      await setLimits({ 'failover-timeout': IMPATIENT['failover-timeout'] })
     },
     rejoin: async () => {
       await replica.restart()
@@ -146,12 +158,11 @@ function watched(
 }
 
 function configFor(master: RedisServer, options: RedisSentinelOptions): string {
-  const { sentinels = 1, downAfterMs = 1_500 } = options
+  const { sentinels = 1, downAfterMs = PATIENT['down-after-milliseconds'] } = options
   return [
     `sentinel monitor ${NAME} ${HOST} ${master.port} ${Math.floor(sentinels / 2) + 1}`,
     `sentinel down-after-milliseconds ${NAME} ${downAfterMs}`,
-    // The next failover can begin after twice this time.
-    `sentinel failover-timeout ${NAME} 2000`,
+    `sentinel failover-timeout ${NAME} ${PATIENT['failover-timeout']}`,
     '',
   ].join('\n')
 }

@@ -1,13 +1,19 @@
 /** Uses a backend, waits until the test has disturbed the connection, does one more thing, and ends. */
 import assert from 'node:assert'
 import { once } from 'node:events'
+import { createRequire } from 'node:module'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Cluster } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
+
+/** Most programs need no ioredis, which takes long to load. */
+const require = createRequire(import.meta.url)
 
 /** With these options a client of ioredis holds its process. */
 const BUSY_CLUSTER = { slotsRefreshInterval: 100, shardedSubscribers: true, retryDelayOnFailover: 600_000 }
@@ -15,7 +21,8 @@ const BUSY_CLUSTER = { slotsRefreshInterval: 100, shardedSubscribers: true, retr
 const BACKENDS: Readonly<Record<string, (target: string) => Backend>> = {
   sqlite: sqliteBackend,
   redis: redisBackend,
-  cluster: (nodes) => redisBackend(new Cluster(JSON.parse(nodes), { ...BUSY_CLUSTER, lazyConnect: true })),
+  cluster: (nodes) =>
+    redisBackend(new (require('ioredis').Cluster)(JSON.parse(nodes), { ...BUSY_CLUSTER, lazyConnect: true })),
   sentinel: (options) => redisBackend({ ...JSON.parse(options), failoverDetector: true }),
   etcd: (hosts) => etcdBackend({ hosts }),
   postgres: postgresBackend,

@@ -4,6 +4,9 @@ import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 const BACKENDS: Readonly<Record<string, (target: string) => Backend>> = {
   sqlite: sqliteBackend,

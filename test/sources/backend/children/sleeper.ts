@@ -4,7 +4,10 @@ import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
 import { DriverClient } from '../../../support/driver-client.js'
+import { keepSteadyTime } from '../../../support/steady-time.js'
 import { wallClock } from './wall-clock.js'
+
+keepSteadyTime()
 
 const HOUR_MS = 3_600_000
 const [hosts] = process.argv.slice(2)

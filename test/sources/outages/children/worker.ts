@@ -3,7 +3,10 @@ import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
+import { keepSteadyTime } from '../../../support/steady-time.js'
 import { work } from '../../../support/worker.js'
+
+keepSteadyTime()
 
 const [, , store, port, name = '', what = '', options = ''] = process.argv
 const address = `127.0.0.1:${port}`

@@ -1,11 +1,14 @@
 /** A typical worker: it stops in order at SIGTERM, and otherwise ends by itself. */
 import { mergeMap, pipe, Queue, run } from 'millrace'
 import { redisBackend } from 'millrace/redis'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export type Said = 'working' | 'reconnecting' | { readonly released: number; readonly abandoned: number }
 
 const say = (said: Said) => process.send?.(said)
-const queue = new Queue<string>('child', { backend: redisBackend(process.argv[2] as string), leaseMs: 5_000 })
+const queue = new Queue<string>('child', { backend: redisBackend(process.argv[2] as string), leaseMs: 600_000 })
 const cancel = new AbortController()
 process.once('SIGTERM', () => cancel.abort())
 

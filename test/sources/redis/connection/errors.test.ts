@@ -5,7 +5,10 @@ import { BackendError, BackendUnavailableError } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
 import { describe, expect, it } from 'vitest'
 import { asBackendError } from '../../../../src/sources/redis/errors.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { backendOn, Client, failureOf, freshServer } from '../harness.js'
+
+ignoreStalls()
 
 describe('the first call fails with a final error that names the cause', () => {
   type Case = readonly [string, string, (at: { host: string; port: number }) => RedisTarget]

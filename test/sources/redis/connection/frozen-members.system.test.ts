@@ -5,8 +5,11 @@ import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { Rig } from '../rig.js'
 import { underLoad } from './load.system.js'
+
+ignoreStalls()
 
 describe.concurrent('a frozen member', () => {
   it('of a cluster stops neither the work on the others, nor a new connection', async ({ expect, onTestFinished }) => {
@@ -35,7 +38,7 @@ describe.concurrent('a frozen member', () => {
 
   it('of three sentinels does not stop a failover from being followed', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const deployment = await rig.use(startSentinel({ sentinels: 3, downAfterMs: 60_000 }))
+    const deployment = await rig.use(startSentinel({ sentinels: 3 }))
     const load = underLoad(rig.queue(rig.backend(deployment.options)))
     await load.goesOn()
     const [frozen, leader] = deployment.sentinels as [RedisServer, RedisServer]

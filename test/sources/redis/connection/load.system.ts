@@ -1,11 +1,13 @@
-import { consume, type Queue } from 'millrace'
+import { consume, type Delivery, type Queue } from 'millrace'
 import { pause } from '../../../support/real-time.js'
+import { Effects } from '../../../support/rig.js'
 import { until } from '../../../support/wait.js'
 
 /** Keeps four producers and a consumer at work on a queue, and counts the messages. */
 export function underLoad(queue: Queue<string>) {
   const confirmed: string[] = []
   const delivered: string[] = []
+  const effects = new Effects()
   const errors: unknown[] = []
   let isOver = false
   const produce = async (prefix: string) => {
@@ -19,9 +21,11 @@ export function underLoad(queue: Queue<string>) {
   }
   const producers = [...'abcd'].map(produce)
   const source = queue.source()
-  consume(source, ({ payload }) => void delivered.push(payload), { concurrency: 4 }).catch((error) =>
-    errors.push(error),
-  )
+  const handle = async (delivery: Delivery<string>) => {
+    delivered.push(delivery.payload)
+    await effects.handle(delivery)
+  }
+  consume(source, handle, { concurrency: 4 }).catch((error) => errors.push(error))
   return {
     async goesOn(): Promise<void> {
       const before = delivered.length
@@ -38,7 +42,8 @@ export function underLoad(queue: Queue<string>) {
       await source.stop()
       const seen = new Set(delivered)
       const lost = confirmed.filter((payload) => !seen.has(payload)).length
-      return { confirmed: confirmed.length, delivered: seen.size, lost, twice: delivered.length - seen.size, errors }
+      // A payload comes twice if its message is delivered again, or was stored under two ids.
+      return { lost, twice: effects.doubled.length + effects.size - seen.size, errors }
     },
   }
 }

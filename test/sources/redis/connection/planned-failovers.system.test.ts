@@ -8,9 +8,12 @@ import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { isReplica } from '../../../support/servers/redis-replica.js'
 import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
 import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
 import { Rig } from '../rig.js'
 import { underLoad } from './load.system.js'
+
+ignoreStalls()
 
 const FAILOVERS = scaled(2)
 const NOTHING_WRONG = { lost: 0, twice: 0, errors: [] }
@@ -21,7 +24,7 @@ const clientsOf = async (server: RedisServer) => String(await server.command('CL
 describe.concurrent('SENTINEL FAILOVER', () => {
   it(`loses no confirmed message in ${FAILOVERS} of them`, { timeout: 600_000 }, async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const deployment = await rig.use(startSentinel({ sentinels: 3, downAfterMs: 60_000 }))
+    const deployment = await rig.use(startSentinel({ sentinels: 3 }))
     const { options, sentinels } = deployment
     const targets = {
       options: { ...options, connectionName: 'ours' },
@@ -52,7 +55,7 @@ describe.concurrent('SENTINEL FAILOVER', () => {
 
   it('is followed by a client whose sentinel was out of reach meanwhile', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+    const deployment = await rig.use(startSentinel())
     const [sentinel] = deployment.sentinels as [RedisServer]
     const queue = rig.queue(rig.backend(deployment.options))
     await queue.enqueue('before')
@@ -68,7 +71,7 @@ describe.concurrent('SENTINEL FAILOVER', () => {
 
   it('that fails lets the work go on at the old master', async ({ expect, onTestFinished }) => {
     const rig = new Rig(onTestFinished)
-    const { options, sentinels, replica, refusePromotion } = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+    const { options, sentinels, replica, refusePromotion } = await rig.use(startSentinel())
     const [sentinel] = sentinels as [RedisServer]
     const load = underLoad(rig.queue(rig.backend(options)))
     await load.goesOn()
@@ -103,7 +106,7 @@ it('a process that was blocked during SENTINEL FAILOVER takes no reply of the ol
   onTestFinished,
 }) => {
   const rig = new Rig(onTestFinished)
-  const deployment = await rig.use(startSentinel({ downAfterMs: 60_000 }))
+  const deployment = await rig.use(startSentinel())
   const queue = rig.queue(rig.backend(deployment.options))
   await queue.enqueue('before')
   await beginFailover(deployment.sentinels[0] as RedisServer)
@@ -146,7 +149,7 @@ describe.concurrent('no confirmed message is lost', () => {
     const master = await cluster.nodeOf('{moving}')
     const replica = await rig.use(startRedis({ cluster: true, args: SYNC_AT_ONCE }))
     await master.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 0)
-    await replica.command('CLUSTER', 'MEET', '127.0.0.1', master.port)
+    for (const { port } of cluster.servers) await replica.command('CLUSTER', 'MEET', '127.0.0.1', port)
     const id = String(await master.command('CLUSTER', 'MYID'))
     await expect.poll(() => replica.command('CLUSTER', 'REPLICATE', id)).toBe('OK')
     await until('the replica is in touch', () => isReplica(replica))

@@ -7,8 +7,11 @@ import { beginFailover, startSentinel } from '../../../support/servers/redis-sen
 import type { RedisServer } from '../../../support/servers/redis-server.js'
 import { RespExchange } from '../../../support/servers/resp-exchange.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { tick, until } from '../../../support/wait.js'
 import { backendByHand, Client, settledAfter, watched } from '../harness.js'
+
+ignoreStalls()
 
 const deployment = await startSentinel({ downAfterMs: 3_600_000 })
 const [sentinel] = deployment.sentinels as [RedisServer]

@@ -8,9 +8,12 @@ import { afterAll, describe, expect, it, vi } from 'vitest'
 import { eventsOf } from '../../../support/events.js'
 import { startCluster } from '../../../support/servers/redis-cluster.js'
 import { startSentinel } from '../../../support/servers/redis-sentinel.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
 import { backendOn, Client, freshServer, queueOn } from '../harness.js'
 import { tour } from '../tour.js'
+
+ignoreStalls()
 
 const VERSIONS = [
   [5, Redis, Cluster],
@@ -78,7 +81,7 @@ const ODD = {
 } as object
 
 describe('the options of a client change nothing', async () => {
-  const [sentinel, cluster] = await Promise.all([startSentinel({ downAfterMs: 60_000 }), startCluster()])
+  const [sentinel, cluster] = await Promise.all([startSentinel(), startCluster()])
   afterAll(() => Promise.all([sentinel.stop(), cluster.stop()]))
 
   it('in a URL', () => expectToWork(`${sentinel.master.url}?stringNumbers=true&monitor=true&socketTimeout=1`))

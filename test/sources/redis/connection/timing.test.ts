@@ -3,6 +3,7 @@ import { firstValueFrom } from 'rxjs'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { named, startProxy } from '../../../support/servers/proxy.js'
 import { startRedis } from '../../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { tick, until } from '../../../support/wait.js'
 import { backendByHand, backendOn, Client, failureOf, queueOn, settledAfter, watched } from '../harness.js'
 import { isScript } from '../rig.js'
@@ -20,6 +21,8 @@ async function behindProxy() {
 const saying = (words: string) => ({ name: 'BackendUnavailableError', message: expect.stringContaining(words) })
 
 describe('a silent connection', () => {
+  ignoreStalls()
+
   /** The server then answers the check of a new connection, but no script. */
   async function pauseScripts(): Promise<void> {
     await server.command('CLIENT', 'PAUSE', 3_600_000, 'WRITE')
@@ -89,6 +92,8 @@ describe('a silent connection', () => {
 })
 
 describe('an attempt to connect', () => {
+  ignoreStalls()
+
   it('gives up after 5 s, then after 10 s, and after 5 s again when an attempt was quick', async () => {
     const { proxy, backend, clock, client } = await behindProxy()
     const expectTimeout = async (ms: number) => {
@@ -119,6 +124,8 @@ describe('an attempt to connect', () => {
 })
 
 describe('the connection for hints', () => {
+  ignoreStalls()
+
   async function listening() {
     const network = await behindProxy()
     const kinds: string[] = []

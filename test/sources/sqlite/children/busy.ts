@@ -2,6 +2,9 @@
 import { statSync } from 'node:fs'
 import { consume, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 const LANES = 4
 const PAYLOAD = 'x'.repeat(20_000)

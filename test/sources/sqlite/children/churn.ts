@@ -6,6 +6,9 @@ import { openSync, writeSync } from 'node:fs'
 import { type Delivery, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { seeded } from '../../../../src/testing/conformance/wait.js'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 /** `asked` comes before `answered`. If only `asked` is there, the request may have run or not. */
 export type Note =

@@ -3,6 +3,9 @@
 import { once } from 'node:events'
 import { mergeMap, pipe, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export interface Consumed {
   readonly ids: readonly string[]

@@ -1,6 +1,9 @@
 /** Enqueues messages, alone and in batches, and reports the confirmed ones. */
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export interface Produced {
   readonly ids: readonly string[]

@@ -1,10 +1,12 @@
-/** Waits for messages, and reports when each came and how much processor time the wait took. */
+/** Waits for messages, and reports how much processor time the wait took. */
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export type Idle =
   | { readonly kind: 'waiting' }
-  | { readonly kind: 'came'; readonly payload: string; readonly at: number }
   /** The share of one core that was used. */
   | { readonly kind: 'cost'; readonly cpu: number }
 
@@ -25,7 +27,4 @@ process.on('message', (ms: number) => {
 process.on('disconnect', () => process.exit())
 await queue.stats()
 say({ kind: 'waiting' })
-for await (const delivery of queue.source()) {
-  say({ kind: 'came', payload: delivery.payload, at: Date.now() })
-  await delivery.ack()
-}
+await queue.receive()

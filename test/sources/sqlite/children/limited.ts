@@ -1,7 +1,10 @@
 /** `limited.ts PATH`: finishes each message when the test has counted its claim. */
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
 import { work } from '../../../support/worker.js'
+
+keepSteadyTime()
 
 const [, , path = ''] = process.argv
 const backend = sqliteBackend(path, { durability: 'normal' })

@@ -2,6 +2,9 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export interface Worked {
   readonly ids: readonly string[]

@@ -1,7 +1,4 @@
-/**
- * The outage suite, part four: a server that is disturbed while consumers work. An ack gives up after 5 s, so each outage must be
- * over by then. That is a bound on real time.
- */
+/** The outage suite, part four: a server that is disturbed while consumers work. */
 import { describe, expect, it } from 'vitest'
 import { elapse } from '../../support/real-time.js'
 import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'

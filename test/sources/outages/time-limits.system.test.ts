@@ -1,16 +1,24 @@
-/** The outage suite, part three: how long calls, aborts and closes may take in an outage. The client's own timers count too. */
-import { BackendUnavailableError } from 'millrace'
+/**
+ * The outage suite, part three: how long calls, aborts and closes may take in an outage. The client's own timers count too.
+ *
+ * No answer comes, so only timers end these waits. The stopwatches keep steady time as the timers do, and no stall moves them.
+ */
+import { BackendUnavailableError, type Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
 import { expectStats } from '../../support/queues.js'
 import { pause, timed, within } from '../../support/real-time.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
+import { reservePort } from '../../support/servers/free-ports.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { isClaim } from '../etcd/rig.js'
 import { OutageRig, type Server } from './store.js'
 import { STORES } from './stores.js'
+
+ignoreStalls()
 
 /** A way to the server. After `silence`, the server still runs the next claim, but no reply arrives any more. */
 type SilentLine = (rig: OutageRig<Server>, port: number) => Promise<{ readonly port: number; silence(): void }>
@@ -50,13 +58,19 @@ const SILENT_LINES: Record<(typeof STORES)[number][0], SilentLine> = {
   },
 }
 
+/** Whether the only message of a queue was claimed. After a stall its lease may have ended already. */
+async function wasClaimed(queue: Queue<string>): Promise<boolean> {
+  for await (const { deliveryCount } of queue.peek({ state: 'ready' })) return deliveryCount > 0
+  return (await queue.stats()).claimed === 1
+}
+
 // Runs first and alone, because it counts the timers of the whole process.
 it.for(STORES)(
   'on %s, closing in an outage leaves no timer, also while the client waits to connect again',
   async ([, store], { onTestFinished }) => {
     const rig = new OutageRig(store, onTestFinished)
-    const server = await rig.server()
-    await server.kill()
+    const server = await reservePort()
+    onTestFinished(server.release)
     const timers = () => process.getActiveResourcesInfo().filter((each) => each === 'Timeout').length
     const before = timers()
     const queues = Array.from({ length: store.load / 5 }, () => rig.queueAt(server))
@@ -108,7 +122,7 @@ describe.concurrent('in an outage', () => {
       const rig = new OutageRig(store, onTestFinished)
       const server = await rig.server()
       const network = await holdingReplies(rig, server.port, name === 'PostgreSQL' ? '"ending_claims"' : undefined)
-      const behindNetwork = () => rig.queueAt(network, { leaseMs: 20_000 })
+      const behindNetwork = () => rig.queueAt(network, { leaseMs: 60_000 })
       const [idle, working, dying] = [behindNetwork(), behindNetwork(), behindNetwork()]
       const waiting = followed(idle)
       await Promise.all([working, dying].map((queue) => queue.enqueue('a', { id: 'a' })))
@@ -142,7 +156,7 @@ describe.concurrent('in an outage', () => {
       const rig = new OutageRig(store, onTestFinished)
       const server = await rig.server()
       const line = await SILENT_LINES[name](rig, server.port)
-      const queue = rig.queueAt(line, { leaseMs: 2_000 })
+      const queue = rig.queueAt(line)
       const direct = rig.queueAt(server, {}, queue.name)
       // The queue is connected, and has settled a message, before the replies stop.
       await direct.enqueue('first', { id: 'first' })
@@ -150,9 +164,9 @@ describe.concurrent('in an outage', () => {
       await direct.enqueue('a', { id: 'a' })
       line.silence()
       const cancel = new AbortController()
-      const source = queue.source({ graceMs: 500, signal: cancel.signal })
+      const source = queue.source({ leaseMs: 2_000, graceMs: 500, signal: cancel.signal })
       const ended = source[Symbol.asyncIterator]().next().catch(nameOf)
-      await until('the server has run the claim', async () => (await direct.stats()).claimed === 1)
+      await until('the server has run the claim', () => wasClaimed(direct))
       cancel.abort()
       expect(await timed(async () => expect(await ended).toBe('AbortError'))).toBeLessThan(5_500 + 1_000)
       expect(await source.stop()).toMatchObject({ released: 0, abandoned: 1 })

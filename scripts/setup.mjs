@@ -115,6 +115,8 @@ function installFolder(folder, isNeeded) {
 }
 
 async function compileSqlite(reason) {
+  console.log('setup: npm may have to compile SQLite now. That takes about a minute, and happens once')
+  if (!isForTests && !isForBench) console.log('setup: Node 22.13 and later have SQLite built in, and need no compiler')
   if (isForBench) return npm(reason, SQLITE_FOLDER, ['ci'])
   if (!(await npm(reason, SQLITE_FOLDER, ['ci'], { CFLAGS: '-O1', CXXFLAGS: '-O1' }))) return false
   writeFileSync(join(root, SQLITE_FOLDER, QUICK_BUILD), '')

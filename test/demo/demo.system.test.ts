@@ -15,7 +15,7 @@ function folderOf(count: number): string {
   const folder = mkdtempSync(join(tmpdir(), 'millrace-demo-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   for (let index = 0; index < count; index += 1) {
-    writeFileSync(join(folder, `${index}.js`), randomBytes(10_000).toString('hex'))
+    writeFileSync(join(folder, `${index}.js`), randomBytes(3_900).toString('hex'))
   }
   return folder
 }
@@ -64,14 +64,14 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
   })
 
   it('goes on after Ctrl-C and after a kill, and counts each file once', async () => {
-    const folder = folderOf(300)
+    const folder = folderOf(500)
 
     const stopped = await startAndSignal(folder, 'SIGINT')
     expect(stopped.code).toBe(130)
     const [done = 0, dead, left = 0] = countsIn(stopped.output)
     expect(dead).toBe(1)
     expect(left).toBeGreaterThan(0)
-    expect(done + left).toBe(300)
+    expect(done + left).toBe(500)
 
     const killed = await startAndSignal(folder, 'SIGKILL')
     expect(killed.output).toContain(`Going on: ${done} were done before.`)
@@ -79,6 +79,6 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
     const { code, output } = await startDemo(folder).ended
     expect(code).toBe(0)
     expect(output).toMatch(/^\d+ files came back from a run that was killed\.$/m)
-    expect(countsIn(output)).toEqual([300, 1, 0])
+    expect(countsIn(output)).toEqual([500, 1, 0])
   })
 })

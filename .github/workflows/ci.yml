@@ -17,7 +17,7 @@ jobs:
       matrix:
         node: [20, 22, 24]
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: ${{ github.event_name == 'release' && 150 || 60 }}
     # On Debian, the set-up installs the servers and Chromium.
     container:
       image: node:${{ matrix.node }}-bookworm
@@ -30,13 +30,14 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm test -- --coverage
-      # With micromamba, the system tests also run the newest PostgreSQL of conda-forge.
+      # The tests take brokers and other versions of Node from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: npm run test:system
+      - run: bash .ci/run
+      - if: github.event_name == 'release' && matrix.node == 20
+        run: npm run test:release
 
   # Needs no token: the package's settings on npm must name this workflow as a trusted publisher.
   publish:

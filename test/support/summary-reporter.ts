@@ -1,7 +1,10 @@
-/** Ends the output of a run with the time of each project and check, the missing servers, the failed tests, and the line `12 passed, 0 failed`. */
+/** Ends the output of a run with the time of each slow file, project and check, the missing servers, the failed tests, and the line `12 passed, 0 failed`. */
 
 import type { Reporter, SerializedError, TestModule } from 'vitest/node'
 import { MISSING_SERVERS } from './missing-servers.js'
+
+/** Each system file gets a line, and any other file that takes longer than this. */
+const SLOW_MS = 5_000
 
 export class SummaryReporter implements Reporter {
   /** When each project began and ended. Projects overlap. */
@@ -22,6 +25,7 @@ export class SummaryReporter implements Reporter {
     const tests = modules.flatMap((module) => [...module.children.allTests()])
     const count = (state: string) => tests.filter((test) => test.result().state === state).length
     const times = [
+      ...timesOfFiles(modules),
       ...tests
         .filter(({ project }) => project.name === 'checks')
         .map((it) => timeOf(it.name, it.diagnostic()?.duration)),
@@ -43,6 +47,18 @@ export class SummaryReporter implements Reporter {
       console.log(['', ...times, timeOf('in all', performance.now()), '', ...missing, ...failures, tally].join('\n'))
     })
   }
+}
+
+/** The slowest comes last. The time includes the import, in which many files start their servers. */
+function timesOfFiles(modules: readonly TestModule[]): string[] {
+  return modules
+    .map((module) => ({
+      file: module.relativeModuleId,
+      ms: module.diagnostic().collectDuration + module.diagnostic().duration,
+    }))
+    .filter(({ file, ms }) => ms > SLOW_MS || file.includes('.system.'))
+    .sort((one, other) => one.ms - other.ms)
+    .map(({ file, ms }) => timeOf(file, ms))
 }
 
 /** Lists the failed tests of a file. A file that does not load and a failed hook count as one each. */

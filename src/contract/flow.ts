@@ -3,6 +3,7 @@
  */
 import type { Observable } from 'rxjs'
 import type { Failure } from './events.js'
+import type { FlowReport } from './report.js'
 
 /** A stream of deliveries or results. Each subscription and each `for await` starts consumers of its own. */
 export interface Flow<T> extends Observable<T>, AsyncIterable<T> {
@@ -87,4 +88,11 @@ export interface SinkOptions {
    * Default: a warning, which goes to the `onWarning` of the queue.
    */
   readonly onFailure?: (failure: Failure) => void
+  /**
+   * Gets a report on the steps of the flow every `reportEveryMs`, and a last one at the end. `drawReport` makes a picture of it. Without
+   * this option, the flow measures nothing.
+   */
+  readonly onReport?: (report: FlowReport) => void
+  /** How many milliseconds one report covers. Choose several times as long as the slowest call takes. Default 5,000. */
+  readonly reportEveryMs?: number
 }

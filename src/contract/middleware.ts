@@ -26,8 +26,10 @@ export interface HandlerRun {
   readonly deliveries: readonly Delivery<unknown>[]
   /** The name of the step, if the handler is the closure of a `run.do`. */
   readonly step?: string
-  /** In `stageWork`, the name of the operator: `'mapPayload'` or `'flatMapPayload'`. */
+  /** In `stageWork`, the name of the operator, such as `'mapPayload'`. */
   readonly stage?: string
+  /** The option `name` of the stage or the handler. */
+  readonly name?: string
 }
 
 /**
@@ -94,7 +96,7 @@ export interface Middleware {
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
   /**
-   * Runs around each call of a stage: a `mapPayload` with `concurrency`, or a `flatMapPayload` until its last item. `work` does not
+   * Runs around each call of a stage: a `mapPayload` with `concurrency`, a `mapBatch`, or a split until its last item. `work` does not
    * run there, because it may take the end of `next` for the end of the message. One function can serve as both.
    *
    * It can set an async context, watch, or fail the attempt by throwing. It cannot replace the result or the error of the stage. A

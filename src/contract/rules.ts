@@ -252,6 +252,7 @@ export const afterAbortOption = { afterAbort: oneOf('keep', 'discard') } satisfi
 
 export const handlerOptions = {
   ...afterAbortOption,
+  name,
   storeResult: boolean,
   resumable: boolean,
   timeoutMs: duration(1),
@@ -297,6 +298,8 @@ export const sinkOptions = {
   graceMs: duration(0),
   killSignal: abortSignal,
   onFailure: callable,
+  onReport: callable,
+  reportEveryMs: duration(1),
 } satisfies Rules<SinkOptions>
 
 /** Options inside options, of which some must be given. */

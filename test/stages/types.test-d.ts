@@ -6,6 +6,9 @@ import {
   type FlatMapPayloadOptions,
   type Flow,
   flatMapPayload,
+  type MappedParts,
+  mapBatch,
+  mapParts,
   mapPayload,
   mergeMap,
   pipe,
@@ -86,4 +89,34 @@ it('keeps the payloads with options that name no type of payload', () => {
     batch(batching),
   )
   expectTypeOf(flow).toEqualTypeOf<Flow<Delivery<Event>[]>>()
+})
+
+it('infers the payloads through mapParts and mapBatch', () => {
+  const withResults = pipe(
+    files,
+    mapParts(
+      (events) => events,
+      (events) =>
+        pipe(
+          events,
+          batch({ size: 5, withinMs: 1 }),
+          mapBatch(async (all) => all.map(({ id }) => id), { concurrency: 1 }),
+        ),
+    ),
+  )
+  expectTypeOf(withResults).toEqualTypeOf<Flow<Delivery<MappedParts<Event[], number>>>>()
+  const withHandler = pipe(
+    files,
+    mapParts(
+      (events) => events,
+      (events) =>
+        pipe(
+          events,
+          mergeMap(({ payload }) => payload.id, 2),
+        ),
+    ),
+  )
+  expectTypeOf(withHandler).toEqualTypeOf<Flow<Delivery<MappedParts<Event[], never>>>>()
+  // @ts-expect-error mapBatch needs batches
+  mapBatch((all: Event[][]) => all, { concurrency: 1 })(files)
 })

@@ -18,6 +18,7 @@ export interface Siblings {
   /** The parts that have not ended, or whose handlers have not. */
   readonly live: Set<HeldClaim>
   readonly hasVerdict: boolean
+  readonly areCopies: boolean
   /** Without `verdict` the part is done. Returns a promise only for the last part. It fulfils when the parent has ended. */
   onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined
   onResult(part: PartClaim, result: unknown): void
@@ -36,7 +37,12 @@ export class PartClaim extends HeldClaim {
     siblings.live.add(this)
   }
 
-  get isPart(): boolean {
+  /** It is an item of a split, and no copy for a branch. */
+  get isItem(): boolean {
+    return this.index >= 0 && !this.#siblings.areCopies
+  }
+
+  override get wouldRepeatParts(): boolean {
     return true
   }
 
@@ -50,7 +56,7 @@ export class PartClaim extends HeldClaim {
 
   /** A cooldown of the queue holds no part back, because the finished parts would be repeated. See `step-cooldowns.ts`. */
   get isHeldBack(): boolean {
-    return this.#siblings.hasVerdict || (this.parent.isPart && this.parent.isHeldBack)
+    return this.#siblings.hasVerdict || (this.parent instanceof PartClaim && this.parent.isHeldBack)
   }
 
   get payload(): unknown {

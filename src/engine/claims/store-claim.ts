@@ -40,10 +40,6 @@ export class StoreClaim extends HeldClaim {
     return undefined
   }
 
-  get isPart(): boolean {
-    return false
-  }
-
   get isStopping(): boolean {
     return !this.#workload.isOpen
   }
@@ -53,7 +49,7 @@ export class StoreClaim extends HeldClaim {
   }
 
   get isHeldBack(): boolean {
-    return this.#workload.cooldowns.holdBack(this)
+    return this.#workload.cooldowns.holdBack(this) && !this.wouldRepeatParts
   }
 
   get payload(): unknown {

@@ -8,6 +8,7 @@ import { TokenExpiredError } from '../../contract/errors.js'
 import type { Context } from '../claims/store-claim.js'
 import type { StoreCall } from '../store/store-call.js'
 import type { Inbox } from './inbox.js'
+import type { SourceMeter } from './source-meter.js'
 import type { Claimant } from './throttles.js'
 import type { Waiter } from './waiter.js'
 
@@ -16,7 +17,10 @@ const MAX_CLAIM = 1_000
 export class ClaimCalls {
   readonly #calls = new Set<StoreCall<ClaimReply>>()
   readonly #withdrawal = new AbortController()
-  readonly #onWait = (): void => this.claimant.onAnswer()
+  readonly #onWait = (): void => {
+    this.meter?.onWait()
+    this.claimant.onAnswer()
+  }
   /** How many calls of `next()` the claims will answer, if they are granted in full. */
   #requested = 0
   #wasAnswered = false
@@ -27,6 +31,7 @@ export class ClaimCalls {
     readonly inbox: Omit<Inbox<unknown>, 'queue' | 'readers'>,
     readonly claimant: Claimant,
     readonly waiter: Waiter,
+    readonly meter: SourceMeter | undefined,
   ) {}
 
   /** Aborts when the consumer stops. It withdraws the claims, and ends the reads of the claim loop. */
@@ -76,9 +81,11 @@ export class ClaimCalls {
     const { sentAt } = call
     this.#calls.add(call)
     this.#requested += max
+    this.meter?.onClaim()
     try {
       const reply = await call.answer
       this.#onReply(reply, max)
+      this.meter?.onReply(reply, max)
       const granted = reply.claims.map((claim) => this.inbox.hold(claim, sentAt))
       this.claimant.onAnswer(granted)
       const delivering = this.inbox.deliver(granted)
@@ -93,6 +100,7 @@ export class ClaimCalls {
       return this.#onNoReply(error, max)
     } finally {
       this.#requested -= max
+      this.meter?.onClaimEnded()
     }
   }
 

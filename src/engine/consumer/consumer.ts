@@ -10,6 +10,7 @@
  *   ../claims/renewals.ts     renews the leases of held claims
  *   until.ts, drain.ts        end a source whose queue is empty
  *   stalls.ts                 notices messages that stay unsettled
+ *   source-meter.ts           tells the reports of a sink what the consumer does
  *   stopping.ts               lets handlers finish, then releases the other messages
  *   scope.ts                  the consumers behind one sink
  *   tail.ts                   what follows their handler, for which a stop waits too
@@ -27,6 +28,7 @@ import { Renewals } from '../claims/renewals.js'
 import type { Context, StoreClaim } from '../claims/store-claim.js'
 import { Workload } from '../claims/workload.js'
 import type { EventSink } from '../reporting/events.js'
+import type { Meter } from '../reporting/meter.js'
 import { Reporter } from '../reporting/reporter.js'
 import type { Member } from '../store/hints.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -35,6 +37,7 @@ import { ClaimCalls } from './claim-calls.js'
 import { ClaimLoop } from './claim-loop.js'
 import { Inbox } from './inbox.js'
 import { Quarantine } from './quarantine.js'
+import { SourceMeter } from './source-meter.js'
 import { StallWatch } from './stalls.js'
 import { type StopOptions, Stopping } from './stopping.js'
 import { Claimant, type ClaimThrottle } from './throttles.js'
@@ -49,6 +52,7 @@ export interface Downstream extends Ending {
   readonly onFailure?: ((failure: Failure) => void) | undefined
   /** The sink was stopped before this consumer began, so it claims nothing. */
   readonly isStopped?: boolean
+  readonly meter?: Meter | undefined
 }
 
 export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
@@ -77,7 +81,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     readonly events: EventSink,
     readonly downstream: Downstream = {},
   ) {
-    const { throttles = [], lanes = 1, onFailure } = downstream
+    const { throttles = [], lanes = 1, onFailure, meter } = downstream
     const reporter = new Reporter(queue.warnings, events, onFailure)
     const context = { queue, options, reporter, workload: new Workload<StoreClaim>(() => this.#onProgress()) }
     const waiter = new Waiter(queue)
@@ -87,7 +91,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const claimant = new Claimant(throttles, this.#readers, waiter)
     this.#quarantine = new Quarantine(context, claimant)
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
-    this.#calls = new ClaimCalls(context, inbox, claimant, waiter)
+    this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter))
     this.#until = new Until(context, this.#calls, downstream, () => void this.stop({}))
     const freeLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
     this.#loop = new ClaimLoop(context, this.#calls, this.#until, freeLanes, {
@@ -197,6 +201,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     this.forgetSignal()
     this.#renewals.stop()
     this.stalls.stop()
+    this.downstream.meter?.end()
     this.#context.queue.hints.leave(this)
     for (const claim of this.#context.workload.claims) claim.handlers.giveUp('closed')
     const { released, settledDuringGrace, abandoned } = this.summary

@@ -2,6 +2,7 @@
  * Who requests the messages of a part of a flow. An operator that has lanes replaces the whole value for the operators before it.
  */
 import type { BehaviorSubject, Observable } from 'rxjs'
+import type { Meter } from '../reporting/meter.js'
 import type { LoopCredit } from './loop-credit.js'
 import type { ClaimThrottle } from './throttles.js'
 
@@ -10,6 +11,8 @@ export interface Demand {
   readonly throttles: readonly ClaimThrottle[]
   /** How many messages the next stage or handler takes side by side, in no order. `undefined` if neither follows. */
   readonly lanes: number | undefined
+  /** The next stage or handler. `undefined` if a router comes first. */
+  readonly step: StepLanes | undefined
   /** The name of the next stage or router. */
   readonly stage: string | undefined
   /** The handler of Millrace at the end. */
@@ -20,9 +23,13 @@ export interface Demand {
   readonly loop: LoopCredit | undefined
 }
 
-interface HandlerLanes {
-  /** How many lanes the handler has, also if they keep an order. */
+export interface StepLanes {
+  /** How many lanes the step has, also if they keep an order. */
   readonly concurrency: number | BehaviorSubject<number>
+  readonly meter: Meter | undefined
+}
+
+interface HandlerLanes extends StepLanes {
   /** Tells the lanes that a stage or a router stands before them. */
   onStage(): void
 }
@@ -31,6 +38,7 @@ interface HandlerLanes {
 export const NO_DEMAND: Demand = {
   throttles: [],
   lanes: undefined,
+  step: undefined,
   stage: undefined,
   handler: undefined,
   paused: undefined,

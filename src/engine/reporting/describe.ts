@@ -5,6 +5,8 @@
  */
 import { inspect, types } from 'node:util'
 import { MillraceError } from '../../contract/errors.js'
+import type { Failure } from '../../contract/events.js'
+import { describeName } from '../../contract/safe-text.js'
 
 /** The most errors in one text, and the most members of one list. */
 const MAX_ERRORS = 12
@@ -29,6 +31,12 @@ interface Fields extends Partial<Record<Text | Inner | Code, unknown>> {
  */
 export function describeReason(reason: unknown): string {
   return describe(reason, new Set())
+}
+
+/** Gives `in "embed", part 7`. Empty for a plain handler without a name. */
+export function describePlace({ stage, part }: Pick<Failure, 'stage' | 'part'>): string {
+  const words = [stage !== undefined && describeName(stage), part && `part ${part.join('.')}`].filter(Boolean)
+  return words.length > 0 ? `in ${words.join(', ')}` : ''
 }
 
 function describe(reason: unknown, seen: Set<unknown>): string {

@@ -1,5 +1,5 @@
 /**
- * Checks what the function of `flatMapPayload` has returned, and reads it in a way that can be ended at any time.
+ * Checks what the function of a split has returned, and reads it in a way that can be ended at any time.
  */
 import { isPromise } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors.js'
@@ -14,8 +14,8 @@ export interface ItemReader {
   readonly close: (() => unknown) | undefined
 }
 
-export function readerOf(returned: unknown): ItemReader {
-  const items = checked(returned)
+export function readerOf(returned: unknown, operator: string | undefined): ItemReader {
+  const items = checked(returned, operator)
   // The iterator of a Web Stream or a Node stream closes only after the item that it waits for.
   if (items instanceof ReadableStream) {
     const reader = items.getReader()
@@ -40,14 +40,13 @@ export function readerOf(returned: unknown): ItemReader {
 }
 
 /** A string and a `Buffer` can be iterated too, but their characters and bytes are not what a user means. */
-function checked(items: unknown): Items<unknown> {
+function checked(items: unknown, operator: string | undefined): Items<unknown> {
+  const refuse = (found: string): never => {
+    throw new PipelineError(`the function of ${operator}() must return an iterable, but has returned ${found}`)
+  }
   const isObject = typeof items === 'object' && items !== null
   if (items instanceof Uint8Array) return refuse('bytes, each of which would be a part. Return their rows or chunks')
   if (isObject && (Symbol.asyncIterator in items || Symbol.iterator in items)) return items as Items<unknown>
   if (!(isObject && 'subscribe' in items)) return refuse(describeValue(items))
   return refuse('an Observable, which cannot wait for room. Return lastValueFrom(items.pipe(toArray()))')
-}
-
-function refuse(found: string): never {
-  throw new PipelineError(`the function of flatMapPayload() must return an iterable, but has returned ${found}`)
 }

@@ -15,8 +15,8 @@ import { PartResults } from './part-results.js'
 
 /** The part that makes the others. The engine holds it, so it is never left alone. */
 class SplittingClaim extends PartClaim {
-  override get isPart(): boolean {
-    return this.parent.isPart
+  override get wouldRepeatParts(): boolean {
+    return this.parent.wouldRepeatParts
   }
 
   override get isLeftAlone(): boolean {
@@ -28,26 +28,39 @@ class SplittingClaim extends PartClaim {
   }
 }
 
+interface PartsOptions {
+  /** The parts are the copies of a `broadcast`. */
+  readonly areCopies?: boolean
+  /** Runs once: before the message is settled or goes on, or when its claim has ended in another way. */
+  readonly cleanUp?: (() => unknown) | undefined
+  /** Takes the place of the ack. The claim is whole again by then. */
+  readonly onAllDone?: (() => void) | undefined
+}
+
 export class Parts implements Siblings, Split {
   readonly live = new Set<HeldClaim>()
   /** Ack this part when all others were added. */
   readonly splitting: HeldClaim
+  readonly areCopies: boolean
   wasHandled = false
+  failedPart: HeldClaim | undefined
   /** Called when the first part has ended without being done. */
   onVerdict: (() => void) | undefined
   readonly #delivery: DeliveryHandle<unknown>
   readonly #results: PartResults
+  readonly #onAllDone: (() => void) | undefined
   #cleanUp: (() => unknown) | undefined
   #count = 0
   #unsettled = 1
   #verdict: Verdict | undefined
 
-  /** Calls `cleanUp` once: before it settles the message, or when the claim has ended in another way. */
-  constructor(delivery: DeliveryHandle<unknown>, cleanUp?: () => unknown) {
+  constructor(delivery: DeliveryHandle<unknown>, { areCopies = false, cleanUp, onAllDone }: PartsOptions) {
     const { held } = delivery
     this.#delivery = delivery
     this.#results = new PartResults(held)
+    this.areCopies = areCopies
     this.#cleanUp = cleanUp
+    this.#onAllDone = onAllDone
     this.splitting = new SplittingClaim(held, -1, this)
     held.split(this)
     // The message has entered the stage, so its splitting begins also during `drainMs`.
@@ -84,7 +97,7 @@ export class Parts implements Siblings, Split {
   onSettled(part: PartClaim, verdict: Verdict | undefined): Promise<void> | undefined {
     const isSplitting = part === this.splitting
     this.wasHandled ||= !isSplitting && part.wasHandled
-    if (verdict) this.#onVerdict(verdict)
+    if (verdict) this.#onVerdict(part, verdict)
     else this.#onDone(isSplitting || part.isSplit)
     this.#unsettled -= 1
     return this.#unsettled === 0 ? this.#settle() : undefined
@@ -99,11 +112,14 @@ export class Parts implements Siblings, Split {
   }
 
   /** A failure counts for more than a release. Of two failures, or of two releases, the first counts. */
-  #onVerdict(verdict: Verdict): void {
+  #onVerdict(part: PartClaim, verdict: Verdict): void {
     const before = this.#verdict
-    if (!before || (before.as === 'released' && verdict.as !== 'released')) this.#verdict = verdict
+    if (!before || (before.as === 'released' && verdict.as !== 'released')) {
+      this.#verdict = verdict
+      this.failedPart = part
+    }
     if (before) return
-    for (const part of [...this.live]) if (part.isStaged) part.release()
+    for (const other of [...this.live]) if (other.isStaged) other.release()
     this.onVerdict?.()
   }
 
@@ -111,6 +127,10 @@ export class Parts implements Siblings, Split {
     const { held } = this.#delivery
     // Cleans up first, so that the next attempt does not overlap with that.
     if (this.#cleanUp) await held.whileLive(this.#runCleanUp())
+    if (this.#onAllDone && !this.#verdict) {
+      held.rejoin()
+      return this.#onAllDone()
+    }
     try {
       await (this.#verdict ? this.#verdict.settle(held) : this.#results.ack(this.#count))
     } catch (refusal) {

@@ -70,7 +70,7 @@ export class Recovery {
   /** Returns whether the deliveries wait out a `RetryAfter` in their lane. After `maxLeaseMs` of such waits, a part goes back too. */
   #tryCooldown(deliveries: Deliveries, error: unknown): boolean {
     const cooldownMs = cooldownMsOf(error)
-    const part = cooldownMs === undefined ? undefined : deliveries.find(({ held }) => held.isPart)
+    const part = cooldownMs === undefined ? undefined : deliveries.find(({ held }) => held.wouldRepeatParts)
     if (!part) return false
     const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs ?? 0)
     this.#waitedMs += ms
@@ -111,8 +111,9 @@ export class Recovery {
     for (let at = 0; at < members.length; ) {
       // In an outage each group would be one more call that fails. So members run alone until one succeeds.
       const group: Deliveries = members.slice(at, at + (isUp ? size : 1))
+      const stagesBefore = group.map(({ held }) => held.stagesPassed)
       await this.#runAgain(group, 'group')
-      isUp = group.some(({ held }) => held.endedAs === 'acked')
+      isUp = group.some(({ held }, index) => held.endedAs === 'acked' || held.stagesPassed !== stagesBefore[index])
       at += group.length
     }
   }

@@ -32,7 +32,7 @@ export class StepCooldowns {
   async waitFor(deliveries: Deliveries): Promise<Deliveries> {
     const clock = deliveries[0]?.held.queue.clock
     if (!clock || this.#leftMs(deliveries, clock.now()) === 0) return deliveries
-    for (const { held } of deliveries) held.stage()
+    for (const { held } of deliveries) held.park()
     const allOver = Promise.all(deliveries.map(({ held }) => held.whenOver()))
     for (let ms = this.#leftMs(deliveries, clock.now()); ms > 0; ms = this.#leftMs(deliveries, clock.now()))
       await waitAtMost(clock, ms, allOver)

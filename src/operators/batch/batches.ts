@@ -15,6 +15,7 @@ import type { Scope } from '../../engine/consumer/scope.js'
 import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { RECHECK_MS, Recheck } from '../../engine/lanes/recheck.js'
+import type { Meter } from '../../engine/reporting/meter.js'
 import { describe, type Member, type Measures } from './members.js'
 
 export interface BatchLimits<T> extends Measures<T> {
@@ -55,9 +56,10 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   #lastCall: Timer | undefined
 
   #isBehindStage = false
-  /** How many lanes the handler has. A loop or an operator of RxJS does not say, so there each unsettled batch stands for a lane. */
+  /** How many lanes the next step has. A loop or an operator of RxJS does not say, so there each unsettled batch stands for a lane. */
   readonly #lanes: number | { readonly value: number } | undefined
   #unsettled = 0
+  readonly #meter: Meter | undefined
 
   readonly #recheck: Recheck
   #lastReleasedId: string | undefined
@@ -67,7 +69,8 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   constructor(flow: BaseFlow<unknown>, scope: Scope, limits: BatchLimits<T>) {
     this.#limits = limits
     this.#clock = flow.clock
-    this.#lanes = scope.demand.handler?.concurrency
+    this.#lanes = scope.demand.step?.concurrency
+    this.#meter = scope.demand.step?.meter
     this.#recheck = new Recheck(flow.clock, {
       claims: () => this.#batches.flatMap(claimsOf),
       onAnswer: (refused) => this.#releaseRefused(refused),
@@ -134,6 +137,7 @@ export class Batches<T> implements Reader<DeliveryHandle<T>[]>, ClaimThrottle {
   }
 
   #handOut(batch: Batch<T>): void {
+    this.#meter?.onBatch(batch.state === 'full' || this.#requests === 0 ? 1 : batch.members.length / this.#limits.size)
     this.#remove(batch)
     if (this.#keepsWaiting) for (const held of claimsOf(batch)) if (!held.isStaged) held.endWait()
     if (this.#isBehindStage && this.#lanes === undefined) void this.#countUntilOver(claimsOf(batch))

@@ -39,7 +39,7 @@ export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measur
 /** The default of `bytesOf`. No store has seen the payload of a part. */
 export function usualBytesOf(delivery: Delivery<unknown>): number {
   const { held, payload } = delivery as DeliveryHandle<unknown>
-  const isOwnPayload = held.isPart && payload !== held.payload
+  const isOwnPayload = held.parent !== undefined && payload !== held.payload
   return (isOwnPayload ? weigh(payload) : undefined) ?? held.claim.bytes.length
 }
 

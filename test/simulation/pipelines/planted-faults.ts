@@ -12,7 +12,8 @@ export const PIPELINE_FAULTS = {
     family,
     file: 'src/engine/stages/parts.ts',
     changes: {
-      'if (verdict) this.#onVerdict(verdict)': "if (verdict && verdict.as !== 'released') this.#onVerdict(verdict)",
+      'if (verdict) this.#onVerdict(part, verdict)':
+        "if (verdict && verdict.as !== 'released') this.#onVerdict(part, verdict)",
     },
     rule: 'no ack before the last stage has finished',
     from: 15,
@@ -27,7 +28,7 @@ export const PIPELINE_FAULTS = {
   'stage-out-of-order': {
     family,
     file: 'src/engine/stages/stage.ts',
-    changes: { 'if (!this.#plan.ordered) return working': 'return working' },
+    changes: { 'if (ordered) this.#lastTurn =': 'if (!ordered) this.#lastTurn =' },
     rule: 'an ordered stage keeps the order',
     from: 46,
   },

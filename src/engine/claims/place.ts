@@ -1,0 +1,30 @@
+/**
+ * Says where in a pipeline a message has failed: in which stage, and at which part.
+ */
+import type { Failure } from '../../contract/events.js'
+import { describePlace } from '../reporting/describe.js'
+import type { HeldClaim } from './held-claim.js'
+import { PartClaim } from './part-claim.js'
+
+export function placeOf(held: HeldClaim): Pick<Failure, 'stage' | 'part'> {
+  const failed = failedPartOf(held)
+  const stage = failed.step?.name ?? failed.step?.stage
+  const part = indexesOf(failed)
+  return { ...(stage !== undefined && { stage }), ...(part.length > 0 && { part }) }
+}
+
+/** Only a step with a `name` changes the reason, because programs may compare the reasons of the others. */
+export function withPlace(held: HeldClaim, reason: string): string {
+  return failedPartOf(held).step?.name === undefined ? reason : `${describePlace(placeOf(held))}: ${reason}`
+}
+
+/** The index of a part in each split, beginning with the first split. The copies of a `broadcast` are no items, and have none. */
+export function indexesOf(held: HeldClaim, until?: HeldClaim): number[] {
+  if (held === until || !(held instanceof PartClaim)) return []
+  const indexes = indexesOf(held.parent, until)
+  return held.isItem ? [...indexes, held.index] : indexes
+}
+
+function failedPartOf(held: HeldClaim): HeldClaim {
+  return held.failedPart ? failedPartOf(held.failedPart) : held
+}

@@ -1,0 +1,110 @@
+/**
+ * Decides from the readings of its steps what limits a pipeline.
+ *
+ * The *load* of a step is the share of its time that it needs for itself. The slowest step has a load near 1. The steps before it are
+ * held up, and those after it wait. If no step has such a load, the messages come too slowly: the queue has none, or holds them back, or
+ * the lanes wait for the store.
+ */
+import type { Bottleneck, StepReport } from '../../contract/report.js'
+import { describeName } from '../../contract/safe-text.js'
+import type { Reading } from './meter.js'
+
+/** With this load, a step cannot go much faster. */
+const SATURATED = 0.9
+/** A source that finds nothing for less than this share of the time has a backlog. */
+const STARVED = 0.1
+
+/** `busyShare` is that of the event loop. */
+export function findBottleneck(readings: readonly Reading[], busyShare: number): Bottleneck {
+  if (busyShare >= SATURATED) return busyProcess(busyShare)
+  const sources = readings.filter(({ step }) => step.kind === 'source')
+  const others = readings.filter(({ step }) => step.kind !== 'source')
+  const busiest = highest(others, loadOf)
+  if (busiest && loadOf(busiest) >= SATURATED) return slowStep(busiest)
+  if (sources.length > 0 && sources.every(({ step }) => step.waiting + step.limited >= STARVED)) return starved(sources)
+  const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources)
+  const slowest = highest(others, (reading) => loadOf(reading) + storeShareOf(reading))
+  if (slowest && loadOf(slowest) + storeShareOf(slowest) >= 0.5)
+    return loadOf(slowest) >= storeShareOf(slowest) ? slowStep(slowest) : slowStore(slowest.step, storeShareOf(slowest))
+  const claiming = highest(sources, ({ step }) => step.working)?.step
+  return claiming && claiming.working >= 0.5 ? slowStore(claiming, claiming.working) : SLOW_READER
+}
+
+function loadOf({ step, fill }: Reading): number {
+  return step.working * fill + step.limited
+}
+
+/** The share of its time in which a step waits for the claims of its own source. */
+function claimShareOf({ meter, step, settling }: Reading, sources: readonly Reading[]): number {
+  const claiming = sources.filter((source) => source.meter.feeds === meter).map((source) => source.step.working)
+  return Math.min(step.waiting - settling, Math.max(0, ...claiming))
+}
+
+function highest(readings: readonly Reading[], valueOf: (reading: Reading) => number): Reading | undefined {
+  return readings.toSorted((one, other) => valueOf(other) - valueOf(one))[0]
+}
+
+function slowStep({ step, meter }: Reading): Bottleneck {
+  const name = describeName(step.name)
+  if (step.kind === 'limit') {
+    const sentence = `${name} holds messages back ${percent(step.limited)} of the time.`
+    return { kind: 'limit', step, sentence, remedy: meter.subject.remedy ?? '' }
+  }
+  if (step.lanes === 0)
+    return { kind: 'limit', step, sentence: `${name} is paused.`, remedy: 'Raise its concurrency above 0.' }
+  if (step.limited > step.working) {
+    const sentence = `${name} waits out a RetryAfter ${percent(step.limited)} of the time.`
+    return {
+      kind: 'limit',
+      step,
+      sentence,
+      remedy: 'More lanes will not help. Put a rateLimit before it, or get a higher quota.',
+    }
+  }
+  const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`
+  return { kind: 'step', step, sentence, remedy: 'Give it more lanes, or make its calls quicker.' }
+}
+
+function slowStore(step: StepReport, share: number): Bottleneck {
+  const sentence = `${describeName(step.name)} waits for the round trip to the store ${percent(share)} of the time.`
+  const remedy =
+    step.kind === 'source'
+      ? 'Request more messages at once, with a prefetch or more lanes.'
+      : 'Give it a prefetch, or a larger one.'
+  return { kind: 'round-trip', step, sentence, remedy }
+}
+
+function starved(sources: readonly Reading[]): Bottleneck {
+  const { step } = highest(sources, ({ step }) => step.limited - step.waiting) as Reading
+  const name = describeName(step.name)
+  if (step.limited > step.waiting) {
+    const sentence = `The queue ${name} holds its messages back ${percent(step.limited)} of the time.`
+    return {
+      kind: 'limit',
+      step,
+      sentence,
+      remedy: 'Look for a pause, a RetryAfter, a rate, maxClaimed or perKey. queue.explain(id) names the cause.',
+    }
+  }
+  const sentence = `The queue ${name} is empty ${percent(step.waiting)} of the time.`
+  return { kind: 'no-messages', step, sentence, remedy: 'The pipeline keeps up, so change nothing.' }
+}
+
+function busyProcess(share: number): Bottleneck {
+  const sentence = `This process runs code ${percent(share)} of the time.`
+  return {
+    kind: 'process',
+    sentence,
+    remedy: 'More lanes will not help. Start more processes, or move work to threads.',
+  }
+}
+
+const SLOW_READER: Bottleneck = {
+  kind: 'step',
+  sentence: 'Code outside these steps holds the pipeline up, such as a loop or an operator of RxJS.',
+  remedy: 'Do that work in a stage or a handler, with more lanes.',
+}
+
+export function percent(share: number): string {
+  return `${Math.round(100 * share)} %`
+}

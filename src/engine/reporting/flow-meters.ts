@@ -1,0 +1,64 @@
+/**
+ * The meters of all steps before one sink. Makes a report of them at intervals.
+ */
+import { performance as eventLoop } from 'node:perf_hooks'
+import { type Clock, every, type Timer } from '../../contract/clock.js'
+import type { FlowReport } from '../../contract/report.js'
+import { findBottleneck } from './bottleneck.js'
+import { callObserver } from './events.js'
+import { Meter, type Subject } from './meter.js'
+
+export class FlowMeters {
+  readonly #clock: Clock
+  readonly #onReport: (report: FlowReport) => void
+  /** In the order of the pipeline. */
+  #meters: Meter[] = []
+  #timer: Timer | undefined
+  #reportedAt: number
+  #loopTimes = eventLoop.eventLoopUtilization()
+
+  constructor(clock: Clock, onReport: (report: FlowReport) => void) {
+    this.#clock = clock
+    this.#onReport = onReport
+    this.#reportedAt = clock.now()
+  }
+
+  start(everyMs: number): void {
+    this.#timer = every(this.#clock, everyMs, () => this.#report(), { unref: true })
+  }
+
+  /** Adds a step before `next`. Operators are read from the last to the first, and those before an operator of RxJS only later. */
+  add(subject: Subject, next: Meter | undefined): Meter {
+    // A limit has no end, so each subscription through one operator uses the same meter.
+    const known = this.#meters.find((meter) => meter.subject === subject)
+    if (known) return known
+    const meter = new Meter(subject, this.#clock)
+    const index = next ? this.#meters.indexOf(next) : -1
+    this.#meters.splice(index < 0 ? this.#meters.length : index, 0, meter)
+    return meter
+  }
+
+  stop(): void {
+    this.#timer?.stop()
+    this.#report()
+  }
+
+  #report(): void {
+    const now = this.#clock.now()
+    const ms = now - this.#reportedAt
+    if (ms <= 0) return
+    this.#reportedAt = now
+    const readings = this.#meters.map((meter) => meter.read(ms))
+    this.#meters = this.#meters.filter(({ hasEnded }) => !hasEnded)
+    const bottleneck = findBottleneck(readings, this.#takeBusyShare(ms))
+    callObserver(() => this.#onReport({ ms, steps: readings.map(({ step }) => step), bottleneck }))
+  }
+
+  /** The share of the time in which the event loop has run code. It says nothing about virtual time. */
+  #takeBusyShare(ms: number): number {
+    const before = this.#loopTimes
+    this.#loopTimes = eventLoop.eventLoopUtilization()
+    const { active, idle, utilization } = eventLoop.eventLoopUtilization(this.#loopTimes, before)
+    return Math.abs(active + idle - ms) < ms / 50 ? utilization : 0
+  }
+}

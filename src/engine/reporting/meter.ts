@@ -1,0 +1,145 @@
+/**
+ * Adds up where the time of one step of a pipeline goes. A meter exists only while a sink has `onReport`.
+ */
+import type { Clock } from '../../contract/clock.js'
+import type { StepReport } from '../../contract/report.js'
+
+/** What a lane does. `'settling'`: the store has not confirmed its settlement yet. A lane in none of these states waits for input. */
+export type LaneState = 'working' | 'settling' | 'heldUp' | 'limited'
+
+type Counts = Record<LaneState | 'lanes', number>
+
+export interface Subject extends Pick<StepReport, 'name' | 'kind'> {
+  /** For a limit: what the user can do about it. */
+  readonly remedy?: string
+}
+
+/** The figures of a step since its last reading. */
+export interface Reading {
+  readonly meter: Meter
+  readonly step: StepReport
+  /** The part of `step.waiting` in which the lanes wait for an ack. */
+  readonly settling: number
+  /** How full its batches were, from 0 to 1. A lane that works on half a batch could do twice as much. */
+  readonly fill: number
+}
+
+export class Meter {
+  /** For a source: the stage or the handler whose lanes request its messages. */
+  feeds: Meter | undefined
+  #hasEnded = false
+  readonly #clock: Clock
+  /** How many lanes are in each state now. */
+  readonly #lanes: Counts = noCounts()
+  /** The milliseconds of all lanes in each state. */
+  #spent: Counts = noCounts()
+  #spentUntil: number
+  readonly #onlyLane = new LaneTimer(this)
+  #finished = 0
+  #batches = { count: 0, fill: 0 }
+
+  constructor(
+    readonly subject: Subject,
+    clock: Clock,
+  ) {
+    this.#clock = clock
+    this.#spentUntil = clock.now()
+    this.#lanes.lanes = 1
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded
+  }
+
+  /** The next report is the last with this step. */
+  end(): void {
+    this.#hasEnded = true
+  }
+
+  setLanes(lanes: number): void {
+    this.#addUp()
+    this.#lanes.lanes = lanes
+  }
+
+  /** Returns the timer of one lane, which waits for input. */
+  lane(): LaneTimer {
+    return new LaneTimer(this)
+  }
+
+  /** For a source or a limit, which has only one lane. */
+  enter(state: LaneState | undefined): void {
+    this.#onlyLane.enter(state)
+  }
+
+  move(from: LaneState | undefined, to: LaneState | undefined): void {
+    this.#addUp()
+    if (from) this.#lanes[from] -= 1
+    if (to) this.#lanes[to] += 1
+  }
+
+  onFinished(count: number): void {
+    this.#finished += count
+  }
+
+  onBatch(fill: number): void {
+    this.#batches.count += 1
+    this.#batches.fill += fill
+  }
+
+  /** Returns the figures of the last `ms` milliseconds, and begins anew. */
+  read(ms: number): Reading {
+    this.#addUp()
+    const { name, kind } = this.subject
+    const spent = this.#spent
+    // After the concurrency has dropped, more handlers may run than there are lanes.
+    const all = Math.max(spent.lanes, spent.working + spent.heldUp + spent.limited)
+    const shareOf = (state: LaneState): number => (all > 0 ? spent[state] / all : 0)
+    const [working, heldUp, limited] = [shareOf('working'), shareOf('heldUp'), all > 0 ? shareOf('limited') : 1]
+    const waiting = Math.max(0, 1 - working - heldUp - limited)
+    const perSecond = (1_000 * this.#finished) / ms
+    const fill = this.#batches.count > 0 ? this.#batches.fill / this.#batches.count : 1
+    const settling = Math.min(waiting, shareOf('settling'))
+    this.#spent = noCounts()
+    this.#finished = 0
+    this.#batches = { count: 0, fill: 0 }
+    const step = { name, kind, lanes: spent.lanes / ms, perSecond, working, waiting, heldUp, limited }
+    return { meter: this, step, settling, fill }
+  }
+
+  #addUp(): void {
+    const now = this.#clock.now()
+    const ms = now - this.#spentUntil
+    const [spent, lanes] = [this.#spent, this.#lanes]
+    this.#spentUntil = now
+    spent.lanes += lanes.lanes * ms
+    spent.working += lanes.working * ms
+    spent.settling += lanes.settling * ms
+    spent.heldUp += lanes.heldUp * ms
+    spent.limited += lanes.limited * ms
+  }
+}
+
+export class LaneTimer {
+  #state: LaneState | undefined
+  #hasEnded = false
+
+  constructor(readonly meter: Meter) {}
+
+  /** With `undefined`, the lane waits for input. */
+  enter(state: LaneState | undefined): void {
+    if (state === this.#state || this.#hasEnded) return
+    this.meter.move(this.#state, state)
+    this.#state = state
+  }
+
+  /** A function that was given up may still call `enter`, which then counts for nothing. */
+  end(finished: number): void {
+    this.enter(undefined)
+    this.#hasEnded = true
+    this.meter.onFinished(finished)
+  }
+}
+
+function noCounts(): Counts {
+  return { lanes: 0, working: 0, settling: 0, heldUp: 0, limited: 0 }
+}

@@ -1,0 +1,14 @@
+/**
+ * A stage or a handler of a running pipeline: what all its lanes share.
+ */
+import type { StepName } from '../claims/held-claim.js'
+import { StepCooldowns } from './step-cooldowns.js'
+
+export class Step implements StepName {
+  readonly cooldowns = new StepCooldowns()
+
+  constructor(
+    readonly name: string | undefined,
+    readonly stage: string | undefined,
+  ) {}
+}

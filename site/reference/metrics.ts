@@ -32,7 +32,7 @@ export async function metricsPage(): Promise<ReferencePage> {
     '`millrace serve` and `dashboard()` serve these metrics at `/metrics`.',
     listOf(prometheus),
     '## OpenTelemetry',
-    '`openTelemetry()` and `observeQueues()` report these metrics.',
+    '`openTelemetry()`, `observeQueues()` and `recordReports()` report these metrics.',
     listOf(otel),
   )
   const names = [...namesOf(prometheus, 'prometheus'), ...namesOf(otel, 'opentelemetry')]

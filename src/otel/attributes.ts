@@ -2,9 +2,13 @@
  * The attributes of queues and errors. Labels are the attributes of metrics, so they have few values.
  */
 import { type Attributes, type Span, SpanStatusCode } from '@opentelemetry/api'
+import type { Delivery } from '../contract/delivery.js'
 import type { ServerAddress } from '../contract/driver.js'
 import type { SettledAs } from '../contract/events.js'
 import { isTopic, partsOfGroup, topicOf } from '../contract/names.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+import { indexesOf, placeOf } from '../engine/claims/place.js'
 import { describeReason } from '../engine/reporting/describe.js'
 
 const DESTINATION = 'messaging.destination.name'
@@ -13,6 +17,8 @@ export const MESSAGE_ID = 'messaging.message.id'
 export const BATCH_SIZE = 'messaging.batch.message_count'
 export const ATTEMPT = 'messaging.millrace.attempt'
 export const OUTCOME = 'messaging.millrace.outcome'
+export const STAGE = 'messaging.millrace.stage'
+const PART = 'messaging.millrace.part'
 /** Programs make ephemeral queues for each tab or connection, so all of them have this name in labels and span names. */
 const EPHEMERAL = '(ephemeral)'
 /** A program may send to any number of queues. Beyond this many, their labels are made again. */
@@ -67,6 +73,20 @@ export function describeSpan(
   if (!queue.isEphemeral) return { name, attributes }
   const ephemeral = { 'messaging.destination.template': EPHEMERAL, 'messaging.destination.temporary': true }
   return { name, attributes: { ...attributes, ...namesOf(queue.name), ...ephemeral } }
+}
+
+/** The attributes of the message or the batch that a span works on. */
+export function attributesOf(deliveries: readonly Delivery<unknown>[]): Attributes {
+  const [only] = deliveries as readonly DeliveryHandle<unknown>[]
+  if (!only || deliveries.length > 1) return { [BATCH_SIZE]: deliveries.length }
+  const part = indexesOf(only.held)
+  return { [MESSAGE_ID]: only.id, [ATTEMPT]: only.attempt, ...(part.length > 0 && { [PART]: part }) }
+}
+
+/** The attributes that say where a message has failed. */
+export function placeAttributesOf(held: HeldClaim): Attributes {
+  const { stage, part } = placeOf(held)
+  return { ...(stage !== undefined && { [STAGE]: stage }), ...(part && { [PART]: [...part] }) }
 }
 
 /** Marks a span as failed, and returns the labels with the type of the error. */

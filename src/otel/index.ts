@@ -5,6 +5,7 @@
  *   sending.ts       the span of an enqueue, and the headers that carry its context
  *   processing.ts    the span of a handler's run, or of a delivery without a handler
  *   stages.ts        the span of a stage's call
+ *   reports.ts       the metrics of a pipeline's reports
  *   gauges.ts        the counters of `stats()`, which readings.ts reads
  *   instruments.ts   the tracer and the meters of the registered providers
  *   attributes.ts    how queues and errors are named
@@ -12,3 +13,4 @@
 export { observeQueues, type QueueObserver } from './gauges.js'
 export { type OpenTelemetryOptions, openTelemetry } from './middleware.js'
 export { contextOf } from './processing.js'
+export { recordReports } from './reports.js'

@@ -46,6 +46,7 @@ function instrumentsOf(meter: Meter) {
     meter.createHistogram(name, { description, unit: 's', advice: { explicitBucketBoundaries } })
   const counter = (name: string, description: string, unit = '{message}') =>
     gathering(meter.createCounter(name, { description, unit, valueType: ValueType.INT }))
+  const time = (name: string, description: string) => meter.createCounter(name, { description, unit: 's' })
   const observeLanes = (name: string, description: string, field: 'all' | 'busy') =>
     meter
       .createObservableUpDownCounter(name, { description, unit: '{lane}', valueType: ValueType.INT })
@@ -57,10 +58,14 @@ function instrumentsOf(meter: Meter) {
   return {
     sendDuration: seconds('messaging.client.operation.duration', 'How long a call takes that stores messages'),
     processDuration: seconds('messaging.process.duration', 'How long the work on a message or a batch takes'),
+    stageDuration: seconds('millrace.stage.duration', 'How long one call of a stage takes'),
     waitDuration: seconds('millrace.wait.duration', 'How long a message is ready before its first delivery', WAITS),
     sent: counter('messaging.client.sent.messages', 'The messages that producers have tried to store'),
     consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
     attempts: counter('millrace.attempts', 'The deliveries that have ended, by how', '{attempt}'),
+    stepFinished: counter('millrace.step.finished', 'The messages and parts that a step of a pipeline has finished'),
+    stepTime: time('millrace.step.time', 'The time of the lanes of a step, by what they do'),
+    bottleneckTime: time('millrace.bottleneck.time', 'The time of a pipeline, by what limits it'),
   }
 }
 

@@ -26,7 +26,7 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
  * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts
  * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and makes no span for a client
- * that consumes. Each call of a stage has a span beside the `process` span, such as `stage mapPayload`. Each run of a handler on
+ * that consumes. Each call of a stage has a span beside the `process` span, such as `stage embed`, or `stage mapPayload` without a `name`. Each run of a handler on
  * a part has a `process` span, and the message that was split has one more, which lasts until its settlement.
  *
  * | attribute of a span | value |
@@ -36,12 +36,16 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * | `messaging.message.id` or `messaging.batch.message_count` | The id of one message, or the size of a batch |
  * | `messaging.millrace.attempt` | The number of the attempt |
  * | `messaging.millrace.step` | The name of the step, with its number if the name repeats: `charge#2` |
+ * | `messaging.millrace.stage` | The `name` of the stage or the handler. On the span of a failed message, the stage that has failed |
+ * | `messaging.millrace.part` | The index of the part in each split, such as `[7]` |
  * | `error.type` | The name of the error's class, or `_OTHER`. A release is no error |
  * | `server.address`, `server.port` | The server of the backend, or the first of several nodes |
  *
  * **Metrics.** Ids, keys and payloads never become labels, and all ephemeral queues share the name `(ephemeral)`. The label
  * `messaging.millrace.outcome` of `millrace.attempts` is a `SettledAs`. `millrace.wait.duration` leaves out the `delayMs` of a
  * message, which travels in the header `millrace-delay-ms`. For a requeued dead letter it counts from the first enqueue.
+ * The time of a stage counts in `millrace.stage.duration`, and not in `messaging.process.duration`. Both have the label
+ * `messaging.millrace.stage`, the latter only for a handler with a `name`.
  *
  * @example
  * ```ts
@@ -55,7 +59,7 @@ export function openTelemetry(options: OpenTelemetryOptions = {}): Middleware {
     enqueue: traceEnqueue,
     work: ({ deliveries, step }, next) =>
       step === undefined ? traceWork(deliveries, next, parent) : traceClosure(step, deliveries, next),
-    stageWork: ({ deliveries, stage = '' }, next) => traceStage(stage, deliveries, next, parent),
+    stageWork: ({ deliveries, stage = '', name = stage }, next) => traceStage(name, deliveries, next, parent),
     [WATCHER]: {
       onDelivered: (delivery) => onDelivered(delivery, parent),
       onFailed: (delivery, error) => onFailed(delivery, error, parent),

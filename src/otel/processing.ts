@@ -21,7 +21,16 @@ import type { Delivery } from '../contract/delivery.js'
 import { InvalidOptionError, LeaseLostError } from '../contract/errors.js'
 import type { DeliveryHandle } from '../engine/claims/delivery.js'
 import type { HeldClaim } from '../engine/claims/held-claim.js'
-import { ATTEMPT, BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, OUTCOME, recordError } from './attributes.js'
+import {
+  attributesOf,
+  describeSpan,
+  labelsOf,
+  MESSAGE_ID,
+  OUTCOME,
+  placeAttributesOf,
+  recordError,
+  STAGE,
+} from './attributes.js'
 import { instruments, lanesOf, tracer } from './instruments.js'
 
 /** A claim does not say when its message became ready. So the producer writes the delay into this header. */
@@ -33,6 +42,7 @@ type Deliveries = readonly Delivery<unknown>[]
 interface Attempt {
   /** An instant of `performance.now()`. */
   readonly deliveredAt: number
+  leftStageAt?: number
   readonly isChild: boolean
   /** The span of its last run, or its own. */
   processing?: Processing
@@ -77,6 +87,14 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
 /** A handler may fail its delivery without throwing. A delivery may also fail in an operator, before user code gets it. */
 export function onFailed(delivery: Delivery<unknown>, error: unknown, isChild: boolean): void {
   processingOf(delivery, attemptOf(delivery) ?? onDelivered(delivery, isChild)).fail(error)
+}
+
+/** A loop may follow the stage, and its time begins now at the earliest. */
+export function onStageEnded(deliveries: Deliveries): void {
+  for (const delivery of deliveries) {
+    const attempt = attemptOf(delivery)
+    if (attempt) attempt.leftStageAt = performance.now()
+  }
 }
 
 export async function traceWork(deliveries: Deliveries, next: () => Promise<unknown>, isChild: boolean) {
@@ -133,18 +151,15 @@ class Processing {
   /** With `deliveredAt` it is the span of a delivery without a handler. */
   constructor(deliveries: Deliveries, isChild: boolean, deliveredAt?: number) {
     this.claims = deliveries.map(heldOf)
-    const { queue } = this.claims[0] as HeldClaim
+    const { queue, step } = this.claims[0] as HeldClaim
     const now = performance.now()
     this.isHandler = deliveredAt === undefined
     this.startedAt = deliveredAt ?? now
     this.#startTime = this.isHandler ? undefined : Date.now() - (now - this.startedAt)
-    this.#labels = labelsOf(queue, 'process')
+    const named = this.isHandler && step?.name !== undefined ? { [STAGE]: step.name } : undefined
+    this.#labels = named ? { ...labelsOf(queue, 'process'), ...named } : labelsOf(queue, 'process')
     const { name, attributes } = describeSpan(queue, 'process', queue.backend.server)
-    const [only] = deliveries.length === 1 ? deliveries : []
-    if (only) {
-      attributes[MESSAGE_ID] = only.id
-      attributes[ATTEMPT] = only.attempt
-    } else attributes[BATCH_SIZE] = deliveries.length
+    Object.assign(attributes, attributesOf(deliveries), named)
     const { parent, links } = relativesOf(deliveries, isChild)
     const start = this.#startTime === undefined ? {} : { startTime: this.#startTime }
     this.#span = tracer().startSpan(name, { kind: SpanKind.CONSUMER, attributes, links, ...start }, parent)
@@ -156,6 +171,7 @@ class Processing {
   fail(error: unknown): void {
     if (this.#state !== 'running') return
     this.#state = 'failed'
+    if (!this.isHandler) this.#span.setAttributes(placeAttributesOf(this.claims[0] as HeldClaim))
     this.#labels = recordError(this.#span, this.#labels, error)
   }
 
@@ -164,10 +180,19 @@ class Processing {
     this.#state = 'ended'
     if (this.#lanes) this.#lanes.busy -= 1
     const durationMs = performance.now() - this.startedAt
-    instruments().processDuration.record(durationMs / 1_000, this.#labels)
+    const ownMs = this.isHandler ? durationMs : timeWithoutStages(this.claims[0] as HeldClaim, durationMs)
+    if (ownMs !== undefined) instruments().processDuration.record(ownMs / 1_000, this.#labels)
     if (outcome) this.#span.setAttribute(OUTCOME, outcome)
     this.#span.end(this.#startTime && this.#startTime + durationMs)
   }
+}
+
+/** The time of a message in a loop or with a subscriber. `undefined` if it has ended in a stage, or a handler has its own time. */
+function timeWithoutStages(held: HeldClaim, durationMs: number): number | undefined {
+  if (held.isSplit || held.step?.stage !== undefined) return undefined
+  if (held.stagesPassed === 0) return durationMs
+  const leftStageAt = held.wasHandled && !held.step ? attempts.get(held)?.leftStageAt : undefined
+  return leftStageAt && performance.now() - leftStageAt
 }
 
 /**

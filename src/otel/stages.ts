@@ -1,11 +1,11 @@
 /**
- * The span of one call of a stage. The message goes on after it, so the call counts in no metric.
+ * The span and the duration of one call of a stage. The message goes on after it, so the call counts in no metric of messages.
  */
-import { context, trace } from '@opentelemetry/api'
+import { type Attributes, context, trace } from '@opentelemetry/api'
 import type { Delivery } from '../contract/delivery.js'
-import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
-import { tracer } from './instruments.js'
-import { heldOf, isRelease, relativesOf } from './processing.js'
+import { attributesOf, labelsOf, recordError, STAGE } from './attributes.js'
+import { instruments, tracer } from './instruments.js'
+import { heldOf, isRelease, onStageEnded, relativesOf } from './processing.js'
 
 export async function traceStage(
   stage: string,
@@ -13,16 +13,20 @@ export async function traceStage(
   next: () => Promise<unknown>,
   isChild: boolean,
 ): Promise<unknown> {
-  const { id, attempt } = deliveries[0] as Delivery<unknown>
+  const { queue } = heldOf(deliveries[0] as Delivery<unknown>)
   const { parent, links } = relativesOf(deliveries, isChild)
-  const attributes = { [MESSAGE_ID]: id, [ATTEMPT]: attempt }
+  const attributes = { ...attributesOf(deliveries), [STAGE]: stage }
   const span = tracer().startSpan(`stage ${stage}`, { attributes, links }, parent)
+  const startedAt = performance.now()
+  let labels: Attributes = { ...labelsOf(queue), [STAGE]: stage }
   try {
     return await context.with(trace.setSpan(parent, span), next)
   } catch (error) {
-    if (!isRelease(deliveries.map(heldOf), error)) recordError(span, {}, error)
+    if (!isRelease(deliveries.map(heldOf), error)) labels = recordError(span, labels, error)
     throw error
   } finally {
+    instruments().stageDuration.record((performance.now() - startedAt) / 1_000, labels)
     span.end()
+    onStageEnded(deliveries)
   }
 }

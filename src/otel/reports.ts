@@ -1,0 +1,40 @@
+/**
+ * Turns the reports of a pipeline into counters. A gauge would keep its last value after the pipeline has ended.
+ */
+import { name as nameRule } from '../contract/options.js'
+import type { FlowReport } from '../contract/report.js'
+import { STAGE } from './attributes.js'
+import { instruments } from './instruments.js'
+
+const PIPELINE = 'messaging.millrace.pipeline'
+const STATE = 'messaging.millrace.state'
+const BOTTLENECK = 'messaging.millrace.bottleneck'
+const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limited: 'limited' } as const
+
+/**
+ * Makes an `onReport` that records each report as metrics. It needs no middleware.
+ *
+ * `millrace.step.time` adds up the seconds of all lanes of a step, by the label `messaging.millrace.state`: `working`, `waiting`,
+ * `held_up` or `limited`. `millrace.bottleneck.time` has the `kind` of the bottleneck in `messaging.millrace.bottleneck`. All three
+ * metrics have the labels `messaging.millrace.pipeline` and `messaging.millrace.stage`.
+ *
+ * @example
+ * ```ts
+ * await run(flow, { signal, onReport: recordReports('ingest') })
+ * ```
+ */
+export function recordReports(pipeline: string): (report: FlowReport) => void {
+  nameRule(pipeline, 'recordReports.pipeline')
+  return ({ ms, steps, bottleneck }) => {
+    const { stepTime, stepFinished, bottleneckTime } = instruments()
+    const seconds = ms / 1_000
+    for (const step of steps) {
+      const labels = { [PIPELINE]: pipeline, [STAGE]: step.name }
+      stepFinished.add(Math.round(step.perSecond * seconds), labels)
+      for (const [share, state] of Object.entries(STATES))
+        stepTime.add(step[share as keyof typeof STATES] * step.lanes * seconds, { ...labels, [STATE]: state })
+    }
+    const stage = bottleneck.step && { [STAGE]: bottleneck.step.name }
+    bottleneckTime.add(seconds, { [PIPELINE]: pipeline, [BOTTLENECK]: bottleneck.kind, ...stage })
+  }
+}

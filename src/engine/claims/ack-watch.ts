@@ -1,28 +1,25 @@
 /**
- * Follows an `ackWithin` until the caller's transaction has ended. No client reports that end, so the watch polls the store.
+ * Follows an `ackWithin` until the caller's transaction has ended. Each ack has its own state, because a rollback to a savepoint
+ * undoes only some. The acks of one transaction share a `TransactionWatch`, which reads their states.
  *
  *     open ──▶ committed, rolled-back, or stale: the claim has ended in another way
  */
-import type { Timer } from '../../contract/clock.js'
 import type { Settlement } from '../../contract/delivery.js'
 import type { PendingAck, SqlTransaction } from '../../contract/driver.js'
 import { deferred } from '../async/deferred.js'
 import { SETTLE_BOUND_MS } from '../store/settlements.js'
 import type { ClaimContext } from './context.js'
-
-const FIRST_POLL_MS = 20
-const MAX_POLL_MS = 500
-
-export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
+import { type AckState, TransactionWatch, type WatchedAck } from './transaction-watch.js'
 
 interface Watched extends Pick<ClaimContext<never>, 'queue' | 'reporter'> {
   onTransactionEnded(state: AckState): void
 }
 
-export class AckWatch {
+export class AckWatch implements WatchedAck {
   readonly #ended = deferred()
   #state: AckState = 'open'
-  #timer: Timer | undefined
+  /** Unknown until the driver has answered the ack. */
+  #transaction: TransactionWatch | undefined
 
   constructor(
     readonly claim: Watched,
@@ -30,7 +27,7 @@ export class AckWatch {
     readonly failAttempt: () => Promise<Settlement>,
   ) {
     acking.then(
-      (pending) => (pending ? this.#pollAfter(FIRST_POLL_MS) : this.enter('stale')),
+      (pending) => (pending ? this.#follow(pending) : this.enter('stale')),
       () => this.enter('rolled-back'),
     )
   }
@@ -39,26 +36,25 @@ export class AckWatch {
     return this.#state === 'open'
   }
 
+  get ended(): Promise<void> {
+    return this.#ended.promise
+  }
+
   /** Reads the state now. Never rejects: during an outage the transaction counts as open. */
   async check(boundMs = SETTLE_BOUND_MS): Promise<void> {
     if (!this.isOpen) return
-    const call = this.claim.queue.send(() => this.#read(), boundMs)
-    void this.#ended.promise.then(() => call.abandon(this.#state))
-    try {
-      this.enter(await call.answer)
-    } catch (error) {
-      this.claim.reporter.onError(error)
-    }
+    const transaction = this.#transaction ?? new TransactionWatch(this.claim.queue)
+    await Promise.race([transaction.check(this, boundMs), this.ended])
   }
 
   /** For a caller that tries its transaction again. The caller may hold the last connection of the pool. */
   async checkVia(transaction: SqlTransaction): Promise<void> {
-    this.enter(await this.#read(transaction))
+    this.enter(await this.read(transaction))
   }
 
   whenEnded(): Promise<void> {
     void this.check()
-    return this.#ended.promise
+    return this.ended
   }
 
   /** User code is done with the delivery. Without a commit its work is undone, so the attempt fails. */
@@ -84,20 +80,19 @@ export class AckWatch {
   enter(state: AckState): void {
     if (!this.isOpen || state === 'open') return
     this.#state = state
-    this.#timer?.stop()
+    this.#transaction?.delete(this)
     this.claim.onTransactionEnded(state)
     this.#ended.resolve()
   }
 
-  async #read(via?: SqlTransaction): Promise<AckState> {
+  async read(via?: SqlTransaction): Promise<AckState> {
     const pending = await this.acking.catch(() => undefined)
     return pending ? pending.state(via) : this.#state
   }
 
-  #pollAfter(ms: number): void {
+  #follow({ transactionId }: PendingAck): void {
     if (!this.isOpen) return
-    this.#timer = this.claim.queue.clock.after(ms, () => {
-      void this.check().then(() => this.#pollAfter(Math.min(2 * ms, MAX_POLL_MS)))
-    })
+    this.#transaction = TransactionWatch.of(this.claim.queue, transactionId)
+    this.#transaction.add(this)
   }
 }

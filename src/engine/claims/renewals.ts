@@ -18,6 +18,8 @@ export class Renewals {
   readonly #calls = new Set<StoreCall<readonly RenewResult[]>>()
   /** The claims whose last renewal has failed. */
   readonly #failing = new WeakSet<StoreClaim>()
+  /** The claims that `ackIn` has acked in this tick. */
+  readonly #unconfirmed: StoreClaim[] = []
 
   /** Calls `onTick` a few times in each lease while the consumer holds a claim. */
   constructor(context: Context, onTick: (now: number) => void) {
@@ -100,14 +102,18 @@ export class Renewals {
     }
   }
 
-  /** Finds out whether the caller has committed its own ack: after a rollback the claim can still be renewed. */
+  /**
+   * Finds out whether the caller has committed its own ack: after a rollback the claim can still be renewed. Waits for the end of
+   * this tick. By then a synchronous transaction has ended, and all its acks are known.
+   */
   async confirm(claim: StoreClaim): Promise<void> {
-    // Waits for the end of this tick. By then a synchronous transaction has ended.
+    if (this.#unconfirmed.push(claim) > 1) return
     await undefined
-    if (!claim.isHeld) return
+    const held = this.#unconfirmed.splice(0).filter(({ isHeld }) => isHeld)
+    if (held.length === 0) return
     try {
-      const [result] = await this.#renew([claim])
-      if (result?.state !== 'stale') claim.onRolledBack()
+      const results = await this.#renew(held)
+      for (const [index, claim] of held.entries()) if (results[index]?.state !== 'stale') claim.onRolledBack()
     } catch (error) {
       this.#context.reporter.onError(error)
     }

@@ -1,0 +1,43 @@
+/**
+ * Reads how the transactions of some acks have ended, with one statement.
+ */
+import type { PendingAck, SqlTransaction } from '../../../contract/driver.js'
+import type { Database } from '../connection/database.js'
+import { textFrom } from '../connection/format.js'
+import { forEachRow, SERVER_START } from './writer.js'
+
+export type AckState = Awaited<ReturnType<PendingAck['state']>>
+
+export interface WrittenAck {
+  /** The id of the message. */
+  readonly id: string
+  /** The values of `COLUMNS`. */
+  readonly values: readonly string[]
+}
+
+/** `writer` is the id of the savepoint in which the ack was written. */
+const COLUMNS = ['queue', 'id', 'token', 'writer', 'xact', 'server_start']
+
+/** Reads through `via` if that is given, and otherwise on a connection of the backend. */
+export async function readStates(
+  database: Database,
+  acks: readonly WrittenAck[],
+  via: SqlTransaction | undefined,
+): Promise<AckState[]> {
+  const expression = forEachRow(COLUMNS, stateIn(database.schema))
+  const values = [JSON.stringify(acks.map(({ values }) => values))]
+  const [states] = via
+    ? [await textFrom(via, expression, values)]
+    : await database.use((session) => session.query(`SELECT ${expression}`, values))
+  return JSON.parse(states as string)
+}
+
+/** After a crash or a failover, the server gives the id of a lost transaction to another. So a commit counts only if the rows agree. */
+function stateIn(schema: string): string {
+  return `CASE ${schema}.status_of(r.writer::xid8) WHEN 'open' THEN 'open' WHEN 'rolled-back' THEN 'rolled-back' ELSE CASE
+    WHEN NOT pg_visible_in_snapshot(r.xact::xid8, pg_current_snapshot()) THEN 'open'
+    WHEN (SELECT true FROM ${schema}.inbox WHERE (queue, token) = (r.queue, r.token)) THEN 'committed'
+    WHEN (SELECT token = r.token OR state <> 'done' AND ${SERVER_START} <> r.server_start
+      FROM ${schema}.messages WHERE (queue, id) = (r.queue, r.id)) THEN 'rolled-back'
+    ELSE 'committed' END END`
+}

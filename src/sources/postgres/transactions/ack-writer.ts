@@ -1,0 +1,79 @@
+/**
+ * Writes acks in a caller's transaction. The first goes at once, and those that come before its answer share the next statement.
+ *
+ * A caller may roll back without awaiting its acks, for example when `members.map` throws halfway. The second statement then runs
+ * behind the rollback, and would commit by itself. So it writes nothing if the first was rolled back.
+ */
+import type { SqlTransaction } from '../../../contract/driver.js'
+import { forEachRow, type Written } from './writer.js'
+
+/** About so many characters of acks share a statement. */
+const MAX_SHARED_LENGTH = 1024 * 1024
+const COLUMNS = ['queue', 'id', 'token', 'entry', 'planned']
+
+/** The values of `COLUMNS`. */
+type Ack = readonly string[]
+/** The id of the savepoint in which an ack was written, or null if its claim is not live. */
+type Writer = string | null
+
+interface Statements {
+  write(transaction: SqlTransaction, call: string, values: string[]): Promise<Written<Writer[]>>
+  warnIfEnded(transaction: SqlTransaction, written: Written<unknown>): Promise<void>
+}
+
+/** The acks that wait for the answer to the first. */
+interface Followers {
+  readonly acks: Ack[]
+  length: number
+  readonly written: Promise<Written<Writer[]>>
+}
+
+export class AckWriter {
+  readonly #followers = new WeakMap<SqlTransaction, Followers>()
+  readonly #call: string
+
+  constructor(
+    schema: string,
+    readonly statements: Statements,
+  ) {
+    this.#call = forEachRow(
+      COLUMNS,
+      `CASE WHEN $2::text <> '' AND ${schema}.status_of(nullif($2::text, '')::xid8) = 'rolled-back' THEN $2::text
+        ELSE ${schema}.ack_within(r.queue, r.entry, r.planned::jsonb, r.id, r.token) END`,
+    )
+  }
+
+  async write(transaction: SqlTransaction, ack: Ack): Promise<Written<Writer>> {
+    const followers = this.#followers.get(transaction)
+    if (!followers || followers.length > MAX_SHARED_LENGTH) return nth(await this.#lead(transaction, ack), 0)
+    const index = followers.acks.push(ack) - 1
+    for (const { length } of ack) followers.length += length
+    return nth(await followers.written, index)
+  }
+
+  #lead(transaction: SqlTransaction, ack: Ack): Promise<Written<Writer[]>> {
+    const acks: Ack[] = []
+    const leading = this.#send(transaction, [ack], '').finally(() => {
+      if (this.#followers.get(transaction)?.acks === acks) this.#followers.delete(transaction)
+    })
+    const written = leading.then((first) => {
+      const [, [writer], id] = first
+      return acks.length > 0 ? this.#send(transaction, acks, writer ?? id) : first
+    })
+    // Without followers, no caller awaits this promise.
+    written.catch(() => {})
+    this.#followers.set(transaction, { acks, length: 0, written })
+    return leading
+  }
+
+  /** If the savepoint or transaction `before` was rolled back, the acks count as written there. */
+  async #send(transaction: SqlTransaction, acks: readonly Ack[], before: string): Promise<Written<Writer[]>> {
+    const written = await this.statements.write(transaction, this.#call, [JSON.stringify(acks), before])
+    if (!written[1].includes(before)) await this.statements.warnIfEnded(transaction, written)
+    return written
+  }
+}
+
+function nth([hadWritten, writers, ...rest]: Written<Writer[]>, index: number): Written<Writer> {
+  return [hadWritten, writers[index] ?? null, ...rest]
+}

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 import { claimedAtOf } from '../../contract/clock.js'
 import { json } from '../../contract/codec.js'
-import type { NewMessage } from '../../contract/driver.js'
+import type { Claim, NewMessage } from '../../contract/driver.js'
 import { changeIn } from '../../contract/json-changes.js'
 import { DEFAULT_SETTINGS } from '../../contract/settings.js'
 import type { OpenQueue } from '../store/open-queue.js'
@@ -17,11 +17,21 @@ import { PartClaim } from './part-claim.js'
 /** After this the store's clock shows another millisecond, although a timer may fire one too early. */
 const TICK_MS = 2
 
+/** All parts of a message need its id, which may take a wait and a hash of the whole message. */
+const idsOfSplit = new WeakMap<Claim, Promise<string>>()
+
+export function copyId(held: HeldClaim): Promise<string> {
+  if (!held.parent) return deriveId(held)
+  const id = idsOfSplit.get(held.claim) ?? deriveId(held)
+  idsOfSplit.set(held.claim, id)
+  return id
+}
+
 /**
  * The enqueue time is part of the id, because an id can be used again. Where the end of a message frees its id at once, the next
  * message could get the same id in the same millisecond. So a message that young waits until its millisecond is over.
  */
-export async function copyId(held: HeldClaim): Promise<string> {
+async function deriveId(held: HeldClaim): Promise<string> {
   const { claim, queue } = held
   const { outcomesMs, maxOutcomes } = (queue.settings ?? DEFAULT_SETTINGS).retention
   const freesIdsSoon = outcomesMs < TICK_MS || maxOutcomes < DEFAULT_SETTINGS.retention.maxOutcomes

@@ -1,0 +1,34 @@
+/**
+ * Stores the copies that forwards and moves make. Those of one tick, such as the members of a batch, go with one call.
+ */
+import type { EnqueueStatus, NewMessage } from '../../contract/driver.js'
+import { BackendUnavailableError } from '../../contract/errors.js'
+import { gathering } from '../../contract/gathering.js'
+import type { AnyQueue } from './context.js'
+
+export type StoreCopy = (target: AnyQueue, message: NewMessage) => Promise<EnqueueStatus>
+
+/** A store applies the `isCopy` of the first message to the whole call, so the two kinds go apart. */
+const [ofLists, ofOneQueue] = [gathering(storeAllOrEach), gathering(storeAllOrEach)]
+
+export const storeTogether: StoreCopy = async (target, message) =>
+  (message.isCopy ? ofLists : ofOneQueue)(target, message)
+
+export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Promise<readonly EnqueueStatus[]> {
+  return target.calls.change((driver, token) => driver.enqueue(messages, token))
+}
+
+export const storeAlone: StoreCopy = async (target, message) => (await storeAll(target, [message]))[0] ?? 'enqueued'
+
+/** A store refuses a whole call, although it may have room for some of its messages. */
+async function storeAllOrEach(
+  target: AnyQueue,
+  messages: readonly NewMessage[],
+): Promise<readonly (EnqueueStatus | Promise<EnqueueStatus>)[]> {
+  try {
+    return await storeAll(target, messages)
+  } catch (error) {
+    if (messages.length === 1 || error instanceof BackendUnavailableError) throw error
+    return messages.map((message) => storeAlone(target, message))
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Stores the parts that `toQueue` moves: one call to a queue is on its way, and meanwhile the next parts gather for the next call.
+ *
+ * A part leaves its lane when it waits here, but stays unsettled until it is stored. So `map` still gets one part at a time, and
+ * the other queue gets the parts in their order.
+ */
+import { inBackground } from '../contract/background.js'
+import { sizeOf } from '../contract/ceilings.js'
+import type { EnqueueStatus, NewMessage } from '../contract/driver.js'
+import { type Deferred, deferred } from '../engine/async/deferred.js'
+import type { AnyQueue } from '../engine/claims/context.js'
+import { type StoreCopy, storeAll, storeAlone } from '../engine/claims/copies.js'
+import type { DeliveryHandle } from '../engine/claims/delivery.js'
+import { endedWithClaim } from '../engine/claims/end-signal.js'
+import type { HeldClaim } from '../engine/claims/held-claim.js'
+
+/** A call is full with so many parts, or bytes, or with the parts of so many messages. Each backend takes such a call. */
+const MAX_PARTS = 500
+const MAX_BYTES = 256 * 1024
+const MAX_MESSAGES = 10
+
+type Part = Pick<DeliveryHandle<unknown>, 'held' | 'root'>
+
+interface Waiting {
+  readonly part: Part
+  readonly message: NewMessage
+  readonly stored: Deferred<EnqueueStatus>
+}
+
+/** The parts of the next call. */
+class Call {
+  readonly parts: Waiting[] = []
+  readonly sent = deferred()
+  readonly #messages = new Set<HeldClaim>()
+  #bytes = 0
+
+  get isFull(): boolean {
+    return this.parts.length >= MAX_PARTS || this.#bytes >= MAX_BYTES || this.#messages.size >= MAX_MESSAGES
+  }
+
+  add(waiting: Waiting): void {
+    this.parts.push(waiting)
+    this.#messages.add(waiting.part.root)
+    this.#bytes += sizeOf(waiting.message)
+  }
+}
+
+/** The writers of one `toQueue`, one for each of its queues. */
+export class PartWriters {
+  readonly #writers = new Map<AnyQueue, PartWriter>()
+  /** The part in the lane, and for each writer that has it, a promise of room for the next. */
+  #inLane: { readonly held: HeldClaim; readonly rooms: unknown[]; readonly left: Deferred<void> } | undefined
+
+  constructor(readonly queues: number) {}
+
+  /** Fulfils when all writers have this part, and have room for the next. `undefined` for a whole message. */
+  whenLeft({ held }: Part): Promise<void> | undefined {
+    this.#inLane = held.parent && { held, rooms: [], left: deferred() }
+    return this.#inLane?.left.promise
+  }
+
+  /** `undefined` for a whole message. */
+  storeOf(part: Part): StoreCopy | undefined {
+    return part.held.parent && ((target, message) => this.#store(part, target, message))
+  }
+
+  #store(part: Part, target: AnyQueue, message: NewMessage): Promise<EnqueueStatus> {
+    const writer = this.#writers.get(target) ?? new PartWriter(target)
+    this.#writers.set(target, writer)
+    // The part runs again after a refusal, and the writer waits for its end.
+    if (writer.hasHad(part)) return storeAlone(target, message)
+    const stored = writer.add(part, message)
+    const { held, rooms, left } = this.#inLane ?? {}
+    if (held === part.held && rooms?.push(writer.room) === this.queues)
+      void Promise.all(rooms).then(() => left?.resolve())
+    return stored
+  }
+}
+
+class PartWriter {
+  readonly #had = new WeakSet<HeldClaim>()
+  /** The messages of which the queue has refused a part for good. */
+  readonly #failed = new WeakSet<HeldClaim>()
+  #next = new Call()
+  #isWriting = false
+
+  constructor(readonly target: AnyQueue) {}
+
+  /** A promise while the next call is full. */
+  get room(): Promise<void> | undefined {
+    return this.#next.isFull ? this.#next.sent.promise : undefined
+  }
+
+  hasHad({ held }: Part): boolean {
+    return this.#had.has(held)
+  }
+
+  add(part: Part, message: NewMessage): Promise<EnqueueStatus> {
+    const stored = deferred<EnqueueStatus>()
+    this.#had.add(part.held)
+    this.#next.add({ part, message, stored })
+    if (!this.#isWriting) void inBackground(() => this.#writeAll())
+    return stored.promise
+  }
+
+  async #writeAll(): Promise<void> {
+    this.#isWriting = true
+    while (this.#next.parts.length > 0) {
+      // Otherwise the first call would have one part, and so would each call to a store that answers at once.
+      if (!this.#next.isFull) await this.target.clock.yieldToEventLoop()
+      const { parts, sent } = this.#next
+      this.#next = new Call()
+      sent.resolve()
+      await this.#write(parts)
+    }
+    this.#isWriting = false
+  }
+
+  /** After a refusal the parts go one by one. So only the part at fault fails, and no later part overtakes it. */
+  async #write(parts: readonly Waiting[]): Promise<void> {
+    const wanted = parts.filter((waiting) => this.#keepOrDrop(waiting))
+    const [first] = wanted
+    if (!first) return
+    try {
+      const messages = wanted.map(({ message }) => message)
+      const statuses = await storeAll(this.target, messages)
+      for (const [index, { stored }] of wanted.entries()) stored.resolve(statuses[index] ?? 'enqueued')
+    } catch (error) {
+      if (wanted.length === 1) return this.#refuse(first, error)
+      for (const waiting of wanted) await this.#write([waiting])
+    }
+  }
+
+  async #refuse({ part: { held, root }, stored }: Waiting, error: unknown): Promise<void> {
+    stored.reject(error)
+    await held.whenOver()
+    if (held.endedAs !== 'acked') this.#failed.add(root)
+  }
+
+  /** Drops a part whose claim has ended. Also drops those behind a failed part, which the next attempt stores in their order. */
+  #keepOrDrop({ part: { held, root }, stored }: Waiting): boolean {
+    if (this.#failed.has(root)) held.release()
+    if (!held.isHeld) stored.reject(endedWithClaim())
+    return held.isHeld
+  }
+}

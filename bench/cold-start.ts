@@ -1,4 +1,4 @@
-// The files and the processor time of a cold start, beside those of 0.5.0 and of BullMQ.
+// The files and the processor time of a cold start, beside those of the last release and of BullMQ.
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,17 +7,16 @@ import { promisify } from 'node:util'
 import { buildRelease, ROOT } from '../test/releases/live/build-release.js'
 import { startRedis } from '../test/support/servers/redis-server.js'
 import { installPeers, installServers, PEERS_FOLDER } from './support/peers.js'
+import { LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Contender, Scenario } from './support/scenario.js'
 import { chosen } from './support/trial.js'
-
-const RELEASE = '137cf761'
 
 installPeers()
 installServers()
 const released = mkdtempSync(join(tmpdir(), 'millrace-release-'))
 process.once('exit', () => rmSync(released, { recursive: true }))
-buildRelease(RELEASE, released)
+buildRelease(LAST_RELEASE, released)
 const redis = await startRedis()
 
 const WITH_MILLRACE = `
@@ -58,9 +57,9 @@ function contender(name: string, cwd: string, code: string): Contender {
 }
 
 function scenario(title: string, code: string, ...peers: Contender[]): Scenario {
-  const contenders = [contender('today', ROOT, code), contender(RELEASE, released, code), ...peers]
+  const contenders = [contender('today', ROOT, code), contender(LAST_RELEASE, released, code), ...peers]
   // The count of the files has warmed the cache of the disk.
-  return { title, baseline: RELEASE, isCold: true, contenders }
+  return { title, baseline: LAST_RELEASE, isCold: true, contenders }
 }
 
 await runBench({

@@ -1,19 +1,20 @@
 /**
- * Workers and workflows beside those of the last release, 5,000 lanes beside 500, and the heap.
+ * Workers, pipelines and workflows beside those of the last release, 5,000 lanes beside 500, and the heap.
  *
- * Words choose the rows: `release beside`, `release worker redis`, `release workflow`, or `release memory closures --rounds 41`.
+ * Words choose the rows: `release beside`, `release worker redis`, `release pipeline`, or `release memory closures --rounds 41`.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/releases/live/build-release.js'
 import { MESSAGES_THROUGH_ONE_SOURCE } from './support/heap-growth.js'
 import { Server } from './support/redis/server.js'
 import { besideCommit, contender, type Store } from './support/release/beside.js'
+import { LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Scenario } from './support/scenario.js'
 import { chosen, scaled } from './support/trial.js'
 
 const { values, positionals } = parseArgs({
-  options: { commit: { type: 'string', default: '137cf761' }, rounds: { type: 'string', default: '11' } },
+  options: { commit: { type: 'string', default: LAST_RELEASE }, rounds: { type: 'string', default: '11' } },
   allowPositionals: true,
 })
 const rounds = Number(values.rounds)
@@ -34,6 +35,11 @@ const beside = besideCommit(values.commit, server)
 function row(subject: string, ...args: Parameters<typeof beside>): Scenario {
   const scenario = beside(...args)
   return { ...scenario, title: `${subject} ${scenario.title}`, rounds, goal: { contender: 'today', ratio: 0.95 } }
+}
+
+/** The goal is that today's build takes at most this share of the time. */
+function inShareOfTime(share: number, scenario: Scenario): Scenario {
+  return { ...scenario, goal: { contender: 'today', ratio: Math.ceil(100 / share) / 100 } }
 }
 
 function withManyLanes(store: Store): Scenario {
@@ -57,9 +63,17 @@ const scenarios: Scenario[] = [
   row('worker', 'redis', 10, 5_000, 'working'),
   row('worker', 'etcd', 100, 1_000, 'working'),
   ...(['keys in turn', 'random keys'] as const).flatMap((load) => [
-    { ...row('perKey', 'sqlite', 10, 3_000, load), goal: { contender: 'today', ratio: 1.3 } },
-    { ...row('perKey', 'redis', 10, 4_000, load), goal: { contender: 'today', ratio: 1.1 } },
+    row('perKey', 'sqlite', 10, 3_000, load),
+    row('perKey', 'redis', 10, 4_000, load),
   ]),
+  inShareOfTime(0.85, row('pipeline', 'memory', 10, 10_000, 'three stages')),
+  inShareOfTime(0.6, row('pipeline', 'memory', 10, 15_000, 'timeoutMs')),
+  // 0.6.0 may need more than a minute for one round.
+  ...(['ackWithin at once', 'ackWithin in turn'] as const).map((load) => ({
+    ...inShareOfTime(0.2, row('transactions', 'postgres', 2, 5_000, load)),
+    rounds: 1,
+    isCold: true,
+  })),
   row('producer', 'redis', 1, 1_500, 'enqueueing'),
   row('producer', 'redis', 100, 10_000, 'enqueueing'),
   ...(['memory', 'sqlite', 'redis'] as const).map(withManyLanes),

@@ -1,19 +1,22 @@
-/** "Enrich, then save in batches" on Redis: a pipeline of stages beside the same job on BullMQ. */
+/** "Enrich, then save in batches" on Redis: a pipeline of stages beside the last release, BullMQ and Effect's streams. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { batch, mapPayload, mergeMap, pipe, Queue, run } from 'millrace'
+import * as millrace from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import PQueue from 'p-queue'
-import { fill, type Payload } from './support/messages.js'
-import { installPeers, installServers } from './support/peers.js'
+import { fill, PAYLOAD, type Payload } from './support/messages.js'
+import { importPeer, installPeers, installServers } from './support/peers.js'
 import { bullmq } from './support/redis/bullmq.js'
 import { Server, timedWith } from './support/redis/server.js'
 import type { Product } from './support/redis/store.js'
+import { importRelease, LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
-import type { Contender, Scenario } from './support/scenario.js'
+import { type Contender, type Sample, type Scenario } from './support/scenario.js'
 import { chosen, ROUNDS, scaled, warm, withConnection } from './support/trial.js'
 
 const BATCH = { size: 100, withinMs: 50 }
 const SAVES_AT_ONCE = 2
+const PREFETCH = 16
+const WITH_PREFETCH = `millrace, prefetch ${PREFETCH}`
 
 interface Job {
   /** How many calls of `enrich` may run at once. */
@@ -34,23 +37,44 @@ function counting({ save }: Job, count: number): { readonly save: Job['save']; r
   return { save: saveAndCount, signal: stop.signal }
 }
 
-function withStages(job: Job, messages: number): Contender {
-  async function runRound(): ReturnType<Contender['run']> {
+/** A build of Millrace, and the `prefetch` of its stage. */
+interface Build {
+  readonly name: string
+  readonly millrace: typeof millrace
+  readonly redisBackend: typeof redisBackend
+  readonly options?: { readonly prefetch: number }
+}
+
+interface Pipeline {
+  fill(count: number): Promise<void>
+  run(save: Job['save'], signal: AbortSignal): Promise<unknown>
+}
+
+function withPipeline(build: Build, job: Job, measure: (pipeline: Pipeline) => Promise<Sample>): Contender {
+  const { batch, mapPayload, mergeMap, pipe, Queue, run } = build.millrace
+  async function runRound(): Promise<Sample> {
     await server.clear()
-    const backend = redisBackend({ ...server.address })
+    const backend = build.redisBackend({ ...server.address })
     const queue = new Queue<Payload>('bench', { backend })
-    const sample = await warm(messages, async (count) => {
-      await fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))))
-      const { save, signal } = counting(job, count)
-      const enriched = pipe(queue.source(), mapPayload(job.enrich, { concurrency: job.lanes }))
-      return timedWith(server, count, () =>
-        run(pipe(enriched, batch(BATCH), mergeMap(save, SAVES_AT_ONCE)), { signal }),
-      )
+    const enrich = mapPayload(job.enrich, { concurrency: job.lanes, ...build.options })
+    const sample = await measure({
+      fill: (count) => fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload })))),
+      run: (save, signal) => run(pipe(queue.source(), enrich, batch(BATCH), mergeMap(save, SAVES_AT_ONCE)), { signal }),
     })
     await backend.close()
     return sample
   }
-  return { name: 'millrace', run: runRound }
+  return { name: build.name, run: runRound }
+}
+
+function withStages(build: Build, job: Job, messages: number): Contender {
+  return withPipeline(build, job, (pipeline) =>
+    warm(messages, async (count) => {
+      await pipeline.fill(count)
+      const { save, signal } = counting(job, count)
+      return timedWith(server, count, () => pipeline.run(save, signal))
+    }),
+  )
 }
 
 /** Returns a function that adds a row to the next batch, and fulfils when that batch is saved. */
@@ -90,11 +114,71 @@ function withBatcher(peer: Product, job: Job, messages: number): Contender {
   return { name: peer.name, run: runRound }
 }
 
-function scenario(title: string, job: Job): Scenario {
-  const count = scaled(20_000)
-  const contenders = [withStages(job, count), ...(peer ? [withBatcher(peer, job, count)] : [])]
-  const goal = peer && { contender: 'millrace', ratio: 1 }
-  return { title, contenders, baseline: peer?.name ?? 'millrace', goal, isCold: true }
+function besideBullmq(title: string, job: Job, messages: number): Scenario {
+  const count = scaled(messages)
+  const ours = builds.map((build) => withStages(build, job, count))
+  const contenders = [...ours, ...(peer ? [withBatcher(peer, job, count)] : [])]
+  const goal = peer && { contender: WITH_PREFETCH, ratio: 1 }
+  return { title, contenders, baseline: peer?.name ?? LAST_RELEASE, goal, isCold: true }
+}
+
+/** Counts the rows until the first save that ends after `ms`. With a fixed number of rows, a slow pipeline would take minutes. */
+async function savedWithin(ms: number, job: Job, run: Pipeline['run']): Promise<Sample> {
+  const [stop, began] = [new AbortController(), performance.now()]
+  const sample = { operations: 0, elapsedMs: 0 }
+  async function save(rows: readonly unknown[]): Promise<void> {
+    await job.save(rows)
+    if (stop.signal.aborted) return
+    sample.operations += rows.length
+    sample.elapsedMs = performance.now() - began
+    if (sample.elapsedMs >= ms) stop.abort()
+  }
+  await run(save, stop.signal)
+  return sample
+}
+
+/** The few functions of Effect that the bench calls. */
+interface EffectModule {
+  readonly Effect: Record<'promise', (work: () => Promise<unknown>) => unknown> &
+    Record<'runPromiseExit', (effect: unknown, options: object) => Promise<unknown>>
+  readonly Stream: Record<
+    'fromIterable' | 'mapEffect' | 'buffer' | 'groupedWithin' | 'runDrain',
+    (...args: unknown[]) => unknown
+  >
+}
+
+function effectStream({ Effect, Stream }: EffectModule, job: Job, count: number, capacity: number): Pipeline['run'] {
+  const calling = <T>(stream: unknown, work: (value: T) => Promise<unknown>, concurrency: number): unknown =>
+    Stream.mapEffect(stream, (value: T) => Effect.promise(() => work(value)), { concurrency, unordered: true })
+  return (save, signal) => {
+    const enriched = calling(Stream.fromIterable(new Array(count).fill(PAYLOAD)), job.enrich, job.lanes)
+    const buffered = capacity > 0 ? Stream.buffer(enriched, { capacity }) : enriched
+    const batches = Stream.groupedWithin(buffered, BATCH.size, BATCH.withinMs)
+    return Effect.runPromiseExit(Stream.runDrain(calling(batches, save, SAVES_AT_ONCE)), { signal })
+  }
+}
+
+/** The lanes allow 160 rows a second. The timers decide this scenario, so it has one round. */
+function withSlowSave(): Scenario {
+  const job = { lanes: 8, enrich: (payload: Payload) => sleep(50, payload), save: () => sleep(scaled(1_000)) }
+  const [ms, count] = [scaled(10_000), scaled(4_000) + 1_000]
+  const ours = builds
+    .filter(({ options }) => !options)
+    .map((build) =>
+      withPipeline(build, job, (pipeline) => pipeline.fill(count).then(() => savedWithin(ms, job, pipeline.run))),
+    )
+  const streams = Object.entries({ effect: 0, 'effect with a buffer': SAVES_AT_ONCE * BATCH.size }).flatMap(
+    ([name, capacity]) =>
+      effect ? [{ name, run: () => savedWithin(ms, job, effectStream(effect, job, count, capacity)) }] : [],
+  )
+  return {
+    title: 'a slow save: enrich 50 ms, save 1 s, 8 lanes',
+    contenders: [...ours, ...streams],
+    baseline: effect ? 'effect' : LAST_RELEASE,
+    goal: effect && { contender: 'millrace', ratio: 1 },
+    rounds: 1,
+    isCold: true,
+  }
 }
 
 // An interrupted bench stops its server too.
@@ -102,6 +186,13 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => 
 installPeers()
 installServers()
 const peer = await bullmq()
+const effect = await importPeer<EffectModule>('effect')
+const load = importRelease(LAST_RELEASE)
+const builds: readonly Build[] = [
+  { name: 'millrace', millrace, redisBackend },
+  { name: WITH_PREFETCH, millrace, redisBackend, options: { prefetch: PREFETCH } },
+  { name: LAST_RELEASE, millrace: await load('.'), ...(await load<Pick<Build, 'redisBackend'>>('sources/redis')) },
+]
 const server = await Server.start()
 const atOnce = { enrich: async (payload: Payload) => payload, save: async () => {} }
 const slowly = { enrich: (payload: Payload) => sleep(2, payload), save: () => sleep(5) }
@@ -110,14 +201,18 @@ await runBench({
   title: `Redis: enrich, then save in batches of ${BATCH.size}, ${SAVES_AT_ONCE} at once`,
   payload: '200 bytes of JSON',
   durability: 'none: redis-server without snapshots and without a log, on this host',
-  packages: ['millrace', 'rxjs', 'ioredis', 'bullmq'],
-  notes: ['BullMQ has no batches. Its processor enriches under a p-queue, and waits for a batcher by hand.'],
+  packages: ['millrace', 'rxjs', 'ioredis', 'bullmq', 'effect'],
+  notes: [
+    'BullMQ has no batches. Its processor enriches under a p-queue, and waits for a batcher by hand.',
+    "Effect's stream reads an array, so it has no store, no lease and no ack.",
+  ],
   rounds: ROUNDS,
   scenarios: chosen([
-    scenario('no waits, 8 lanes', { ...atOnce, lanes: 8 }),
-    scenario('no waits, 64 lanes', { ...atOnce, lanes: 64 }),
-    scenario('enrich 2 ms, save 5 ms, 8 lanes', { ...slowly, lanes: 8 }),
-    scenario('enrich 2 ms, save 5 ms, 64 lanes', { ...slowly, lanes: 64 }),
+    besideBullmq('no waits, 8 lanes', { ...atOnce, lanes: 8 }, 20_000),
+    besideBullmq('no waits, 64 lanes', { ...atOnce, lanes: 64 }, 20_000),
+    besideBullmq('enrich 2 ms, save 5 ms, 8 lanes', { ...slowly, lanes: 8 }, 5_000),
+    besideBullmq('enrich 2 ms, save 5 ms, 64 lanes', { ...slowly, lanes: 64 }, 20_000),
+    withSlowSave(),
   ]),
 })
 await server.stop()

@@ -5,16 +5,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
 import { buildRelease, ROOT } from '../test/releases/live/build-release.js'
+import { LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
 import type { Contender, Scenario } from './support/scenario.js'
 import type { Start } from './support/starts/child.js'
 import { chosen, scaled } from './support/trial.js'
 
-const RELEASE = '137cf761'
-
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-starts-')))
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
-buildRelease(RELEASE, folder)
+buildRelease(LAST_RELEASE, folder)
 const child = join(folder, 'child.mjs')
 const entryPoints = [join(ROOT, 'bench/support/starts/child.ts')]
 buildSync({ entryPoints, outfile: child, bundle: true, format: 'esm', platform: 'node' })
@@ -28,8 +27,8 @@ function scenario(lanes: number, collects: boolean): Scenario {
   const start = { lanes, collects, count: scaled(50_000) }
   return {
     title: `${lanes} lanes, ${collects ? 'with a collection during the first claims' : 'undisturbed'}`,
-    contenders: [contender('today', { ...start, root: ROOT }), contender(RELEASE, { ...start, root: folder })],
-    baseline: RELEASE,
+    contenders: [contender('today', { ...start, root: ROOT }), contender(LAST_RELEASE, { ...start, root: folder })],
+    baseline: LAST_RELEASE,
     rounds: collects ? 3 : 20,
     isCold: true,
   }

@@ -3,15 +3,15 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { installPeers } from '../../bench/support/peers.js'
+import { LAST_RELEASE } from '../../bench/support/release/last.js'
 import { packed } from '../package/pack.js'
 import { buildRelease } from '../releases/live/build-release.js'
-import { NEWEST } from '../releases/versions.js'
 
 export async function setup(): Promise<void> {
   await packed()
   installPeers()
   // The temporary folder goes with the run.
   const folder = mkdtempSync(join(tmpdir(), 'millrace-release-'))
-  buildRelease(NEWEST, folder)
-  process.env[`MILLRACE_DIST_${NEWEST}`] = join(folder, 'dist')
+  buildRelease(LAST_RELEASE, folder)
+  process.env[`MILLRACE_DIST_${LAST_RELEASE}`] = join(folder, 'dist')
 }

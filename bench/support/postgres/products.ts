@@ -1,6 +1,7 @@
 import { durableMillrace, millrace } from './millrace.js'
 import { dbos, graphileWorker, pgBoss } from './peers.js'
-import { importRelease, RELEASE } from './release.js'
+import { LAST_RELEASE } from '../release/last.js'
+import { importRelease } from './release.js'
 
 export const PRODUCTS = {
   millrace: millrace('plain'),
@@ -9,7 +10,7 @@ export const PRODUCTS = {
   'millrace, refilled with keys': millrace('refilled_keys', { refills: true, hasKeys: true }),
   'millrace run.do': durableMillrace('do'),
   'millrace run.step': durableMillrace('step'),
-  [RELEASE]: millrace('released', { library: importRelease }),
+  [LAST_RELEASE]: millrace('released', { library: importRelease }),
   'pg-boss': pgBoss,
   'graphile-worker': graphileWorker({ hasBatches: false }),
   'graphile-worker with batches': graphileWorker({ hasBatches: true }),

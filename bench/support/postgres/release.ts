@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { buildRelease } from '../../../test/releases/live/build-release.js'
+import { LAST_RELEASE } from '../release/last.js'
 import type { Library } from './millrace.js'
-
-export const RELEASE = '137cf761'
 
 /** Call this before the first worker process starts. The build itself waits for its first use. */
 export function reserveReleaseFolder(): void {
@@ -18,7 +17,7 @@ export function reserveReleaseFolder(): void {
 
 export async function importRelease(): Promise<Library> {
   const folder = process.env['BENCH_RELEASE_BUILD'] as string
-  if (!existsSync(join(folder, 'dist'))) buildRelease(RELEASE, folder)
+  if (!existsSync(join(folder, 'dist'))) buildRelease(LAST_RELEASE, folder)
   const load = (path: string) => import(pathToFileURL(join(folder, 'dist', path)).href)
   return { ...(await load('index.js')), ...(await load('sources/postgres/index.js')) }
 }

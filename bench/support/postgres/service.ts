@@ -8,7 +8,7 @@ import { sum } from '../workflows/flows.js'
 import { repeat } from './product.js'
 import { PRODUCTS, type ProductName } from './products.js'
 import { QUEUES } from './rates.js'
-import { RELEASE } from './release.js'
+import { LAST_RELEASE } from '../release/last.js'
 import { DEPTH, type Workers } from './workers.js'
 
 const WINDOW_MS = scaled(3_000)
@@ -21,7 +21,7 @@ export function serviceScenario(workers: Workers): Scenario {
     baseline: QUEUES[0],
     isCold: true,
     contenders: [
-      ...([...QUEUES, RELEASE] as const).map((name) => ({ name, run: () => serve(workers, name) })),
+      ...([...QUEUES, LAST_RELEASE] as const).map((name) => ({ name, run: () => serve(workers, name) })),
       // The workers of pg-boss leave the machine idle for much of the time, and those of Millrace do not.
       {
         name: "pg-boss's send beside millrace's workers",

@@ -1,11 +1,23 @@
 /** The process of one contender. Its argument is a `Job`. It answers `'prepare'` when a round can begin, and `'run'` with a sample. */
 import { randomUUID } from 'node:crypto'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Backend } from 'millrace'
+import type { Client } from 'pg'
 import type { Payload } from '../messages.js'
 import { timed } from '../scenario.js'
-import { closures, draining, enqueueing, messageSteps, withKeys, working } from './loads.js'
+import {
+  ackingWithin,
+  closures,
+  draining,
+  enqueueing,
+  messageSteps,
+  threeStages,
+  withKeys,
+  withTimeout,
+  working,
+} from './loads.js'
 
 const LOADS = {
   draining,
@@ -15,6 +27,10 @@ const LOADS = {
   'message steps': messageSteps,
   'keys in turn': withKeys(false),
   'random keys': withKeys(true),
+  'three stages': threeStages,
+  timeoutMs: withTimeout,
+  'ackWithin at once': ackingWithin(false),
+  'ackWithin in turn': ackingWithin(true),
 }
 
 export interface Job {
@@ -34,11 +50,18 @@ function load<Module>(entry: string): Promise<Module> {
   return import(pathToFileURL(join(job.root, 'dist', entry, 'index.js')).href)
 }
 
+async function connect(): Promise<Client> {
+  const pg: typeof import('pg') = createRequire(join(job.root, 'package.json'))('pg')
+  const client = new pg.Client(job.backendArgs[0] as string)
+  await client.connect()
+  return client
+}
+
 const millrace = await load<typeof import('millrace')>('.')
 const factories = await load<Record<`${Job['store']}Backend`, (...args: unknown[]) => Backend>>(`sources/${job.store}`)
 const backend = factories[`${job.store}Backend`](...job.backendArgs)
 const queue = new millrace.Queue<Payload>(randomUUID().slice(0, 8), { backend })
-const round = await LOADS[job.load]({ millrace, backend, queue, load }, job.lanes, job.count)
+const round = await LOADS[job.load]({ millrace, backend, queue, load, connect }, job.lanes, job.count)
 
 process.on('message', async (request) => {
   if (request === 'prepare') await round.prepare?.()

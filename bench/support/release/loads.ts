@@ -1,8 +1,9 @@
 /** The work that a build does in a round. Only types come from `millrace` here, because the build is an argument. */
 import assert from 'node:assert/strict'
 import { randomInt } from 'node:crypto'
-import type { Backend, Queue } from 'millrace'
+import type { Backend, Delivery, HandlerOptions, Queue } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
+import type { Client } from 'pg'
 import { fill, PAYLOAD, type Payload } from '../messages.js'
 
 export interface Build {
@@ -11,6 +12,8 @@ export interface Build {
   /** Stays open between the rounds, because a new connection would measure the compiler. */
   readonly queue: Queue<Payload>
   load<Module>(entry: string): Promise<Module>
+  /** Opens a connection of the program's own, if the store is PostgreSQL. */
+  connect(): Promise<Client>
 }
 
 export interface Round {
@@ -24,6 +27,7 @@ export type Load = (build: Build, lanes: number, count: number) => Round | Promi
 
 const ETCD_MAX_BATCH = 500
 const STEPS_PER_RUN = 10
+const EVENTS_PER_TRANSACTION = 500
 
 async function work(): Promise<void> {}
 
@@ -31,10 +35,47 @@ function filling(queue: Queue<Payload>, count: number): () => Promise<unknown> {
   return () => fill(count, (payloads) => queue.enqueueAll(payloads.map((payload) => ({ payload }))), ETCD_MAX_BATCH)
 }
 
-export const draining: Load = ({ millrace: { drain, mergeMap, pipe }, queue }, lanes, count) => ({
-  prepare: filling(queue, count),
-  run: () => drain(pipe(queue.source(), mergeMap(work, lanes))),
-})
+function drainingWith(options: HandlerOptions): Load {
+  return ({ millrace: { drain, mergeMap, pipe }, queue }, lanes, count) => ({
+    prepare: filling(queue, count),
+    run: () => drain(pipe(queue.source(), mergeMap(work, lanes, options))),
+  })
+}
+
+export const draining = drainingWith({})
+export const withTimeout = drainingWith({ timeoutMs: 30_000 })
+
+export const threeStages: Load = ({ millrace: { drain, mapPayload, mergeMap, pipe }, queue }, concurrency, count) => {
+  const stage = mapPayload(async (payload: Payload) => payload, { concurrency })
+  return {
+    prepare: filling(queue, count),
+    run: () => drain(pipe(queue.source(), stage, stage, stage, mergeMap(work, concurrency))),
+  }
+}
+
+/** One transaction stores a batch of events and acks them: all at once, or each after the answer to the last. */
+export function ackingWithin(isInTurn: boolean): Load {
+  return async ({ millrace: { batch, drain, mergeMap, pipe }, queue, connect }, lanes, count) => {
+    const idle = await Promise.all(Array.from({ length: lanes }, connect))
+    const table = `"events ${queue.name}"`
+    await idle[0]?.query(`CREATE TABLE ${table} (text text)`)
+    async function save(events: Delivery<Payload>[]): Promise<void> {
+      const client = idle.pop() as Client
+      const ack = async ({ ackWithin }: Delivery<Payload>) => assert.equal(await ackWithin(client), 'settled')
+      await client.query('BEGIN')
+      if (isInTurn) for (const event of events) await ack(event)
+      else await Promise.all(events.map(ack))
+      await client.query(`INSERT INTO ${table} SELECT unnest($1::text[])`, [events.map(({ payload }) => payload.text)])
+      await client.query('COMMIT')
+      idle.push(client)
+    }
+    const batches = batch({ size: EVENTS_PER_TRANSACTION, withinMs: 100 })
+    return {
+      prepare: filling(queue, count),
+      run: async () => assert.equal((await drain(pipe(queue.source(), batches, mergeMap(save, lanes)))).acked, count),
+    }
+  }
+}
 
 export const working: Load = ({ queue }, concurrency, count) => ({
   prepare: filling(queue, count),

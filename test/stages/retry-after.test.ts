@@ -53,6 +53,24 @@ describe('a part that meets a limit waits, and no part is paid twice', () => {
           mergeMap((two) => call(payloads(two)), 4),
         ),
     ],
+    [
+      'in a filter',
+      (call) => (all) =>
+        pipe(
+          all,
+          filter(({ payload }) => call(payload), { otherwise: 'ack' }),
+          mergeMap(worker(1), 4),
+        ),
+    ],
+    [
+      'in a mapPayload without lanes',
+      (call) => (all) =>
+        pipe(
+          all,
+          mapPayload((row) => call(row)),
+          mergeMap(worker(1), 4),
+        ),
+    ],
     ['with a time limit', (call) => mergeMap((row) => call(payloads(row)), 4, { timeoutMs: 100 })],
     ['in one branch', (call) => broadcast([mergeMap((row) => call(payloads(row)), 4), mergeMap(worker(1), 1)])],
     [
@@ -147,14 +165,18 @@ describe('while a part waits out a RetryAfter', () => {
     }))
 })
 
-it('a whole message that has passed the limited stage goes on to its handler', () =>
+it.each([
+  ['stage', (call) => mapPayload(call, { concurrency: 8 })],
+  ['filter', (call) => filter(({ id }) => call(id), { otherwise: 'ack' })],
+])('a whole message that has passed the limited %s goes on to its handler', (_, stepOf) =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 9)
     const api = limitedApi(3)
-    const flow = pipe(queue.source(), mapPayload(api.call, { concurrency: 8 }), mergeMap(worker(1), 1))
+    const flow = pipe(queue.source(), stepOf(api.call), batch({ size: 8, withinMs: 50 }), mergeMap(worker(1), 1))
     const { acked } = await run(flow, { signal: stopAt(5_000) })
     expect([acked, api.paid.length]).toEqual([9, 9])
-  }))
+  }),
+)
 
 describe('the process warns when finished work goes back uncounted', () => {
   const atRow3 = (end) => mergeMap((row) => (row.payload === '0.3' ? end(row) : wait(1)), 1)

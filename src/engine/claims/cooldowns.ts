@@ -9,13 +9,13 @@ import type { OpenQueue } from '../store/open-queue.js'
 export interface CoolingClaim {
   readonly claim: Claim
   readonly queue: Pick<OpenQueue<never>, 'clock' | 'settings'>
-  readonly stagesPassed: number
+  readonly callsPassed: number
 }
 
 interface Cooldown {
   readonly until: number
-  /** How many stages stand before the step that has met the limit. */
-  readonly stagesBefore: number
+  /** How many calls come before the one that has met the limit. */
+  readonly callsBefore: number
 }
 
 export class Cooldowns {
@@ -34,8 +34,8 @@ export class Cooldowns {
     const coolDown = (other: CoolingClaim): void => {
       if (key !== undefined && other.claim.key !== key) return
       const before = cooldowns.get(other)
-      const stagesBefore = Math.max(before?.stagesBefore ?? 0, cause.stagesPassed)
-      cooldowns.set(other, { until: Math.max(before?.until ?? 0, until), stagesBefore })
+      const callsBefore = Math.max(before?.callsBefore ?? 0, cause.callsPassed)
+      cooldowns.set(other, { until: Math.max(before?.until ?? 0, until), callsBefore })
     }
     for (const claim of this.claims) coolDown(claim)
     this.#unconfirmed.set(cause, coolDown)
@@ -44,9 +44,7 @@ export class Cooldowns {
   /** A message that has passed the limited step goes on. Otherwise each call that the limit allows could be work in vain. */
   holdBack(held: CoolingClaim): boolean {
     const cooldown = this.#cooldowns?.get(held)
-    return (
-      cooldown !== undefined && held.queue.clock.now() < cooldown.until && held.stagesPassed <= cooldown.stagesBefore
-    )
+    return cooldown !== undefined && held.queue.clock.now() < cooldown.until && held.callsPassed <= cooldown.callsBefore
   }
 
   onClaimed(held: CoolingClaim): void {

@@ -21,12 +21,12 @@ export function warnIfRepeating(held: HeldClaim & { readonly lease: Lease }, com
 function describeLostWork({
   claim,
   lease,
-  stagesPassed,
+  callsPassed,
   mayGoBack,
 }: HeldClaim & { readonly lease: Lease }): string | undefined {
   if (lease.partsDone > 0)
     return `Its ${lease.partsDone} finished parts will run again. To keep them, store the parts as messages with toQueue.`
   const returns = claim.deliveryCount - claim.attempt
-  if (stagesPassed === 0 || mayGoBack || returns < QUIET_RETURNS) return undefined
-  return `Its stages have run ${returns + 1} times. If a stage and a later step call one service, make them one step.`
+  if (callsPassed === 0 || mayGoBack || returns < QUIET_RETURNS) return undefined
+  return `Its earlier steps have run ${returns + 1} times. If two steps call one service, make them one step.`
 }

@@ -27,9 +27,6 @@ const LAST_CALL = Number.POSITIVE_INFINITY
 /** Up to this size, groups would save too few calls. */
 const MAX_UNGROUPED = 16
 
-/** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
-const MIN_COOLDOWN_MS = 10
-
 interface Worker {
   readonly cooldowns: StepCooldowns
   /** Calls the handler with these members of the value. Fulfils when they have ended. */
@@ -40,8 +37,6 @@ interface Worker {
 export class Recovery {
   /** A call has thrown this `RetryAfter`. The other members of the batch go back in the same way. */
   #retryAfter: unknown
-  /** How long the parts have waited for cooldowns in their lane. */
-  #waitedMs = 0
 
   constructor(readonly worker: Worker) {}
 
@@ -56,7 +51,7 @@ export class Recovery {
     const unsettled = deliveries.filter(({ held }) => held.isHeld && !held.abortReason)
     const others = without(deliveries, unsettled)
     const blamed = blamedBy(thrown, unsettled)
-    if (this.#tryCooldown(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
+    if (this.worker.cooldowns.tryBegin(unsettled, error)) await this.worker.attempt(unsettled, callNumber)
     // Each source of a batch has its own stop, and the first abort can end the call. That is no fault of the other members.
     else if (blamed.length === 0 && unsettled.length > 0 && others.some(isStopped))
       await this.#runAgain(unsettled, callNumber)
@@ -65,18 +60,6 @@ export class Recovery {
       await this.#runEachAlone(unsettled, error)
     else await this.#askPolicies(blamed[0] ?? unsettled[0] ?? first, { unsettled, blamed, error, callNumber })
     await this.worker.settle(others, (delivery) => fail(delivery, error), error)
-  }
-
-  /** Returns whether the deliveries wait out a `RetryAfter` in their lane. After `maxLeaseMs` of such waits, a part goes back too. */
-  #tryCooldown(deliveries: Deliveries, error: unknown): boolean {
-    const cooldownMs = cooldownMsOf(error)
-    const part = cooldownMs === undefined ? undefined : deliveries.find(({ held }) => held.wouldRepeatParts)
-    if (!part) return false
-    const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs ?? 0)
-    this.#waitedMs += ms
-    if (this.#waitedMs >= part.held.options.maxLeaseMs) return false
-    this.worker.cooldowns.begin(deliveries, ms)
-    return true
   }
 
   /** The policies of `first` decide for the whole call. */

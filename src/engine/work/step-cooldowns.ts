@@ -1,42 +1,56 @@
 /**
- * The cooldowns of one stage or handler, after a part has thrown a `RetryAfter`.
+ * The cooldowns of one stage, handler or filter, after a part has thrown a `RetryAfter`.
  *
  * A whole message goes back to its queue, which then cools down. A part cannot: the finished parts of its message would be repeated, and
  * could use up the limit each time. So the part waits in its lane, and the other lanes of this step wait too. Other steps go on.
  */
-import { waitAtMost } from '../../contract/clock.js'
+import { cooldownMsOf } from '../../contract/checks.js'
+import { type Clock, waitAtMost } from '../../contract/clock.js'
 import { cooldownKeyOf } from '../claims/cooldowns.js'
 import type { DeliveryHandle } from '../claims/delivery.js'
+import type { HeldClaim } from '../claims/held-claim.js'
 
 type Deliveries = readonly DeliveryHandle<unknown>[]
+
+/** Otherwise a `RetryAfter` of 0 ms would keep the process busy. */
+const MIN_COOLDOWN_MS = 10
 
 export class StepCooldowns {
   /** When each cooldown ends, by queue and key. */
   readonly #ends = new Map<string, number>()
+  readonly #waitedMs = new WeakMap<HeldClaim, number>()
 
-  get mayHoldBack(): boolean {
-    return this.#ends.size > 0
-  }
-
-  begin(deliveries: Deliveries, ms: number): void {
+  /** Returns whether the deliveries wait out the error here. After `maxLeaseMs` of such waits, a part goes back too. */
+  tryBegin(deliveries: Deliveries, error: unknown): boolean {
+    const cooldownMs = cooldownMsOf(error)
+    if (cooldownMs === undefined) return false
+    const part = deliveries.find(({ held }) => held.wouldRepeatParts)?.held
+    if (!part) return false
+    const ms = Math.max(MIN_COOLDOWN_MS, cooldownMs)
+    const waitedMs = (this.#waitedMs.get(part) ?? 0) + ms
+    if (waitedMs >= part.options.maxLeaseMs) return false
+    this.#waitedMs.set(part, waitedMs)
     for (const { held } of deliveries) {
       const name = nameOf(held.queue.name, cooldownKeyOf(held))
       this.#ends.set(name, Math.max(this.#ends.get(name) ?? 0, held.queue.clock.now() + ms))
     }
+    return true
   }
 
   /**
-   * Fulfils when no cooldown holds the deliveries back, with those that may begin. Meanwhile they wait as between two stages, so a stop
-   * or the failure of another part releases them.
+   * Returns a promise if a cooldown holds the deliveries back. They are parked meanwhile, so a stop or the failure of another part
+   * releases them, and ends the wait.
    */
-  async waitFor(deliveries: Deliveries): Promise<Deliveries> {
-    const clock = deliveries[0]?.held.queue.clock
-    if (!clock || this.#leftMs(deliveries, clock.now()) === 0) return deliveries
+  waitFor(deliveries: Deliveries): Promise<void> | undefined {
+    const clock = this.#ends.size > 0 ? deliveries[0]?.held.queue.clock : undefined
+    return clock && this.#leftMs(deliveries, clock.now()) > 0 ? this.#wait(deliveries, clock) : undefined
+  }
+
+  async #wait(deliveries: Deliveries, clock: Clock): Promise<void> {
     for (const { held } of deliveries) held.park()
     const allOver = Promise.all(deliveries.map(({ held }) => held.whenOver()))
     for (let ms = this.#leftMs(deliveries, clock.now()); ms > 0; ms = this.#leftMs(deliveries, clock.now()))
       await waitAtMost(clock, ms, allOver)
-    return deliveries.filter((delivery) => delivery.held.isHeld && delivery.tryDeliver())
   }
 
   #leftMs(deliveries: Deliveries, now: number): number {

@@ -25,12 +25,16 @@ type Filled = (name: string, count: number, leaseMs?: number) => Promise<RigQueu
 
 /** For tests that block the event loop. `ignoreStalls()` would hide the block from the adapter, so they get the real clock. */
 export function describeBlocked(title: string, body: () => void): void {
-  const real = { ...REAL_CLOCK }
+  const real = { now: REAL_CLOCK.now, setTimeout }
+  function use({ now, setTimeout }: typeof real): void {
+    REAL_CLOCK.now = now
+    globalThis.setTimeout = setTimeout
+  }
   describe(title, () => {
     beforeAll(() => {
-      const steady = { ...REAL_CLOCK }
-      Object.assign(REAL_CLOCK, real)
-      return () => void Object.assign(REAL_CLOCK, steady)
+      const steady = { now: REAL_CLOCK.now, setTimeout }
+      use(real)
+      return () => use(steady)
     })
     body()
   })

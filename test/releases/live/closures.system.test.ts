@@ -4,12 +4,15 @@ import { postgresBackend } from 'millrace/postgres'
 import * as library from 'millrace/workflow'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { all, payloadsOf } from '../stores/expectations.js'
 import { startStores, WORKFLOW_KINDS } from '../stores/stores.js'
 import { WITH_CLOSURES } from '../versions.js'
 import { openBank } from './children/bank.js'
 import { Process } from './process.js'
+
+ignoreStalls()
 
 const { empty, postgres } = await startStores({ withPostgres: true })
 

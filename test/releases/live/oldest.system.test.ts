@@ -5,12 +5,16 @@ import { join } from 'node:path'
 import { consume, Queue } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { endLeases } from '../../support/end-leases.js'
 import { scaled } from '../../support/scale.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { payloadsOf } from '../stores/expectations.js'
 import { KINDS, type Store, startStores } from '../stores/stores.js'
 import { OLDEST, TODAY } from '../versions.js'
 import { codeOf, Process } from './process.js'
+
+ignoreStalls()
 
 const { empty } = await startStores()
 
@@ -64,6 +68,8 @@ describe.each(KINDS)('on %s', (kind) => {
     }
     const backend = store.backend()
     const queue = new Queue('q', { backend })
+    // The upgrade of SQLite keeps the claims.
+    if (kind === 'sqlite') await endLeases(store.url)
     await expect.poll(() => queue.stats()).toMatchObject({ ready: 4, enqueuedTotal: 4, ackedTotal: 0, paused: false })
     expect(await payloadsOf(backend, 'q')).toEqual(['a', 'b', 'c', 'd'])
   })
@@ -73,7 +79,8 @@ describe.each(KINDS)('on %s', (kind) => {
     const [producer, worker] = [new Process(OLDEST, store), new Process(OLDEST, store)]
     const length = COUNTS[kind] / 5
     await producer.ask('addMany', 'q', 'first-', length)
-    await worker.ask('work', 'q')
+    // The upgrade of SQLite keeps the claims, so their leases must end.
+    await worker.ask('work', 'q', { leaseMs: 2_000 })
     const producing = producer.ask('addUntilRefused', 'q')
     await until('it works', async () => (await worker.ask('handled')).length > 0)
     await upgrade(store.backend())

@@ -3,8 +3,11 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Rig } from '../../sources/postgres/operating/rig.js'
 import { Stage } from '../../sources/postgres/posts/stage.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { WITH_CLOSURES } from '../versions.js'
 import { Process } from './process.js'
+
+ignoreStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

@@ -6,17 +6,17 @@ import { Child } from '../../support/child.js'
 
 const PROGRAM = fileURLToPath(new URL('children/program.mjs', import.meta.url))
 
-export function codeOf(release: string): string {
-  return join(inject('releases'), release, 'bundle')
+export function codeOf(release: string, folder = inject('releases')): string {
+  return join(folder, release, 'bundle')
 }
 
-/** A process of a release on one store. */
+/** A process of a release on one store. `folder` is that of `buildReleases`, by default from the global set-up. */
 export class Process {
   readonly #child: Child<{ number: number; result?: unknown; error?: object }>
   #asked = 0
 
-  constructor(release: string, { url }: { readonly url: string }) {
-    this.#child = new Child(PROGRAM, [codeOf(release), url])
+  constructor(release: string, { url }: { readonly url: string }, folder?: string) {
+    this.#child = new Child(PROGRAM, [codeOf(release, folder), url])
   }
 
   async ask(task: string, ...args: unknown[]) {

@@ -5,9 +5,12 @@ import * as sqlite from 'millrace/sqlite'
 import * as workflow from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { freshPath } from '../../sources/sqlite/rig.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { WITH_CLOSURES, WITH_TURNS } from '../versions.js'
 import { codeOf } from './process.js'
+
+ignoreStalls()
 
 type Library = typeof workflow & typeof sqlite
 type Work = (run: workflow.Run, imports: workflow.Task) => Promise<unknown>

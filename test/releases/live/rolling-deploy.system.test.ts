@@ -1,5 +1,6 @@
 /** A release and today's code share a store, as in a rolling deploy and in a rollback. */
 import { describe, expect, it } from 'vitest'
+import { endLeases } from '../../support/end-leases.js'
 import { scaled } from '../../support/scale.js'
 import { KINDS, startStores } from '../stores/stores.js'
 import { NEWEST, SAME_FORMAT, TODAY, WITH_CLOSURES } from '../versions.js'
@@ -16,52 +17,62 @@ const bothWays = (...releases: string[]) =>
     [TODAY, release],
   ])
 /** A format only grows, so a release in between adds no case: it ignores less than the farthest, and stores less than the newest. */
-const DIRECTIONS = bothWays(SAME_FORMAT[0], NEWEST)
+const RELEASES = [SAME_FORMAT[0], NEWEST]
 /** The tests that take seconds use only the release that knows the least of today's format. */
 const FARTHEST = bothWays(SAME_FORMAT[0])
 /** The releases without follow-ups, retries and stacks. */
 const UNAWARE = ['57a0385']
 
 describe.each([...KINDS, 'postgres'] as const)('on %s', (kind) => {
-  const directions = kind === 'postgres' ? bothWays(WITH_CLOSURES[0], NEWEST) : DIRECTIONS
-  it.each(directions)('workers of %s hand over to workers of %s, and each message ends once', async (from, to) => {
-    const store = empty(kind)
-    const [leaving, coming] = [new Process(from, store), new Process(to, store)]
-    await leaving.ask('addMany', 'q', 'first-', COUNT)
-    await leaving.ask('work', 'q')
-    await coming.ask('work', 'q')
-    let rounds = 0
-    const haveBothWorked = async () => {
-      rounds += 1
-      await Promise.all([leaving, coming].map((each, index) => each.ask('addMany', 'q', `${rounds}-${index}-`, COUNT)))
-      const handled = await Promise.all([leaving.ask('handled'), coming.ask('handled')])
-      return handled.every(({ length }) => length > 0)
-    }
-    await expect.poll(haveBothWorked).toBe(true)
-    const early = await leaving.ask('stop')
-    await leaving.ask('addMany', 'q', 'last-', COUNT)
-    const total = COUNT * (2 + 2 * rounds)
-    const dead = DEAD_OF_COUNT * (total / COUNT)
-    const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
-    await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
-    const handled = [...early, ...(await coming.ask('stop'))]
-    expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
-  })
+  const releases = kind === 'postgres' ? [WITH_CLOSURES[0], NEWEST] : RELEASES
+  it.each(bothWays(...releases))(
+    'workers of %s hand over to workers of %s, and each message ends once',
+    async (from, to) => {
+      const store = empty(kind)
+      const [leaving, coming] = [new Process(from, store), new Process(to, store)]
+      await leaving.ask('addMany', 'q', 'first-', COUNT)
+      await leaving.ask('work', 'q')
+      await coming.ask('work', 'q')
+      let rounds = 0
+      const haveBothWorked = async () => {
+        rounds += 1
+        await Promise.all(
+          [leaving, coming].map((each, index) => each.ask('addMany', 'q', `${rounds}-${index}-`, COUNT)),
+        )
+        const handled = await Promise.all([leaving.ask('handled'), coming.ask('handled')])
+        return handled.every(({ length }) => length > 0)
+      }
+      await expect.poll(haveBothWorked).toBe(true)
+      const early = await leaving.ask('stop')
+      await leaving.ask('addMany', 'q', 'last-', COUNT)
+      const total = COUNT * (2 + 2 * rounds)
+      const dead = DEAD_OF_COUNT * (total / COUNT)
+      const ended = { ready: 0, delayed: 0, claimed: 0, dead, enqueuedTotal: total, ackedTotal: total - dead }
+      await expect.poll(() => leaving.ask('call', 'q', 'stats')).toMatchObject(ended)
+      const handled = [...early, ...(await coming.ask('stop'))]
+      expect([handled.length, new Set(handled).size]).toEqual([total - dead, total - dead])
+    },
+  )
 
-  it.each(directions)('the tokens of an HTTP server of %s are good at one of %s', async (from, to) => {
-    const store = empty(kind)
-    const [first, second] = await Promise.all(
-      [from, to].map((release) => new Process(release, store).ask('serve', 'q')),
-    )
-    const post = async (url: unknown, action: string, body: object) =>
-      (await fetch(`${url}/queues/q/${action}`, { method: 'POST', body: JSON.stringify(body) })).json()
-    for (const [action, state] of Object.entries({ ack: 'acked', fail: 'delayed', release: 'ready' })) {
-      await post(second, 'push', { payload: action })
-      const { token } = await post(first, 'receive', {})
-      if (action !== 'ack') expect(await post(second, 'extend', { token })).toMatchObject({ state: 'extended' })
-      expect(await post(second, action, { token })).toEqual({ state })
-    }
-  })
+  it.each(releases)(
+    "the tokens of an HTTP server of %s are good at one of today, and today's at that one",
+    async (release) => {
+      const store = empty(kind)
+      const urls = await Promise.all(
+        [release, TODAY].map((each) => new Process(each, store).ask('serve', ['there', 'back'])),
+      )
+      for (const [queue, [first, second]] of Object.entries({ there: urls, back: urls.toReversed() })) {
+        const post = async (url: unknown, action: string, body: object) =>
+          (await fetch(`${url}/queues/${queue}/${action}`, { method: 'POST', body: JSON.stringify(body) })).json()
+        for (const [action, state] of Object.entries({ ack: 'acked', fail: 'delayed', release: 'ready' })) {
+          await post(second, 'push', { payload: action })
+          const { token } = await post(first, 'receive', {})
+          if (action !== 'ack') expect(await post(second, 'extend', { token })).toMatchObject({ state: 'extended' })
+          expect(await post(second, action, { token })).toEqual({ state })
+        }
+      }
+    },
+  )
 })
 
 describe.each(KINDS)('on %s', (kind) => {
@@ -84,10 +95,11 @@ describe.each(KINDS)('on %s', (kind) => {
     const store = empty(kind)
     const [worker, today] = [new Process(release, store), new Process(TODAY, store)]
     await today.ask('add', 'q', [['hung']])
-    // An old worker on SQLite gets no hint, and needs a renewal.
-    const aborted = worker.ask('holdUntilAborted', 'q', kind === 'sqlite' && release !== TODAY ? 3_000 : 3_600_000)
+    const aborted = worker.ask('holdUntilAborted', 'q')
     await expect.poll(() => today.ask('call', 'q', 'stats')).toMatchObject({ claimed: 1 })
     expect(await today.ask('call', 'q', 'retry', 'hung')).toBe('reclaimed')
+    // An old worker on SQLite gets no hint, and needs a renewal.
+    if (kind === 'sqlite' && release !== TODAY) expect(await worker.ask('extend')).toBe('stale')
     expect(await aborted).toBe('ERR_MILLRACE_LEASE_LOST')
     expect(await worker.ask('settle', 'ack')).toBe('stale')
     expect(await worker.ask('call', 'q', 'explain', 'hung')).toEqual({ state: 'ready', ahead: 0, attempt: 1 })
@@ -113,6 +125,8 @@ describe.each(KINDS)('on %s', (kind) => {
         if (kind !== 'etcd') await filling.ask('fillLimitsAndTopics')
         await filling.ask('fill')
         await filling.kill()
+        // On etcd a claim keeps its long lease, also when its holder asks for a shorter one.
+        if (kind === 'etcd') await endLeases(store.url)
         const reading = new Process(reader, store)
         // The leases, the short delay and the short time to live have ended.
         await expect.poll(() => reading.ask('call', 'kinds', 'stats')).toMatchObject({ claimed: 0, expiredTotal: 1 })
@@ -125,17 +139,20 @@ describe.each(KINDS)('on %s', (kind) => {
   })
 })
 
-it.each(DIRECTIONS)('on etcd, tokens of %s stay good when %s changes or settles their claims', async (from, to) => {
-  const store = empty('etcd')
-  const [holder, other] = [new Process(from, store), new Process(to, store)]
-  await holder.ask('addMany', 'q', 'm', 4)
-  const request = { max: 4, leaseMs: 60_000, take: false, consumer: 'c', leavesProcess: true }
-  const { claims } = await holder.ask('drive', 'q', 'claim', request)
-  const acks = claims.map(({ id, token }: { id: string; token: string }) => ({ kind: 'ack', id, token }))
-  expect(await other.ask('drive', 'q', 'renew', [{ ...acks[0], leaseMs: 90_000 }])).toMatchObject([
-    { state: 'renewed' },
-  ])
-  await other.ask('call', 'q', 'cancel', acks[1].id)
-  expect(await other.ask('drive', 'q', 'settle', acks.slice(3))).toEqual([{ state: 'acked' }])
-  expect(await holder.ask('drive', 'q', 'settle', acks.slice(0, 3))).toEqual(new Array(3).fill({ state: 'acked' }))
-})
+it.each(bothWays(...RELEASES))(
+  'on etcd, tokens of %s stay good when %s changes or settles their claims',
+  async (from, to) => {
+    const store = empty('etcd')
+    const [holder, other] = [new Process(from, store), new Process(to, store)]
+    await holder.ask('addMany', 'q', 'm', 4)
+    const request = { max: 4, leaseMs: 60_000, take: false, consumer: 'c', leavesProcess: true }
+    const { claims } = await holder.ask('drive', 'q', 'claim', request)
+    const acks = claims.map(({ id, token }: { id: string; token: string }) => ({ kind: 'ack', id, token }))
+    expect(await other.ask('drive', 'q', 'renew', [{ ...acks[0], leaseMs: 90_000 }])).toMatchObject([
+      { state: 'renewed' },
+    ])
+    await other.ask('call', 'q', 'cancel', acks[1].id)
+    expect(await other.ask('drive', 'q', 'settle', acks.slice(3))).toEqual([{ state: 'acked' }])
+    expect(await holder.ask('drive', 'q', 'settle', acks.slice(0, 3))).toEqual(new Array(3).fill({ state: 'acked' }))
+  },
+)

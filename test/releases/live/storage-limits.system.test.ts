@@ -3,9 +3,12 @@ import { consume, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { expect, it } from 'vitest'
 import { conserved } from '../../../src/testing/conserved.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { all } from '../stores/expectations.js'
 import { KINDS, startStores, WORKFLOW_KINDS } from '../stores/stores.js'
 import { Process } from './process.js'
+
+ignoreStalls()
 
 const { empty, postgres } = await startStores({ withPostgres: true })
 const UNAWARE = '55cebfad'
@@ -18,7 +21,7 @@ it.each([...KINDS, 'postgres'] as const)(
     const queue = new Queue('q', { backend: store.backend(), retention: { maxDead: 2, deadMs: 1e9 } })
     await queue.stats()
     const old = new Process(UNAWARE, store)
-    await old.ask('add', 'q', [['a'], ['b'], ['c'], ['d'], ['e']], { leaseMs: 600_000, retention: { maxOutcomes: 7 } })
+    await old.ask('add', 'q', [['a'], ['b'], ['c'], ['d'], ['e']], { retention: { maxOutcomes: 7 } })
     await old.ask('call', 'q', 'configure', { retention: { outcomesMs: 1e6 } })
     const retention = { outcomesMs: 1e6, maxOutcomes: 7, maxDead: 2, deadMs: 1e9 }
     expect(await old.ask('drive', 'q', 'settings', {})).toMatchObject({ retention })
@@ -46,7 +49,6 @@ it.each(WORKFLOW_KINDS)(
         .toEqual(numbers)
     await add([2, 2])
     await finishHere()
-    await old.ask('add', 'q', [], { leaseMs: 600_000 })
     await old.ask('call', 'q', 'configure', { history: { keepMs: 1e9 } })
     expect(await old.ask('drive', 'q', 'settings', {})).toMatchObject({ history })
 

@@ -1,6 +1,7 @@
 /** Workers of a release and of today share runs that take turns. No run, no start and no place is lost. */
 import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { World } from '../../workflow/world.js'
 import { all } from '../stores/expectations.js'
@@ -9,6 +10,8 @@ import { WITH_TURNS } from '../versions.js'
 import { openBank } from './children/bank.js'
 import { ONE_FOR_EACH_KEY, startInTurn } from './children/fill-turns.js'
 import { Process } from './process.js'
+
+ignoreStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 

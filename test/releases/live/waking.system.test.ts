@@ -2,8 +2,11 @@
 import { expect, it } from 'vitest'
 import { Fleet } from '../../sources/redis/fleet.js'
 import { freshServer } from '../../sources/redis/harness.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { WITHOUT_TURNS } from '../versions.js'
 import { Process } from './process.js'
+
+ignoreStalls()
 
 it.each(WITHOUT_TURNS)('the queue wakes all waiters after an enqueue or an empty claim of %s', async (release) => {
   const server = await freshServer()

@@ -7,7 +7,7 @@ const FOR_VITEST = fileURLToPath(new URL('./unawaited/vitest.ts', import.meta.ur
 const FOR_NODE = fileURLToPath(new URL('./unawaited/node-test.ts', import.meta.url))
 const NO_RUNNER = fileURLToPath(new URL('./unawaited/no-runner.ts', import.meta.url))
 const VITEST = `import { startVitest } from 'vitest/node'
-  const options = { config: false, watch: false, include: [${JSON.stringify(FOR_VITEST)}], reporters: ['tap-flat'] }
+  const options = { config: false, watch: false, testTimeout: 0, include: [${JSON.stringify(FOR_VITEST)}], reporters: ['tap-flat'] }
   await startVitest('test', [], options, { resolve: { tsconfigPaths: true } })`
 
 function node(...args: string[]) {

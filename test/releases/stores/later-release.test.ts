@@ -9,8 +9,11 @@ import { decode, encode } from '../../../src/sources/etcd/records.js'
 import { Script } from '../../../src/sources/redis/calls/script.js'
 import { SOURCE } from '../../../src/sources/redis/source.js'
 import * as sqliteFormat from '../../../src/sources/sqlite/schema.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { payloadsOf, settingsOf } from './expectations.js'
 import { KINDS, type Store, startStores } from './stores.js'
+
+ignoreStalls()
 
 const { empty } = await startStores()
 

@@ -2,10 +2,13 @@
 import { Queue } from 'millrace'
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { LARGE, openShop } from '../live/children/shop.js'
 import { all, idsIn } from './expectations.js'
 import { type Kind, startStores } from './stores.js'
+
+ignoreStalls()
 
 const { written } = await startStores()
 

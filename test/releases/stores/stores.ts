@@ -36,7 +36,7 @@ export interface Store {
   load(text: string): Promise<void>
 }
 
-/** The file with a store that a release has written in `live/writing.system.test.ts`. */
+/** The file with a store that a release has written in `live/writing.release.test.ts`. */
 export function fileOf(name: string, kind: Kind): URL {
   return new URL(
     `written/${name}.${kind}.${kind === 'sqlite' || kind === 'postgres' ? 'sql' : 'jsonl'}`,

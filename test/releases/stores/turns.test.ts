@@ -1,11 +1,14 @@
 /** The runs that a release has stored in `live/children/fill-turns.js` keep their places and their turns under today's code. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { World } from '../../workflow/world.js'
 import { openBank } from '../live/children/bank.js'
 import { WITH_TURNS } from '../versions.js'
 import { all } from './expectations.js'
 import { startStores, WORKFLOW_KINDS } from './stores.js'
+
+ignoreStalls()
 
 const { written } = await startStores({ withPostgres: true })
 

@@ -4,8 +4,11 @@ import { redisBackend } from 'millrace/redis'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startCluster } from '../../support/servers/redis-cluster.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { expectEveryKind, REFUSED, settingsOf } from './expectations.js'
 import { KINDS, startStores } from './stores.js'
+
+ignoreStalls()
 
 const { written } = await startStores()
 

@@ -4,8 +4,11 @@ import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { planUpgrade, type UpgradeProgress, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { all, expectEveryKind, payloadsOf, REFUSED, settingsOf } from './expectations.js'
 import { KINDS, startStores } from './stores.js'
+
+ignoreStalls()
 
 const { empty, written } = await startStores()
 

@@ -10,6 +10,7 @@ import { fillBank } from './fill-bank.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
 import { CENTURY_MS, openShop, SOON_MS } from './shop.js'
+import '../../../support/children/steady-timers.js'
 
 const [dist, url] = process.argv.slice(2)
 const load = (path) => import(pathToFileURL(`${dist}/${path}`).href)
@@ -21,11 +22,13 @@ const factory = (await load(`sources/${kind}/index.js`))[`${kind}Backend`]
 const [, hosts, prefix] = /^\/\/([^/]+)\/(.*)$/.exec(rest) ?? []
 const backend = factory({ sqlite: rest, redis: url, postgres: url, etcd: { hosts, prefix } }[kind])
 
+/** A lease that outlasts each test. */
+const LONG_MS = 600_000
 const retention = { outcomesMs: CENTURY_MS, maxOutcomes: 1_000 }
 
 const queues = new Map()
 function queue(name, options = {}) {
-  if (!queues.has(name)) queues.set(name, new Queue(name, { backend, leaseMs: SOON_MS, ...options }))
+  if (!queues.has(name)) queues.set(name, new Queue(name, { backend, leaseMs: LONG_MS, ...options }))
   return queues.get(name)
 }
 
@@ -50,17 +53,27 @@ async function fillEnded(kinds) {
   await kinds.cancel('cancelled')
 }
 
+/** Leaves three claims behind. Only a crash leaves the claim of a `take`, so this program calls the driver itself. */
 async function fillClaimed(kinds) {
-  await claimed(kinds, 'claimed')
-  await claimed(kinds, 'claimed-and-cancelled')
-  await kinds.cancel('claimed-and-cancelled')
-  // Only a crash leaves the claim of a `take` behind, so this program stops half way through one.
-  await add(kinds, 'taken')
   const driver = backend.open(kinds.name, { close: async () => {} })
-  const token = { session: 'taker', seq: 1, floor: 1 }
-  await driver.claim({ token, max: 1, leaseMs: SOON_MS, take: true, consumer: 'taker' })
+  const left = []
+  for (const id of ['claimed', 'claimed-and-cancelled', 'taken']) {
+    await add(kinds, id)
+    const token = { session: 'crashed', seq: left.length + 1, floor: 1 }
+    const { claims } = await driver.claim({
+      token,
+      max: 1,
+      leaseMs: LONG_MS,
+      take: id === 'taken',
+      consumer: 'crashed',
+    })
+    left.push({ id, token: claims[0].token, leaseMs: SOON_MS })
+  }
+  await kinds.cancel('claimed-and-cancelled')
   await (await claimed(kinds, 'retried-later')).requeue({ delayMs: CENTURY_MS })
   await (await claimed(kinds, 'retried')).requeue()
+  // Not earlier. Otherwise a stall could end a lease, and the next claim would get that message.
+  await driver.renew(left)
 }
 
 async function fillWaiting(kinds) {
@@ -177,14 +190,14 @@ const tasks = {
 
   /** Works on the runs of `shop.js` and on these tasks, until `stop`. */
   async workInShop(names) {
-    const shop = openShop(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000 })
+    const shop = openShop(await load('workflow/index.js'), backend, 'old', { leaseMs: LONG_MS })
     orders = shop.orders
     stopping = shop.work(names, orders, ({ id }) => refused.add(id))
   },
 
   /** Works on the runs of `bank.js`, until `stop`. */
   async workInBank(world, options) {
-    const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: 600_000, ...options })
+    const bank = openBank(await load('workflow/index.js'), backend, 'old', { leaseMs: LONG_MS, ...options })
     Object.assign(bank.world, world)
     accounts = bank.accounts
     stopping = bank.work()
@@ -259,21 +272,23 @@ const tasks = {
     return verb === 'claim' ? driver.claim({ ...args[0], token }) : driver[verb](...args, token)
   },
 
-  /** Serves a queue over HTTP, and returns the URL. */
-  async serve(name) {
+  /** Serves queues over HTTP, and returns the URL. */
+  async serve(names) {
     const { serve } = await load('http/index.js')
-    return (await serve({ queues: [queue(name, { leaseMs: 600_000 })], authorize: () => true })).url
+    return (await serve({ queues: names.map((name) => queue(name)), authorize: () => true })).url
   },
 
   /** Holds a message, and returns when its signal has aborted. */
-  async holdUntilAborted(name, leaseMs) {
-    held.push(await queue(name, { leaseMs }).receive())
+  async holdUntilAborted(name) {
+    held.push(await queue(name).receive())
     await once(held.at(-1).signal, 'abort')
     return held.at(-1).signal.reason.code
   },
 
   /** Makes the next message a dead letter, by an error with a stack. */
   bury: async (name) => (await queue(name).tryReceive()).deadLetter(new Error('broken')),
+
+  extend: () => held[0].extend(2 * LONG_MS),
 
   advance: async (cursor) => held[0].advance(cursor),
 
@@ -288,14 +303,14 @@ const tasks = {
   settle: (method) => held.shift()[method](),
 
   /** Works until `stop`. The first attempt of each tenth message fails, and each hundredth is a dead letter. */
-  async work(name) {
+  async work(name, options) {
     const controller = new AbortController()
     const handle = async (delivery) => {
       if (delivery.id.endsWith('00')) return delivery.deadLetter('poison')
       if (delivery.id.endsWith('0') && delivery.attempt === 1) return delivery.requeue({ delayMs: 5 })
       if ((await delivery.ack()) === 'settled') handled.push(delivery.id)
     }
-    const flow = millrace.pipe(queue(name).source({ signal: controller.signal }), millrace.mergeMap(handle, 8))
+    const flow = millrace.pipe(queue(name, options).source({ signal: controller.signal }), millrace.mergeMap(handle, 8))
     const ended = millrace.run(flow).catch((error) => (error.name === 'AbortError' ? undefined : Promise.reject(error)))
     // The test gets a failure when it asks for the stop.
     ended.catch(() => {})

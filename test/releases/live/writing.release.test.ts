@@ -1,15 +1,18 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync, writeFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { fileOf, type Kind, type Store, startStores } from '../stores/stores.js'
 import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_TURNS } from '../versions.js'
 import { Process } from './process.js'
+import { buildReleases } from './releases.js'
 
 const { empty } = await startStores({ withPostgres: true })
+const { folder, remove } = await buildReleases([OLDEST, ...SAME_FORMAT])
+afterAll(remove)
 
 /** Runs tasks in a process of a release, and kills it with all its claims. */
 async function write(release: string, store: Store, ...tasks: [string, ...unknown[]][]): Promise<void> {
-  const process = new Process(release, store)
+  const process = new Process(release, store, folder)
   for (const task of tasks) await process.ask(...task)
   await process.kill()
 }
@@ -69,7 +72,7 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
     const sameIds = (...entries: string[][]) => (kind === 'redis' ? entries : [])
-    const old = new Process(OLDEST, store)
+    const old = new Process(OLDEST, store, folder)
     await old.ask('add', 'both', [['old-1'], ['old-2'], ...sameIds(['same'], ['differs', 'older'])], {
       maxDeliveries: 7,
     })

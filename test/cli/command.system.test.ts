@@ -14,8 +14,11 @@ import { startEtcd } from '../support/servers/etcd-server.js'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { bury, millrace } from './in-process.js'
 import { bundleCommand, start } from './running.js'
+
+ignoreStalls()
 
 const HOUR_MS = 3_600_000
 const { program, millrace: inChild } = await bundleCommand()

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 
 interface Ended {
   readonly code: number | NodeJS.Signals | null
@@ -12,7 +13,7 @@ interface Ended {
 
 export function start(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   // Passes no other variables on. `CI`, `NO_COLOR` and `FORCE_COLOR` of the test run would decide on the colours.
-  const child = spawn(command, args, { env: { PATH: process.env['PATH'], ...env } })
+  const child = spawn(command, args, { env: { PATH: process.env['PATH'], NODE_OPTIONS: STEADY, ...env } })
   onTestFinished(() => void child.kill('SIGKILL'))
   const printed = { out: '', err: '' }
   child.stdout.on('data', (chunk) => (printed.out += chunk))

@@ -16,7 +16,10 @@ import { startPostgres } from '../support/servers/postgres/server.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startSentinel } from '../support/servers/redis-sentinel.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { bundleCommand, start } from './running.js'
+
+ignoreStalls()
 
 const { program } = await bundleCommand()
 const folder = mkdtempSync(join(tmpdir(), 'millrace-servers-'))
@@ -51,8 +54,10 @@ async function expectOneStore(url: string, backendOf: (url: string) => Backend, 
 async function expectNoSecret(url: string, backendOf: (url: string) => Backend): Promise<void> {
   const backend = backendOf(url)
   onTestFinished(() => backend.close())
-  const error = await backend.queues().catch((thrown) => thrown)
-  const { code, err } = await millrace(url, 'status')
+  const [error, { code, err }] = await Promise.all([
+    backend.queues().catch((thrown) => thrown),
+    millrace(url, 'status'),
+  ])
   expect([error instanceof Error, code]).toEqual([true, 1])
   expect(inspect([error, backend, err], { depth: 20, showHidden: true })).not.toMatch(/s3cr3t|secret/)
 }
@@ -63,9 +68,8 @@ it('etcd with a password, its own authority and client certificates', async () =
   await started(startEtcd({ auth: {}, args, moreClientUrls: [`https://127.0.0.1:${port}`] }))
   const url = `etcds://${ROOT.name}:${ROOT.password}@localhost:${port}/team/`
   await expectOneStore(`${url}?${FILES}`, etcdBackend)
-  for (const wrong of [url, `${url}?ca=${cert}`, `${url.replace(ROOT.password, 's3cr3t')}?${FILES}`]) {
-    await expectNoSecret(wrong, etcdBackend)
-  }
+  const wrong = [url, `${url}?ca=${cert}`, `${url.replace(ROOT.password, 's3cr3t')}?${FILES}`]
+  await Promise.all(wrong.map((each) => expectNoSecret(each, etcdBackend)))
 })
 
 it('PostgreSQL with a password and its own authority', async () => {
@@ -107,8 +111,8 @@ describe('Redis', () => {
     const { sentinels, options } = await started(startSentinel())
     const rest = `127.0.0.1:${sentinels[0]?.port}/${options.name}/1`
     await expectOneStore(`redis+sentinel://${rest}`, redisBackend)
-    await expectNoSecret(`redis+sentinel://ada:s3cr3t@${rest}`, redisBackend)
-    await expectNoSecret(`redis+sentinel://${rest}?sentinelUsername=ada&sentinelPassword=s3cr3t`, redisBackend)
+    const wrong = [`ada:s3cr3t@${rest}`, `${rest}?sentinelUsername=ada&sentinelPassword=s3cr3t`]
+    await Promise.all(wrong.map((each) => expectNoSecret(`redis+sentinel://${each}`, redisBackend)))
   })
 })
 

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { KINDS, startStores } from '../releases/stores/stores.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { millrace } from './in-process.js'
+
+ignoreStalls()
 
 const { empty, written } = await startStores({ withPostgres: true })
 

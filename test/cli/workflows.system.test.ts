@@ -4,7 +4,10 @@ import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { shellWord } from '../../src/contract/safe-text.js'
 import { KINDS, startStores } from '../releases/stores/stores.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { millrace } from './in-process.js'
+
+ignoreStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 

@@ -9,14 +9,18 @@ import { operatorOf } from '../http/routes/operator.js'
 import { startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { HANG_MS } from '../support/real-time.js'
 import { scaled } from '../support/scale.js'
+import { ignoreStalls } from '../support/steady-clock.js'
+
+ignoreStalls()
 
 const ROWS = 10_000
 const ENDS = range(scaled(4), 1).map((number) => Math.floor((number * 0.8 * ROWS) / scaled(4)))
 const importer = await bundled(new URL('children/importer.ts', import.meta.url))
 const { empty } = await startStores({ withPostgres: true })
 
-describe.each(WORKFLOW_KINDS)('on %s', { timeout: scaled(60_000) }, (kind) => {
+describe.each(WORKFLOW_KINDS)('on %s', { timeout: scaled(2 * HANG_MS) }, (kind) => {
   async function setUp(maxDeliveries: number) {
     const store = empty(kind)
     const queue = new Queue('imports', { backend: store.backend(), maxDeliveries })
@@ -50,7 +54,7 @@ describe.each(WORKFLOW_KINDS)('on %s', { timeout: scaled(60_000) }, (kind) => {
     let cursor = 0
     for (const end of ENDS) {
       const worker = start(end)
-      await expect.poll(storedCursor, { timeout: 30_000 }).toBeGreaterThan(Math.max(end, cursor))
+      await expect.poll(storedCursor).toBeGreaterThan(Math.max(end, cursor))
       await worker.kill()
       // Ends the claim of the dead worker, in place of a wait for its lease.
       expect(await queue.retry('a')).toBe('reclaimed')

@@ -13,6 +13,9 @@ import { queueOn } from '../support/queues.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
+
+ignoreStalls()
 
 const PAYLOAD = 'x'.repeat(100_000)
 const GB = 1e9

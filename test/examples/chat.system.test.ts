@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 import { launchChromium } from '../support/chromium.js'
 import { HANG_MS } from '../support/real-time.js'
 import { reservePort } from '../support/servers/free-ports.js'
@@ -19,7 +20,7 @@ copyFileSync(new URL('../../examples/chat/index.html', import.meta.url), join(di
 
 async function startServer(redisUrl: string, port = 0) {
   const env = { ...process.env, REDIS_URL: redisUrl, PORT: String(port) }
-  const child = spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [STEADY, program], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const closed = once(child, 'close')
   const kill = async () => {
     child.kill('SIGKILL')

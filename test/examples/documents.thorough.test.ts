@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { allBundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 import { writePrograms } from './document-code.js'
 import { transcriptOf, writeLesson } from './guide.js'
 
@@ -37,7 +38,7 @@ describe('the programs in the documents', () => {
   it.each(runnable.map(({ name, output }, index) => [name, output, bundles[index] as string] as const))(
     '%s prints what it says',
     async (_, output, bundle) => {
-      expect(await run(bundle)).toBe(output)
+      expect(await run(STEADY, bundle)).toBe(output)
     },
   )
 

@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { ROOT } from '../package/run.js'
 import { fileOf } from '../releases/stores/stores.js'
 import { allBundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startRedis } from '../support/servers/redis-server.js'
 import { expectation } from './expectation.js'
@@ -42,7 +43,7 @@ describe('examples', () => {
   it.concurrent.each(sources.map((source, index) => [names[index], source, programs[index] as string] as const))(
     '%s prints what it says',
     async (_, source, program) => {
-      expect(await output([program])).toBe(expectation(readFileSync(source, 'utf8')))
+      expect(await output([STEADY, program])).toBe(expectation(readFileSync(source, 'utf8')))
     },
   )
 })

@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
+import { STEADY } from '../support/child.js'
 import { blocksOf } from './document-code.js'
 
 interface Command {
@@ -40,7 +41,7 @@ export function writeLesson(page: string, folder: string): Command[] {
 
 /** Runs a program, and presses Ctrl-C where the expected output says so. Fulfils with the text of the terminal. */
 export async function transcriptOf(program: string, expected: string, cwd: string): Promise<string> {
-  const running = promisify(execFile)(process.execPath, ['--test-reporter=spec', program], { cwd })
+  const running = promisify(execFile)(process.execPath, [STEADY, '--test-reporter=spec', program], { cwd })
   onTestFinished(() => void running.child.kill('SIGKILL'))
   const linesBeforeCtrlC = expected.split(/^/m).indexOf(CTRL_C)
   let transcript = ''

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { bundled } from '../support/bundled.js'
+import { STEADY } from '../support/child.js'
 import { expectation } from './expectation.js'
 
 const source = new URL('../../examples/threads/main.ts', import.meta.url)
@@ -11,6 +12,6 @@ const program = await bundled(source)
 copyFileSync(new URL('thread.mjs', source), join(program, '../thread.mjs'))
 
 it('a worker with threads outlives an endless loop, a crash and a full heap', async () => {
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [program])
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [STEADY, program])
   expect(stdout + stderr).toBe(expectation(readFileSync(source, 'utf8')))
 })

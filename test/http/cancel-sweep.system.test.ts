@@ -5,8 +5,11 @@ import { type Fault, faultyBackend } from 'millrace/testing'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { expectStats, queueOn } from '../support/queues.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { gate, tick, until } from '../support/wait.js'
 import { served, socketPair, untilNoConsumer, untilWaiting } from './client.js'
+
+ignoreStalls()
 
 const redis = await startRedis()
 const BACKENDS = { memory: memoryBackend(), redis: redisBackend(redis.url) }
@@ -70,11 +73,17 @@ const heldIn =
     await Promise.all([hold(where), send()])
   }
 
-const POINTS: Record<string, (stage: Stage) => Promise<unknown>> = {
+type Points = Record<string, (stage: Stage) => Promise<unknown>>
+
+/** The request has not reached the store yet, so one store is enough. */
+const EARLY_POINTS: Points = {
   'in the head of the request': ({ enqueue, send, request }) => enqueue().then(() => send(request.slice(0, 30))),
   'before its last byte': ({ enqueue, send, request }) => enqueue().then(() => send(request.slice(0, -1))),
   'in authorize': heldIn('authorize'),
   'in the search for the queue': heldIn('queues'),
+}
+
+const POINTS: Points = {
   'while the queue opens': heldIn({ verb: 'settings', kind: 'hold-reply' }),
   'while the claim is on its way': heldIn({ verb: 'claim', kind: 'hold-request' }),
   'while the reply is on its way': heldIn({ verb: 'claim', kind: 'hold-reply' }),
@@ -128,14 +137,17 @@ describe.each(['memory', 'redis'] as const)('on %s', (store) => {
     describe.each(CUTS)('if %s', (cut) => {
       // A huge message takes its time on Redis, so one kind of cut must do there.
       const hasWrite = store === 'memory' || cut === 'the client resets'
-      it.each(Object.entries({ ...POINTS, ...(hasWrite && { 'in the write': inTheWrite }) }))(
-        '%s',
-        async (_, reach) => {
-          const stage = await setUp(store, request)
-          await reach(stage)
-          await cutAndCheck(stage, cut)
-        },
-      )
+      it.each(
+        Object.entries({
+          ...(store === 'memory' && EARLY_POINTS),
+          ...POINTS,
+          ...(hasWrite && { 'in the write': inTheWrite }),
+        }),
+      )('%s', async (_, reach) => {
+        const stage = await setUp(store, request)
+        await reach(stage)
+        await cutAndCheck(stage, cut)
+      })
     })
   })
 })

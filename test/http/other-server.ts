@@ -2,6 +2,7 @@
 import { Queue } from 'millrace'
 import { serve } from 'millrace/http'
 import { backendOf } from './backends.js'
+import '../support/children/steady-timers.js'
 
 const [store = '', address = '', name = ''] = process.argv.slice(2)
 const queue = new Queue(name, { backend: backendOf(store, address) })

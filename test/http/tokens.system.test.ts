@@ -12,9 +12,12 @@ import { expectStats, queueOn } from '../support/queues.js'
 import { startEtcd } from '../support/servers/etcd-server.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 import { backendOf } from './backends.js'
 import { clientOf, refusal, served, untilNoConsumer } from './client.js'
+
+ignoreStalls()
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-http-'))
 const [program, redis, etcd, postgres] = await Promise.all([
@@ -99,11 +102,11 @@ describe.each(Object.entries(ADDRESSES))('on %s', (store, address) => {
     const { backend, queue, other, listen } = await setUp()
     await queue.enqueue('b')
     const stream = await listen()
-    const { token } = await stream.next()
+    const { token } = await stream.nextOfQueue()
     await until('it has polled twice', () => backend.calls.filter((verb) => verb === 'explain').length >= 2)
     await expectStats(queue, { claimed: 1, ready: 1 })
     await (await served(other)).call('ack', { token })
-    expect(await stream.next()).toMatchObject({ payload: 'b' })
+    expect(await stream.nextOfQueue()).toMatchObject({ payload: 'b' })
   })
 
   it('a false token changes nothing', async () => {

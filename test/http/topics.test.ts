@@ -3,8 +3,11 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { reservePort } from '../support/servers/free-ports.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { backendOf } from './backends.js'
 import { refusal, served } from './client.js'
+
+ignoreStalls()
 
 const [redis, postgres] = await Promise.all([startRedis(), startPostgres()])
 afterAll(() => Promise.all([redis.stop(), postgres.stop()]))

@@ -5,8 +5,11 @@ import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { backendOfTest } from '../middleware/kit.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 import { NAME, startSdk } from './sdk.js'
+
+ignoreStalls()
 
 describe('observeQueues', () => {
   it('on Redis keeps no ephemeral queue alive, and reports no number while the server is down', async () => {

@@ -10,6 +10,7 @@ import { afterAll, expect, onTestFinished, vi } from 'vitest'
 import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
 import { launchChromium } from '../support/chromium.js'
 import { HANG_MS } from '../support/real-time.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { gate } from '../support/wait.js'
 
 export const [WIDE, NARROW] = [1280, 390]
@@ -39,6 +40,7 @@ export async function serve(backend: Backend, options: Partial<ServeOptions> = {
 
 /** Call it at the top of a file. The browser starts with the first test that needs it. */
 export function useBrowser() {
+  ignoreStalls()
   let browser: Promise<Browser> | undefined
   let shared: Promise<Page> | undefined
   afterAll(async () => (await browser)?.close())

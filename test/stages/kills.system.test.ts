@@ -8,14 +8,18 @@ import { range } from '../../src/testing/conformance/wait.js'
 import { backendOf, type Target } from '../campaign/target.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { endLeases } from '../support/end-leases.js'
 import { HANG_MS, pause } from '../support/real-time.js'
 import { scaled } from '../support/scale.js'
 import { type PostgresServer, startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from '../support/wait.js'
 import { Random } from '../workload/random.js'
 import type { Order, Report } from './children/loader.js'
 import { rowsOf } from './files.js'
+
+ignoreStalls()
 
 const STOPS = scaled(10)
 const KILLS = scaled(1)
@@ -104,6 +108,7 @@ it.each(Object.keys(TARGETS))(
     async function kill(): Promise<void> {
       await loader.kill()
       loader = spawn()
+      await endLeases(target.kind === 'sqlite' ? `sqlite:${target.path}` : `redis://127.0.0.1:${target.options.port}`)
       await until('the leases of the dead loader end', async () => (await queue.stats()).claimed === 0)
     }
 

@@ -3,7 +3,10 @@ import { batch, broadcast, drain, flatMapPayload, mapPayload, mergeMap, pipe, re
 import { describe, expect, it } from 'vitest'
 import { startStores } from '../releases/stores/stores.js'
 import { queueOn } from '../support/queues.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { quiet, upTo } from './kit.js'
+
+ignoreStalls()
 
 const stores = await startStores({ withPostgres: true })
 

@@ -13,8 +13,11 @@ import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { type Begun, closuresOf, EVERY_MS, endOf, MESSAGES_OF_RUN, openApp } from './children/app.js'
 import { all, World } from './world.js'
+
+ignoreStalls()
 
 const RUNS = scaled(10)
 const program = await bundled(new URL('children/worker.ts', import.meta.url))

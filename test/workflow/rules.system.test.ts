@@ -8,8 +8,11 @@ import { freshPath } from '../sources/sqlite/rig.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
 import { startCluster } from '../support/servers/redis-cluster.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { CASES } from './cases/index.js'
 import { on } from './world.js'
+
+ignoreStalls()
 
 const [server, cluster, postgres] = await Promise.all([startRedis(), startCluster(), startPostgres()])
 const client = new Cluster([...cluster.nodes])
@@ -31,8 +34,28 @@ describe('workflows on Redis', () => {
   for (const [title, test] of CASES) it(title, () => on(redisBackend(server.url), test))
 })
 
+/**
+ * Under a `hashTag` all queues lie on one node, which runs the same scripts as a single server. Only the names of the keys differ, and
+ * the search for queues. So each kind of call that reaches a second queue needs one case.
+ */
+const ON_CLUSTER = [
+  'a failure stops the other branch, and then undoes in reverse',
+  'a removal needs force while a run is open, and then cancels its steps and undoes nothing',
+  'a step whose last lease ends fails, and leaves no dead letter',
+  'a map waits for room in a bounded key',
+  'child runs are steps',
+  'runs are listed by state, and reads create no workflow',
+  'posted values come in their order, and an id drops a repeat',
+  'a stream goes on through a restart',
+  'a retry gives each job of a map its own cursor',
+  'the place of a parent goes to its descendants, and to no other run of its key',
+  'the first limit reaches a worker that is at work, and a producer that does not know it',
+  'a delayed run is listed, takes a value without beginning, and a later start replaces it, also under a limit',
+]
+
 describe('workflows on a Redis Cluster', () => {
-  for (const [title, test] of CASES) it(title, () => on(redisBackend(client, { hashTag: 'shop' }), test))
+  const cases = Object.fromEntries(CASES)
+  for (const title of ON_CLUSTER) it(title, () => on(redisBackend(client, { hashTag: 'shop' }), cases[title]))
 
   it('need a hashTag', () => {
     const error = { name: 'UnsupportedError', message: expect.stringContaining('give it a hashTag') }

@@ -9,13 +9,18 @@ import { startStores } from '../releases/stores/stores.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
 import { scaled } from '../support/scale.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import type { Kind } from './children/limited.js'
 import { all, on, range, until, World } from './world.js'
+
+ignoreStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 const program = await bundled(new URL('children/limited.ts', import.meta.url))
 
 const KINDS: readonly Kind[] = ['plain', 'restarts', 'fails', 'parent']
+/** More than the 1,000 messages that one operation of a store moves. */
+const BACKLOG = scaled(1_500)
 const RUNS = scaled(12)
 const [PER_KEY, MAX_RUNNING] = [2, 3]
 /** Longer than a lease. */
@@ -33,10 +38,10 @@ function mostAtOnce(lines: readonly string[], counts: (run: string) => boolean):
 }
 
 describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
-  it('with 10,000 queued runs of one key, the run of another key begins among the next few', () =>
+  it(`with ${BACKLOG} queued runs of one key, the run of another key begins among the next few`, () =>
     on(empty(kind).backend(), async ({ flow, deploy, log, note }) => {
       const order = flow(undefined, { limits: { maxRunning: 4 }, checkMs: 60_000 })
-      for (const _ of range(20)) await Promise.all(range(500).map(() => order.start(null, { key: 'large' })))
+      for (const _ of range(BACKLOG / 500)) await Promise.all(range(500).map(() => order.start(null, { key: 'large' })))
       deploy(order, (run) => run.do('work', note(run.id)))
       await until(() => log.length >= 8)
       await order.start(null, { id: 'r', key: 'small' })

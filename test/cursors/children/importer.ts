@@ -5,6 +5,7 @@ import { consume, type Delivery, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
+import '../../support/children/steady-timers.js'
 
 const [kind, url, file, slowFrom] = process.argv.slice(2)
 const backend = { sqlite: sqliteBackend, redis: redisBackend, postgres: postgresBackend }[kind](url)

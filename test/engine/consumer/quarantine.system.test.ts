@@ -6,6 +6,7 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.js'
 import { Child } from '../../support/child.js'
+import { endLeases } from '../../support/end-leases.js'
 
 const worker = await bundled(new URL('children/killed-worker.ts', import.meta.url))
 
@@ -13,7 +14,10 @@ it('a message that kills its process is the only dead letter', async () => {
   const path = join(mkdtempSync(join(tmpdir(), 'killing-')), 'queues.db')
   await using queue = new Queue('q', { backend: sqliteBackend(path) })
   await queue.enqueueAll(['a', 'b', 'killer', 'd'].map((id) => ({ id, payload: id })))
-  const runWorker = () => new Child(worker, [path]).end().then(() => 'done', String)
+  async function runWorker(): Promise<string> {
+    await endLeases(`sqlite:${path}`)
+    return new Child(worker, [path]).end().then(() => 'done', String)
+  }
   const ends = [await runWorker()]
   while (ends.length < 10 && ends.at(-1) !== 'done') ends.push(await runWorker())
   expect(ends).toEqual([...Array(5).fill(expect.stringContaining('SIGKILL')), 'done'])

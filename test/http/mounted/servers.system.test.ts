@@ -4,9 +4,12 @@ import { startEtcd } from '../../support/servers/etcd-server.js'
 import { reservePort } from '../../support/servers/free-ports.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { backendOf } from '../backends.js'
 import { clientOf, refusal } from '../client.js'
 import { listening, opened } from './mounts.js'
+
+ignoreStalls()
 
 const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres()])
 afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop()]))
@@ -47,7 +50,7 @@ it('finds no run on etcd, which has no workflows', async () => {
   expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(404, 'NOT_FOUND')))
 })
 
-it.each(['redis', 'postgres', 'etcd'])('answers 503 while %s is down, and begins a stream', async (store) => {
+async function expectRefusalsWhileDown(store: string): Promise<void> {
   const { port, release } = await reservePort()
   onTestFinished(release)
   const { ops, call } = opened({
@@ -61,19 +64,23 @@ it.each(['redis', 'postgres', 'etcd'])('answers 503 while %s is down, and begins
     call('/queues/a/push', { payload: 1 }),
     call('/queues/a/pause', {}),
   ]
-  expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
+  expect(await Promise.all(answers), store).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
   await ops.close()
   expect(await stream.next()).toMatchObject({ event: 'end' })
-})
+}
 
-it.each([
-  ['redis', redis],
-  ['etcd', etcd],
-])('answers 503 while %s hangs', async (store, server) => {
+async function expectRefusalsWhileFrozen(store: string, server: typeof redis | typeof etcd): Promise<void> {
   const { call } = opened({ backend: backendOf(store, server.url) })
   await call('/queues/a/stats')
   server.freeze()
   onTestFinished(() => server.thaw())
   const answers = [call('/queues/new/stats'), call('/queues/new/push', { payload: 1 })]
-  expect(await Promise.all(answers)).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
-})
+  expect(await Promise.all(answers), store).toMatchObject(answers.map(() => refusal(503, 'BACKEND_UNAVAILABLE')))
+}
+
+// Side by side, because each answer may take the ten seconds that a call waits for its store.
+it('answers 503 while a store is down, and begins a stream', () =>
+  Promise.all(['redis', 'postgres', 'etcd'].map(expectRefusalsWhileDown)))
+
+it('answers 503 while a store hangs', () =>
+  Promise.all([expectRefusalsWhileFrozen('redis', redis), expectRefusalsWhileFrozen('etcd', etcd)]))

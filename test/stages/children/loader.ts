@@ -19,6 +19,7 @@ import {
 import pg from 'pg'
 import { backendOf } from '../../campaign/target.js'
 import { countryOf, type Line, linesOf } from '../files.js'
+import '../../support/children/steady-timers.js'
 
 export type Order =
   | { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number }
@@ -28,7 +29,7 @@ export type Report = 'wrote' | 'stopped'
 type Row = Line & { readonly country: string }
 
 const [target = '', connectionString] = process.argv.slice(2)
-const files = new Queue<number>('files', { backend: backendOf(JSON.parse(target)), leaseMs: 1_000 })
+const files = new Queue<number>('files', { backend: backendOf(JSON.parse(target)), leaseMs: 600_000 })
 const pool = new pg.Pool({ connectionString })
 const report = (what: Report): void => void process.send?.(what)
 

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { type Run, Workflow } from 'millrace/workflow'
+import '../../support/children/steady-timers.js'
 
 const [url = '', log = ''] = process.argv.slice(2)
 const note = (text: string) => writeFileSync(log, `${text} `, { flag: 'a' })
@@ -25,4 +26,4 @@ const FUNCTIONS: Record<string, (run: Run) => Promise<unknown>> = {
 }
 
 const backend = url.startsWith('sqlite:') ? sqliteBackend(url, { durability: 'normal' }) : redisBackend(url)
-await new Workflow('lethal', { backend, leaseMs: 1_000 }).work((run) => FUNCTIONS[run.id](run))
+await new Workflow('lethal', { backend, leaseMs: 600_000 }).work((run) => FUNCTIONS[run.id](run))

@@ -19,8 +19,11 @@ import { startEtcd } from '../../support/servers/etcd-server.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
 import { startCluster } from '../../support/servers/redis-cluster.js'
 import { startRedis } from '../../support/servers/redis-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import { range, World } from './world.js'
+
+ignoreStalls()
 
 const [redis, etcd, cluster, postgres] = await Promise.all([startRedis(), startEtcd(), startCluster(), startPostgres()])
 const client = new Cluster([...cluster.nodes], { lazyConnect: true })

@@ -8,6 +8,7 @@ import { type Backend, type Codec, consume, mergeMap, pipe, Queue, run } from 'm
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
+import '../../../support/children/steady-timers.js'
 
 export interface Warned {
   readonly name: string

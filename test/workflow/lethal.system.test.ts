@@ -1,16 +1,31 @@
-/** Runs that end the process of their worker. These tests count lost leases, so a stall of the machine must lose none. */
+/** Runs that end the process of their worker. These tests count lost leases, so only the test ends a lease. */
+import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import type { Backend } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { ATTEMPTS } from '../../src/contract/names.js'
 import { freshPath } from '../sources/sqlite/rig.js'
 import { bundled } from '../support/bundled.js'
 import { Child } from '../support/child.js'
+import { endLeases } from '../support/end-leases.js'
 import { startRedis } from '../support/servers/redis-server.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { until } from './world.js'
 
+ignoreStalls()
+
 const program = await bundled(new URL('children/lethal.ts', import.meta.url))
+
+/** The lease of a closure is a delayed message. Makes each such message due. */
+async function endAttempts(backend: Backend): Promise<void> {
+  const driver = backend.open('@workflow/lethal', { close: async () => {} })
+  for (const { id } of (await driver.list('delayed', { limit: 100 })).items)
+    if (id.includes(ATTEMPTS)) await driver.retry?.(id, { session: randomUUID(), seq: 1, floor: 1 })
+  await driver.close()
+}
 
 /** Starts a run, and a new worker after each death, until the run has ended or is blocked. */
 async function supervise(kind: string, id: string) {
@@ -24,6 +39,8 @@ async function supervise(kind: string, id: string) {
   for (let deaths = 0; ; deaths += 1) {
     const end = await Promise.race([halted, new Child(program, [url, log]).end().catch(() => {})])
     if (end) return { end, deaths, log }
+    await endLeases(url)
+    await endAttempts(backend)
   }
 }
 

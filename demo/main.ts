@@ -5,8 +5,8 @@
  *     npm run demo -- ../another/folder
  *
  * Each file is a message, and the queue is a SQLite file. A pipeline reads the files, compresses them, and adds up their sizes in
- * batches. A file is acked only after that last step. Press Ctrl-C, or kill the demo, and run it again: it goes on where
- * it was. After a finished run the next one starts anew.
+ * batches. A file is acked only after that last step. A live picture names the step that limits the pipeline. Press Ctrl-C, or
+ * kill the demo, and run it again: it goes on where it was. After a finished run the next one starts anew.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, rmSync, statSync } from 'node:fs'
@@ -17,7 +17,7 @@ import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 import { batch, type Delivery, deadLetter, mapPayload, mergeMap, pipe, Queue, run } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { type Counts, formatBytes, showProgress } from './progress.js'
+import { REPORT_EVERY_MS, showProgress } from './progress.js'
 
 const modules = fileURLToPath(new URL('../node_modules', import.meta.url))
 const folder = resolve(process.argv[2] ?? modules)
@@ -27,9 +27,10 @@ const store = join(modules, `.cache/millrace-demo/${key}.db`)
 // Node 22 warns that node:sqlite is an experiment.
 process.removeAllListeners('warning')
 
+console.log(`How small would the JavaScript in ${folder} be, compressed?`)
 const files = await openQueue()
 const before = await counts()
-console.log(`${before.total} files in ${folder}: read, compress, add up. The queue is ${relative('.', store)}`)
+console.log(`Each of ${before.total} files is a message. The queue is ${relative('.', store)}`)
 if (before.done > 0) console.log(`Going on: ${before.done} were done before.`)
 console.log(`Press Ctrl-C at any time, or run 'kill -9 ${process.pid}'. No file is lost, and the next run goes on.\n`)
 
@@ -48,14 +49,20 @@ const flow = pipe(
   source,
   // Another try would not find the file either.
   deadLetter({ when: (error) => (error as NodeJS.ErrnoException).code === 'ENOENT' }),
-  mapPayload(read, { concurrency: 2 }),
-  mapPayload(compress, { concurrency: 8 }),
+  mapPayload(read, { concurrency: 2, name: 'read' }),
+  mapPayload(compress, { concurrency: 8, name: 'compress' }),
   batch({ size: 10, withinMs: 100 }),
-  mergeMap(addUp, 1),
+  mergeMap(addUp, 1, { name: 'add up' }),
 )
-// The dead letters are listed below, so a failure needs no warning.
-const { settledDuringGrace, released } = await run(flow, { signal: stop.signal, graceMs: 1_000, onFailure() {} })
-progress.end()
+const { settledDuringGrace, released } = await run(flow, {
+  signal: stop.signal,
+  graceMs: 1_000,
+  onReport: progress.show,
+  reportEveryMs: REPORT_EVERY_MS,
+  // The dead letters are listed below, so a failure needs no warning.
+  onFailure() {},
+})
+console.log()
 
 const after = await counts()
 if (stop.signal.aborted) {
@@ -126,7 +133,11 @@ async function scriptsIn(root: string): Promise<string[]> {
     .sort()
 }
 
-async function counts(): Promise<Counts> {
+async function counts(): Promise<Record<'total' | 'done' | 'dead' | 'left', number>> {
   const { enqueuedTotal, ackedTotal, dead } = await files.stats()
   return { total: enqueuedTotal, done: ackedTotal, dead, left: enqueuedTotal - ackedTotal - dead }
+}
+
+function formatBytes(bytes: number): string {
+  return bytes < 1_000_000 ? `${(bytes / 1_000).toFixed(1)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`
 }

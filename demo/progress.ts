@@ -1,65 +1,52 @@
-/** Progress of the demo: one line that is written over on a terminal, otherwise a line for each tenth. */
-
-export interface Counts {
-  readonly total: number
-  readonly done: number
-  readonly dead: number
-  readonly left: number
-}
+/** Shows the picture of the pipeline and a bar of progress. A terminal gets both in place. A log gets a few pictures, and each tenth. */
+import { drawReport, type FlowReport } from 'millrace'
 
 export interface Progress {
   /** A file has ended. */
   step(): void
-  end(): void
+  show(report: FlowReport): void
 }
 
 /** The output, such as `process.stderr`. */
 export interface Screen {
   readonly isTTY?: boolean
+  readonly columns?: number
   write(text: string): unknown
 }
 
-const WIDTH = 30
-const REDRAW_MS = 100
+export const REPORT_EVERY_MS = 500
+const LOG_EACH = 10
+const BAR_WIDTH = 30
 
-export function showProgress(
-  screen: Screen,
-  { total, left }: Pick<Counts, 'total' | 'left'>,
-  now = () => performance.now(),
-): Progress {
-  const beganAt = now()
-  let ended = 0
-  let drawnAt = Number.NEGATIVE_INFINITY
-  let drawnTenth = Math.floor(((total - left) * 10) / total)
+export function showProgress(screen: Screen, { total, left }: { total: number; left: number }): Progress {
+  let ended = total - left
+  let reports = 0
+  let picture = ''
+  let drawnRows = 0
+  const tenths = () => Math.floor((10 * ended) / total)
+  const bar = () => `${'█'.repeat((BAR_WIDTH * ended) / total).padEnd(BAR_WIDTH, '·')} ${ended} of ${total}`
 
-  function draw(): void {
-    drawnAt = now()
-    const line = progressLine(total - left + ended, total, (ended * 1_000) / (drawnAt - beganAt))
-    screen.write(screen.isTTY ? `\r${line}\x1b[K` : `${line}\n`)
+  function redraw(): void {
+    const text = `${picture}${bar()}`
+    const up = drawnRows > 0 ? `\x1b[${drawnRows}F\x1b[J` : ''
+    screen.write(`${up}${text}\n`)
+    // A narrow terminal wraps the long lines.
+    const rowsOf = (line: string) => Math.max(1, Math.ceil(line.length / (screen.columns || 80)))
+    drawnRows = text.split('\n').reduce((rows, line) => rows + rowsOf(line), 0)
   }
 
+  if (screen.isTTY) redraw()
   return {
     step() {
+      const before = tenths()
       ended += 1
-      const tenth = Math.floor(((total - left + ended) * 10) / total)
-      if (screen.isTTY ? now() - drawnAt < REDRAW_MS : tenth === drawnTenth) return
-      drawnTenth = tenth
-      draw()
+      if (!screen.isTTY && tenths() > before) screen.write(`${bar()}\n`)
     },
-    end() {
-      if (screen.isTTY) draw()
-      screen.write('\n')
+    show(report) {
+      // The last report may cover only a moment, in which the pipeline has run empty.
+      if (picture === '' || report.ms > REPORT_EVERY_MS / 2) picture = `${drawReport(report)}\n\n`
+      if (screen.isTTY) redraw()
+      else if (reports++ % LOG_EACH === 0) screen.write(`\n${picture}`)
     },
   }
-}
-
-/** `rate` is in files a second. */
-function progressLine(ended: number, total: number, rate: number): string {
-  const filled = Math.round((ended / total) * WIDTH)
-  const secondsLeft = rate > 0 ? `${Math.ceil((total - ended) / rate)} s left` : ''
-  return `${'█'.repeat(filled)}${'░'.repeat(WIDTH - filled)} ${ended} of ${total}, ${Math.round(rate)} a second, ${secondsLeft}`
-}
-
-export function formatBytes(bytes: number): string {
-  return bytes < 1_000_000 ? `${(bytes / 1_000).toFixed(1)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`
 }

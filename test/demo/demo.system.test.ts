@@ -52,13 +52,14 @@ function countsIn(output: string): readonly number[] {
 }
 
 describe.skipIf(process.platform === 'win32')('the demo', () => {
-  it('handles every file, shows the poison message, and starts anew after that', async () => {
+  it('handles every file, shows its steps and the poison message, and starts anew after that', async () => {
     const folder = folderOf(20)
     for (let run = 1; run <= 2; run += 1) {
       const { code, output } = await startDemo(folder).ended
       expect(code).toBe(0)
       expect(countsIn(output)).toEqual([20, 1, 0])
-      expect(output).toContain('Dead letter a-poison-message.js: Error: ENOENT')
+      expect(output).toMatch(/^read .* %.*\ncompress .* %.*\nadd up .* %/m)
+      expect(output).toContain('Dead letter a-poison-message.js: in "read": Error: ENOENT')
       expect(output).not.toMatch(/Going on|\(node:\d+\)/)
     }
   })

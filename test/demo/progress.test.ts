@@ -1,29 +1,54 @@
+import { drawReport, type FlowReport } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { type Screen, showProgress } from '../../demo/progress.js'
+import { REPORT_EVERY_MS, type Screen, showProgress } from '../../demo/progress.js'
 
-/** Ends ten of twenty files, one every 100 ms. Five were done before. */
-function outputOn(screen: Omit<Screen, 'write'>): string {
-  let output = ''
-  let time = 0
-  const progress = showProgress({ ...screen, write: (text) => (output += text) }, { total: 20, left: 15 }, () => time)
-  for (let ended = 0; ended < 10; ended += 1) {
-    time += 100
-    progress.step()
-  }
-  progress.end()
-  return output
+function reportOf(perSecond: number, ms = REPORT_EVERY_MS): FlowReport {
+  const shares = { working: 1, waiting: 0, heldUp: 0, limited: 0 }
+  const step = { name: 'compress', kind: 'stage', lanes: 8, perSecond, ...shares } as const
+  return { ms, steps: [step], bottleneck: { kind: 'step', step, sentence: 'It is slow.', remedy: 'Add lanes.' } }
+}
+
+/** Five of twenty files were done before. */
+function progressOn(screen: Omit<Screen, 'write'>) {
+  const writes: string[] = []
+  return { writes, ...showProgress({ ...screen, write: (text) => writes.push(text) }, { total: 20, left: 15 }) }
 }
 
 describe('the progress of the demo', () => {
-  it('is one line that is written over on a terminal', () => {
-    const lines = outputOn({ isTTY: true }).trimEnd().split('\r')
-    expect(lines.at(-1)).toContain('15 of 20, 10 a second, 1 s left')
-    expect(lines.join('')).not.toContain('\n')
+  it('shows a bar at once on a terminal, and draws each picture over the last', () => {
+    const { writes, step, show } = progressOn({ isTTY: true, columns: 80 })
+    show(reportOf(1))
+    for (let files = 0; files < 5; files += 1) step()
+    show(reportOf(2))
+    expect(writes).toEqual([
+      '███████······················· 5 of 20\n',
+      `\x1b[1F\x1b[J${drawReport(reportOf(1))}\n\n███████······················· 5 of 20\n`,
+      `\x1b[6F\x1b[J${drawReport(reportOf(2))}\n\n███████████████··············· 10 of 20\n`,
+    ])
   })
 
-  it('is a line for each tenth elsewhere', () => {
-    const lines = outputOn({}).trimEnd().split('\n')
-    expect(lines).toHaveLength(5)
-    expect(lines[0]).toContain('6 of 20, 10 a second, 2 s left')
+  it('also erases the rows that a narrow terminal has wrapped', () => {
+    const { writes, show } = progressOn({ isTTY: true, columns: 40 })
+    show(reportOf(1))
+    show(reportOf(2))
+    expect(writes.at(-1)).toContain('\x1b[8F')
+  })
+
+  it('keeps its picture if the last report covers only a moment', () => {
+    const { writes, show } = progressOn({ isTTY: true })
+    show(reportOf(1))
+    show(reportOf(0, 3))
+    expect(writes.at(-1)).toContain(drawReport(reportOf(1)))
+  })
+
+  it('gives a log the first picture, each tenth after it, and a line for each tenth of the files', () => {
+    const { writes, step, show } = progressOn({})
+    for (let files = 1; files <= 11; files += 1) {
+      step()
+      show(reportOf(files))
+    }
+    const pictures = writes.filter((text) => text.includes('compress')).map((text) => text.trim())
+    expect(pictures).toEqual([drawReport(reportOf(1)), drawReport(reportOf(11))])
+    expect(writes.join('').match(/\d+(?= of 20)/g)).toEqual(['6', '8', '10', '12', '14', '16'])
   })
 })

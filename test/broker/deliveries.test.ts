@@ -290,3 +290,11 @@ for (const [call, codes] of [
     expect(elapsedMs()).toBeGreaterThanOrEqual(5_000)
     expect(warnings.map((warning) => warning.split(':')[0])).toEqual(codes)
   })
+
+inFakeTime("until: 'empty' does not trust a wait that began while the source held a message", async () => {
+  const { broker, source, stored, acked } = setUp([{}, {}, {}], 21, { until: 'empty' })
+  const { receive } = broker
+  const isHeld = () => stored.some((each) => each.count > 0 && !acked.includes(each))
+  broker.receive = (_, terms) => (isHeld() ? pass(terms.waitMs).then(() => []) : receive(1, terms))
+  expect(await consume(source, () => pass(100), { concurrency: 2 })).toMatchObject({ acked: 3 })
+})

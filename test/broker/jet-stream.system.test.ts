@@ -117,6 +117,13 @@ describeBlocked('a source that ends when its queue is empty', () => {
 })
 
 describe('the settings of a consumer', () => {
+  it('do not make the queue seem empty while its own message fills max_ack_pending', async () => {
+    const queue = await open('one-by-one', { max_ack_pending: 1 })
+    await queue.send(numbers(5))
+    const source = brokerSource('one-by-one', queue.broker, { ...untilEmpty, onWarning() {} })
+    expect(await consume(source, () => pause(100), { concurrency: 4 })).toMatchObject({ acked: 5 })
+  })
+
   it('do not lengthen the delay of a retry by their backoff', async () => {
     const queue = await open('backoff', {
       backoff: [LONG_LEASE_MS * NANOS_PER_MS, 2 * LONG_LEASE_MS * NANOS_PER_MS],

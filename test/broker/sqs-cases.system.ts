@@ -28,6 +28,13 @@ export function passesSqsCases(port: number): void {
     expect(done).toEqual({ 'group-0': [0, 2, 4, 6], 'group-1': [1, 3, 5, 7] })
   })
 
+  it('does not take a FIFO queue for empty while its own message holds the group', async () => {
+    const source = brokerSource('fifo', (await open('fifo-unpatched', numbers(3), 1)).broker, untilEmpty)
+    // The first message is acked in the middle of the next poll.
+    const handle = ({ payload }: Delivery<unknown>) => pause(payload === 0 ? 600 : 0)
+    expect(await consume(source, handle, { concurrency: 4 })).toMatchObject({ acked: 3 })
+  })
+
   it('needs at most two receives for each message of one FIFO group', async () => {
     const { client, url } = await open('fifo-count', numbers(20), 1)
     const receive = vi.spyOn(client, 'receiveMessage')

@@ -292,3 +292,19 @@ describe('the clients and errors of SQS', () => {
     }),
   )
 })
+
+it.each([1_000, 20_000])(
+  'does not trust a poll of %i ms that began while its own message held the FIFO group',
+  (waitMs) =>
+    onFakeClock(async () => {
+      const queue = fakeSqs(5, 1)
+      // As moto does, the poll misses a group that becomes free.
+      queue.client.receiveMessage.mockImplementation(async (input) => {
+        const answer = await queue.receive({ ...input, WaitTimeSeconds: 0 })
+        if (answer.Messages.length === 0) await pass(1_000 * input.WaitTimeSeconds)
+        return answer
+      })
+      const source = queue.source({ until: 'empty' }, waitMs)
+      expect(await consume(source, () => pass(100), { concurrency: 4 })).toMatchObject({ acked: 5 })
+    }),
+)

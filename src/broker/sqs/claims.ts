@@ -10,6 +10,12 @@ export class Claims {
   /** By receipt, the oldest first. */
   readonly #receivedAt = new Map<string, number>()
   readonly #ackedAt: number[] = []
+  #ends = 0
+
+  /** Rises whenever SQS has answered an ack or a release. */
+  get ends(): number {
+    return this.#ends
+  }
 
   /** How many messages were acked in the last second, up to one batch. */
   get pace(): number {
@@ -30,12 +36,12 @@ export class Claims {
     if (this.leftMs(oldest) === 0) this.#receivedAt.delete(oldest)
   }
 
-  onReleased(receipt: string): void {
+  onEnded(receipt: string): void {
     this.#receivedAt.delete(receipt)
+    this.#ends += 1
   }
 
-  onAcked(receipt: string): void {
-    this.#receivedAt.delete(receipt)
+  onAcking(): void {
     if (this.#ackedAt.push(clock.now()) > MAX_BATCH) this.#ackedAt.shift()
   }
 }

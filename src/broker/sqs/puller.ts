@@ -31,6 +31,8 @@ export class SqsPuller implements Puller {
   #requested = 0
   #lanes = 0
   #lastGroup: string | undefined
+  /** `claims.ends` when the last request went out. */
+  #endsBefore = 0
 
   constructor(
     readonly queue: SqsQueue,
@@ -39,10 +41,13 @@ export class SqsPuller implements Puller {
     this.#isFifo = queue.url.endsWith('.fifo')
   }
 
-  receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
+  async receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
     this.#lanes = Math.max(this.#lanes, max)
     if (this.intake.isEmpty) this.#request(max, terms)
-    return this.intake.receive(max, terms)
+    const messages = await this.intake.receive(max, terms)
+    // A poll may be older than this call, and may have missed a group that has become free since.
+    if (messages.length === 0 && this.#isFifo && this.#endsBefore !== this.queue.claims.ends) terms.onWaiting?.()
+    return messages
   }
 
   stop(): Promise<void> {
@@ -85,6 +90,7 @@ export class SqsPuller implements Puller {
     }
     const silence = afterSilence(waitMs + SILENCE_MS, fail)
     const abort = clock.after(waitMs + ABORT_MS, () => controller.abort(), { unref: true })
+    this.#endsBefore = this.queue.claims.ends
     this.#openRequests += 1
     this.#requested += size
     void this.#call(size, waitMs, controller.signal)

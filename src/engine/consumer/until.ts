@@ -16,6 +16,8 @@ export interface Ending {
 export class Until {
   /** `Drain.endings` when the last claim went out. */
   #endingsBefore = 0
+  /** The consumer held a message when the last claim went out. */
+  #wasBusy = false
 
   constructor(
     readonly context: Context,
@@ -32,6 +34,7 @@ export class Until {
   }
 
   onClaim(): void {
+    this.#wasBusy = this.calls.isBusy
     this.#endingsBefore = this.ending.drain?.onClaim(this.calls.waiter) ?? 0
   }
 
@@ -40,6 +43,8 @@ export class Until {
     const { drain, triesOnce } = this.ending
     if (!triesOnce) {
       if (!this.isWatching) return false
+      // A broker does not say if that message has held others back, such as those of its FIFO group.
+      if (this.#wasBusy && this.context.queue.backend.features.longPolls) return true
       // A paused queue grants nothing, but may hold messages, and so does one at a limit.
       const mayHoldMore = this.context.options.until === 'idle' || reply.paused || reply.limited
       if (mayHoldMore && !(await this.#isEmpty())) return false

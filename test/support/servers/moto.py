@@ -1,7 +1,8 @@
 """Serves moto's SQS on a port of 127.0.0.1, one request at a time.
 
 moto's own server lets requests race, so two deletes can bring a message back. Its long poll also misses that a FIFO group has
-become free. So here a long poll is a series of short ones, between which other requests have their turn.
+become free. So here a long poll is a series of short ones, between which other requests have their turn. A queue whose name
+begins with `fifo-unpatched` keeps moto's own long poll, which is slow and keeps a processor busy.
 """
 import io
 import logging
@@ -20,6 +21,12 @@ receive_now = SQSBackend.receive_message
 
 
 def receive(backend, queue, count, wait_seconds, *rest):
+    if queue.startswith("fifo-unpatched") and wait_seconds:
+        turn.release()
+        try:
+            return receive_now(backend, queue, count, wait_seconds, *rest)
+        finally:
+            turn.acquire()
     ends_at = time.monotonic() + wait_seconds
     while not (messages := receive_now(backend, queue, count, 0, *rest)) and time.monotonic() < ends_at:
         turn.wait(0.1)

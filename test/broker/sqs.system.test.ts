@@ -1,5 +1,25 @@
-import { keepsPromises } from './promises.system.js'
-import { sqsRig } from './rigs/sqs.js'
+import { batch, flatMapPayload, mergeMap, pipe, run } from 'millrace'
+import { brokerSource } from 'millrace/broker'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { keepsPromises, LONG_LEASE_MS } from './promises.system.js'
+import { numbers } from './rigs/rig.js'
+import { openSqs, sqsRig } from './rigs/sqs.js'
 import { passesSqsCases } from './sqs-cases.system.js'
 
-passesSqsCases((await keepsPromises(sqsRig)).port)
+const { port } = await keepsPromises(sqsRig)
+passesSqsCases(port)
+
+it('needs few receives for 500 small messages, if their split has a prefetch', async () => {
+  const queue = await openSqs(port, 'split')
+  onTestFinished(queue.close)
+  await queue.send(numbers(500))
+  const receive = vi.spyOn(queue.client, 'receiveMessage')
+  const flow = pipe(
+    brokerSource('split', queue.broker, { until: 'empty', leaseMs: LONG_LEASE_MS }),
+    flatMapPayload((order) => [order, order], { prefetch: 100 }),
+    batch({ size: 100, withinMs: 50 }),
+    mergeMap(() => {}, 2),
+  )
+  expect(await run(flow)).toMatchObject({ acked: 500 })
+  expect(receive.mock.calls.length).toBeLessThan(150)
+})

@@ -29,8 +29,10 @@ export interface ReceiveTerms {
   readonly waitMs: number
   /** Aborts at a stop. Never pass it to a request: the broker may still grant messages, which would stay claimed. */
   readonly signal: AbortSignal
-  /** How many lanes the consumer has, if that number is fixed. `max` is less while lanes are busy, and in a `merge`. */
+  /** How many lanes the consumer has, with the `prefetch` of its handler, if that number is fixed. `max` is less while lanes are busy, and in a `merge`. */
   readonly lanes?: number | undefined
+  /** How many messages the flow wants to hold now: those in its lanes, stages and batches, and those that it asks for. */
+  readonly demand?: number | undefined
   /** Call it if the broker withholds messages, because too many are unsettled. The source warns, and does not take the queue for empty. */
   readonly onBlocked?: (reason: string) => void
   /** Call it before an empty answer, if a long poll is still open. The source then does not take the queue for empty. */

@@ -10,7 +10,7 @@ import { type Clock, sleep, waitAtMost } from '../contract/clock.js'
 import type { BackendOwner, ClaimRequest } from '../contract/driver.js'
 import { checkMessages } from './answers.js'
 import { Arrival } from './arrival.js'
-import type { Broker, BrokerMessage } from './broker.js'
+import type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'
 import type { Shelf } from './shelf.js'
 
 /** A stop awaits the receive, so the wait is short. */
@@ -26,7 +26,7 @@ export interface Received {
   readonly pollMs?: number
 }
 
-type Request = ClaimRequest & { readonly signal: AbortSignal }
+type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand'>
 
 /** The running consumers of each adapter, by the signals of their claims. Several sources may share an adapter. */
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
@@ -92,7 +92,7 @@ export class Receiver {
     return undefined
   }
 
-  async #ask({ leaseMs, signal, lanes }: Request, max: number, waitMs: number): Promise<Received> {
+  async #ask({ leaseMs, signal, lanes, demand }: Request, max: number, waitMs: number): Promise<Received> {
     const { broker, clock } = this
     const sentAt = clock.now()
     let isWaiting = false
@@ -103,7 +103,7 @@ export class Receiver {
     const onBlocked = (reason: string): void => {
       obstacle = reason
     }
-    const messages = await broker.receive(max, { leaseMs, waitMs, signal, lanes, onBlocked, onWaiting })
+    const messages = await broker.receive(max, { leaseMs, waitMs, signal, lanes, demand, onBlocked, onWaiting })
     await this.#accept(messages, max, signal)
     this.#isIdle = messages.length === 0
     const arrivals = messages.map((message) => new Arrival(broker, message, leaseMs, clock))

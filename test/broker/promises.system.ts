@@ -13,6 +13,7 @@ import { scaled } from '../support/scale.js'
 import type { BrokerServer } from '../support/servers/brokers.js'
 import { ignoreStalls } from '../support/steady-clock.js'
 import { gate, until } from '../support/wait.js'
+import { expectNoLostDelivery, INTERRUPTIONS, MESSAGES } from './interruptions.js'
 import { sendOdd } from './rigs/odd-messages.js'
 import { numbers, type Rig, type RigQueue } from './rigs/rig.js'
 
@@ -116,6 +117,13 @@ export async function keepsPromises(
   )
 
   outlastsCrashes(rig, server, filled)
+
+  it.concurrent.for(INTERRUPTIONS)('loses no delivery of a staged message to $name', async (interruption, context) => {
+    const queue = await rig.open(server.port, `${kinds.at(-1)}-${randomUUID()}`, LONG_LEASE_MS)
+    context.onTestFinished(() => queue.close())
+    await queue.send(numbers(MESSAGES))
+    await expectNoLostDelivery(brokerSource('staged', queue.broker, { leaseMs: LONG_LEASE_MS }), interruption)
+  })
 
   it('passes headers on', async () => {
     const source = brokerSource('headers', (await filled('headers', 1)).broker, { until: 'empty' })

@@ -8,10 +8,12 @@ import {
   consume,
   type Delivery,
   InvalidOptionError,
+  mapPayload,
   merge,
   mergeMap,
   pipe,
   Queue,
+  type QueueSource,
   RetryAfter,
   run,
   toQueue,
@@ -50,16 +52,17 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
     await channel.assertQueue(name, { arguments: args, ...declared })
     for (const body of bodies) channel.sendToQueue(name, Buffer.from(body))
     await channel.waitForConfirms()
-    const subscribes = vi.fn()
+    const [subscribes, fetches] = [vi.fn(), vi.fn()]
     const warnings: string[] = []
     async function createChannel() {
       const opened = await connection.createChannel()
-      const subscribe = opened.consume.bind(opened)
-      const counted = (...call) => {
-        subscribes()
-        return subscribe(...call)
-      }
-      return Object.assign(opened, { consume: counted })
+      const counted =
+        (count: () => void, call: (...all: unknown[]) => unknown) =>
+        (...all: unknown[]) => {
+          count()
+          return call.apply(opened, all)
+        }
+      return Object.assign(opened, { consume: counted(subscribes, opened.consume), get: counted(fetches, opened.get) })
     }
     function sourceOf(options: BrokerSourceOptions<number> = {}, ofAdapter: RabbitMqOptions = {}) {
       const onWarning = ({ code }) => warnings.push(code)
@@ -68,7 +71,7 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       return source
     }
     const ready = async () => (await channel.checkQueue(name)).messageCount
-    return { name, channel, subscribes, warnings, sourceOf, ready }
+    return { name, channel, subscribes, fetches, warnings, sourceOf, ready }
   }
 
   givesUp(filled)
@@ -170,6 +173,58 @@ export async function testRabbitMq(rig: Rig, major: number): Promise<void> {
       expect(broker.ack(old?.receipt)).toBe(false)
       await broker.close?.()
       await expect.poll(left).toBe(1)
+    })
+  })
+
+  describe.each(Object.entries(KINDS))('the order of a %s queue', (_, args) => {
+    const COUNT = 400
+    type Book = (deliveries: Delivery<number> | Delivery<number>[]) => Promise<void>
+    const stage = mapPayload((payload: number) => sleep(payload % 3, payload), { concurrency: 8, ordered: true })
+    const FLOWS = Object.entries<(source: QueueSource<number>, book: Book) => Parameters<typeof run>[0]>({
+      'a prefetch': (source, book) => pipe(source, mergeMap(book, 1, { prefetch: 10 })),
+      'an ordered stage': (source, book) => pipe(source, stage, mergeMap(book, 1)),
+      'a batch behind a stage': (source, book) =>
+        pipe(source, stage, batch({ size: 50, withinMs: 20 }), mergeMap(book, 1)),
+    })
+
+    async function expectOrder(source: QueueSource<number>, flowOf: (typeof FLOWS)[number][1]): Promise<void> {
+      const booked: number[] = []
+      const allBooked = gate()
+      const book: Book = async (deliveries) => {
+        if (booked.push(...[deliveries].flat().map(({ payload }) => payload)) === COUNT) allBooked.open()
+        await sleep(booked.length % 2)
+      }
+      const working = run(flowOf(source, book))
+      await Promise.race([working, allBooked.promise])
+      await Promise.all([source.stop(), working])
+      expect(booked.filter((payload, index) => payload !== index)).toEqual([])
+    }
+
+    it.each(FLOWS)('holds through %s, whose messages RabbitMQ pushes', async (_, flowOf) => {
+      const { sourceOf, fetches } = await declare(numbers(COUNT), args)
+      await expectOrder(sourceOf(), flowOf)
+      expect(fetches.mock.calls.length).toBeLessThan(COUNT / 10)
+    })
+
+    it.each(FLOWS)('holds through %s with a single active consumer, whose standby stays idle', async (_, flowOf) => {
+      const { name, channel, sourceOf, subscribes } = await declare(numbers(COUNT), { ...args, ...SINGLE })
+      const takesOver = vi.fn()
+      let standby: Promise<unknown> | undefined
+      await expectOrder(sourceOf(), (source, book) =>
+        flowOf(source, async (deliveries) => {
+          await book(deliveries)
+          standby ??= channel.consume(name, takesOver)
+          await standby
+          expect(takesOver).not.toHaveBeenCalled()
+        }),
+      )
+      expect(subscribes.mock.calls.length).toBeLessThanOrEqual(2)
+    })
+
+    it('holds while fetches add to a prefetch that the user has set too low', async () => {
+      const { sourceOf, fetches, subscribes } = await declare(numbers(COUNT), args)
+      await expectOrder(sourceOf({}, { prefetch: 2 }), FLOWS[0][1])
+      expect([fetches.mock.calls.length > 0, subscribes.mock.calls.length]).toEqual([true, 1])
     })
   })
 

@@ -1,6 +1,7 @@
 /** What the adapter sends to `amqplib`, and what it makes of clients and errors that the test servers cannot show. */
-import { BackendError, consume, type Delivery, InvalidOptionError } from 'millrace'
+import { BackendError, consume, type Delivery, InvalidOptionError, mergeMap, pipe, run } from 'millrace'
 import { brokerSource, rabbitMq } from 'millrace/broker'
+import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
 import { onFakeClock, pass } from '../support/fake-clock.js'
 
@@ -94,6 +95,103 @@ it('does not take a fetch that closes its channel for an empty queue', () =>
     await expect(adapter.receive(1, { ...terms, waitMs: 1_000 })).rejects.toThrow('INTERNAL_ERROR')
     await adapter.close?.()
   }))
+
+describe('the prefetch', () => {
+  /** Each subscription pushes its whole prefetch once. */
+  function pushingChannel(more = {}) {
+    const channel = channelOf(more)
+    channel.consume.mockImplementation(async (_, push) => {
+      for (let left = channel.prefetch.mock.lastCall?.[0]; left > 0; left -= 1) push(messageOf('1'))
+      return { consumerTag: `tag${channel.consume.mock.calls.length}` }
+    })
+    return channel
+  }
+
+  it('grows to what the flow holds, and begins there after an outage', () =>
+    onFakeClock(async () => {
+      const [first, second] = [pushingChannel(), pushingChannel()]
+      const createChannel = vi.fn(async () => second).mockResolvedValueOnce(first)
+      const source = brokerSource('q', rabbitMq({ createChannel }, 'q'), { onWarning() {} })
+      const lanes = new BehaviorSubject(1)
+      const working = run(
+        pipe(
+          source,
+          mergeMap(() => pass(1_000), lanes),
+        ),
+      )
+      await pass(100)
+      lanes.next(11)
+      await pass(100)
+      lanes.next(2)
+      for (const [, listener] of first.on.mock.calls) listener()
+      await pass(2_000)
+      await Promise.all([source.stop(), working])
+      expect([first, second].map(({ prefetch }) => prefetch.mock.calls.flat())).toEqual([[1, 10], [11]])
+    }))
+
+  it("begins with a handler's own prefetch, because it cannot grow with a single active consumer", () =>
+    onFakeClock(async () => {
+      const channel = channelOf()
+      const source = brokerSource('q', rabbitMq({ createChannel: async () => channel }, 'q'), { until: 'empty' })
+      await run(
+        pipe(
+          source,
+          mergeMap(() => {}, 1, { prefetch: 10 }),
+        ),
+      )
+      expect(channel.prefetch.mock.calls).toEqual([[11]])
+    }))
+
+  it('is cancelled from the newest subscription to the oldest, so that none takes over', () =>
+    onFakeClock(async () => {
+      const channel = pushingChannel()
+      const adapter = rabbitMq({ createChannel: async () => channel }, 'q')
+      const stop = new AbortController()
+      for (const demand of [1, 2]) await adapter.receive(1, { ...terms, waitMs: 60_000, signal: stop.signal, demand })
+      stop.abort()
+      await pass(1)
+      expect(channel.cancel.mock.calls).toEqual([['tag2'], ['tag1']])
+      await adapter.close?.()
+    }))
+
+  it.each([
+    ['its answer', 100, 100],
+    ['one lease without an answer', 100_000, terms.leaseMs],
+  ])('stays full during a fetch: an ack waits for %s', (_, fetchMs, ackMs) =>
+    onFakeClock(async () => {
+      const channel = pushingChannel({ get: () => pass(fetchMs).then(() => messageOf('2')) })
+      const adapter = rabbitMq({ createChannel: async () => channel }, 'q', { prefetch: 1 })
+      const [first] = await adapter.receive(1, terms)
+      const fetching = adapter.receive(1, terms)
+      await pass(1)
+      expect(adapter.ack(first?.receipt)).toBe(true)
+      await pass(ackMs - 2)
+      expect(channel.ack).not.toHaveBeenCalled()
+      await pass(2)
+      expect(channel.ack).toHaveBeenCalledOnce()
+      await fetching
+      await adapter.close?.()
+    }),
+  )
+
+  it('lets no fetched message pass the first pushes of a new subscription', () =>
+    onFakeClock(async () => {
+      let pushLate = (): void => {}
+      const checkQueue = async () => pushLate() ?? { messageCount: 1 }
+      const channel = pushingChannel({ get: async () => messageOf('3'), checkQueue })
+      const adapter = rabbitMq({ createChannel: async () => channel }, 'q')
+      await adapter.receive(1, terms)
+      channel.consume.mockImplementation(async (_, push) => {
+        pushLate = () => push(messageOf('2'))
+        return { consumerTag: 'late' }
+      })
+      const bodies: string[] = []
+      while (bodies.length < 2)
+        for (const { bytes } of await adapter.receive(1, { ...terms, demand: 2 })) bodies.push(String(bytes))
+      expect(bodies).toEqual(['2', '3'])
+      await adapter.close?.()
+    }))
+})
 
 describe('a source on a server that is silent', () => {
   const LEASE_MS = 10_000

@@ -11,6 +11,7 @@ import type { AmqpChannel, AmqpMessage } from './client.js'
 
 /** From RabbitMQ 4.3 on, only a `'retry'` counts towards the delivery limit of a quorum queue. */
 export type Requeue = 'release' | 'retry'
+type Settlement = Requeue | 'ack' | 'dead-letter'
 
 export class RabbitChannel {
   readonly #unsettled = new Set<AmqpMessage>()
@@ -18,6 +19,8 @@ export class RabbitChannel {
   readonly #delays = new Map<AmqpMessage, Timer>()
   readonly #alarm = new Alarm(clock, () => this.#endLeases())
   #closedBy: Error | undefined
+  /** Set while settlements wait. */
+  #heldBack: (() => unknown)[] | undefined
 
   constructor(
     readonly amqp: AmqpChannel,
@@ -70,8 +73,40 @@ export class RabbitChannel {
     return true
   }
 
-  send(message: AmqpMessage, how: Requeue | 'ack' | 'dead-letter'): boolean {
+  send(message: AmqpMessage, how: Settlement): boolean {
     if (!this.#unsettled.delete(message)) return false
+    this.#heldBack?.push(() => this.#write(message, how))
+    return this.#heldBack !== undefined || this.#write(message, how)
+  }
+
+  /** Sends no settlement until `work` has ended, for `maxMs` at most. So RabbitMQ pushes nothing into a full prefetch. */
+  async holdSettlements(maxMs: number, work: () => Promise<void>): Promise<void> {
+    this.#heldBack = []
+    const timer = clock.after(maxMs, () => this.#flush(), { unref: true })
+    try {
+      await work()
+    } finally {
+      timer.stop()
+      this.#flush()
+    }
+  }
+
+  /** RabbitMQ requeues all messages of a closed channel. Never rejects, because a channel that cannot close is lost already. */
+  async close(reason?: Error): Promise<void> {
+    if (this.#closedBy) return
+    this.#flush()
+    this.#forgetAll(reason)
+    try {
+      await this.amqp.close()
+    } catch {}
+  }
+
+  #flush(): void {
+    for (const write of this.#heldBack ?? []) write()
+    this.#heldBack = undefined
+  }
+
+  #write(message: AmqpMessage, how: Settlement): boolean {
     try {
       if (how === 'ack') this.amqp.ack(message)
       else if (how === 'retry' && this.amqp.reject) this.amqp.reject(message, true)
@@ -81,15 +116,6 @@ export class RabbitChannel {
       // The channel is closing, which ends the claim.
       return false
     }
-  }
-
-  /** RabbitMQ requeues all messages of a closed channel. Never rejects, because a channel that cannot close is lost already. */
-  async close(reason?: Error): Promise<void> {
-    if (this.#closedBy) return
-    this.#forgetAll(reason)
-    try {
-      await this.amqp.close()
-    } catch {}
   }
 
   #endLeases(): void {

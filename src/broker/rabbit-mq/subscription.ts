@@ -2,8 +2,8 @@
  * The one subscription of an adapter, from its first receive to the stop of its last consumer. A cancel in between could delete an
  * auto-delete queue, or hand a queue with a single active consumer to the standby.
  *
- * RabbitMQ fixes the prefetch of a subscription at its start. So while waiting messages fill the prefetch and lanes are free, a second
- * channel fetches messages one by one. That needs its own channel, because some queues refuse a fetch by closing the channel.
+ * While the prefetch is full and cannot grow, a second channel fetches messages one by one. That needs its own channel, because some
+ * queues refuse a fetch by closing the channel. Two channels keep no order, so no settlement may cause a push during a fetch.
  */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/clock.js'
 import { type Deferred, deferred } from '../../engine/async/deferred.js'
@@ -11,6 +11,7 @@ import type { ReceiveTerms } from '../broker.js'
 import { Load } from '../load.js'
 import { RabbitChannel } from './channel.js'
 import { type AmqpChannel, type AmqpMessage, openChannel, type RabbitMqClient } from './client.js'
+import { Pushes } from './pushes.js'
 
 /** A message with its channel, because its tag would mean another message on any other channel. */
 export interface Arrived {
@@ -22,8 +23,6 @@ export interface Arrived {
 const MIN_WAIT_MS = 10
 /** No push announces the messages behind a full prefetch. */
 const POLL_MS = 200
-/** The default priority changes nothing. But a stream refuses the argument, and so shows its type before it delivers a message. */
-const NO_STREAM = { arguments: { 'x-priority': 0 } }
 
 export class Subscription {
   readonly channel: RabbitChannel
@@ -31,7 +30,7 @@ export class Subscription {
   readonly #arrived: Arrived[] = []
   readonly #consumers = new Set<AbortSignal>()
   #subscribing: Promise<void> | undefined
-  #tag: string | undefined
+  #pushes: Pushes
   #fetcher: Promise<RabbitChannel> | 'refused' | undefined
   #fetching: Promise<string | undefined> | undefined
   #change: Deferred<void> | undefined
@@ -40,9 +39,10 @@ export class Subscription {
     readonly client: RabbitMqClient,
     amqp: AmqpChannel,
     readonly queue: string,
-    readonly prefetch: number,
+    readonly wantedPrefetch: () => number,
   ) {
     this.channel = this.#own(amqp)
+    this.#pushes = this.#newPushes()
   }
 
   /** Subscribes, unless that is done. Fulfils when RabbitMQ has confirmed the subscription. */
@@ -57,7 +57,7 @@ export class Subscription {
   async take(max: number, terms: ReceiveTerms): Promise<Arrived[]> {
     const { leaseMs, waitMs, signal } = terms
     if (signal.aborted) return []
-    const wasSubscribed = this.#tag !== undefined
+    const wasSubscribed = this.#pushes.isOpen
     // The stop of an earlier consumer has cancelled the subscription, and its drain keeps the channel open.
     if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
     else void this.join(signal)
@@ -85,7 +85,7 @@ export class Subscription {
   }
 
   get #isFull(): boolean {
-    return this.channel.unsettled >= this.prefetch
+    return this.channel.unsettled >= this.#pushes.prefetch
   }
 
   #mustWait(consumer: AbortSignal): boolean {
@@ -105,43 +105,45 @@ export class Subscription {
   /** The adapter then opens another channel. A failure has closed this channel too. */
   async #closeIfSilent(joining: Promise<void>, leaseMs: number): Promise<void> {
     await waitAtMost(clock, leaseMs, joining)
-    if (this.#tag === undefined && this.#subscribing === joining) void this.channel.close()
+    if (!this.#pushes.isOpen && this.#subscribing === joining) void this.channel.close()
   }
 
-  async #subscribe(): Promise<void> {
+  #newPushes(): Pushes {
     const { channel } = this
     // RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too.
     const onMessage = (message: AmqpMessage | null): void =>
       message
         ? this.#onArrived(channel, message)
         : void channel.close(new Error('RabbitMQ has cancelled the subscription'))
+    return new Pushes(channel.amqp, this.queue, onMessage)
+  }
+
+  async #subscribe(): Promise<void> {
     try {
-      await channel.amqp.prefetch(this.prefetch)
-      this.#tag = (await channel.amqp.consume(this.queue, onMessage, NO_STREAM)).consumerTag
+      await this.#pushes.open(this.wantedPrefetch())
       this.#cancelIfUnused()
     } catch (error) {
-      void channel.close()
+      void this.channel.close()
       throw error
     }
   }
 
   /** Cancels at the start of a stop. Otherwise each ack of the drain would bring one more message, and cost that one a delivery. */
   #cancelIfUnused(): void {
-    const tag = this.#tag
-    if (tag === undefined || this.#consumers.size > 0) return
-    this.#tag = undefined
+    const pushes = this.#pushes
+    if (!pushes.isOpen || this.#consumers.size > 0) return
+    this.#pushes = this.#newPushes()
     this.#subscribing = undefined
     const giveBack = (): void => {
       if (this.#consumers.size > 0) return
       for (const { channel, message } of this.#arrived.splice(0)) channel.send(message, 'release')
     }
-    const cancel = async (): Promise<unknown> => this.channel.amqp.cancel(tag)
-    cancel().then(giveBack, () => {})
+    pushes.cancel().then(giveBack, () => {})
   }
 
   /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */
-  async #awaitFetch({ waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
-    this.#fetching ??= this.#fetch(waitMs > 0).finally(() => {
+  async #awaitFetch({ leaseMs, waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
+    this.#fetching ??= this.#fetch(leaseMs, waitMs > 0).finally(() => {
       this.#fetching = undefined
     })
     const fetching = this.#fetching
@@ -154,23 +156,28 @@ export class Subscription {
   }
 
   /** With `explains`, says why it cannot get the messages that the queue has. */
-  async #fetch(explains: boolean): Promise<string | undefined> {
-    const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch())
+  async #fetch(leaseMs: number, explains: boolean): Promise<string | undefined> {
+    const growing = this.#pushes.growTo(this.wantedPrefetch())
+    if (growing !== undefined) return void (await growing)
+    const obstacle = this.#delayed.obstacle ?? (await this.#tryFetch(leaseMs))
     if (obstacle === undefined || !explains) return undefined
     const queue = await this.channel.amqp.checkQueue?.(this.queue)
     return queue?.messageCount === 0 ? undefined : obstacle
   }
 
   /** Says why, if the queue allows no fetch. A quorum queue with a single active consumer does not. */
-  async #tryFetch(): Promise<string | undefined> {
+  async #tryFetch(leaseMs: number): Promise<string | undefined> {
     if (this.#fetcher === 'refused' || !this.channel.amqp.get)
-      return `${this.prefetch} unsettled messages fill the prefetch. Give rabbitMq a larger prefetch`
+      return `${this.#pushes.prefetch} unsettled messages fill the prefetch. Give rabbitMq a larger prefetch`
     this.#fetcher ??= openChannel(this.client).then((amqp) => this.#own(amqp))
     const fetcher = this.#fetcher
     try {
       const channel = await fetcher
-      const message = this.#isFull && this.#consumers.size > 0 && (await channel.amqp.get?.(this.queue))
-      if (message) this.#onArrived(channel, message)
+      if (this.#isFull && this.#consumers.size > 0)
+        await this.channel.holdSettlements(leaseMs, async () => {
+          const message = await this.#pushes.before(() => channel.amqp.get?.(this.queue))
+          if (message) this.#onArrived(channel, message)
+        })
       return undefined
     } catch (error) {
       const isRefused = /RESOURCE.LOCKED/.test((error as Error).message)
@@ -180,7 +187,7 @@ export class Subscription {
         () => {},
       )
       if (!isRefused) throw error
-      return this.#tryFetch()
+      return this.#tryFetch(leaseMs)
     }
   }
 

@@ -30,6 +30,8 @@ export interface StepLanes {
 }
 
 interface HandlerLanes extends StepLanes {
+  /** Its lanes and its prefetch, if their number is fixed. */
+  readonly capacity: number | undefined
   /** Tells the lanes that a stage or a router stands before them. */
   onStage(): void
 }

@@ -10,7 +10,7 @@ import { Server, timedWith } from './support/redis/server.js'
 import type { Product } from './support/redis/store.js'
 import { importRelease, LAST_RELEASE } from './support/release/last.js'
 import { runBench } from './support/runner.js'
-import { type Contender, type Sample, type Scenario } from './support/scenario.js'
+import type { Contender, Sample, Scenario } from './support/scenario.js'
 import { chosen, ROUNDS, scaled, warm, withConnection } from './support/trial.js'
 
 const BATCH = { size: 100, withinMs: 50 }

@@ -1,6 +1,6 @@
+import { LAST_RELEASE } from '../release/last.js'
 import { durableMillrace, millrace } from './millrace.js'
 import { dbos, graphileWorker, pgBoss } from './peers.js'
-import { LAST_RELEASE } from '../release/last.js'
 import { importRelease } from './release.js'
 
 export const PRODUCTS = {

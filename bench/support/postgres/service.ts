@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
+import { LAST_RELEASE } from '../release/last.js'
 import type { Sample, Scenario } from '../scenario.js'
 import { scaled } from '../trial.js'
 import { sum } from '../workflows/flows.js'
 import { repeat } from './product.js'
 import { PRODUCTS, type ProductName } from './products.js'
 import { QUEUES } from './rates.js'
-import { LAST_RELEASE } from '../release/last.js'
 import { DEPTH, type Workers } from './workers.js'
 
 const WINDOW_MS = scaled(3_000)

@@ -30,18 +30,11 @@ interface Followers {
 
 export class AckWriter {
   readonly #followers = new WeakMap<SqlTransaction, Followers>()
-  readonly #call: string
 
   constructor(
-    schema: string,
+    readonly schema: string,
     readonly statements: Statements,
-  ) {
-    this.#call = forEachRow(
-      COLUMNS,
-      `CASE WHEN $2::text <> '' AND ${schema}.status_of(nullif($2::text, '')::xid8) = 'rolled-back' THEN $2::text
-        ELSE ${schema}.ack_within(r.queue, r.entry, r.planned::jsonb, r.id, r.token) END`,
-    )
-  }
+  ) {}
 
   async write(transaction: SqlTransaction, ack: Ack): Promise<Written<Writer>> {
     const followers = this.#followers.get(transaction)
@@ -53,12 +46,12 @@ export class AckWriter {
 
   #lead(transaction: SqlTransaction, ack: Ack): Promise<Written<Writer[]>> {
     const acks: Ack[] = []
-    const leading = this.#send(transaction, [ack], '').finally(() => {
+    const leading = this.#writeFirst(transaction, ack).finally(() => {
       if (this.#followers.get(transaction)?.acks === acks) this.#followers.delete(transaction)
     })
     const written = leading.then((first) => {
       const [, [writer], id] = first
-      return acks.length > 0 ? this.#send(transaction, acks, writer ?? id) : first
+      return acks.length > 0 ? this.#writeFollowers(transaction, acks, writer ?? id) : first
     })
     // Without followers, no caller awaits this promise.
     written.catch(() => {})
@@ -66,9 +59,19 @@ export class AckWriter {
     return leading
   }
 
+  /** Has a statement of its own, because the server needs longer to plan that of the followers than to write one ack. */
+  async #writeFirst(transaction: SqlTransaction, ack: Ack): Promise<Written<Writer[]>> {
+    const call = `ARRAY[${this.schema}.ack_within($1::text, $4::text, $5::text::jsonb, $2::text, $3::text)]`
+    const written = await this.statements.write(transaction, call, [...ack])
+    await this.statements.warnIfEnded(transaction, written)
+    return written
+  }
+
   /** If the savepoint or transaction `before` was rolled back, the acks count as written there. */
-  async #send(transaction: SqlTransaction, acks: readonly Ack[], before: string): Promise<Written<Writer[]>> {
-    const written = await this.statements.write(transaction, this.#call, [JSON.stringify(acks), before])
+  async #writeFollowers(transaction: SqlTransaction, acks: readonly Ack[], before: string): Promise<Written<Writer[]>> {
+    const each = `CASE ${this.schema}.status_of($2::text::xid8) WHEN 'rolled-back' THEN $2::text
+      ELSE ${this.schema}.ack_within(r.queue, r.entry, r.planned::jsonb, r.id, r.token) END`
+    const written = await this.statements.write(transaction, forEachRow(COLUMNS, each), [JSON.stringify(acks), before])
     if (!written[1].includes(before)) await this.statements.warnIfEnded(transaction, written)
     return written
   }

@@ -303,7 +303,7 @@ export const sinkOptions = {
 } satisfies Rules<SinkOptions>
 
 /** Options inside options, of which some must be given. */
-function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly string[]): Rule {
+export function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly string[]): Rule {
   return (value, field) => {
     options(rules)(value, field)
     for (const name of required) {

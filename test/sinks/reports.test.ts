@@ -10,8 +10,10 @@ import {
   mapPayload,
   merge,
   mergeMap,
+  oneAtATime,
   pipe,
   RetryAfter,
+  rateLimit,
   route,
   run,
 } from 'millrace'
@@ -114,6 +116,17 @@ describe('the bottleneck is', () => {
       'limit',
       'circuitBreaker',
     ],
+    ['a rateLimit', 300, FAR, () => [rateLimit({ limit: 50, perMs: 1_000 }), save(5, 4)], 'limit', 'rateLimit'],
+    [
+      'a handler below its rateLimit',
+      300,
+      {},
+      () => [rateLimit({ limit: 99, perMs: 100 }), save(50, 2)],
+      'step',
+      'save',
+    ],
+    ['one busy key', 300, {}, () => [oneAtATime({ by: () => 'a' }), save(20, 4)], 'limit', 'oneAtATime'],
+    ['a handler of many keys', 300, {}, () => [oneAtATime({ by: ({ id }) => id }), save(50, 4)], 'step', 'save'],
     ['a pause of the handler', 10, {}, () => [save(1, new rx.BehaviorSubject(0))], 'limit', 'save'],
     ['an empty queue', 0, {}, () => [enrich(5, 8), save(50, 4)], 'no-messages', undefined],
   ])('%s', (_, count, options, operatorsOf, kind, name) =>

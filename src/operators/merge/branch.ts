@@ -9,6 +9,7 @@ import type { Reader } from '../../engine/async/reader.js'
 import type { DeliveryHandle } from '../../engine/claims/delivery.js'
 import type { HeldClaim } from '../../engine/claims/held-claim.js'
 import type { Claimant, ClaimThrottle } from '../../engine/consumer/throttles.js'
+import { Age } from './age.js'
 
 /** How long lanes wait for a source whose claim is on its way. A store that hangs must not hold up the other sources. */
 const MAX_ABSENCE_MS = 250
@@ -16,17 +17,19 @@ const MAX_ABSENCE_MS = 250
 export interface Share {
   readonly weight: number
   readonly reserve: number
+  readonly priority: number
   readonly keepsTurns: boolean
 }
 
 export class Branch implements ClaimThrottle {
   readonly assignsLanes = true
   readonly reader: Reader<DeliveryHandle<unknown>>
+  readonly age = new Age()
   /** How many calls of `next()` wait for its deliveries. */
   requests = 0
   hasEnded = false
   isUnlimited = false
-  /** The branch with the lowest turn is next. Each message adds 1 / weight. `Merged` then sets the lowest turn to 0. */
+  /** Within a priority, the branch with the lowest turn is next. Each message adds 1 / weight. `Merged` then sets the lowest turn to 0. */
   turn: number
   /**
    * The loops that want to claim, and how many lanes each was given. It keeps them until its claim goes out, because another
@@ -98,6 +101,7 @@ export class Branch implements ClaimThrottle {
     else if (!this.#loops.has(loop)) {
       // A branch that had no messages has not saved up turns.
       this.turn = Math.max(this.turn, 0)
+      this.age.onReady(loop.clock.now())
       this.#loops.set(loop, 0)
       this.onChange()
     }
@@ -115,6 +119,7 @@ export class Branch implements ClaimThrottle {
     const tookMs = loop.clock.now() - (this.#claimedAt.get(loop) ?? Number.NEGATIVE_INFINITY)
     if (granted.length > 0 && granted.length === requested && tookMs < MAX_ABSENCE_MS) this.#withBacklog.add(loop)
     else if (this.#absent.has(loop)) this.#takeBack(loop)
+    this.age.onAnswer(requested, granted, loop.clock.now())
     this.#requested -= requested
     this.#advanceTurn(granted.length - requested)
     for (const held of granted) {

@@ -4,6 +4,7 @@
  * Each source gets every request of the lanes, because the others may be empty. The throttles of the branches see to it that
  * together they claim no more than was requested.
  */
+import type { Clock } from '../../contract/clock.js'
 import { Channel } from '../../engine/async/channel.js'
 import { eachOf, type Reader, type Result } from '../../engine/async/reader.js'
 import { cancelled, onAbort } from '../../engine/async/signals.js'
@@ -20,6 +21,18 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
   #willAssign = false
   #end: { readonly error?: unknown } = {}
   #forgetSignal: (() => void) | undefined
+  readonly #stepMs: number | undefined
+  /** A source that has not claimed yet counts as being as old as the first message of the merge. */
+  #firstSince: number | undefined
+  #hasAssigned = false
+
+  /** With `stepMs`, so much waiting is worth one level of priority. */
+  constructor(
+    readonly clock: Clock,
+    stepMs: number | undefined,
+  ) {
+    this.#stepMs = stepMs
+  }
 
   get hasCredit(): boolean {
     return this.#branches.some(({ reader }) => reader.hasCredit)
@@ -104,8 +117,11 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
   #assignLanesSoon(): void {
     if (this.#willAssign) return
     this.#willAssign = true
-    void Promise.resolve().then(() => {
+    // Some backends need a few ticks more for their first claim. Otherwise a quicker source would get all lanes, whatever its priority.
+    const awaitsAll = !this.#hasAssigned && this.#branches.some(({ share }) => share.priority > 0)
+    void (awaitsAll ? this.clock.yieldToEventLoop() : Promise.resolve()).then(() => {
       this.#willAssign = false
+      this.#hasAssigned = true
       this.#assignLanes()
     })
   }
@@ -116,18 +132,34 @@ export class Merged implements Reader<DeliveryHandle<unknown>> {
     let free = this.#deliveries.demand
     for (const { incoming } of this.#branches) free -= incoming
     for (; free > 0; free -= 1) {
-      let next: Branch | undefined
-      for (const branch of this.#branches)
-        if (branch.waitingLoop && (!next || branch.turn < next.turn - ROUNDING) && this.#mayTake(branch, free))
-          next = branch
+      const next = this.#nextBranch(free)
       if (!next) break
-      const { turn } = next
-      for (const branch of this.#branches) branch.turn -= turn
+      const { turn, share } = next
+      for (const branch of this.#branches) if (branch.share.priority === share.priority) branch.turn -= turn
       admitted.add(next.admitOne())
       // If two branches have the same turn, the branch that was served earlier goes first.
       this.#branches.push(...this.#branches.splice(this.#branches.indexOf(next), 1))
     }
     for (const loop of admitted) loop.resume()
+  }
+
+  /** The lowest rank decides which priority is next. The branches of that priority take turns. */
+  #nextBranch(free: number): Branch | undefined {
+    const ready = this.#branches.filter((branch) => branch.waitingLoop && this.#mayTake(branch, free))
+    let next = ready[0]
+    if (!next) return undefined
+    for (const branch of ready) if (this.#rankOf(branch) < this.#rankOf(next)) next = branch
+    const { priority } = next.share
+    return ready
+      .filter(({ share }) => share.priority === priority)
+      .reduce((best, branch) => (branch.turn < best.turn - ROUNDING ? branch : best))
+  }
+
+  /** With ageing, it is the key by which one queue with ageing would sort the next message of the branch. */
+  #rankOf({ share: { priority }, age }: Branch): number {
+    if (this.#stepMs === undefined) return priority
+    this.#firstSince ??= this.#branches.find((branch) => branch.age.since !== undefined)?.age.since
+    return (age.since ?? this.#firstSince ?? 0) + priority * this.#stepMs
   }
 
   /** Whether a branch may take one of the free lanes, although other branches have reserved some. */

@@ -18,3 +18,10 @@ it('merge takes sources with and without options side by side', () => {
   expectTypeOf(merge([orders, refunds])).toEqualTypeOf<Both>()
   expectTypeOf(merge([[orders, { weight: 2 }], refunds], { signal: AbortSignal.abort() })).toEqualTypeOf<Both>()
 })
+
+it('merge takes priorities and ageing', () => {
+  const both = merge([orders, [refunds, { priority: 5 }]], { ageing: { stepMs: 1_000 } })
+  expectTypeOf(both).toEqualTypeOf<Flow<Delivery<{ sku: string }> | Delivery<{ amount: number }>>>()
+  // @ts-expect-error: ageing needs a step
+  merge([orders], { ageing: {} })
+})

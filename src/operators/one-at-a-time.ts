@@ -1,0 +1,79 @@
+/**
+ * The operator `oneAtATime`. `one-at-a-time/keyed.ts` runs one subscription.
+ */
+import type { Observable } from 'rxjs'
+import type { Delivery } from '../contract/delivery.js'
+import type { Flow } from '../contract/flow.js'
+import { callable, checkOptions, type Rules } from '../contract/options.js'
+import { DerivedFlow } from '../engine/flow/flow.js'
+import { prefetchRule } from '../engine/lanes/prefetch.js'
+import { Offers } from '../engine/rxjs/offers.js'
+import { beforeHandler } from '../engine/stages/stage.js'
+import { Keyed, type KeyPlan } from './one-at-a-time/keyed.js'
+
+export interface OneAtATimeOptions<T = unknown> {
+  /**
+   * Returns the key of a delivery. A delivery whose key is `undefined` never waits. If the function throws or returns anything else, that
+   * delivery has failed. Default: the `key` of the message.
+   */
+  readonly by?: (delivery: Delivery<T>) => string | number | undefined
+  /**
+   * How many more messages or parts it takes than the lanes behind it request, to find other keys behind a busy one. When they all wait,
+   * it claims nothing until one goes on, so a long run of one key holds the other keys up. Default 100.
+   *
+   * A crash costs each waiting message an attempt. So it stops looking ahead while a message waits that has few attempts left.
+   */
+  readonly lookAhead?: number
+}
+
+const RULES = { by: callable, lookAhead: prefetchRule } satisfies Rules<OneAtATimeOptions>
+
+const REMEDY = 'A few keys have most of the messages. Raise its lookAhead, or choose finer keys.'
+
+/**
+ * Lets a message or a part pass when the one before it with the same key has ended: its last handler is done, and its settlement is
+ * confirmed. Deliveries of other keys go on meanwhile. Pipelines that use the same operator share its keys.
+ *
+ * It keeps the order in which deliveries reach it, in this process. So a stage before it needs `ordered: true`, or one lane. For an order
+ * across processes and attempts, give the queue `perKey: { concurrency: 1 }`.
+ *
+ * **A failure.** `retryInPlace` keeps the turn. A message that goes back for a later attempt, or becomes a dead letter, loses its turn, and
+ * the next of its key goes on. To wait for that attempt could block the key for ever, because another process may get it.
+ *
+ * **A release.** When a message goes back to its old position, at a pause, a `RetryAfter` or an open circuit, say, the messages that wait
+ * behind it go back too, and so keep their order. Parts and the results of `mapParts` stay, because finished parts would be repeated.
+ *
+ * **A stop** gives the waiting messages back at once. For `drainMs`, those that a stage has begun go on in their order.
+ * The source cannot have `autoAck`.
+ *
+ * @example
+ * ```ts
+ * pipe(events.source(), oneAtATime(), retryInPlace({ times: 5 }), mergeMap(apply, 16))
+ * ```
+ */
+export function oneAtATime(
+  options?: OneAtATimeOptions & { readonly by?: never },
+): <T>(source: Observable<Delivery<T>>) => Flow<Delivery<T>>
+/**
+ * Keeps the order of the keys that `by` returns. `by` ties the operator to one type of payload.
+ *
+ * @example
+ * ```ts
+ * pipe(files.source(), flatMapPayload(rowsOf), oneAtATime({ by: (d) => d.payload.account }), mergeMap(book, 16))
+ * ```
+ */
+export function oneAtATime<T>(options: OneAtATimeOptions<T>): (source: Observable<Delivery<T>>) => Flow<Delivery<T>>
+export function oneAtATime<T>(
+  options: OneAtATimeOptions<T> = {},
+): (source: Observable<Delivery<T>>) => Flow<Delivery<unknown>> {
+  const { by = ({ key }: Delivery<T>) => key, lookAhead = 100 } = checkOptions(options, 'oneAtATime', RULES)
+  const subject = { name: 'oneAtATime', kind: 'limit', remedy: REMEDY } as const
+  const plan: KeyPlan<T> = { subject, by, lookAhead, lines: new Map() }
+  return (source) => {
+    const flow = beforeHandler('oneAtATime', source)
+    return new DerivedFlow<Delivery<unknown>>(flow.clock, (scope) => {
+      const { handover, source } = new Keyed(plan, flow, scope)
+      return new Offers(handover, scope, undefined, source.credit)
+    })
+  }
+}

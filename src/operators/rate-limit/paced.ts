@@ -1,0 +1,223 @@
+/**
+ * Paces one subscription of a `rateLimit`.
+ *
+ *     a lane requests ──its turn is near──▶ requested from the source ──▶ waiting ──its turn──▶ passed
+ *
+ * While it holds all requests back, no `next()` would show the end of the source. So it is also a throttle that admits everything, and
+ * hears when the consumers stop.
+ */
+import { isolate } from '../../contract/background.js'
+import { Alarm, type Clock } from '../../contract/clock.js'
+import { describeValue, PipelineError } from '../../contract/errors.js'
+import { Channel } from '../../engine/async/channel.js'
+import type { Reader, Result } from '../../engine/async/reader.js'
+import {
+  assertDelivery,
+  type DeliveryHandle,
+  deliveriesOf,
+  mapDeliveries,
+  withOnly,
+} from '../../engine/claims/delivery.js'
+import type { HeldClaim } from '../../engine/claims/held-claim.js'
+import { releaseNewestFirst } from '../../engine/consumer/inbox.js'
+import type { Scope } from '../../engine/consumer/scope.js'
+import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/consumer/throttles.js'
+import type { BaseFlow } from '../../engine/flow/flow.js'
+import type { Meter, Subject } from '../../engine/reporting/meter.js'
+import { type RateWindow, Turn } from '../../engine/work/rate-window.js'
+import { Toll } from '../../engine/work/tolls.js'
+import { WaitingClaims } from '../waiting-claims.js'
+
+type Deliveries = readonly DeliveryHandle<unknown>[]
+
+/** A source that needs longer for a value is probably empty. */
+const MAX_LEAD_MS = 1_000
+
+/** All subscriptions of one operator share it. */
+interface Rate<V> extends Pick<Toll, 'passes' | 'calls'> {
+  readonly cost: ((value: V) => number) | undefined
+  readonly subject: Subject
+}
+
+export class Paced<V> implements Reader<V>, ClaimThrottle {
+  readonly allowsSecondClaim = true
+  readonly #rate: Rate<V>
+  readonly #passes: RateWindow
+  readonly #clock: Clock
+  readonly #source: Reader<V>
+  readonly #results = new Channel<V>()
+  readonly #claimants = new Set<Claimant>()
+  readonly #alarm: Alarm
+  readonly #meter: Meter | undefined
+  readonly #isDraining: boolean
+  /** The turns of the values that wait. */
+  readonly #turns = new Set<Turn>()
+  readonly #waiting: WaitingClaims
+  #waitingCost = 0
+  #requests = 0
+  /** The cost of the last value, which stands for the costs of those that are requested. `undefined` before the first. */
+  #lastCost: number | undefined
+  /** How long before its turn a value is requested. */
+  #leadMs = 0
+  #end: { readonly error?: unknown } | undefined
+
+  constructor(flow: BaseFlow<V>, scope: Scope, rate: Rate<V>) {
+    this.#rate = rate
+    this.#passes = rate.passes
+    this.#clock = flow.clock
+    this.#alarm = new Alarm(flow.clock, () => this.#update())
+    this.#waiting = new WaitingClaims(flow.clock)
+    this.#isDraining = scope.options.untilEmpty ?? false
+    this.#meter = scope.addMeter(rate.subject)
+    this.#source = flow.read(scope.with({ meter: this.#meter }).throttledBy(this))
+  }
+
+  get credit(): number | undefined {
+    return this.#source.credit
+  }
+
+  next(): Promise<Result<V>> {
+    const result = this.#results.next()
+    this.#update()
+    return result
+  }
+
+  async return(): Promise<void> {
+    // Stops before it releases. Otherwise a pending `next()` would claim the messages again.
+    const returning = this.#source.return()
+    this.#end ??= {}
+    this.#waiting.release()
+    await returning
+    this.#results.end()
+    this.#update()
+  }
+
+  admit(claimant: Claimant, wanted: number): number {
+    this.#claimants.add(claimant)
+    return wanted
+  }
+
+  onExhausted(): void {
+    this.#waiting.releaseIfStopping()
+    queueMicrotask(() => this.#update())
+  }
+
+  #update(): void {
+    this.#alarm.stop()
+    while (!this.#end && this.#requests + this.#turns.size < this.#results.demand && this.#mayRequest())
+      void this.#request()
+    if (this.#end && this.#requests + this.#turns.size === 0) this.#results.end(this.#end)
+    this.#meter?.enter(this.#holdsBack() ? 'limited' : undefined)
+  }
+
+  /** Whether a lane waits that could get no value now, even if the source had one. Sets the alarm for the end of that time. */
+  #holdsBack(): boolean {
+    if (this.#results.demand === 0) return false
+    if (this.#turns.size > 0) return true
+    const now = this.#clock.now()
+    const dueAt = this.#passes.dueAt(now)
+    if (dueAt > now) this.#alarm.setTo(dueAt)
+    return dueAt > now
+  }
+
+  /** Sets the alarm if time will change the answer. Counts only its own values, because a busy pipeline would else starve the others. */
+  #mayRequest(): boolean {
+    // Only a request finds the end of the source, which must not wait for a pause.
+    const mayEnd = this.#lastCost === undefined || this.#isDraining || areExhausted(this.#claimants)
+    if (mayEnd && this.#requests + this.#turns.size === 0) return true
+    const now = this.#clock.now()
+    const dueAt = this.#passes.dueAt(now)
+    const aheadMs = this.#passes.msOf(this.#waitingCost + this.#requests * (this.#lastCost ?? this.#passes.limit))
+    const requestAt = dueAt + aheadMs - this.#leadMs
+    if (requestAt > now && requestAt <= dueAt) this.#alarm.setTo(requestAt)
+    return requestAt <= now
+  }
+
+  async #request(): Promise<void> {
+    const requestedAt = this.#clock.now()
+    this.#requests += 1
+    try {
+      const { done, value } = await this.#source.next()
+      // A request may just miss a claim, and then takes two round trips.
+      this.#leadMs = Math.min(2 * (this.#clock.now() - requestedAt), MAX_LEAD_MS)
+      if (done) this.#end ??= {}
+      else this.#accept(value)
+    } catch (error) {
+      if (!this.#end || !('error' in this.#end)) this.#end = { error }
+    }
+    this.#requests -= 1
+    this.#update()
+  }
+
+  #accept(value: V): void {
+    const deliveries = deliveriesOf(value)
+    if (deliveries.length === 0) assertDelivery(value, 'rateLimit')
+    const claims = deliveries.map(({ held }) => held)
+    if (this.#results.hasEnded) return releaseNewestFirst(claims)
+    const sound = deliveries.filter(({ passage }) => !passage.failure)
+    // No call follows for a delivery that has failed on its way.
+    if (sound.length === 0) return this.#results.push(value)
+    try {
+      const cost = this.#costOf(value, sound)
+      this.#lastCost = cost
+      this.#pass(this.#withToll(value, sound, cost), claims, cost)
+    } catch (error) {
+      const failed = mapDeliveries(value, (each) => each.with(each.payload, { failure: { error }, ...each.passage }))
+      this.#results.push(failed)
+    }
+  }
+
+  #pass(value: V, claims: readonly HeldClaim[], cost: number): void {
+    const turn = new Turn([[this.#passes, cost]], this.#clock)
+    const passOn = (): void => {
+      this.#meter?.onFinished(claims.length)
+      this.#results.push(value)
+    }
+    if (turn.tryPay()) return passOn()
+    const leave = (): void => {
+      if (!this.#turns.delete(turn)) return
+      turn.leave()
+      this.#waitingCost = this.#turns.size === 0 ? 0 : this.#waitingCost - cost
+      for (const held of claims) this.#waiting.delete(held)
+      this.#update()
+    }
+    this.#turns.add(turn)
+    this.#waitingCost += cost
+    for (const held of claims) this.#waiting.add(held)
+    turn.wait(() => {
+      passOn()
+      leave()
+    })
+    void Promise.all(claims.map((held) => held.whenOver())).then(() => {
+      // With `autoAck`, a message that an operator of RxJS has seen is acked, and will not come back.
+      if (!claims.some(({ options, endedAs }) => options.autoAck && endedAs === 'acked')) leave()
+    })
+  }
+
+  #withToll(value: V, sound: Deliveries, cost: number): V {
+    const costOf = (members: Deliveries): number => {
+      if (members.length === sound.length) return cost
+      const claims = new Set(members.map(({ held }) => held))
+      try {
+        return this.#costOf(
+          value,
+          sound.filter(({ held }) => claims.has(held)),
+        )
+      } catch {
+        // The whole batch had a cost, and some of its members cost no more.
+        return cost
+      }
+    }
+    const toll = new Toll(this.#passes, this.#rate.calls, costOf)
+    return mapDeliveries(value, (each) => each.with(each.payload, { tolls: [...(each.passage.tolls ?? []), toll] }))
+  }
+
+  #costOf(value: V, members: Deliveries): number {
+    const { cost } = this.#rate
+    const result = cost ? isolate(() => cost(withOnly(value, members))) : 1
+    if (Number.isFinite(result) && result >= 0) return result
+    throw new PipelineError(
+      `the cost of rateLimit() must return a finite number of 0 or more, but has returned ${describeValue(result)}`,
+    )
+  }
+}

@@ -29,7 +29,7 @@ export interface StepReport {
   readonly waiting: number
   /** The next step has no room. */
   readonly heldUp: number
-  /** It waits out a `RetryAfter`, or it is a limit that holds messages back. For a source: a setting or a pause of its queue does. */
+  /** It waits for a `rateLimit` or after a `RetryAfter`, or it is a limit that holds messages back. For a source: a setting or a pause of its queue does. */
   readonly limited: number
 }
 

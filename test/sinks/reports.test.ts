@@ -4,6 +4,7 @@ import {
   circuitBreaker,
   drain,
   drawReport,
+  type FlowReport,
   flatMapPayload,
   forEach,
   mapParts,
@@ -31,7 +32,7 @@ const hundreds = () => batch({ size: 100, withinMs: 50 })
 
 /** Returns the report on the second second of a flow. */
 async function reportOf(flow, sink = run) {
-  const reports = []
+  const reports: FlowReport[] = []
   await sink(flow, {
     signal: stopAt(2_001),
     graceMs: 0,

@@ -114,16 +114,15 @@ describe('a circuit', () => {
 })
 
 describe('the bytes of a batch of parts', () => {
-  const sizesOf = (options, split) =>
-    async function (helpers) {
-      const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
-      const sizes: number[] = []
-      const count = concatMap((all: unknown[]) => sizes.push(all.length))
-      const failures: string[] = []
-      const onFailure = ({ error }) => failures.push(error.message)
-      await drain(pipe(queue.source(), split, batch({ size: 100, withinMs: 10, ...options }), count), { onFailure })
-      return [...sizes, ...failures]
-    }
+  const sizesOf = (options, split) => async (helpers) => {
+    const { queue } = await numbers(helpers, 1, { maxDeliveries: 1 })
+    const sizes: number[] = []
+    const count = concatMap((all: unknown[]) => sizes.push(all.length))
+    const failures: string[] = []
+    const onFailure = ({ error }) => failures.push(error.message)
+    await drain(pipe(queue.source(), split, batch({ size: 100, withinMs: 10, ...options }), count), { onFailure })
+    return [...sizes, ...failures]
+  }
   const texts = flatMapPayload(() => upTo(10).map(() => 'x'.repeat(98)))
 
   it.each([

@@ -40,8 +40,8 @@ function claimShareOf({ meter, step, settling }: Reading, sources: readonly Read
   return Math.min(step.waiting - settling, Math.max(0, ...claiming))
 }
 
-function highest(readings: readonly Reading[], valueOf: (reading: Reading) => number): Reading | undefined {
-  return readings.toSorted((one, other) => valueOf(other) - valueOf(one))[0]
+function highest(readings: readonly Reading[], scoreOf: (reading: Reading) => number): Reading | undefined {
+  return readings.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
 }
 
 function slowStep({ step, meter }: Reading): Bottleneck {
@@ -53,12 +53,12 @@ function slowStep({ step, meter }: Reading): Bottleneck {
   if (step.lanes === 0)
     return { kind: 'limit', step, sentence: `${name} is paused.`, remedy: 'Raise its concurrency above 0.' }
   if (step.limited > step.working) {
-    const sentence = `${name} waits out a RetryAfter ${percent(step.limited)} of the time.`
+    const sentence = `${name} waits for a rateLimit or after a RetryAfter ${percent(step.limited)} of the time.`
     return {
       kind: 'limit',
       step,
       sentence,
-      remedy: 'More lanes will not help. Put a rateLimit before it, or get a higher quota.',
+      remedy: 'More lanes will not help. Make fewer calls, in larger batches, or get a higher quota.',
     }
   }
   const sentence = `${name} is the slowest step: its lanes work ${percent(step.working)} of the time.`

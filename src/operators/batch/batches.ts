@@ -16,7 +16,7 @@ import { areExhausted, type Claimant, type ClaimThrottle } from '../../engine/co
 import type { BaseFlow } from '../../engine/flow/flow.js'
 import { RECHECK_MS, Recheck } from '../../engine/lanes/recheck.js'
 import type { Meter } from '../../engine/reporting/meter.js'
-import { describe, type Member, type Measures } from './members.js'
+import { describe, type Measures, type Member } from './members.js'
 
 export interface BatchLimits<T> extends Measures<T> {
   readonly size: number

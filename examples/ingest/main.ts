@@ -1,0 +1,36 @@
+/** Ingests 100 documents through an API that has a limit. Stop it or kill it, and run it again: it goes on. */
+import { drawReport, Queue, run } from 'millrace'
+import { sqliteBackend } from 'millrace/sqlite'
+import { startApi } from './api.js'
+import { type Document, ingest } from './pipeline.js'
+import { SearchIndex } from './search-index.js'
+
+const api = await startApi({ busyEach: 10 })
+const index = new SearchIndex('index.db')
+await using documents = new Queue<Document>('documents', { backend: sqliteBackend('documents.db') })
+
+// The queue ignores an id that it knows, so a second run adds nothing.
+await documents.enqueueAll(
+  Array.from({ length: 100 }, (_, number) => {
+    const name = `document-${number}`
+    const paragraphs = Array.from({ length: 1 + (number % 25) }, (_, at) => `Paragraph ${at} of ${name}.`)
+    return { id: name, payload: { name, text: paragraphs.join('\n\n') } }
+  }),
+)
+
+const stop = new AbortController()
+for (const name of ['SIGTERM', 'SIGINT']) process.once(name, () => stop.abort())
+
+await run(ingest(documents.source({ until: 'idle' }), api.url, index), {
+  signal: stop.signal,
+  drainMs: 5_000, // a document that has begun may end, so that its chunks are not paid twice
+  onReport: (report) => console.error(`${drawReport(report)}\n`),
+  reportEveryMs: 2_000,
+})
+api.close()
+console.log(`${index.count('marks')} documents are marked, and ${index.count('chunks')} chunks are saved.`)
+console.log(`This run has paid for ${api.usage.paid} chunks.`)
+
+// Prints:
+// 100 documents are marked, and 1300 chunks are saved.
+// This run has paid for 1300 chunks.

@@ -12,6 +12,8 @@ const HANG_MS = 90_000
 const ROUNDING_MS = 3
 /** The longest pause between two checks of `until`. */
 export const MAX_POLL_MS = 100
+/** A stall of this length can end a time limit of the engine or of a driver, such as that of a close or of a first answer. */
+const STALL_MS = 800
 /** The `briefMs` of each try of a scenario. */
 const BRIEF_MS = [500, 1_500, 4_500, 13_500] as const
 
@@ -43,15 +45,37 @@ export interface Time {
 /** A stopwatch has shown that the machine was too slow for this try of a scenario. */
 class TooSlow extends Error {}
 
-/** Plays a scenario until the machine was fast enough for it. Every other failure is final. */
+/**
+ * Plays a scenario until the machine was fast enough for it. Every other failure is final.
+ *
+ * Any scenario in real time needs a process that runs: after a stall, the engine rightly reports a pending ack as unknown.
+ */
 export async function withPatience(isFake: boolean, play: (briefMs: number) => Promise<void>): Promise<void> {
+  if (isFake) return play(BRIEF_MS[0])
   for (const briefMs of BRIEF_MS) {
+    const stalls = watchStalls()
     try {
       return await play(briefMs)
     } catch (error) {
-      if (!(error instanceof TooSlow) || isFake || briefMs === BRIEF_MS.at(-1)) throw error
+      const wasTooSlow = error instanceof TooSlow || stalls.longestMs() >= STALL_MS
+      if (!wasTooSlow || briefMs === BRIEF_MS.at(-1)) throw error
+    } finally {
+      stalls.stop()
     }
   }
+}
+
+/** Measures the longest time in which the event loop has stood still. */
+function watchStalls(): { longestMs(): number; stop(): void } {
+  let clock = stopwatch()
+  let longestMs = 0
+  const measure = () => {
+    longestMs = Math.max(longestMs, clock())
+    clock = stopwatch()
+    return longestMs
+  }
+  const beats = setInterval(measure, STALL_MS / 16).unref()
+  return { longestMs: measure, stop: () => clearInterval(beats) }
 }
 
 export function timeOf(isFake: boolean, briefMs: number, leaseStepMs: number): Time {

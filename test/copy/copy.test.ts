@@ -9,9 +9,12 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { copyStore } from '../../src/copy/copy.js'
 import { bury, messagesOf, millrace } from '../cli/in-process.js'
 import { DriverClient } from '../support/driver-client.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { gate, until } from '../support/wait.js'
 import { contentOf, DAY_MS, exported, fillShop, LONG_AGO } from './shop.js'
 import { openStores, refusal } from './stores.js'
+
+ignoreStalls()
 
 /** A target whose import changes each batch. */
 function spoiling(backend: Backend, spoil: (messages: readonly ExportedMessage[]) => ExportedMessage[]): Backend {

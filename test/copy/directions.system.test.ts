@@ -1,4 +1,4 @@
-/** `millrace copy` between each two of SQLite, PostgreSQL and Redis, and from the stores of earlier releases. */
+/** `millrace copy` between SQLite, PostgreSQL and Redis, and from the stores of earlier releases. */
 import { Redis } from 'ioredis'
 import { Queue, Topic } from 'millrace'
 import { Schedules, Workflow } from 'millrace/workflow'
@@ -9,12 +9,16 @@ import { millrace } from '../cli/in-process.js'
 import { all, payloadsOf, workOff } from '../releases/stores/expectations.js'
 import { type Store, startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
 import { DriverClient } from '../support/driver-client.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
 import { until } from '../support/wait.js'
 import { contentOf, DAY_MS, exported, fillShop, LONG_AGO, orderOf } from './shop.js'
 
+ignorePostgresStalls()
+
 const { empty, written, postgres } = await startStores({ withPostgres: true })
 
-const DIRECTIONS = WORKFLOW_KINDS.flatMap((from) => WORKFLOW_KINDS.filter((to) => to !== from).map((to) => [from, to]))
+/** A copy exports into one form and imports from it, so each store is once a source and once a target. Random stores take all ways. */
+const DIRECTIONS = WORKFLOW_KINDS.map((from, index) => [from, WORKFLOW_KINDS[(index + 1) % WORKFLOW_KINDS.length]])
 
 /** Also checks that the source stays as it is. */
 async function copy(source: Store, target: Store) {

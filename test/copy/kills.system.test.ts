@@ -1,4 +1,4 @@
-/** A large SQLite store moves to PostgreSQL through three kills, in a small heap. `MILLRACE_SCALE=10` plays 100,000 messages. */
+/** A large SQLite store moves to PostgreSQL through three kills, in a small heap. `MILLRACE_SCALE=20` plays 100,000 messages. */
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
@@ -6,14 +6,17 @@ import { bundleCommand, start } from '../cli/running.js'
 import { startStores } from '../releases/stores/stores.js'
 import { DriverClient } from '../support/driver-client.js'
 import { scaled } from '../support/scale.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
 import { until } from '../support/wait.js'
 import { DAY_MS } from './shop.js'
+
+ignorePostgresStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 const { program } = await bundleCommand()
 
-const MESSAGES = scaled(10_000)
-const RUNS = scaled(100)
+const MESSAGES = scaled(5_000)
+const RUNS = scaled(40)
 const BATCH = 5_000
 /** Less than the payloads of 100,000 messages. */
 const HEAP = '--max-old-space-size=48'

@@ -5,8 +5,11 @@ import { millrace } from '../cli/in-process.js'
 import { startStores, WORKFLOW_KINDS } from '../releases/stores/stores.js'
 import { DriverClient } from '../support/driver-client.js'
 import { scaled } from '../support/scale.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
 import { Random } from '../workload/random.js'
 import { fillAtRandom, nameOf } from './random-queue.js'
+
+ignorePostgresStalls()
 
 const { empty } = await startStores({ withPostgres: true })
 

@@ -6,7 +6,10 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { copyStore } from '../../src/copy/copy.js'
 import { millrace } from '../cli/in-process.js'
 import { DriverClient } from '../support/driver-client.js'
+import { ignoreStalls } from '../support/steady-clock.js'
 import { openStores, refusal } from './stores.js'
+
+ignoreStalls()
 
 it('a copy refuses the source under another spelling, and leaves its settings alone', async () => {
   const { folder, url, backend, queue } = await openStores()

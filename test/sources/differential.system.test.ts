@@ -30,6 +30,9 @@ import {
 } from '../support/differential/steps.system.js'
 import { STORES, type StoreName } from '../support/differential/stores.js'
 import { scaled } from '../support/scale.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const COMPARED = Object.keys(STORES) as readonly StoreName[]
 /** Compares the whole queues only after so many steps, because that is slow. */

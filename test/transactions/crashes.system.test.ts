@@ -6,6 +6,9 @@ import { range } from '../../src/testing/conformance/wait.js'
 import { pause } from '../support/real-time.js'
 import { scaled } from '../support/scale.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const ignore = () => {}
 

@@ -5,8 +5,10 @@ import pg from 'pg'
 import { afterAll, onTestFinished } from 'vitest'
 import { queueOn } from '../support/queues.js'
 import { startPostgres } from '../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
 
 export async function startRig() {
+  ignorePostgresStalls()
   const server = await startPostgres()
   const backend = postgresBackend(server.url)
   afterAll(async () => {

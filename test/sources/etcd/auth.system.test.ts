@@ -4,17 +4,23 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
+import type { Delivery } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import type { Finished } from '../../support/rig.js'
 import { type EtcdServer, ROOT, startEtcd, turnAuthOn } from '../../support/servers/etcd-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { Rig, unpolled } from './rig.js'
 
+ignoreStalls()
+
 const auth = { username: ROOT.name, password: ROOT.password }
+/** etcd looks for expired tokens once a second. */
+const TOKEN_GONE_MS = 3_500
 
 async function ground(finished: Finished, tokenTtlS: number) {
   const rig = new Rig(finished)
@@ -23,9 +29,7 @@ async function ground(finished: Finished, tokenTtlS: number) {
 }
 
 describe.concurrent('a token that expires two seconds after its last use', () => {
-  it('is renewed, so that a consumer that has waited for five seconds still gets messages', async ({
-    onTestFinished,
-  }) => {
+  it('is renewed, so that a consumer that has waited for longer still gets messages', async ({ onTestFinished }) => {
     const { rig, server } = await ground(onTestFinished, 2)
     const queue = rig.queue(unpolled(rig.backend(server.url, { auth })))
     const producer = rig.queue(rig.backend(server.url, { auth }), {}, queue.name)
@@ -38,7 +42,7 @@ describe.concurrent('a token that expires two seconds after its last use', () =>
     })
     await producer.enqueue('a', { id: 'a' })
     await until('it has come', () => seen.length === 1)
-    await pause(5_000)
+    await pause(TOKEN_GONE_MS)
     await producer.enqueue('b', { id: 'b' })
     await until('both are acked', async () => (await producer.stats()).ackedTotal === 2)
     expect(seen).toEqual(['a', 'b'])
@@ -47,16 +51,21 @@ describe.concurrent('a token that expires two seconds after its last use', () =>
     await expectStats(producer, { ackedTotal: 2, ready: 0, claimed: 0 })
   })
 
-  it('is renewed while a handler runs for seven seconds, so that the claim stays live', async ({ onTestFinished }) => {
+  it('is renewed while a handler runs, so that the claim gets a new term and stays live', async ({
+    onTestFinished,
+  }) => {
     const { rig, server } = await ground(onTestFinished, 2)
-    const queue = rig.queue(rig.backend(server.url, { auth }), { leaseMs: 6_000 })
+    const queue = rig.queue(rig.backend(server.url, { auth }), { leaseMs: 300_000 })
     const other = rig.queue(rig.backend(server.url, { auth }), {}, queue.name)
     await queue.enqueue('a', { id: 'a' })
-    const delivery = await queue.receive()
-    const waiting = other.receive({ timeoutMs: 7_000 })
-    await pause(7_000)
-    expect([delivery?.signal.aborted, await delivery?.ack()]).toEqual([false, 'settled'])
-    expect(await waiting).toBe(undefined)
+    const delivery = (await queue.receive()) as Delivery<string>
+    const { leaseExpiresAt } = delivery
+    await pause(TOKEN_GONE_MS)
+    // A heartbeat with progress makes the renewal due.
+    delivery.progress('half')
+    await until('the lease is renewed', () => delivery.leaseExpiresAt > leaseExpiresAt)
+    expect(await other.tryReceive()).toBe(undefined)
+    expect([delivery.signal.aborted, await delivery.ack()]).toEqual([false, 'settled'])
   })
 })
 

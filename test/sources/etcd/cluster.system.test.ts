@@ -1,25 +1,31 @@
 /** A cluster of three members. One dies, freezes or is cut off while consumers wait and work. */
-import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
+import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { CALL_BOUND_MS } from '../../../src/engine/store/store-call.js'
+import { storeNow } from '../../../src/sources/backend/store-clock.js'
 import { eventsOf } from '../../support/events.js'
+import { HandClock } from '../../support/hand-clock.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { Effects } from '../../support/rig.js'
 import { type EtcdCluster, startEtcdCluster } from '../../support/servers/etcd-cluster.js'
 import type { EtcdServer } from '../../support/servers/etcd-server.js'
+import { startRelay } from '../../support/servers/relay.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, nameOf, untilAcked } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
-import { Rig } from './rig.js'
+import { schedulerOf } from './hand-rig.js'
+import { Rig, urlOf } from './rig.js'
 
-const SHORT_MS = 5_000
-/** Longer than a short lease. */
-const LONGER_MS = 6_000
-/** A lease that does not end during a test, even on a busy machine. */
-const LONG_MS = 20_000
+ignoreStalls()
+
+/** A lease that does not end during a test. */
+const LONG_MS = 300_000
+/** A lease that outlasts a stall. A message whose ack is unknown still returns before the test counts as a hang. */
+const LEASE_MS = 60_000
 
 /** Long pauses between messages, so that the work lasts through all disturbances. */
 const BETWEEN_MS = 100
-const FEWEST = 30
 
 let cluster: EtcdCluster
 let rig: Rig
@@ -46,14 +52,15 @@ afterEach(async () => {
 
 const leads = async ({ leader }: EtcdCluster, not: EtcdServer) => (await leader()) !== not
 
-/** Disturbs a cluster while consumers work. Fulfils when the cluster is whole again. `goesOn` waits for more handled messages. */
-type Trouble = (goesOn: () => Promise<void>) => Promise<void>
+/**
+ * Disturbs a cluster while consumers work. Fulfils when the cluster is whole again. `goesOn` waits for more handled messages, and
+ * for a renewal by each client.
+ */
+type Trouble = (goesOn: () => Promise<unknown>) => Promise<void>
 
-/** The title, the lease of the messages, and the disturbance. */
-const TROUBLES: readonly (readonly [string, number, Trouble])[] = [
+const TROUBLES: readonly (readonly [string, Trouble])[] = [
   [
     'the leader is killed and comes back',
-    LONG_MS,
     async (goesOn) => {
       const leader = await cluster.leader()
       await leader.kill()
@@ -63,42 +70,38 @@ const TROUBLES: readonly (readonly [string, number, Trouble])[] = [
     },
   ],
   [
-    'the leader freezes for longer than the lease',
-    SHORT_MS,
+    'the leader freezes',
     async (goesOn) => {
       const leader = await cluster.leader()
       leader.freeze()
       await until('there is another', () => leads(cluster, leader))
-      await Promise.all([pause(LONGER_MS), goesOn()])
+      await goesOn()
       leader.thaw()
       await cluster.ready()
     },
   ],
   [
-    'a follower is cut off for longer than the lease',
-    SHORT_MS,
+    'a follower is cut off',
     async (goesOn) => {
       cluster.cutOff(await cluster.follower())
-      await Promise.all([pause(LONGER_MS), goesOn()])
+      await goesOn()
       cluster.mend()
       await cluster.ready()
     },
   ],
   [
-    'the leader is cut off for longer than the lease',
-    SHORT_MS,
+    'the leader is cut off',
     async (goesOn) => {
       const leader = await cluster.leader()
       cluster.cutOff(leader)
       await until('there is another', () => leads(cluster, leader))
-      await Promise.all([pause(LONGER_MS), goesOn()])
+      await goesOn()
       cluster.mend()
       await cluster.ready()
     },
   ],
   [
     'all are restarted one by one',
-    LONG_MS,
     async (goesOn) => {
       for (const server of cluster.servers) {
         await server.restart()
@@ -109,58 +112,89 @@ const TROUBLES: readonly (readonly [string, number, Trouble])[] = [
   ],
 ]
 
-describe('a cluster of three members under load', () => {
-  it.for(TROUBLES)('handles each message once, and no call fails, while %s', async ([title, leaseMs, trouble]) => {
-    const queues = [1, 2, 3].map(() => rig.queue<string>(rig.backend(cluster.hosts), { leaseMs }, title))
-    const effects = new Effects()
-    const cancel = new AbortController()
-    const work = async ({ id }: Delivery<string>) => {
-      await pause(5)
-      effects.note(id)
-    }
-    const runs = queues.map((queue) => run(pipe(queue.source(), mergeMap(work, 4)), { signal: cancel.signal }))
-    for (const each of runs) each.catch(() => {})
-    await queues[0]?.stats()
-    let isOver = false
-    // There is always a majority, so no consumer waits for the repair.
-    const goesOn = (count = effects.size + 3) => until('the consumers go on', () => effects.size >= count)
-    const troubling = trouble(goesOn).finally(() => {
-      isOver = true
-    })
-    let count = 0
-    for (; !isOver || count < FEWEST; count += 1) {
-      const { status } = await (queues[count % 3] as Queue<string>).enqueue(`m${count}`, { id: `m${count}` })
-      expect([count, status]).toEqual([count, 'enqueued'])
-      await pause(BETWEEN_MS)
-    }
-    await troubling
-    await untilAcked(queues[0] as Queue<string>, count)
-    cancel.abort()
-    const summaries = await Promise.all(runs)
-    expect(effects.doubled).toEqual([])
-    expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(count)
-    await expectStats(queues[0] as Queue<string>, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
+/** Claims the only message of a new queue. */
+async function holdOne(backend: Backend): Promise<Delivery<string>> {
+  const queue = rig.queue(backend, { leaseMs: LEASE_MS })
+  await queue.enqueue('held')
+  return (await queue.receive()) as Delivery<string>
+}
+
+/** Waits until etcd has begun a new term of the lease. A renewal of a claim reaches its lease once a second. */
+function untilRenewed(delivery: Delivery<string>): Promise<void> {
+  const oldEnd = storeNow() + LEASE_MS
+  return until('the lease is renewed', async () => {
+    expect(await delivery.extend(1)).toBe('extended')
+    return delivery.leaseExpiresAt > oldEnd
   })
+}
+
+describe('a cluster of three members under load', () => {
+  it.for(TROUBLES)(
+    'handles each message once, keeps its leases, and no call fails, while %s',
+    async ([title, trouble]) => {
+      const backends = [1, 2, 3].map(() => rig.backend(cluster.hosts))
+      const queues = backends.map((backend) => rig.queue<string>(backend, { leaseMs: LEASE_MS }, title))
+      const held = await Promise.all(backends.map(holdOne))
+      const effects = new Effects()
+      const cancel = new AbortController()
+      const work = async (delivery: Delivery<string>) => {
+        await pause(5)
+        await effects.handle(delivery)
+      }
+      const runs = queues.map((queue) => run(pipe(queue.source(), mergeMap(work, 4)), { signal: cancel.signal }))
+      for (const each of runs) each.catch(() => {})
+      let isOver = false
+      // There is always a majority, so no consumer waits for the repair.
+      const goesOn = (count = effects.size + 3) =>
+        Promise.all([until('the consumers go on', () => effects.size >= count), ...held.map(untilRenewed)])
+      const troubling = goesOn()
+        .then(() => trouble(goesOn))
+        .then(() => goesOn())
+        .finally(() => {
+          isOver = true
+        })
+      troubling.catch(() => {})
+      let count = 0
+      for (; !isOver; count += 1) {
+        const { status } = await (queues[count % 3] as Queue<string>).enqueue(`m${count}`, { id: `m${count}` })
+        expect([count, status]).toEqual([count, 'enqueued'])
+        await pause(BETWEEN_MS)
+      }
+      await troubling
+      await untilAcked(queues[0] as Queue<string>, count)
+      cancel.abort()
+      const summaries = await Promise.all(runs)
+      expect(effects.doubled).toEqual([])
+      expect(summaries.reduce((sum, { acked }) => sum + acked, 0)).toBe(effects.confirmed)
+      expect(await Promise.all(held.map((delivery) => delivery.ack()))).toEqual(['settled', 'settled', 'settled'])
+      await expectStats(queues[0] as Queue<string>, { ackedTotal: count, enqueuedTotal: count, ready: 0, claimed: 0 })
+    },
+  )
 })
 
 describe('a client that knows only one member', () => {
   it('loses its claims when that member is cut off for longer than the lease, and then goes on', async () => {
     const lonely = await cluster.follower()
     const others = cluster.hosts.filter((host) => host !== lonely.url)
-    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: SHORT_MS })
-    const elsewhere = rig.queue(rig.backend(others), { leaseMs: 20_000 }, queue.name)
+    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: 3_000 })
+    const elsewhere = rig.queue(rig.backend(others), { leaseMs: LONG_MS }, queue.name)
     await elsewhere.enqueueAll(['a', 'b'].map((id) => ({ payload: id, id })))
     const source = queue.source({ credit: 2 })
     const events = eventsOf(source)
     const deliveries: Delivery<string>[] = []
-    source.subscribe({ next: (delivery) => void deliveries.push(delivery), error: () => {} })
+    let areAbortedAtCut: boolean[] = []
+    // Acts in the tick of each delivery, so the short lease need not last.
+    const next = (delivery: Delivery<string>) => {
+      deliveries.push(delivery)
+      if (delivery.id === 'c') void delivery.ack()
+      if (deliveries.length !== 2) return
+      cluster.cutOff(lonely)
+      areAbortedAtCut = deliveries.map(({ signal }) => signal.aborted)
+    }
+    source.subscribe({ next, error: () => {} })
     await until('both are held', () => deliveries.length === 2)
-    cluster.cutOff(lonely)
     // The cut alone does not abort the deliveries.
-    expect(deliveries.map(({ id, signal }) => [id, signal.aborted])).toEqual([
-      ['a', false],
-      ['b', false],
-    ])
+    expect(areAbortedAtCut).toEqual([false, false])
     await until('both deliveries are aborted', () => deliveries.every(({ signal }) => signal.aborted))
     expect(deliveries.map(({ signal }) => signal.reason.why)).toEqual(['expired', 'expired'])
     const again = await Promise.all([1, 2].map(() => elsewhere.receive()))
@@ -172,9 +206,8 @@ describe('a client that knows only one member', () => {
     await cluster.ready()
     expect(await Promise.all(deliveries.map((delivery) => delivery.ack()))).toEqual(['stale', 'stale'])
     await elsewhere.enqueue('c', { id: 'c' })
-    await until('it goes on', () => deliveries.length === 3)
+    await untilAcked(elsewhere, 3)
     expect(deliveries[2]).toMatchObject({ id: 'c', attempt: 1 })
-    expect(await deliveries[2]?.ack()).toBe('settled')
     await source.stop()
     await expectStats(elsewhere, { ackedTotal: 3, ready: 0, claimed: 0 })
   })
@@ -183,39 +216,51 @@ describe('a client that knows only one member', () => {
     const lonely = await cluster.follower()
     // Ignores leases of earlier tests. If a leader died during a grant, no client revokes that lease.
     const before = await lonely.gateway.leases()
-    const queue = rig.queue(rig.backend(lonely.url), { leaseMs: SHORT_MS })
+    const left = async ({ gateway }: EtcdServer) => (await gateway.leases()).filter((lease) => !before.includes(lease))
+    const relay = await rig.use(startRelay(lonely.port))
+    const queue = rig.queue(rig.backend(urlOf(relay)), { leaseMs: LONG_MS })
     const others = rig.backend(cluster.hosts.filter((host) => host !== lonely.url))
-    const elsewhere = rig.queue(others, {}, queue.name)
+    const elsewhere = rig.queue(others, { leaseMs: LONG_MS }, queue.name)
     await elsewhere.enqueue('a', { id: 'a' })
     expect(await queue.receive()).toMatchObject({ id: 'a' })
     cluster.cutOff(lonely)
     expect(await queue.close({ graceMs: 300 })).toMatchObject({ abandoned: 1 })
+    await until('no connection is left that could renew the lease', () => relay.connections === 0)
+    const leader = await cluster.leader()
+    for (const lease of await left(leader)) await leader.gateway.revoke(lease)
     expect(await elsewhere.receive()).toMatchObject({ id: 'a', attempt: 2 })
     await elsewhere.close({ graceMs: 0 })
     cluster.mend()
     await cluster.ready()
-    const left = async () => (await lonely.gateway.leases()).filter((lease) => !before.includes(lease))
-    await until('no lease is left', async () => (await left()).length === 0)
+    await until('no lease is left', async () => (await left(lonely)).length === 0)
   })
 })
 
 describe('a cluster without a majority', () => {
   it('is an outage and not an empty queue, and everything goes on when there is a majority again', async () => {
-    const queue = rig.queue(rig.backend(cluster.hosts), { leaseMs: 20_000 })
+    const queue = rig.queue(rig.backend(cluster.hosts), { leaseMs: LONG_MS })
     const waiting = followed(queue)
-    const other = rig.queue(rig.backend(cluster.hosts), { leaseMs: 120_000 })
+    const other = rig.queue(rig.backend(cluster.hosts), { leaseMs: LONG_MS })
     await queue.enqueue('a', { id: 'a' })
     await until('it has come', () => waiting.seen.length === 1)
     await waiting.confirmed()
     await other.enqueue('held', { id: 'held' })
     const held = await other.receive()
+    const clock = new HandClock()
+    const reader = rig.queue(
+      Object.assign(rig.backend(cluster.hosts), { scheduler: schedulerOf(clock) }),
+      {},
+      queue.name,
+    )
+    expect(await reader.size()).toBe(0)
     const [first, second] = cluster.servers
     await Promise.all([first?.kill(), second?.kill()])
+    const size = reader.size().catch(nameOf)
     expect(await queue.receive({ timeoutMs: 800 }).catch(nameOf)).toBe('BackendUnavailableError')
-    await expect(queue.size()).rejects.toMatchObject({ name: 'BackendUnavailableError' })
     await until('the source reports the outage', () => connects(waiting.events).at(-1) === 'reconnecting')
+    clock.advance(CALL_BOUND_MS)
+    expect(await size).toBe('BackendUnavailableError')
     const enqueued = queue.enqueue('b', { id: 'b' })
-    await pause(1_000)
     await Promise.all([first?.restart(), second?.restart()])
     expect(await enqueued).toEqual({ id: 'b', status: 'enqueued' })
     await until('it has come', () => waiting.seen.length === 2)

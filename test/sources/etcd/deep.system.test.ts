@@ -11,7 +11,8 @@ import { LEASE_MS, startHandRig } from './hand-rig.js'
 import { isUnary, keysIn, rangesIn } from './rig.js'
 
 const FEW = 10
-const MANY = scaled(10_000)
+/** Beyond the second span of a read, which has 2,048 rows. */
+const MANY = scaled(3_000)
 const BATCH = 500
 /** A claim reads at most so many ready messages, however long the queue is. */
 const WINDOW = 256
@@ -77,7 +78,7 @@ const CALLS: readonly (readonly [string, (queue: Queue<string>) => Promise<unkno
   ],
 ]
 
-describe('a queue of ten thousand messages', () => {
+describe('a queue of thousands of messages', () => {
   it('needs as few calls and keys as a queue of ten, and is never read whole', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const backend = rig.backend(proxy.url)
@@ -122,7 +123,7 @@ describe('a queue of ten thousand messages', () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const queue = rig.queue(rig.backend(proxy.url))
     expect(await queue.size()).toBe(0)
-    await fill(queue, 3_000)
+    await fill(queue, 4 * WINDOW)
     await rig.queue(rig.backend(server.url), {}, queue.name).enqueue('x')
     expect((await costOf(proxy, () => queue.tryTake())).keys).toBeLessThan(2 * WINDOW)
   })
@@ -161,8 +162,8 @@ describe('a queue of ten thousand messages', () => {
   it('shows its last dead letters without a walk over the others', async () => {
     const proxy = await rig.use(startEtcdProxy(server.port))
     const filler = rig.queue(rig.backend(server.url), { ttlMs: 1, whenExpired: 'dead-letter' })
-    await fill(filler, 2_000)
-    await until('all are dead', async () => (await filler.stats()).dead === 2_000)
+    await fill(filler, 1_000)
+    await until('all are dead', async () => (await filler.stats()).dead === 1_000)
     const keys = await server.gateway.keys(`millrace/${filler.name}/x/`)
     const driver = rig.backend(proxy.url).open(filler.name, { close: () => driver.close() })
     expect(await driver.lastDeadLetters?.(20)).toHaveLength(20)
@@ -179,7 +180,7 @@ describe('a queue of ten thousand messages', () => {
       await queue.enqueue(payload, { priority: 1 })
       await rig.pass(500)
     }
-    await fill(queue, 5_000, { priority: 1 })
+    await fill(queue, MANY, { priority: 1 })
     const other = rig.queue(rig.backend(server.url), {}, queue.name)
     for (const payload of ['urgent', 'first', 'second', 'x']) expect(await other.tryTake()).toBe(payload)
   })

@@ -127,7 +127,7 @@ function withRealWaitList(hand: HandClock): Clock {
 }
 
 /** The engine takes its time from the scheduler of a backend. Work without a delay runs in the next tick. */
-function schedulerOf(clock: HandClock): SchedulerLike {
+export function schedulerOf(clock: HandClock): SchedulerLike {
   const schedule = (work: () => void, delayMs = 0) => {
     const timer = delayMs > 0 ? clock.after(delayMs, work) : undefined
     const action = new Subscription(() => timer?.stop())

@@ -1,84 +1,87 @@
-/** Leases that etcd ends by its own clock, and races with their grant. `leases.test.ts` has the cases without real time. */
+/** Leases that last through long work, and races with their grant. `leases.test.ts` has the quick cases. */
 import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/events.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
-import type { Finished } from '../../support/rig.js'
-import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
+import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { tick, until } from '../../support/wait.js'
-import { Rig, revokeLeases } from './rig.js'
+import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { revokeLeases } from './rig.js'
 
-/** A member may notice the end of a lease this late. It checks twice a second. */
-const SLACK_MS = 1_000
+const { server, rig } = await startHandRig()
+let proxy: EtcdProxy
+/** Connects through the proxy. */
+let queue: Queue<string>
 
-/** Prepares a test on its own server. `queue` connects through the proxy, and `other` directly. */
-async function groundOf(finished: Finished, leaseMs = 60_000) {
-  const rig = new Rig(finished)
-  const server = await rig.use(startEtcd())
-  const proxy = await rig.use(startEtcdProxy(server.port))
-  const queue = rig.queue(rig.backend(proxy.url), { leaseMs })
-  return { rig, server, proxy, queue, other: rig.queue(rig.backend(server.url), {}, queue.name) }
-}
+const another = () => rig.queue(rig.backend(server.url), {}, queue.name)
+
+beforeEach(async () => {
+  await revokeLeases(server)
+  proxy = await rig.use(startEtcdProxy(server.port))
+  queue = rig.queue(rig.backend(proxy.url))
+})
 
 const isGrant = ofMethod('Lease/LeaseGrant')
 const entries = (...ids: readonly string[]) => ids.map((id) => ({ payload: id, id }))
 const of = (events: readonly SourceEvent[], ...types: readonly SourceEvent['type'][]) =>
   events.filter(({ type }) => types.includes(type)).map(({ type }) => type)
 
-const held = (queue: Queue<string>) => queue.receive() as Promise<Delivery<string>>
+const held = (queue: Queue<string>) => rig.finish(queue.receive()) as Promise<Delivery<string>>
 
-describe.concurrent('a lease', () => {
-  it('is renewed while a handler runs, also while the queue is closing', async ({ onTestFinished }) => {
-    const leaseMs = 6_000
-    const { queue, other } = await groundOf(onTestFinished, leaseMs)
+describe('a lease', () => {
+  it('is renewed while a handler runs, also while the queue is closing', async () => {
+    const other = another()
+    async function expectHeldForTerm(): Promise<void> {
+      proxy.forget()
+      await rig.pass(LEASE_MS + 1_000)
+      expect(proxy.messagesIn('Lease/LeaseKeepAlive')).toBeGreaterThanOrEqual(3)
+      expect(await other.tryReceive()).toBe(undefined)
+    }
     await queue.enqueueAll(entries('a', 'b'))
     const [a, b] = [await held(queue), await held(queue)]
-    const waiting = other.receive({ timeoutMs: 2 * (leaseMs + SLACK_MS) })
-    await pause(leaseMs + SLACK_MS)
-    const closing = queue.close({ graceMs: 60_000 })
-    await pause(leaseMs + SLACK_MS)
+    await expectHeldForTerm()
+    const closing = queue.close({ graceMs: 2 * LEASE_MS })
+    await expectHeldForTerm()
     expect([a.signal.reason?.name, await a.ack()]).toEqual(['AbortError', 'settled'])
     expect(await b.ack()).toBe('settled')
-    expect(await closing).toEqual({ released: 0, settledDuringGrace: 2, abandoned: 0 })
-    expect(await waiting).toBe(undefined)
+    expect(await rig.finish(closing)).toEqual({ released: 0, settledDuringGrace: 2, abandoned: 0 })
     await expectStats(other, { ackedTotal: 2, ready: 0, claimed: 0 })
   })
 
-  it('is renewed for one handler up to its limit, and for the others beyond that', async ({ onTestFinished }) => {
-    const { queue, other } = await groundOf(onTestFinished, 6_000)
+  it('is renewed for one handler up to its limit, and for the others beyond that', async () => {
+    const other = another()
     await queue.enqueueAll(entries('stuck', 'fine'))
-    const source = queue.source({ maxLeaseMs: 6_000 })
+    const source = queue.source({ maxLeaseMs: LEASE_MS, graceMs: 10 * LEASE_MS })
     const events = eventsOf(source)
     const whys: unknown[] = []
-    let begun = 0
+    const begun = new Map<string, Delivery<string>>()
     // Neither handler ends by itself, so the source keeps both claims and makes no others.
     const work = (delivery: Delivery<string>) => {
-      begun += 1
+      begun.set(delivery.id, delivery)
       delivery.signal.addEventListener('abort', () => whys.push([delivery.id, delivery.signal.reason.why]))
-      const proof = setInterval(() => delivery.id === 'fine' && delivery.progress(), 500)
-      onTestFinished(() => clearInterval(proof))
       return new Promise(() => {})
     }
     const running = run(pipe(source, mergeMap(work, 2)))
     running.catch(() => {})
-    await until('both are held', () => begun === 2)
-    const moved = await other.receive()
+    await rig.until('both are held', () => begun.size === 2)
+    // The last renewal before the limit adds at most one term.
+    for (let halves = 0; halves < 4; halves += 1) {
+      await rig.pass(LEASE_MS / 2)
+      begun.get('fine')?.progress()
+    }
+    const moved = await held(other)
     expect(moved).toMatchObject({ id: 'stuck', attempt: 2 })
-    expect(await moved?.ack()).toBe('settled')
+    expect(await moved.ack()).toBe('settled')
     expect(of(events, 'stuck')).toEqual(['stuck'])
     expect(whys).toEqual([['stuck', 'capped']])
-    await source.stop({ graceMs: 0 })
+    await rig.finish(source.stop({ graceMs: 0 }))
     await expectStats(other, { ready: 1, claimed: 0, ackedTotal: 1 })
   })
 })
 
-describe.concurrent('a lease that another client revokes', () => {
-  it('is replaced if it happens while a claim is on its way, and the message is claimed once', async ({
-    onTestFinished,
-  }) => {
-    const { server, proxy, queue } = await groundOf(onTestFinished)
+describe('a lease that another client revokes', () => {
+  it('is replaced if it happens while a claim is on its way, and the message is claimed once', async () => {
     // Each revoked lease may cost the same message an attempt.
     await queue.configure({ maxDeliveries: 1_000 })
     await queue.enqueueAll(entries('first', 'a'))
@@ -102,18 +105,17 @@ describe.concurrent('a lease that another client revokes', () => {
   })
 })
 
-describe.concurrent('a lease that etcd does not grant', () => {
-  it('does not stay if its consumer stops while it claims', async ({ onTestFinished }) => {
-    const { rig, server, queue } = await groundOf(onTestFinished)
+describe('a lease that etcd does not grant', () => {
+  it('does not stay if its consumer stops while it claims', async () => {
     await queue.enqueueAll(entries('a', 'b', 'c'))
     for (let round = 0; round < 12; round += 1) {
-      const each = rig.queue(rig.backend(server.url), { leaseMs: 60_000 }, queue.name)
+      const each = another()
       const cancel = new AbortController()
       const receiving = each.receive({ signal: cancel.signal }).catch(() => undefined)
       for (let ticks = 0; ticks < round * 4; ticks += 1) await tick()
       cancel.abort()
-      await receiving
-      await each.close({ graceMs: 0 })
+      await rig.finish(receiving)
+      await rig.finish(each.close({ graceMs: 0 }))
     }
     await until('no lease is left', async () => (await server.gateway.leases()).length === 0)
     await expectStats(queue, { ready: 3, claimed: 0 })
@@ -122,15 +124,14 @@ describe.concurrent('a lease that etcd does not grant', () => {
 })
 
 describe('closing', () => {
-  it('releases everything at once at any step of a claim, and leaves no lease', async ({ onTestFinished }) => {
-    const { rig, server, queue } = await groundOf(onTestFinished)
+  it('releases everything at once at any step of a claim, and leaves no lease', async () => {
     await queue.enqueueAll(entries('a', 'b', 'c', 'd', 'e'))
     for (let round = 0; round < 12; round += 1) {
-      const each = rig.queue(rig.backend(server.url), { leaseMs: 60_000 }, queue.name)
+      const each = another()
       const deliveries: Delivery<string>[] = []
       each.source({ credit: 3 }).subscribe({ next: (delivery) => void deliveries.push(delivery), error: () => {} })
       await pause(2 * round)
-      expect(await each.close({ graceMs: 0 })).toMatchObject({ abandoned: 0 })
+      expect(await rig.finish(each.close({ graceMs: 0 }))).toMatchObject({ abandoned: 0 })
       await expectStats(queue, { ready: 5, claimed: 0 })
     }
     await until('no lease is left', async () => (await server.gateway.leases()).length === 0)

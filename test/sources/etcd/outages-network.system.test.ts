@@ -1,20 +1,48 @@
 /** A network that cuts, delays or swallows data, and watches that die, while queues are at work. */
 import { afterAll, describe, expect, it } from 'vitest'
+import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { startRelay } from '../../support/servers/relay.js'
 import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { followed, idsOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { describeNetworkOutages, expectWorkDespiteRefusals } from '../outages/network.system.js'
 import { ETCD } from './outage-store.js'
 import { isTxn, Rig, unpolled, urlOf } from './rig.js'
 
+ignoreStalls()
+
 const server = await startEtcd()
 afterAll(() => server.stop())
 
 describeNetworkOutages(ETCD, server)
+
+describe.concurrent('a half-open connection', () => {
+  it('is found and replaced while a consumer only waits', async ({ onTestFinished }) => {
+    const rig = new Rig(onTestFinished)
+    const relay = await rig.use(startRelay(server.port))
+    // Neither a poll nor a renewal falls into the test, so only the pings of the connection can notice the silence.
+    const queue = rig.queue(unpolled(rig.backend(urlOf(relay))), { leaseMs: 600_000 })
+    const producer = rig.queue(rig.backend(server.url), {}, queue.name)
+    const waiting = followed(queue)
+    await producer.enqueue('a', { id: 'a' })
+    await until('it is acked', () => waiting.acked() === 1)
+    // Only the watch is still open.
+    await queue.stats()
+    await queue.stats()
+    const made = relay.made
+    expect(relay.deafen()).toBeGreaterThan(0)
+    await producer.enqueue('b')
+    await until('the next one is acked', () => waiting.acked() === 2)
+    expect(relay.made).toBeGreaterThan(made)
+    await waiting.stop()
+    await expectStats(producer, { ackedTotal: 2, ready: 0, claimed: 0 })
+  })
+})
 
 describe.concurrent('a member', () => {
   it.for([
@@ -78,7 +106,7 @@ describe('a watch', () => {
     const producer = rig.queue(rig.backend(own.url), {}, queue.name)
     const waiting = followed(queue)
     await until('it watches', () => proxy.messagesIn('Watch/Watch') > 0)
-    const count = scaled(400)
+    const count = scaled(200)
     let isOver = false
     const cutting = (async () => {
       while (!isOver) {

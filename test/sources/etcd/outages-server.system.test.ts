@@ -7,11 +7,14 @@ import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { startEtcd } from '../../support/servers/etcd-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { connects, followed, idsOf, nameOf } from '../../support/traffic.js'
 import { until, withoutTimers } from '../../support/wait.js'
 import { describeServerOutages } from '../outages/server.system.js'
 import { ETCD } from './outage-store.js'
 import { isWrite, Rig } from './rig.js'
+
+ignoreStalls()
 
 describeServerOutages(ETCD)
 
@@ -55,15 +58,17 @@ describe.concurrent('a server that was down for longer than a lease', () => {
   }) => {
     const rig = new Rig(onTestFinished)
     const server = await rig.use(startEtcd())
-    const queue = rig.queue(rig.backend(server.url), { leaseMs: 4_000 })
+    const queue = rig.queue(rig.backend(server.url), { leaseMs: 2_000 })
     const other = rig.queue(rig.backend(server.url), {}, queue.name)
     await queue.enqueue('a', { id: 'a' })
     const source = queue.source()
     const events = eventsOf(source)
     const deliveries: Delivery<string>[] = []
-    source.subscribe((delivery) => void deliveries.push(delivery))
-    await until('it is held', () => deliveries.length === 1)
-    await server.kill()
+    // The server dies in the tick of the delivery, so the short lease need not last while the server runs.
+    source.subscribe((delivery) => {
+      deliveries.push(delivery)
+      void server.kill()
+    })
     // The lease ends by the consumer's own clock, without an answer from the server.
     await until('the delivery is aborted', () => deliveries[0]?.signal.aborted === true)
     expect(events.filter(({ type }) => type === 'lease-expired')).toHaveLength(1)
@@ -130,13 +135,13 @@ describe('a server without free space', () => {
     const late = followed(unread)
     await until('the late consumer waits', () => connects(late.events).includes('reconnecting'))
     expect(await unread.stats()).toMatchObject({ ready: 40 })
-    const settling = a?.ack().catch((error: Error) => error.name)
     await pause(1_000)
+    const settling = a?.ack().catch((error: Error) => error.name)
     expect(await Promise.race([waiting.ended, late.ended, pause(100).then(() => 'waits')])).toBe('waits')
 
     await gateway.deletePrefix('fill/')
     await gateway.compact()
-    await gateway.call('maintenance/defragment', {}, 20_000)
+    await gateway.call('maintenance/defragment')
     for (const { memberID } of (await gateway.call('maintenance/alarm', { action: 'GET' })).alarms) {
       await gateway.call('maintenance/alarm', { action: 'DEACTIVATE', memberID, alarm: 'NOSPACE' })
     }

@@ -1,11 +1,14 @@
 /** Promises that are harder to keep on etcd than on the other backends. */
 import { deadLetter, mergeMap, pipe, QueueFullError, run } from 'millrace'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { etcdBackend } from 'millrace/etcd'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { DriverClient } from '../../support/driver-client.js'
 import { pause } from '../../support/real-time.js'
 import { scaled } from '../../support/scale.js'
 import { type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
 import { txnAsked } from '../../support/servers/etcd-wire.js'
 import { reservePort } from '../../support/servers/free-ports.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
 import { nameOf } from '../../support/traffic.js'
 import { until } from '../../support/wait.js'
 import { LEASE_MS, startHandRig } from './hand-rig.js'
@@ -274,6 +277,19 @@ describe('a server that is down from the start', () => {
     const closing = queue.close()
     await rig.pass(5_000)
     await closing
+  })
+})
+
+describe('a server that falls silent', () => {
+  it('lets a close end, also under the fake timers of a test runner', async () => {
+    const line = await rig.use(startTcpProxy(server.port))
+    const { driver } = new DriverClient(etcdBackend({ hosts: urlOf(line) }), 'faked')
+    await driver.configure({ maxDeliveries: 1 })
+    line.hold()
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    driver.stats().catch(() => {})
+    await driver.close()
   })
 })
 

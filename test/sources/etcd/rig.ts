@@ -1,5 +1,5 @@
 import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
-import { type EtcdOptions, etcdBackend } from 'millrace/etcd'
+import type { EtcdOptions } from 'millrace/etcd'
 import { afterAll, onTestFinished } from 'vitest'
 import { DriverClient } from '../../support/driver-client.js'
 import { QueueRig } from '../../support/rig.js'
@@ -14,9 +14,12 @@ import {
   txnAnswered,
   txnAsked,
 } from '../../support/servers/etcd-wire.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
+import { steadyBackend } from './steady-backend.js'
 
 /** Starts a server for the tests of one file, and a rig that cleans up after each test. */
 export async function startRig(): Promise<{ readonly server: EtcdServer; readonly rig: Rig }> {
+  ignoreStalls()
   const server = await startEtcd()
   afterAll(() => server.stop())
   return { server, rig: new Rig(onTestFinished) }
@@ -41,7 +44,7 @@ export class Rig extends QueueRig {
   }
 
   backend(hosts: string | string[], options: Omit<EtcdOptions, 'hosts'> = {}): Backend {
-    return etcdBackend({ hosts, ...options })
+    return steadyBackend({ hosts, ...options })
   }
 }
 

@@ -7,13 +7,18 @@ import { Child } from '../../support/child.js'
 import { expectStats } from '../../support/queues.js'
 import { pause } from '../../support/real-time.js'
 import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
+import { ignoreStalls } from '../../support/steady-clock.js'
 import { until } from '../../support/wait.js'
 import type { WorkerMessage } from '../../support/worker.js'
 import type { Blocked } from './children/block.js'
 import { Rig } from './rig.js'
 
-const LEASE_MS = 2_000
-const MAX_DELIVERIES = 2
+ignoreStalls()
+
+/** No stall outlasts this lease. */
+const LEASE_MS = 300_000
+/** The shortest lease of etcd. */
+const SHORT_LEASE_MS = 2_000
 
 const program = await bundled(new URL('children/worker.ts', import.meta.url))
 let server: EtcdServer
@@ -31,16 +36,12 @@ afterAll(async () => {
 beforeEach(() => {
   names += 1
   const rig = new Rig(onTestFinished)
-  const options = { leaseMs: 60_000, maxDeliveries: MAX_DELIVERIES }
-  queue = rig.queue(rig.backend(server.url), options, `shared-${names}`)
+  queue = rig.queue(rig.backend(server.url), { leaseMs: LEASE_MS }, `shared-${names}`)
 })
 
-function started<Said>(what: string, leaseMs = LEASE_MS): Child<Said> {
-  return new Child<Said>(program, [server.url, queue.name, what, String(leaseMs), String(MAX_DELIVERIES)])
-}
-
-async function worker(leaseMs: number): Promise<Child<WorkerMessage>> {
-  const child = started<WorkerMessage>('handle', leaseMs)
+async function worker(leaseMs = LEASE_MS): Promise<Child<WorkerMessage>> {
+  const args = [server.url, queue.name, 'handle', String(leaseMs)]
+  const child = new Child<WorkerMessage>(program, args)
   await child.hear(({ ready }) => ready === true)
   return child
 }
@@ -58,7 +59,7 @@ describe('workers in separate processes', () => {
   it('handle each message once while SIGTERM replaces three of them, and leave nothing behind at the end', async () => {
     const all: Child<WorkerMessage>[] = []
     const fresh = async () => {
-      const child = await worker(60_000)
+      const child = await worker()
       all.push(child)
       return child
     }
@@ -96,10 +97,11 @@ describe('workers in separate processes', () => {
 
   it('that were blocked for two leases learn at once that their claim is lost, and their ack changes nothing', async () => {
     await queue.enqueue('a', { id: 'a' })
-    const child = started<Blocked>('block')
-    await child.hear(({ held }) => held === 'a')
+    const child = new Child<Blocked>(program, [server.url, queue.name, 'block', String(SHORT_LEASE_MS)])
+    // A stall may end the short lease of the first claim before its delivery.
+    const { attempt = 0 } = await child.hear(({ held }) => held === 'a')
     const again = await queue.receive()
-    expect(again).toMatchObject({ id: 'a', attempt: 2 })
+    expect(again).toMatchObject({ id: 'a', attempt: attempt + 1 })
     expect(await child.hear(({ aborted }) => aborted !== undefined)).toEqual({ aborted: true, why: 'expired' })
     expect(await child.hear(({ settlement }) => settlement !== undefined)).toEqual({ settlement: 'stale' })
     expect(await again?.ack()).toBe('settled')
@@ -108,8 +110,9 @@ describe('workers in separate processes', () => {
   })
 
   it('are killed again and again under load: no message is lost, and few are handled twice', async () => {
-    // On a busy machine, the shortest lease of a worker that lives may end too.
-    const all = await Promise.all([1, 2, 3].map(() => worker(3 * LEASE_MS)))
+    // The length of its lease marks a worker that dies.
+    const doomedMs = 2 * LEASE_MS
+    const all = await Promise.all([worker(), worker(doomedMs), worker(doomedMs)])
     const killed = all.slice(1)
     const ids: string[] = []
     // The load lasts until the last kill, however long that takes.
@@ -122,6 +125,8 @@ describe('workers in separate processes', () => {
       await child.kill()
     }
     await enqueuing
+    for (const lease of await server.gateway.leases())
+      if ((await server.gateway.lease(lease)).grantedS === doomedMs / 1_000) await server.gateway.revoke(lease)
     await until('all are handled', async () => {
       const { ackedTotal, dead } = await queue.stats()
       return ackedTotal + dead === ids.length

@@ -11,6 +11,9 @@ import { comparable } from '../../support/differential/comparable.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { scaled } from '../../support/scale.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const HOUR_MS = 3_600_000
 const server = await startPostgres()

@@ -7,6 +7,9 @@ import { Session } from '../../../src/sources/postgres/connection/session.js'
 import { formatEntry } from '../../../src/sources/postgres/transactions/entries.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const HOUR_MS = 3_600_000
 /** The server's own writer leaves the log alone, so only a commit that waits can flush it. */

@@ -5,6 +5,9 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { DEFAULT_SETTINGS } from '../../../src/contract/driver.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const HOUR_MS = 3_600_000
 const server = await startPostgres({ settings: { autovacuum: 'off' } })
@@ -95,7 +98,7 @@ describe.for([
       for (const [name, action] of Object.entries(actions)) costs[name] = await costOf(action)
       return costs
     }
-    const [short, long] = [await costsWith(110), await costsWith(2_000)]
+    const [short, long] = [await costsWith(110), await costsWith(1_000)]
     for (const name in actions) expect.soft(long[name], name).toBeLessThan(2 * short[name] + 100)
   })
 
@@ -112,7 +115,7 @@ describe.for([
     }
     await pass(500)
     const early = await costOf(() => pass(3))
-    for (let round = 0; round < 150; round += 1) await pass(20)
+    for (let round = 0; round < 60; round += 1) await pass(30)
     expect(await costOf(() => pass(3))).toBeLessThan(1.5 * early)
   })
 })

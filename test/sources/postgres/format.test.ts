@@ -4,8 +4,11 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
 import { range } from '../../../src/testing/conformance/wait.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { withOldSchema } from './operating/old-schema.js'
 import { expectToWork, Rig } from './operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

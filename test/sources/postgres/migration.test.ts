@@ -5,8 +5,11 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
 import { millrace } from '../../cli/in-process.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
 import { withOldSchema } from './operating/old-schema.js'
 import { expectToWork, Rig } from './operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

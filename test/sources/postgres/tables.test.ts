@@ -4,6 +4,9 @@ import { DEFAULT_SETTINGS } from '../../../src/contract/driver.js'
 import { requestId } from '../../../src/contract/names.js'
 import { DriverClient } from '../../support/driver-client.js'
 import { startPostgres } from '../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+
+ignorePostgresStalls()
 
 const HOUR_MS = 3_600_000
 const server = await startPostgres()

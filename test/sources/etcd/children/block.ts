@@ -2,6 +2,7 @@ import type { Queue } from 'millrace'
 
 export interface Blocked {
   readonly held?: string
+  readonly attempt?: number
   readonly aborted?: boolean
   readonly why?: string
   readonly settlement?: string
@@ -12,7 +13,9 @@ export async function block(queue: Queue<string>, leaseMs: number): Promise<void
   const say = (blocked: Blocked) => process.send?.(blocked)
   const delivery = await queue.receive()
   if (delivery === undefined) throw new Error('nothing came')
-  await new Promise((resolve) => process.send?.({ held: delivery.id } satisfies Blocked, resolve))
+  await new Promise((resolve) =>
+    process.send?.({ held: delivery.id, attempt: delivery.attempt } satisfies Blocked, resolve),
+  )
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2 * leaseMs)
   // One tick of the event loop is enough to abort the signal, before the handler settles.
   await new Promise((resolve) => setTimeout(resolve, 1))

@@ -9,6 +9,9 @@ import { offMs } from './clock.js'
 
 import { type Entry, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
+import { keepSteadyTime } from '../../../support/steady-time.js'
+
+keepSteadyTime()
 
 export type ProducerMessage =
   | { readonly ready: true; readonly now: number; readonly offMs: number }

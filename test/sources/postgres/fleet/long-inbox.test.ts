@@ -2,7 +2,10 @@ import { postgresSchema } from 'millrace/postgres'
 import { VirtualTimeScheduler } from 'rxjs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { Rig } from '../operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

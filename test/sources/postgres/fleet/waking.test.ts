@@ -1,11 +1,14 @@
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { withOldSchema } from '../operating/old-schema.js'
 import { Rig } from '../operating/rig.js'
 import { idleMember, type Member, nextWaits } from './member.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

@@ -2,7 +2,10 @@ import { consume } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { all } from '../../../../src/testing/conformance/wait.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { changed, Rig } from '../operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

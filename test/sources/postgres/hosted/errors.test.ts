@@ -6,8 +6,11 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { LOGIN, startHostedPooler } from '../../../support/servers/postgres/hosted-pooler.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { followed, nameOf } from '../../../support/traffic.js'
 import { expectToWork, Rig } from '../operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

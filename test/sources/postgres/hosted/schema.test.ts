@@ -4,9 +4,12 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { REVISIONS } from '../../../../src/sources/postgres/sql/schema.js'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { idsOf } from '../../../support/traffic.js'
 import { withOldSchema } from '../operating/old-schema.js'
 import { expectRefusal, expectToWork, Rig } from '../operating/rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

@@ -2,8 +2,11 @@ import { expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgresService } from '../../../support/servers/postgres/service.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { until } from '../../../support/wait.js'
 import { Rig } from '../operating/rig.js'
+
+ignorePostgresStalls()
 
 it('a stalled synchronous standby confirms no call, and piles up no sessions, also behind a pooler', async () => {
   const [rig, other] = [new Rig(onTestFinished), new Rig(onTestFinished)]

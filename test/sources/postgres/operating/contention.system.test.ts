@@ -6,9 +6,12 @@ import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { pause } from '../../../support/real-time.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { idsOf } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { Rig } from './rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

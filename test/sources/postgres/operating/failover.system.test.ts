@@ -1,10 +1,13 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { expectRefusal, expectToWork, Rig } from './rig.js'
+
+ignorePostgresStalls()
 
 it('refuses a read-only replica with the cause, whether it has the tables or not, and works after its promotion', async () => {
   const rig = new Rig(onTestFinished)

@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs'
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { changed, expectToWork, Rig } from './rig.js'
+
+ignorePostgresStalls()
 
 const page = readFileSync(new URL('../../../../docs/manual/postgres-operating.md', import.meta.url), 'utf8')
 const [grants, ...queries] = [...page.matchAll(/^```sql\n(.*?)^```$/gms)].map(([, sql]) => sql)

@@ -4,14 +4,18 @@ import pg from 'pg'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { Database } from '../../../../src/sources/postgres/connection/database.js'
 import { Target } from '../../../../src/sources/postgres/connection/target.js'
+import { HandClock } from '../../../support/hand-clock.js'
 import { expectStats } from '../../../support/queues.js'
 import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
 import { startRelay } from '../../../support/servers/relay.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { until } from '../../../support/wait.js'
 import { describeNetworkOutages } from '../../outages/network.system.js'
 import { POSTGRES } from './outage-store.js'
 import { expectToWork, Rig } from './rig.js'
+
+ignoreStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())
@@ -43,10 +47,12 @@ it('a client that freezes while it holds the lock of a queue only delays the oth
   const rig = new Rig(onTestFinished)
   const queue = rig.client(server.url)
   await queue.enqueue('a')
-  const target = new Target(pg, server.url)
+  const clock = new HandClock()
+  const target = new Target(pg, server.url, 'target', clock)
   const frozen = new Database(target, target, rig.schema, expect.fail)
   onTestFinished(() => frozen.close())
   const holding = frozen.transaction(async (session) => {
+    clock.advance(2_000)
     await session.select('find_receipt($1)', [JSON.stringify({ queue: queue.name })])
     await queue.enqueue('b')
   })

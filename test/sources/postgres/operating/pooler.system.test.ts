@@ -4,10 +4,13 @@ import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
 import { withoutPoll } from '../../../support/rig.js'
 import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { idleMember, nextWaits } from '../fleet/member.js'
 import { changed, expectRefusal, expectToWork, hasListener, Rig } from './rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

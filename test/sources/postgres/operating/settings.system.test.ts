@@ -6,9 +6,12 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectStats } from '../../../support/queues.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
 import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
+import { ignoreStalls } from '../../../support/steady-clock.js'
 import { followed } from '../../../support/traffic.js'
 import { until } from '../../../support/wait.js'
 import { changed, expectToWork, Rig } from './rig.js'
+
+ignoreStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

@@ -4,8 +4,11 @@ import { readFileSync } from 'node:fs'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { until } from '../../../support/wait.js'
 import { expectRefusal, expectToWork, hasListener, PASSWORD, Rig } from './rig.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres({ tls: true })
 afterAll(() => server.stop())

@@ -2,9 +2,12 @@
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { MAX_POSTED_MESSAGES, MAX_POSTS } from '../../../../src/sources/postgres/sql/posts.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { idsOf } from '../../../support/traffic.js'
 import { Rig } from '../operating/rig.js'
 import { peeked, Stage } from './stage.js'
+
+ignorePostgresStalls()
 
 const HOUR_MS = 3_600_000
 /** The server's own writer leaves the log alone, so only a commit that waits can flush it. */

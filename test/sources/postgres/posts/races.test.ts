@@ -3,10 +3,13 @@ import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Session } from '../../../../src/sources/postgres/connection/session.js'
 import { startPostgres } from '../../../support/servers/postgres/server.js'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
 import { gate, until } from '../../../support/wait.js'
 import { idleMember, nextWaits } from '../fleet/member.js'
 import { Rig } from '../operating/rig.js'
 import { Stage } from './stage.js'
+
+ignorePostgresStalls()
 
 const server = await startPostgres()
 afterAll(() => server.stop())

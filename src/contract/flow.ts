@@ -89,8 +89,8 @@ export interface SinkOptions {
    */
   readonly onFailure?: (failure: Failure) => void
   /**
-   * Gets a report on the steps of the flow every `reportEveryMs`, and a last one at the end. `drawReport` makes a picture of it. Without
-   * this option, the flow measures nothing.
+   * Gets a report on the steps of the flow every `reportEveryMs`, and a last one when the flow ends or its `signal` aborts. `drawReport`
+   * makes a picture of it. Without this option, the flow measures nothing.
    */
   readonly onReport?: (report: FlowReport) => void
   /** How many milliseconds one report covers. Choose several times as long as the slowest call takes. Default 5,000. */

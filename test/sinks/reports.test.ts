@@ -180,6 +180,21 @@ it('reports once more at the end, and forgets the steps of a flow that has ended
     ])
   }))
 
+it('makes its last report when a stop begins, and so blames no step for the idle lanes of a drain', () =>
+  marbles(async (helpers) => {
+    const queue = helpers.testQueue<number>('')
+    await queue.enqueueAll(upTo(100).map((payload) => ({ payload })))
+    let calls = 0
+    const handler = mergeMap(() => wait(++calls === 1 ? 4_000 : 100), 4, { name: 'save' })
+    const reports: FlowReport[] = []
+    const onReport = (report) => reports.push(report)
+    await run(pipe(queue.source(), handler), { signal: stopAt(1_500), drainMs: 5_000, reportEveryMs: 1_000, onReport })
+    expect(reports.map(({ ms, bottleneck }) => [ms, bottleneck.step?.name])).toEqual([
+      [1_000, 'save'],
+      [500, 'save'],
+    ])
+  }))
+
 it('escapes a name in the picture, and refuses bad arguments', () =>
   marbles(async (helpers) => {
     const { queue } = await numbers(helpers, 100)

@@ -38,8 +38,11 @@ export class FlowMeters {
     return meter
   }
 
+  /** Makes the last report. A second call does nothing. */
   stop(): void {
-    this.#timer?.stop()
+    if (!this.#timer) return
+    this.#timer.stop()
+    this.#timer = undefined
     this.#report()
   }
 

@@ -27,6 +27,7 @@ import { waiting } from './consumers/waiting.js'
 import { claimLimits } from './driver/claim-limits.js'
 import { copying } from './driver/copying.js'
 import { featureFlags } from './driver/feature-flags.js'
+import { laterSteps } from './driver/later-steps.js'
 import { lifecycle } from './driver/lifecycle.js'
 import { lifecycleRules } from './driver/lifecycle-rules.js'
 import { requests } from './driver/requests.js'
@@ -83,7 +84,7 @@ export function conformance(options: ConformanceOptions): void {
 
 /** The concerns, by their folder. */
 const PARTS: Readonly<Record<string, readonly Concern[]>> = {
-  driver: [lifecycle, lifecycleRules, requests, claimLimits, copying, featureFlags],
+  driver: [lifecycle, lifecycleRules, laterSteps, requests, claimLimits, copying, featureFlags],
   messages: [
     basics,
     enqueueing,

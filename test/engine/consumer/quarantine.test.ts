@@ -27,6 +27,20 @@ describe('a message that has lost its lease twice', () => {
       expect(codes).toEqual(['MILLRACE_RUNS_ALONE'])
     }))
 
+  it('lets the consumer claim for all its lanes at once again, after the first message that is no suspect', () =>
+    marbles(async ({ testQueue, scheduler }) => {
+      const queue = testQueue('(abcde)', undefined, { latencies: { claim: 's-r' } })
+      await crash(queue, 1)
+      const beganAt: number[] = []
+      const work = () => {
+        beganAt.push(scheduler.now())
+        return frames(100)
+      }
+      await consume(queue.source({ until: 'empty' }), work, { concurrency: 4 })
+      const [, b = 0, ...others] = beganAt
+      expect(others.map((at) => at - b)).toEqual([2, 2, 2])
+    }))
+
   it('waits for the handlers that are at work, however long they take', () =>
     marbles(async ({ testQueue, scheduler }) => {
       const queue = testQueue(

@@ -65,6 +65,15 @@ it('a busy queue keeps one state, and at most twice its outcomes', async () => {
   expect(await rowsIn('queue_states')).toBe(1)
 })
 
+it('a removal deletes the rows of keys, also that of a paused key', async () => {
+  const { driver, finish, rowsIn } = await open('keys', { perKey: { concurrency: 1, whenFailed: 'wait' } })
+  await finish(['used'])
+  await driver.pause('paused')
+  expect(await rowsIn('key_queues')).toBe(2)
+  expect(await driver.remove()).toBe(true)
+  expect(await rowsIn('key_queues')).toBe(0)
+})
+
 it('deletes the receipts of ended processes and of removed queues after a day', async () => {
   for (const id of ['a', 'b', 'c']) {
     const other = new DriverClient(postgresBackend(server.url), 'left')

@@ -68,7 +68,7 @@ it.each([
 
 it('a handler runs in place again when a resume has ended the cooldown of an earlier RetryAfter', () =>
   marbles(async ({ testQueue }) => {
-    const queue = testQueue('a')
+    const queue = testQueue('a', undefined, { latencies: { claim: 's-r' } })
     const errors = [new RetryAfter(1_000), new Error('down')]
     const deliveryCounts: number[] = []
     const work = async ({ deliveryCount }: Delivery<string>) => {
